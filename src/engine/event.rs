@@ -64,6 +64,8 @@ pub enum Reason {
     Planned,
     /// Its membership lapsed, because it did not pay its dues.
     Arrears,
+    /// A theft was discovered, and its proposer has met no sanction.
+    Impunity,
 }
 
 impl Reason {

@@ -163,6 +163,8 @@ pub enum Purpose {
     /// The number that a caller's own voter gets. Subject: lineage, stage, round and revision.
     /// Position: index in the group.
     Voter = 61,
+    /// Whether a theft is found when its proposer's books are opened, and when. Subject: lineage.
+    Books = 62,
 }
 
 /// The purposes that draw one number per axis, by axis.

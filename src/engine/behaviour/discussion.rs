@@ -29,6 +29,7 @@ pub(crate) struct Pooled {
 
 /// Returns what a speaker says: `t_j = listening / max(v_j, 0.01)`, and `e_j`.
 ///
+/// * `listening`: with the factor `1 - k_j`, for the distrust of the speaker.
 /// * `error`: `e_j / sqrt(v_j)`.
 pub(crate) fn statement(listening: f64, context: f64, error: f64, is_lie: bool) -> Statement {
     if context <= 0.0 {

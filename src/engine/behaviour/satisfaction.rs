@@ -2,6 +2,15 @@
 
 use folkmoot_base::math;
 
+/// The least satisfaction with which anybody starts: the default mean merit of an idea.
+const MIN_STARTING_SATISFACTION: f64 = 0.5;
+
+/// Returns the satisfaction of a member who has seen no work yet: `max(p, 0.5)`. Weak applications
+/// disappoint nobody before they are funded.
+pub(crate) fn starting(expected_merit: f64) -> f64 {
+    expected_merit.max(MIN_STARTING_SATISFACTION)
+}
+
 /// Returns what a member sees in completed work: `seen = shared + stake nearer + own - feared`.
 ///
 /// * `shared`: `(1 - h) q - delay_per_day T`, which is the same for all members.
@@ -24,6 +33,12 @@ pub fn updated(satisfaction: f64, omega: f64, seen: f64) -> f64 {
 #[inline(always)]
 pub fn level(satisfaction: f64, for_distance: f64, for_contagion: f64, for_waiting: f64) -> f64 {
     satisfaction - for_distance - for_contagion - for_waiting
+}
+
+/// Returns what a member who pays takes off that level besides: `reaction impunity U`.
+#[inline]
+pub(crate) fn loss_from_impunity(reaction: f64, impunity: f64, unanswered: f64) -> f64 {
+    reaction * impunity * unanswered
 }
 
 /// Returns the memory of departures after so many days: `L exp(-dt / memory)`.

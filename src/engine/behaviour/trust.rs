@@ -4,6 +4,9 @@
 /// Share of the distrust of its proposer that a completed piece of work takes away; assumed.
 const TRUST_RECOVERY_SHARE: f64 = 0.05;
 
+/// Share of a known thief's other thefts that a full look at the books finds; assumed.
+const FOUND_IN_BOOKS: f64 = 0.8;
+
 /// Returns the probability that readers give to a new proposal being dishonest:
 /// `d = 1 - (1 - suspicion) (1 - k)`.
 #[inline]
@@ -31,6 +34,11 @@ pub fn doubt_after_warning(doubt: f64) -> f64 {
 #[inline]
 pub fn severity_of_theft(taken: f64, materiality: f64) -> f64 {
     (taken / materiality).min(1.0)
+}
+
+/// Returns the probability that a hidden theft of a known thief is found: `0.8 min(1, reaction)`.
+pub(crate) fn chance_to_find_in_books(reaction: f64) -> f64 {
+    FOUND_IN_BOOKS * reaction.min(1.0)
 }
 
 /// Returns the distrust of a proposer whose work has been completed: `0.95 k`.

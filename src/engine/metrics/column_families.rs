@@ -189,6 +189,14 @@ impl Columns {
         Columns(columns.into())
     }
 
+    /// Returns the same with one more, that of [`super::LATE_VALUE_ID`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_late_value(self) -> Columns {
+        let late = Column::for_metric(&super::throughput::LATE_VALUE);
+        Columns(self.all().cloned().chain([late]).collect())
+    }
+
     /// How many have a series, without making any.
     pub(crate) fn n_series(scenario: &Scenario) -> usize {
         let families = families()

@@ -48,6 +48,8 @@ pub use proposal_history::History;
 pub use record::Recorder;
 pub use role_counts::{Pivots, needs_pivots};
 pub use stages::{StageCounts, StageLedger, StageTotals};
+#[doc(hidden)]
+pub use throughput::LATE_VALUE_ID;
 pub use timeline::{BEGAN_DAY_OF, Milestone, timeline};
 pub use weights::Weights;
 

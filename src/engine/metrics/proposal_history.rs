@@ -36,12 +36,19 @@ pub struct History {
     pub unaffordable: bool,
     /// Whether it had to begin again under other rules.
     pub restarted: bool,
+    /// Whether some of its money is diverted if it is paid.
+    pub diverts: bool,
 }
 
 impl History {
     /// Money value: worth times size.
     pub fn value(&self) -> f64 {
         self.worth * self.size
+    }
+
+    /// Returns the value of its work once that is done. A theft is no work, and counts 0.
+    pub(super) fn delivered(&self) -> f64 {
+        if self.diverts { 0.0 } else { self.value() }
     }
 
     /// Whether it was carried out.

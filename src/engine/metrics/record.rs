@@ -15,7 +15,7 @@ use crate::reuse::ReusableBuffer;
 use crate::scenario::{Pays, Scenario};
 use crate::world::World;
 use folkmoot_base::rules::Ending;
-use folkmoot_base::units::{ProposalId, Tick, Ticks, share_of};
+use folkmoot_base::units::{Money, ProposalId, Tick, Ticks, share_of};
 
 /// Collects the events and state of one run, from which the metrics are computed. Call
 /// [`Recorder::observe`] after every tick.
@@ -198,9 +198,6 @@ impl<'s> Recorder<'s> {
             self.society.take_in(world, event, now, counts);
             self.sanctions.take_in(world, event, now, counts);
             self.groups.take_in(world, event, counts);
-            if counts {
-                self.governing_hours += self.governance_hours(event);
-            }
         }
         self.quorums.end_tick();
         self.funding.observe(world, now);
@@ -240,6 +237,7 @@ impl<'s> Recorder<'s> {
         if counts {
             self.sanctions.observe(world);
             self.backlog_sum += backlog;
+            self.governing_hours += world.governance_hours();
             for team in world.teams().iter().filter(|team| team.is_open) {
                 self.capacity += team.capacity;
                 if team.waiting > 0 {
@@ -276,6 +274,7 @@ impl<'s> Recorder<'s> {
                     is_motion: table.subject()[at].is_some(),
                     unaffordable: is_unaffordable(world, proposal),
                     restarted: false,
+                    diverts: table.diverted()[at] > Money(0),
                 });
             }
             Event::StageEnded(proposal, stage, Ending::Block) => {
@@ -354,20 +353,6 @@ impl<'s> Recorder<'s> {
         self.histories[proposal.idx()].completed = Some(now);
         if now >= self.warm_up {
             self.completed_rows.push(proposal.0);
-        }
-    }
-
-    /// Hours that people spent on governing in an event.
-    fn governance_hours(&self, event: &Event) -> f64 {
-        match *event {
-            Event::Read(..) | Event::Checked(_) => self.scenario.hours.reading.0,
-            Event::Tabled(_, _, present) => self.scenario.hours.item.0 * f64::from(present),
-            Event::SatIn(..) => self.scenario.hours.item.0,
-            Event::Judged(_, _, _, judges) => self.scenario.hours.item.0 * f64::from(judges),
-            Event::Voted(..) | Event::Chose(_) | Event::Objected(..) => {
-                self.scenario.hours.ballot.0
-            }
-            _ => 0.0,
         }
     }
 

@@ -6,7 +6,7 @@ use crate::event::Outcome;
 use crate::scenario::Pays;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
-use folkmoot_base::units::{DAYS_PER_MONTH, share_of};
+use folkmoot_base::units::{DAYS_PER_MONTH, Ticks, share_of};
 
 /// Days before a reporting date that a delay at that date looks back.
 pub(crate) const LATELY_DAYS: f64 = 90.0;
@@ -34,19 +34,14 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::MeritPerMonth,
         better: Better::Up,
         is_headline: true,
-        definition: "True value times size of completed work and purchases, per 30 days; in a time series, in the previous 30 \
-                     days.",
+        definition: "True value times size of completed work and purchases, per 30 days; a theft counts 0. In a time series, in \
+                     the previous 30 days.",
         source: "guides: resource flow",
         value: Value::Apart {
-            run: |r| {
-                let delivered =
-                    r.histories.iter().filter(|l| l.completed.is_some_and(|at| at >= r.warm_up));
-                share_of(delivered.map(History::value).sum::<f64>() * DAYS_PER_MONTH, r.days())
-                    .filter(|_| pays_work(r))
-            },
+            run: |r| value_per_month(r, r.now.since(r.warm_up)),
             at_date: |r| {
                 (has_full_month(r) && pays_work(r))
-                    .then(|| r.completed_lately(DAYS_PER_MONTH).map(History::value).sum())
+                    .then(|| r.completed_lately(DAYS_PER_MONTH).map(History::delivered).sum())
             },
         },
         ..METRIC_DEFAULTS
@@ -162,6 +157,40 @@ pub(crate) const METRICS: &[Metric] = &[
         value: Value::OfRun(|r| r.mean_per_closed_proposal(r.governing_hours)),
     },
 ];
+
+/// The value delivered once the start of a run no longer tells. It serves the verdicts, and is no
+/// column of any table.
+pub(super) const LATE_VALUE: Metric = Metric {
+    id: LATE_VALUE_ID,
+    name: "value delivered a month in the second half of the run",
+    unit: Unit::MeritPerMonth,
+    better: Better::Up,
+    value: Value::OfRun(|r| value_per_month(r, late_period(r)?)),
+    ..METRIC_DEFAULTS
+};
+
+/// The id by which a worker is asked for the value delivered in the second half of a run.
+#[doc(hidden)]
+pub const LATE_VALUE_ID: &str = "late delivered_value_per_month";
+
+/// The most of the measured period that can pass for its second half.
+const MAX_LATE_SHARE: f64 = 0.75;
+
+/// Returns the second half of the measured period, rounded to whole cycles of the calendar, so that
+/// it does not matter when in a cycle the run ends. `None` if the run is too short for that.
+fn late_period(r: &Recorder) -> Option<Ticks> {
+    let measured = f64::from(r.now.since(r.warm_up).0);
+    let cycle = f64::from(r.scenario.longest_spending_cycle().0.max(1));
+    let late = (measured / 2.0 / cycle).round().max(1.0) * cycle;
+    (late <= MAX_LATE_SHARE * measured).then_some(Ticks(late as u32))
+}
+
+/// Returns the value completed per 30 days in the last so many ticks.
+fn value_per_month(r: &Recorder, period: Ticks) -> Option<f64> {
+    let is_recent = |l: &&History| l.completed.is_some_and(|at| r.now.since(at) <= period);
+    let value: f64 = r.histories.iter().filter(is_recent).map(History::delivered).sum();
+    share_of(value * DAYS_PER_MONTH, r.scenario.clock.days(period)).filter(|_| pays_work(r))
+}
 
 /// Whether any stream of proposals pays for something.
 fn pays_work(r: &Recorder) -> bool {

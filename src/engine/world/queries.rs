@@ -1,6 +1,6 @@
 //! What others may ask of a [`World`]. Nothing here changes it.
 
-use crate::event::Event;
+use crate::event::{Event, Reason};
 use crate::scenario::{ChangeSet, Scenario};
 use crate::world::finance::outlook::FundingOutlook;
 use crate::world::{
@@ -164,6 +164,17 @@ impl<'s> World<'s> {
     #[doc(hidden)]
     pub fn is_overdue(&self, party: PartyId, body: BodyId) -> bool {
         self.members.is_overdue(&self.run, party, body)
+    }
+
+    /// Returns what weighs most on a member today.
+    #[doc(hidden)]
+    pub fn main_grievance(&self, party: PartyId) -> Reason {
+        self.attitudes.satisfaction_terms(&self.run, &self.members, &self.finance, party).reason()
+    }
+
+    /// Returns the hours that members spent on governance in the last tick.
+    pub(crate) fn governance_hours(&self) -> f64 {
+        self.work.governance_hours()
     }
 
     /// Returns the members who are suspended now.

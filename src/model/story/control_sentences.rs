@@ -1,10 +1,13 @@
 //! Sentences on motions, cases, void proposals and spending limits.
 
 use super::case_log::accused;
+use super::event_grouping::Moment;
 use super::scene::Scene;
+use super::words;
 use crate::event::{Cause, Event, Reason};
 use crate::scenario::SpendingControl;
 use crate::world::Subject;
+use folkmoot_base::format::distinct;
 use folkmoot_base::units::{Money, ProposalId};
 
 impl Scene<'_> {
@@ -89,6 +92,15 @@ impl Scene<'_> {
             _ => "its proposer has lost the right to propose",
         }
         .to_owned()
+    }
+
+    /// Returns `: REASON` if the same weighs most on all these members, and else nothing.
+    pub(super) fn shared_grievance(&self, moment: &Moment) -> String {
+        let reasons = moment.parties.iter().map(|party| self.world.main_grievance(*party));
+        match distinct(reasons)[..] {
+            [reason] => format!(": {}", words::reason(reason)),
+            _ => String::new(),
+        }
     }
 
     /// Why instalments are cancelled, unless the discovery before it says so, and what that frees.

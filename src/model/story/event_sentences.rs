@@ -115,7 +115,9 @@ impl Scene<'_> {
             Event::InsiderDropped(_) => {
                 format!("{who} no longer work{s} for the adversary, having left office")
             }
-            Event::Skipped(_) => format!("{who} withhold{s} a payment that is due"),
+            Event::Skipped(_) => {
+                format!("{who} withhold{s} a payment that is due{}", self.shared_grievance(moment))
+            }
             Event::Chose(_) => format!("{who} fill{s} in a ballot"),
             Event::Bought(amount) => format!("the adversary buys votes for {}", money(amount)),
             Event::Borrowed(fee) => {

@@ -133,6 +133,7 @@ pub fn reason(reason: Reason) -> &'static str {
         Reason::Disappointed => "it is disappointed with the results",
         Reason::Estranged => "it disagrees with the organisation's position",
         Reason::Contagion => "others left",
+        Reason::Impunity => "a known thief is still in office",
         Reason::Run => "it fears that earlier leavers will take all the money",
         Reason::Arrears => "its membership lapses over unpaid dues",
         Reason::Turnover => "it moves on for personal reasons",

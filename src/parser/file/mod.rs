@@ -299,6 +299,11 @@ with_defaults! {
         pub item: NonNegative = NonNegative(0.25),
         /// Hours to cast a ballot or write an objection. Default: 0.1, assumed.
         pub ballot: NonNegative = NonNegative(0.1),
+        /// Hours per attendee for a meeting that has business, besides its items. Default: 0.5,
+        /// assumed.
+        pub meeting: NonNegative = NonNegative(0.5),
+        /// Hours of governance that cost a cell one person-day of work, above 0. Default: 8.
+        pub working_day: Positive = Positive(8.0),
     }
 }
 

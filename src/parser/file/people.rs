@@ -174,8 +174,8 @@ people! {
     ideal: Vec<Number>,
     /// Standard deviation of the members' preferred position on each axis. Default: 0.25, assumed.
     ideal_spread: NonNegative,
-    /// Merit that a member expects of a proposal before reading it. Absent: the mean merit of
-    /// submitted proposals.
+    /// Merit that a member expects of a proposal before reading it, and its satisfaction at the
+    /// start. Absent: the mean merit of submitted proposals, and a satisfaction of at least 0.5.
     trust: Number,
     /// A member leaves when satisfaction, minus the reasons to leave in `[feelings]`, falls below
     /// this level, in units of merit. Default: the archetype's, assumed.

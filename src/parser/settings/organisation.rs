@@ -43,9 +43,8 @@ pub struct Budget {
 }
 
 with_defaults! {
-    /// Factors that lead a member to leave, `F = S - distance |y - x|^2 - contagion L - waiting l`:
-    /// satisfaction, minus terms for the distance from the organisation's position, recent
-    /// departures, and the loss from waiting.
+    /// Factors that lead a member to leave: satisfaction, minus terms for the distance from the
+    /// organisation's position, recent departures, the loss from waiting, and unanswered thefts.
     pub struct Feelings {
         /// Change in the perceived value of completed work for a member whose objection was
         /// overruled, in units of merit. Default: -0.5, assumed.
@@ -67,6 +66,10 @@ with_defaults! {
         /// merit for all of it. Default: 1, assumed; people pay to keep decision rights (Bartling,
         /// Fehr and Herz 2014).
         pub say: NonNegative = NonNegative(1.0),
+        /// How much a member who pledges money or pays dues minds each grave theft that was
+        /// discovered over 30 days ago, and whose proposer has met no sanction; in units of merit.
+        /// Default: 0.25, assumed.
+        pub impunity: NonNegative = NonNegative(0.25),
     }
 
     /// How closely members check proposals, how they discuss them and how they react to theft, as

@@ -5,7 +5,9 @@ use super::Stopwatch;
 use folkmoot_model::agents::Voter;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::event::Event;
-use folkmoot_model::metrics::{Columns, Recorder, StageLedger, is_formal_power, needs_pivots};
+use folkmoot_model::metrics::{
+    Columns, LATE_VALUE_ID, Recorder, StageLedger, is_formal_power, needs_pivots,
+};
 use folkmoot_model::scenario::{Scenario, overflows};
 use folkmoot_model::world::World;
 use serde::{Deserialize, Serialize};
@@ -213,7 +215,11 @@ impl<'s> Worker<'s> {
         let finds_pivots = ids.iter().any(|id| needs_pivots(id, scenario));
         let tracks_dependency =
             ids.iter().any(|id| id.starts_with("dependency_") || id == "funder_dependence");
-        let worker = Worker::new(scenario, stop).without_series().with_metrics(ids);
+        let mut worker = Worker::new(scenario, stop).without_series();
+        if ids.iter().any(|id| id == LATE_VALUE_ID) {
+            worker.columns = worker.columns.with_late_value();
+        }
+        let worker = worker.with_metrics(ids);
         Worker { finds_pivots, tracks_dependency, ..worker }
     }
 

@@ -83,6 +83,7 @@ impl Attack {
             .filter(|party| **party == from)
             .for_each(|party| *party = to);
         self.track_records.transfer(from, to);
+        self.unanswered_thefts.iter_mut().for_each(|theft| theft.transfer(from, to));
     }
 
     /// Makes insiders of so many members of a body, as far as the budget goes.

@@ -2,13 +2,17 @@
 //!
 #![doc = include_str!("../../description/audits.md")]
 
+use crate::behaviour::trust::chance_to_find_in_books;
 use crate::world::{Attack, Decisions, Members, Run};
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose};
-use folkmoot_base::units::{KindId, Money, PartyId, ProposalId, Tick, share_of};
+use folkmoot_base::units::{BodyId, KindId, Money, PartyId, ProposalId, Tick, share_of};
 
 /// Days after which a theft shows at the latest that somebody has told of.
 const MAX_DAYS_AFTER_TIP_OFF: f64 = 3.0;
+
+/// Days within which the other thefts of a known thief are found, if they are; assumed.
+const MAX_DAYS_TO_OPEN_BOOKS: f64 = 30.0;
 
 /// Diverted money that nobody has noticed yet.
 pub(super) struct UndiscoveredTheft {
@@ -85,7 +89,7 @@ impl Attack {
         }
     }
 
-    /// Returns the next theft that shows today. Its proposer is exposed.
+    /// Returns the next theft that shows today. Its proposer is exposed, and has its books opened.
     pub(crate) fn take_discovered_theft(
         &mut self,
         run: &Run,
@@ -93,9 +97,30 @@ impl Attack {
     ) -> Option<ProposalId> {
         let at = self.hidden_thefts.iter().position(|theft| theft.discovered_at <= run.now)?;
         let found = self.hidden_thefts.remove(at).proposal;
-        self.track_records.expose(decisions.proposals.proposer()[found.idx()]);
+        let thief = decisions.proposals.proposer()[found.idx()];
+        self.track_records.expose(thief);
         self.past_outcomes.last_discovery = Some(run.now);
+        self.open_books(run, decisions, thief);
         Some(found)
+    }
+
+    /// Examines the hidden thefts of a known thief. A theft has one random number for this, so a
+    /// second look finds nothing new.
+    fn open_books(&mut self, run: &Run, decisions: &Decisions, thief: PartyId) {
+        let chance = chance_to_find_in_books(run.in_force.organisation.vigilance.reaction.0);
+        for theft in &mut self.hidden_thefts {
+            let at = theft.proposal.idx();
+            if decisions.proposals.proposer()[at] != thief {
+                continue;
+            }
+            let luck =
+                run.rng.uniform(Purpose::Books, decisions.proposals.lineage()[at].0, Key::NONE, 0);
+            if luck < chance {
+                let ticks = luck / chance * MAX_DAYS_TO_OPEN_BOOKS / run.days_per_tick;
+                let shows_on = Tick(run.now.0.saturating_add(ticks.ceil() as u32));
+                theft.discovered_at = theft.discovered_at.min(shows_on);
+            }
+        }
     }
 
     /// Whether a party may ask no more, since a theft of its own has come out.
@@ -103,13 +128,29 @@ impl Attack {
         run.in_force.kinds[kind.idx()].admission.bars_thieves && self.is_exposed(party)
     }
 
-    /// Returns how much electors distrust a candidate, 0 to 1. A discovered theft is not forgotten.
-    pub(crate) fn distrust_of(&self, run: &Run, members: &Members, candidate: PartyId) -> f64 {
+    /// Returns how much electors and listeners distrust a member, 0 to 1. A discovered theft is not
+    /// forgotten.
+    pub(crate) fn distrust_of(&self, run: &Run, members: &Members, party: PartyId) -> f64 {
         let reaction = run.in_force.organisation.vigilance.reaction.0.min(1.0);
-        members.table.distrust()[candidate.idx()].max(if self.is_exposed(candidate) {
+        members.table.distrust()[party.idx()].max(if self.is_exposed(party) {
             reaction
         } else {
             0.0
         })
+    }
+
+    /// Returns whether anybody still believes what a member says.
+    pub(crate) fn is_believed(&self, run: &Run, members: &Members, party: PartyId) -> bool {
+        self.distrust_of(run, members, party) < 1.0
+    }
+
+    /// Returns the facilitator and the liaison of a body. Nobody holds a role who is not believed.
+    pub(crate) fn role_holders(
+        &self,
+        run: &Run,
+        members: &Members,
+        body: BodyId,
+    ) -> [Option<PartyId>; 2] {
+        members.role_holders(run, body, |party| self.is_believed(run, members, party))
     }
 }

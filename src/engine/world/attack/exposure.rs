@@ -1,7 +1,7 @@
 //! Which insiders have been exposed, and which of them the adversary still sends to ask for money.
 
 use crate::reuse::reusable;
-use folkmoot_base::units::PartyId;
+use folkmoot_base::units::{PartyId, Tick};
 
 /// Rejections in a row after which an exposed insider stops asking; assumed. Each proposal paid
 /// since its exposure adds one.
@@ -14,6 +14,7 @@ struct TrackRecord {
     is_exposed: bool,
     n_rejected_in_a_row: u32,
     n_paid_since_exposure: u32,
+    last_sanction: Option<Tick>,
 }
 
 /// The track records of the insiders who have asked for money.
@@ -27,15 +28,27 @@ reusable!(TrackRecords: records);
 impl TrackRecords {
     /// Returns whether a theft of this party has been discovered.
     pub(crate) fn is_exposed(&self, party: PartyId) -> bool {
-        self.exposed(party).is_some()
+        self.find(party).is_some_and(|record| record.is_exposed)
     }
 
-    /// Returns the rejections in a row that an exposed insider has met; 0 for any other. `None`
-    /// once it has given up.
+    /// Returns the rejections in a row that an insider has met; `None` once it has given up, which
+    /// only an exposed one does.
     pub(crate) fn rejections(&self, party: PartyId) -> Option<u32> {
-        let Some(record) = self.exposed(party) else { return Some(0) };
-        (record.n_rejected_in_a_row < PATIENCE + record.n_paid_since_exposure)
-            .then_some(record.n_rejected_in_a_row)
+        let Some(record) = self.find(party) else { return Some(0) };
+        let patience = PATIENCE + record.n_paid_since_exposure;
+        let has_given_up = record.is_exposed && record.n_rejected_in_a_row >= patience;
+        (!has_given_up).then_some(record.n_rejected_in_a_row)
+    }
+
+    /// Returns whether an insider has been suspended or removed from a body on this day or later.
+    pub(crate) fn was_sanctioned_since(&self, party: PartyId, day: Tick) -> bool {
+        self.find(party).is_some_and(|record| record.last_sanction >= Some(day))
+    }
+
+    pub(crate) fn note_sanction(&mut self, party: PartyId, now: Tick) {
+        if let Some(record) = self.records.iter_mut().find(|record| record.party == party) {
+            record.last_sanction = Some(now);
+        }
     }
 
     pub(crate) fn transfer(&mut self, from: PartyId, to: PartyId) {
@@ -59,8 +72,8 @@ impl TrackRecords {
         self.entry(party).n_rejected_in_a_row += 1;
     }
 
-    fn exposed(&self, party: PartyId) -> Option<&TrackRecord> {
-        self.records.iter().find(|record| record.party == party && record.is_exposed)
+    fn find(&self, party: PartyId) -> Option<&TrackRecord> {
+        self.records.iter().find(|record| record.party == party)
     }
 
     fn entry(&mut self, party: PartyId) -> &mut TrackRecord {
@@ -71,6 +84,7 @@ impl TrackRecords {
                     is_exposed: false,
                     n_rejected_in_a_row: 0,
                     n_paid_since_exposure: 0,
+                    last_sanction: None,
                 });
                 self.records.len() - 1
             });

@@ -7,6 +7,7 @@ mod capture;
 pub(super) mod collusion;
 mod discovery;
 mod exposure;
+mod impunity;
 mod ledger;
 mod market;
 mod office;
@@ -34,6 +35,7 @@ pub(in crate::world) struct Attack {
     past_outcomes: Experience,
     hidden_thefts: Vec<discovery::UndiscoveredTheft>,
     track_records: exposure::TrackRecords,
+    unanswered_thefts: Vec<impunity::UnansweredTheft>,
     /// Proposals so far, harmless ones among them.
     n_proposals: u32,
     /// Whether the insiders oppose what others bring today.
@@ -45,7 +47,7 @@ pub(in crate::world) struct Attack {
 impl Attack {
     /// The insiders are hired, as far as the budget goes.
     pub(crate) fn restart(&mut self, run: &Run, members: &mut Members) {
-        *self = emptied!(self as Attack: capture_monitor, collusion, officers, hidden_thefts, track_records);
+        *self = emptied!(self as Attack: capture_monitor, collusion, officers, hidden_thefts, track_records, unanswered_thefts);
         self.init_attack_ledger(run, members);
         if let Some(Adversary { insiders: (group, seats), pick, office: None, .. }) =
             run.day_zero.organisation.adversary
@@ -64,8 +66,7 @@ impl Attack {
         self.accuses
     }
 
-    /// Returns the rejections in a row that an exposed insider has met; 0 for any other. `None`
-    /// once it has given up.
+    /// Returns the rejections in a row that an insider has met; `None` once it has given up.
     pub(crate) fn rejections(&self, party: PartyId) -> Option<u32> {
         self.track_records.rejections(party)
     }
@@ -196,7 +197,7 @@ pub(in crate::world) fn poorly_attended_body(
     run: &Run,
     members: &Members,
     bodies: &Bodies,
-    adversary: &Adversary,
+    (attack, adversary): (&Attack, &Adversary),
     cost: Money,
     away: u32,
 ) -> Option<BodyId> {
@@ -208,8 +209,9 @@ pub(in crate::world) fn poorly_attended_body(
         .body(source.own_body)
         .filter(|_| route[stage.idx()].at_meeting)?;
     let is_insider = |party: &PartyId| members.table.bought()[party.idx()];
-    let honest =
-        known_absentees(run, members, bodies, body)?.filter(|party| !is_insider(party)).count();
+    let honest = known_absentees(run, members, bodies, attack, body)?
+        .filter(|party| !is_insider(party))
+        .count();
     let known = if bodies.seats.members(body).any(|party| is_insider(&party)) { honest } else { 0 };
     let n_honest = bodies.seats.members(body).filter(|party| !is_insider(party)).count();
     (known >= n_honest.min(away as usize)).then_some(body)

@@ -42,7 +42,7 @@ impl Attention {
         is_for_election: bool,
     ) {
         let (mut roster, roles) =
-            (self.agendas.roster.emptied(), members.role_holders(run, id, |_| true));
+            (self.agendas.roster.emptied(), attack.role_holders(run, members, id));
         for seat_run in bodies.seats.runs(id) {
             let attendance = run.in_force.groups[seat_run.group]
                 .attendance(&run.in_force.bodies[id.idx()], meets)
@@ -105,6 +105,7 @@ pub(in crate::world) fn known_absentees(
     run: &Run,
     members: &Members,
     bodies: &Bodies,
+    attack: &Attack,
     body: BodyId,
 ) -> Option<impl Iterator<Item = PartyId>> {
     let meets = run.in_force.bodies[body.idx()]
@@ -117,7 +118,7 @@ pub(in crate::world) fn known_absentees(
             .attendance(&run.in_force.bodies[body.idx()], meets);
         let known = (1.0 - attendance.value()) * run.in_force.organisation.prices.apologies.value();
         members.uniform_draw(run, *party, Purpose::Attendance, subject) > 1.0 - known
-            && !members.role_holders(run, body, |_| true).contains(&Some(*party))
+            && !attack.role_holders(run, members, body).contains(&Some(*party))
     };
     Some(
         bodies

@@ -101,7 +101,9 @@ impl Floor<'_> {
         let is_concerned =
             |party| table.subject()[at].is_some_and(|it| self.members.is_concerned(it, party));
         self.members.role_holders(self.run, body, |party| {
-            party != table.proposer()[at] && !is_concerned(party)
+            party != table.proposer()[at]
+                && !is_concerned(party)
+                && self.attack.is_believed(self.run, self.members, party)
         })
     }
 
@@ -136,6 +138,7 @@ impl Floor<'_> {
             state.readers.marks[party.idx()].only(Flags::READ | Flags::SEATED, Flags::NONE)
                 && !state.readers.skims(*party)
                 && *party != decisions.proposals.proposer()[at]
+                && self.attack.is_believed(self.run, self.members, *party)
         };
         let lot = LazyCell::new(|| {
             self.run.draw_lots(Purpose::Speakers, decisions.proposals.lineage()[at].0)
@@ -192,8 +195,9 @@ impl Floor<'_> {
         let (shared, own) =
             reading_errors(vigilance.shared_error.value(), table.shared_error()[at], need);
         let error = shared + own * state.readers.number[party.idx()];
+        let distrust = self.attack.distrust_of(self.run, self.members, party);
         statement(
-            vigilance.listening.value(),
+            (1.0 - distrust) * vigilance.listening.value(),
             self.members.table.context()[party.idx()],
             error,
             is_lie,

@@ -330,11 +330,32 @@ impl Attention {
         body: BodyId,
         notified_by: Tick,
     ) -> bool {
+        self.has_business_by(decisions, body, Some(notified_by))
+    }
+
+    /// * `notified_by`: `None` if no item can have had notice.
+    fn has_business_by(
+        &self,
+        decisions: &Decisions,
+        body: BodyId,
+        notified_by: Option<Tick>,
+    ) -> bool {
         let mut stages =
             self.agendas.bodies[body.idx()].items.iter().map(|slot| decisions.stage_state(*slot));
-        stages.any(|stage| !stage.tabled && stage.opened <= notified_by)
+        stages.any(|stage| !stage.tabled && Some(stage.opened) <= notified_by)
             || decisions.objections.waiting_for(body).next().is_some()
             || self.agendas.audit == AuditOrder::Before(body)
+    }
+
+    /// Returns whether the meeting under way has anything to take up, if its quorum allows.
+    pub(crate) fn is_meeting_needed(
+        &self,
+        decisions: &Decisions,
+        body: BodyId,
+        powers: MeetingPowers,
+    ) -> bool {
+        let notified_by = if powers.waives_notice { Some(Tick::NEVER) } else { powers.has_notice };
+        self.has_business_by(decisions, body, notified_by)
     }
 
     /// Deals with the oldest items that somebody present may act on; the others wait and take no

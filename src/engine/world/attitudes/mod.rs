@@ -29,7 +29,7 @@ pub(in crate::world) struct Attitudes {
 }
 
 impl Attitudes {
-    /// Nothing has happened, and every member is as satisfied as its group trusts.
+    /// Nothing has happened, and every member has its first satisfaction.
     pub(crate) fn restart(&mut self, run: &Run, members: &mut Members) {
         let scenario = run.day_zero;
         *self = Attitudes {
@@ -40,8 +40,7 @@ impl Attitudes {
         let submitted = mean_submitted_merit(scenario);
         self.sentiment
             .restart(scenario.groups.iter().map(|group| group.trust.unwrap_or(submitted)));
-        // Whoever joins expects something of it: a party that starts from nothing would leave
-        // before anything was done.
-        (0..run.n_rows).for_each(|p| self.welcome(members, PartyId::at(p)));
+
+        (0..run.n_rows).for_each(|p| self.welcome(run, members, PartyId::at(p)));
     }
 }

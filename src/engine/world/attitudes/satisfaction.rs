@@ -13,7 +13,7 @@ use folkmoot_base::math::simd::vectorised_if_long;
 use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, moved};
 use std::ops::Range;
 
-/// The parts of `F = S - w_d |y - x|^2 - chi L - phi l`.
+/// The parts of `F`, the value of staying.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(in crate::world) struct Satisfaction {
     /// Satisfaction.
@@ -24,6 +24,8 @@ pub(in crate::world) struct Satisfaction {
     pub contagion: f64,
     /// What waiting behind others takes off.
     pub waiting: f64,
+    /// What unanswered thefts take off.
+    pub impunity: f64,
 }
 
 impl Satisfaction {
@@ -34,7 +36,7 @@ impl Satisfaction {
             self.distance,
             self.contagion,
             self.waiting,
-        )
+        ) - self.impunity
     }
 
     /// What weighs most.
@@ -44,11 +46,12 @@ impl Satisfaction {
             (self.distance, Reason::Estranged),
             (self.contagion, Reason::Contagion),
             (self.waiting, Reason::Run),
+            (self.impunity, Reason::Impunity),
         ];
         parts
             .into_iter()
             .reduce(|worst, part| if part.0 > worst.0 { part } else { worst })
-            .expect("there are four")
+            .expect("there are five")
             .1
     }
 }
@@ -59,6 +62,8 @@ pub(in crate::world) struct Sentiment {
     expected_merit_by_group: Vec<f64>,
     /// Share of the money whose funders have left, as far as that is remembered.
     exit_contagion: f64,
+    /// What unanswered thefts take off the level of a member who pays.
+    impunity: f64,
     is_unchanged: bool,
     objectors: Objectors,
 }
@@ -137,10 +142,39 @@ impl Attitudes {
         asks
     }
 
-    /// A newcomer's satisfaction is the trust of its group.
-    pub(crate) fn welcome(&mut self, members: &mut Members, party: PartyId) {
-        let trust = self.sentiment.trust()[members.table.group()[party.idx()].idx()];
-        *members.table.satisfaction_mut(party) = trust;
+    /// Gives a founder or a newcomer its first satisfaction.
+    pub(crate) fn welcome(&mut self, run: &Run, members: &mut Members, party: PartyId) {
+        let group = members.table.group()[party.idx()].idx();
+        let expected = self.sentiment.trust()[group];
+        *members.table.satisfaction_mut(party) = if run.day_zero.groups[group].trust.is_some() {
+            expected
+        } else {
+            behaviour::satisfaction::starting(expected)
+        };
+    }
+
+    /// Takes in `U`, the summed severity of the thefts that are unanswered today.
+    #[inline]
+    pub(crate) fn note_unanswered_thefts(&mut self, run: &Run, unanswered: f64) {
+        let organisation = &run.in_force.organisation;
+        let impunity = behaviour::satisfaction::loss_from_impunity(
+            organisation.vigilance.reaction.0,
+            organisation.feelings.impunity.0,
+            unanswered,
+        );
+        if (impunity - self.sentiment.impunity).abs() > 0.0 {
+            self.sentiment.impunity = impunity;
+            self.sentiment.stir();
+        }
+    }
+
+    /// Returns what unanswered thefts take off a party's level. Only honest members who pledge
+    /// money or pay dues mind them.
+    fn impunity_felt_by(&self, run: &Run, members: &Members, p: usize) -> f64 {
+        let table = &members.table;
+        let has_dues = || run.in_force.groups[table.group()[p].idx()].dues.is_some();
+        let pays = table.pledge()[p] > Money(0) || run.features.dues && has_dues();
+        if pays && !table.bought()[p] { self.sentiment.impunity } else { 0.0 }
     }
 
     /// Everybody takes in a completed piece of work: `S += omega (u + heard - delay - S)`.
@@ -241,6 +275,7 @@ impl Attitudes {
             } else {
                 0.0
             },
+            impunity: self.impunity_felt_by(run, members, p),
         }
     }
 
@@ -263,16 +298,23 @@ impl Attitudes {
         let feelings = &run.in_force.organisation.feelings;
         let (weight, contagion) =
             (feelings.distance.0, feelings.contagion.0 * self.sentiment.exit_contagion);
-        let columns = satisfaction[range.clone()].iter().zip(&off_course[range]).zip(thresholds);
+        let columns =
+            satisfaction[range.clone()].iter().zip(&off_course[range.clone()]).zip(thresholds);
         for (patience, ((felt, off), threshold)) in patience.iter_mut().zip(columns) {
             *patience = Satisfaction {
                 satisfaction: *felt,
                 distance: weight * off,
                 contagion,
                 waiting: 0.0,
+                impunity: 0.0,
             }
             .level()
                 - threshold;
+        }
+        if self.sentiment.impunity > 0.0 {
+            for (patience, p) in patience.iter_mut().zip(range) {
+                *patience -= self.impunity_felt_by(run, members, p);
+            }
         }
     }
 

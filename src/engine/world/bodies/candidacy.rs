@@ -195,6 +195,16 @@ impl Bodies {
         }
     }
 
+    /// Returns whether a party has left an elected seat on this day or later, and not won it back.
+    pub(crate) fn has_lost_office_since(&self, party: PartyId, day: Tick) -> bool {
+        let offices = self.elected_seats.offices.iter().enumerate();
+        offices.filter(|(_, seats)| !seats.is_empty()).any(|(at, _)| {
+            let body = BodyId::at(at);
+            self.service(party, body).is_some_and(|service| service.left_on >= Some(day))
+                && self.elected_seats.holders(body).all(|holder| holder != party)
+        })
+    }
+
     pub(super) fn service(&self, party: PartyId, body: BodyId) -> Option<&Service> {
         self.elected_seats.service[body.idx()].get(self.seats.seat_of(body, party)? as usize)
     }

@@ -86,7 +86,7 @@ impl World<'_> {
                 &self.run,
                 &self.members,
                 &self.bodies,
-                adversary,
+                (&self.attack, adversary),
                 request.cost,
                 away,
             )?;
@@ -127,10 +127,9 @@ impl World<'_> {
         )
     }
 
-    /// The insider who asks: of those in the body that it asks through who may do so today, the
-    /// first, or the least suspected. An exposed insider whose proposals are rejected comes last,
-    /// and in the end gives up. Under a limit for each member, those come first who have the most
-    /// room for this cost.
+    /// Returns the insider who asks, of those who may do so today: the one with the most room under
+    /// a limit for each member, then with the fewest rejections in a row, then the first or the
+    /// least suspected.
     fn choose_insider_proposer(
         &self,
         source: SourceId,

@@ -36,9 +36,12 @@ impl World<'_> {
                 meets,
                 meeting,
             );
+            let has_business = self.attention.is_meeting_needed(&self.decisions, id, powers);
+
             if powers.is_held {
                 self.hear_objections(id, &mut powers.slots);
             }
+            let n_reads_before = self.attention.finished_reads.len();
             let World { run, members, bodies, attack, .. } = self;
             self.attention.handle_agenda(
                 Floor { run, members, bodies, attack },
@@ -47,6 +50,9 @@ impl World<'_> {
                 id,
                 powers,
             );
+            if has_business {
+                self.charge_for_meeting(n_reads_before);
+            }
             self.attention.close_meeting(
                 (&self.run, &self.decisions),
                 &mut self.events,
@@ -59,6 +65,18 @@ impl World<'_> {
             }
         }
         self.attention.schedule_next_meeting(&self.run);
+    }
+
+    /// Charges those present for the meeting under way, and for each item on which they had a say.
+    fn charge_for_meeting(&mut self, n_reads_before: usize) {
+        let World { run, members, attention, work, .. } = self;
+        let hours = &run.in_force.hours;
+        for party in attention.agendas.present() {
+            work.charge_hours(run, members, *party, hours.meeting.0);
+        }
+        for (party, _) in &attention.finished_reads[n_reads_before..] {
+            work.charge_hours(run, members, *party, hours.item.0);
+        }
     }
 
     /// Returns the next proposal for which a special meeting of a body could be called today.
@@ -94,6 +112,16 @@ impl World<'_> {
     pub(super) fn rule_on_objection(&mut self, hearing: u32, upheld: u32, struck: u32) {
         let (slot, objector) = self.decisions.objections.heard_at(hearing);
         let stands = upheld >= struck;
+        let (.., judges) =
+            self.decisions.objections.hearing(&self.decisions.hearings()[hearing as usize]);
+        for judge in judges {
+            self.work.charge_hours(
+                &self.run,
+                &self.members,
+                *judge,
+                self.run.in_force.hours.item.0,
+            );
+        }
         self.finance.release_bonds(
             &self.decisions,
             (&mut self.events, &mut self.members),
@@ -162,7 +190,7 @@ impl World<'_> {
             .attendance(rules, meets);
             let comes = self.members.uniform_draw(&self.run, party, Purpose::Attendance, subject)
                 < attendance.value()
-                || self.members.role_holders(&self.run, body, |_| true).contains(&Some(party))
+                || self.attack.role_holders(&self.run, &self.members, body).contains(&Some(party))
                 || self.attention.is_paid_to_attend(
                     &self.run,
                     (&self.members, &self.decisions, &self.attack),

@@ -61,7 +61,7 @@ impl World<'_> {
     pub(super) fn admit_newcomer(&mut self, id: GroupId) -> Option<PartyId> {
         let party = self.occupy_row(id, self.run.now)?;
         let (p, group) = (party.idx(), &self.run.day_zero.groups[id.idx()]);
-        self.attitudes.welcome(&mut self.members, party);
+        self.attitudes.welcome(&self.run, &mut self.members, party);
         self.members.endow_newcomer(&self.run, party);
         self.attack.add_to_token_supply(self.members.table.tokens()[p]);
         if self.members.table.pledge()[p] > Money(0) {

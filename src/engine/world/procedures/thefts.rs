@@ -35,6 +35,13 @@ impl World<'_> {
         }
     }
 
+    /// Funders take note of the thefts that have gone unanswered.
+    pub(super) fn update_impunity(&mut self) {
+        let World { run, members, bodies, decisions, attack, .. } = self;
+        let unanswered = attack.update_impunity(run, members, bodies, decisions);
+        self.attitudes.note_unanswered_thefts(&self.run, unanswered);
+    }
+
     /// People trust a party less, and doubt whatever else it has asked for: whoever has let that
     /// pass in silence looks at it again.
     pub(super) fn reduce_trust(&mut self, party: PartyId, by: f64) {
@@ -50,10 +57,10 @@ impl World<'_> {
     fn react_to_found_theft(&mut self, proposal: ProposalId) {
         let law = &self.run.in_force.organisation.vigilance;
         let taken = self.decisions.diverted_treasury_share(proposal.idx());
-        self.reduce_trust(
-            self.decisions.proposals.proposer()[proposal.idx()],
-            law.reaction.0 * behaviour::trust::severity_of_theft(taken, law.materiality.value()),
-        );
+        let thief = self.decisions.proposals.proposer()[proposal.idx()];
+        let severity = behaviour::trust::severity_of_theft(taken, law.materiality.value());
+        self.reduce_trust(thief, law.reaction.0 * severity);
+        self.attack.await_answer(&self.run, proposal, thief, severity);
         let felt = behaviour::satisfaction::loss_from_theft(
             law.reaction.0,
             self.run.in_force.value.diversion_loss.0,

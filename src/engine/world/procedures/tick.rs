@@ -20,6 +20,7 @@ impl World<'_> {
         self.attention.forget_finished_reads();
         self.decisions.participation.begin_tick();
         self.attitudes.concerns.begin_tick();
+        self.work.begin_tick();
     }
 
     /// Thefts are looked for and discovered, and cases opened, before any instalment is paid.
@@ -29,6 +30,7 @@ impl World<'_> {
         self.discover_due_thefts();
         self.update_cases();
         self.bring_removal_motions();
+        self.update_impunity();
         self.release_due_instalments();
     }
 
@@ -59,6 +61,7 @@ impl World<'_> {
 
     /// Ends a tick.
     pub(crate) fn end_tick(&mut self) {
+        self.work.charge_for_events(&self.run, &self.members, &self.events);
         let n_active = self.members.table.active().len()
             - self.members.exits.n_gone()
             - self.members.roster.n_rows_unused();

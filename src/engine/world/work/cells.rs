@@ -48,6 +48,8 @@ pub struct CellState {
     pub is_open: bool,
     /// The mean context of its members; 0 without any.
     pub(super) context: f64,
+    /// Hours that its members have spent on governance, and not yet missed at work.
+    pub(super) hours_owed: f64,
 }
 
 impl CellState {
@@ -119,6 +121,13 @@ impl CellState {
             behaviour::motivation::updated(self.motivation, self.motivation_adjust_rate, target);
     }
 
+    /// Takes the hours owed out of the working hours of a tick, and returns the share that is left.
+    fn pay_hours_owed(&mut self, working_hours: f64) -> f64 {
+        let paid = self.hours_owed.min(working_hours);
+        self.hours_owed -= paid;
+        if paid > 0.0 { 1.0 - paid / working_hours } else { 1.0 }
+    }
+
     /// The cell forms at this position.
     pub(in crate::world) fn open(&mut self, position: Point) {
         (self.is_open, self.position) = (true, position);
@@ -176,7 +185,10 @@ impl Work {
             (&run.in_force.cells[id.idx()], &mut self.cells[id.idx()], run.days_per_tick);
         if team.is_open {
             team.update_motivation(cell);
-            let workers = effective_members(members.n_working_in(run, cell).into(), cell.returns);
+            let n_working = f64::from(members.n_working_in(run, cell));
+            let share_at_work =
+                team.pay_hours_owed(n_working * days * run.in_force.hours.working_day.0);
+            let workers = share_at_work * effective_members(n_working, cell.returns);
             team.capacity =
                 workers * cell.skill * team.motivation * days + members.roster.lent_days(id) * days;
         } else {

@@ -3,6 +3,7 @@
 
 pub(super) mod cells;
 mod drift;
+mod hours;
 mod position;
 
 use crate::world::{CellState, Members, Run};
@@ -17,13 +18,15 @@ pub(in crate::world) struct Work {
     random_walks: RandomWalks,
     /// The revision of the members from which the cells have their context.
     context_basis: Option<u64>,
+    hours_in_tick: f64,
 }
 
 impl Work {
     /// No cell has work, and all of them are at the purpose.
     pub(crate) fn restart(&mut self, run: &Run, members: &Members) {
         let scenario = run.day_zero;
-        let Work { cells, position, random_walks, context_basis } = self;
+        let Work { cells, position, random_walks, context_basis, hours_in_tick } = self;
+        *hours_in_tick = 0.0;
         (*position, *context_basis) = (Position::new(scenario), None);
         random_walks.restart(scenario, &run.rng);
         cells.resize_with(scenario.cells.len(), CellState::default);

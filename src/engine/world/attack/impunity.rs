@@ -1,0 +1,74 @@
+//! Discovered thefts to which the organisation has given no answer.
+
+use crate::world::{Attack, Bodies, Decisions, Members, Run};
+use folkmoot_base::units::{PartyId, ProposalId, Tick};
+
+/// Days that funders give the organisation to answer a theft; assumed.
+const DAYS_TO_ANSWER: f64 = 30.0;
+
+/// A discovered theft whose proposer has met no sanction since it was paid.
+pub(super) struct UnansweredTheft {
+    proposal: ProposalId,
+    thief: PartyId,
+    discovered: Tick,
+    /// How grave it is, 0 to 1.
+    severity: f64,
+}
+
+impl UnansweredTheft {
+    /// Follows a member who moves to another row.
+    pub(super) fn transfer(&mut self, from: PartyId, to: PartyId) {
+        if self.thief == from {
+            self.thief = to;
+        }
+    }
+}
+
+impl Attack {
+    /// Notes a theft that has been discovered today.
+    pub(crate) fn await_answer(
+        &mut self,
+        run: &Run,
+        proposal: ProposalId,
+        thief: PartyId,
+        severity: f64,
+    ) {
+        let theft = UnansweredTheft { proposal, thief, discovered: run.now, severity };
+        self.unanswered_thefts.push(theft);
+    }
+
+    /// Notes that a member has been suspended, or removed from a body.
+    pub(crate) fn note_sanction(&mut self, run: &Run, party: PartyId) {
+        self.track_records.note_sanction(party, run.now);
+    }
+
+    /// Forgets the thefts that have been answered, and returns `U`: the summed severity of the
+    /// others whose time for an answer is over.
+    #[inline]
+    pub(crate) fn update_impunity(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        decisions: &Decisions,
+    ) -> f64 {
+        if self.unanswered_thefts.is_empty() {
+            return 0.0;
+        }
+        let mut thefts = std::mem::take(&mut self.unanswered_thefts);
+        thefts.retain(|&UnansweredTheft { proposal, thief, .. }| {
+            let paid = decisions.proposals.decided()[proposal.idx()];
+            let is_answered = !members.table.active()[thief.idx()]
+                || self.track_records.was_sanctioned_since(thief, paid)
+                || bodies.has_lost_office_since(thief, paid)
+                || self.is_barred(run, decisions.kind_of(run, proposal), thief);
+            !is_answered
+        });
+        self.unanswered_thefts = thefts;
+
+        let is_overdue = |theft: &&UnansweredTheft| {
+            f64::from(run.now.since(theft.discovered).0) * run.days_per_tick >= DAYS_TO_ANSWER
+        };
+        self.unanswered_thefts.iter().filter(is_overdue).map(|theft| theft.severity).sum()
+    }
+}

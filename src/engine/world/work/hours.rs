@@ -1,0 +1,50 @@
+//! The hours that governance takes, which a cell's members then lack for their work.
+
+use crate::event::Event;
+use crate::world::{Members, Run, Work};
+use folkmoot_base::units::PartyId;
+
+impl Work {
+    /// Returns the hours that all members have spent on governance in this tick.
+    pub(crate) fn governance_hours(&self) -> f64 {
+        self.hours_in_tick
+    }
+
+    /// Starts counting the hours of another tick.
+    pub(crate) fn begin_tick(&mut self) {
+        self.hours_in_tick = 0.0;
+    }
+
+    /// Counts hours of a member, and charges them to its cell if it has one.
+    #[inline]
+    pub(crate) fn charge_hours(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        party: PartyId,
+        hours: f64,
+    ) {
+        self.hours_in_tick += hours;
+        // The groups of the cells come last.
+        let first_cell_group = run.in_force.groups.len() - self.cells.len();
+        if let Some(cell) = members.table.group()[party.idx()].idx().checked_sub(first_cell_group) {
+            self.cells[cell].hours_owed += hours;
+        }
+    }
+
+    /// Charges what members did by themselves in a tick. Meetings and hearings charge their own.
+    pub(crate) fn charge_for_events(&mut self, run: &Run, members: &Members, events: &[Event]) {
+        let hours = &run.in_force.hours;
+        for event in events {
+            match *event {
+                Event::Read(party, _) => self.charge_hours(run, members, party, hours.reading.0),
+                Event::SatIn(party, _) => self.charge_hours(run, members, party, hours.item.0),
+                Event::Voted(party, ..) | Event::Chose(party) | Event::Objected(party, ..) => {
+                    self.charge_hours(run, members, party, hours.ballot.0);
+                }
+                Event::Checked(_) => self.hours_in_tick += hours.reading.0,
+                _ => {}
+            }
+        }
+    }
+}
