@@ -95,9 +95,6 @@ impl Flow {
 
     /// Returns whether somebody is there to have the idea, and to do the work.
     pub(crate) fn is_open(&self, world: &World) -> bool {
-        let source = &world.rules().sources[self.source.idx()];
-        let has_workers = source.cell().is_none_or(|cell| world.teams()[cell.idx()].is_open);
-        has_workers
-            && world.seats().members(source.body).any(|party| world.parties().active()[party.idx()])
+        world.has_proposers(&world.rules().sources[self.source.idx()])
     }
 }

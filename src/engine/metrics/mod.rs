@@ -30,6 +30,7 @@ mod record;
 mod role_counts;
 mod roll;
 mod stages;
+mod standstill;
 mod throughput;
 mod timeline;
 mod treasury;

@@ -1,12 +1,11 @@
 //! Metrics of money, exit and trust: how long funds last, who withdraws them, and satisfaction.
 
+use super::standstill::is_at_standstill;
 use super::{Better, Metric, Recorder, Topic, Unit, Value};
 use folkmoot_base::units::{Tick, share_of};
 
-/// Days within which departures count as one run, and within which a living organisation decides
-/// something.
+/// Days within which departures count as one run.
 const MASS_EXIT_DAYS: f64 = 30.0;
-const INACTIVITY_DAYS: f64 = 90.0;
 
 /// Money that lasts for this share of a run has lasted: an organisation may plan to spend its grant
 /// by the last day.
@@ -103,11 +102,11 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::YesNo,
         better: Better::Up,
         is_headline: true,
-        definition: "Whether the money lasted for nine tenths of the run, and the organisation ended with members, a decision in \
-                     the last 90 days and at least one route that was not locked.",
+        definition: "Whether the money lasted for nine tenths of the run, and the organisation ended with members, not at a \
+                     standstill, and with at least one route that was not locked.",
         value: Value::OfRun(|r| {
             Some(f64::from(
-                !(ran_out_early(r) || has_no_members(r) || has_no_recent_decision(r) || r.locked.1),
+                !(ran_out_early(r) || has_no_members(r) || is_at_standstill(r) || r.locked.1),
             ))
         }),
         ..METRIC_DEFAULTS
@@ -142,8 +141,9 @@ pub(crate) const MISSING: &[Metric] = &[
         name: "ended without decisions",
         unit: Unit::YesNo,
         better: Better::Down,
-        definition: "Whether nothing was decided in the last 90 days.",
-        value: Value::OfRun(|r| Some(f64::from(has_no_recent_decision(r)))),
+        definition: "Whether it ended at a standstill: nothing was decided in the last 90 days, and either business was overdue \
+                     or nobody could bring any. Waiting for a regular meeting or a window is no standstill.",
+        value: Value::OfRun(|r| Some(f64::from(is_at_standstill(r)))),
         ..METRIC_DEFAULTS
     },
     Metric {
@@ -151,9 +151,10 @@ pub(crate) const MISSING: &[Metric] = &[
         name: "ended with a locked stage",
         unit: Unit::YesNo,
         better: Better::Down,
-        definition: "Whether some stage could pass nothing at the end, even if all its remaining members agreed.",
+        definition: "Whether some stage could pass nothing at the end, even if all its remaining members agreed, and no election \
+                     or end of a suspension could refill it.",
         source: "guides: decision bottlenecks",
-        value: Value::OfRun(|r| Some(f64::from(r.locked.0))),
+        value: Value::OfRun(|r| Some(f64::from(r.impasse.has_lasting_lock))),
         ..METRIC_DEFAULTS
     },
 ];
@@ -164,10 +165,6 @@ fn ran_out_early(r: &Recorder) -> bool {
 
 fn has_no_members(r: &Recorder) -> bool {
     r.society.satisfaction.is_none()
-}
-
-fn has_no_recent_decision(r: &Recorder) -> bool {
-    r.decided_lately(INACTIVITY_DAYS).next().is_none()
 }
 
 fn runway_days(r: &Recorder) -> Option<f64> {

@@ -9,6 +9,7 @@ use super::formal_power_record::FormalPowerRecord;
 use super::funding::FundingRecord;
 use super::quorum::QuorumRecord;
 use super::role_counts::tells_parts;
+use super::standstill::Impasse;
 use super::{Groups, History, MemberRecord, Pull, Weights, is_formal_power};
 use crate::event::Event;
 use crate::reuse::ReusableBuffer;
@@ -42,6 +43,7 @@ pub struct Recorder<'s> {
     n_automatic_rejections: u32,
     /// Whether locked stages stop some proposals now, and whether they stop all.
     pub locked: (bool, bool),
+    pub(super) impasse: Impasse,
     /// People and money.
     pub society: MemberRecord,
     pub(super) funding: FundingRecord,
@@ -164,6 +166,7 @@ impl<'s> Recorder<'s> {
             n_decisions_of: vec![0; scenario.kinds.len()],
             n_automatic_rejections: 0,
             locked: (false, false),
+            impasse: Impasse::default(),
             society: MemberRecord::default(),
             funding: FundingRecord::default(),
             quorums: QuorumRecord::new(scenario.bodies.len()),
@@ -218,6 +221,7 @@ impl<'s> Recorder<'s> {
         {
             if self.detail.every_date || self.now.0 >= self.scenario.horizon.0 {
                 self.locked = world.locked();
+                self.impasse = Impasse::of(world);
                 self.society.take_stock(world, counts);
                 self.groups.take_stock(world, counts);
             } else {
@@ -364,9 +368,12 @@ impl<'s> Recorder<'s> {
     /// The proposals that shares count: submitted after the warm-up, and early enough for the
     /// longest way through their route. Otherwise a slow constitution would look safe.
     pub fn settled(&self) -> impl Iterator<Item = &History> {
-        self.after_warm_up().filter(|history| {
-            history.submitted + self.max_route_ticks_by_kind[history.kind.idx()] <= self.now
-        })
+        self.after_warm_up().filter(|history| self.is_past_route(history))
+    }
+
+    /// Returns whether a proposal has had the time for the longest way through its route.
+    pub(super) fn is_past_route(&self, history: &History) -> bool {
+        history.submitted + self.max_route_ticks_by_kind[history.kind.idx()] <= self.now
     }
 
     /// Decisions after the warm-up.

@@ -42,6 +42,10 @@ impl Scenario {
     fn max_stage_duration(&self, stage: &Stage) -> Ticks {
         let meeting = match stage.decider {
             Decider::Body(body) if stage.at_meeting => self.longest_wait_for_meeting(body),
+            Decider::OwnCell if stage.at_meeting => {
+                let waits = self.cells.iter().map(|cell| self.longest_wait_for_meeting(cell.body));
+                waits.max().unwrap_or_default()
+            }
             Decider::Body(_) | Decider::OwnCell | Decider::Nobody => Ticks(0),
         };
         let once = stage

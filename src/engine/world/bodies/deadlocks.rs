@@ -7,6 +7,14 @@ use crate::world::{Bodies, Members, Run};
 use folkmoot_base::rules::{Count, Ending, Facts, Next, Side, Stage};
 use folkmoot_base::units::{BodyId, Money, PartyId, SourceId, StageId, Ticks};
 
+/// Which proposals the locked stages stop.
+#[derive(Default)]
+pub(in crate::world) struct Locks {
+    pub some: bool,
+    pub some_for_good: bool,
+    pub all_for_good: bool,
+}
+
 /// Which stages are locked.
 #[derive(Default)]
 pub(in crate::world) struct Deadlocks {
@@ -162,13 +170,12 @@ impl Bodies {
                 && self.seats.numbered_chairs(body).any(is_candidate)
     }
 
-    /// Returns whether locked stages stop some proposals, and whether they stop all for good. Only
-    /// sources that still have a proposer count.
-    pub(crate) fn locked(&self, run: &Run, members: &Members) -> (bool, bool) {
+    /// Returns which proposals the locked stages stop. Only sources that still have a proposer count.
+    pub(crate) fn locks(&self, run: &Run, members: &Members) -> Locks {
         if !self.deadlocks.is_locked_by_row.contains(&true) {
-            return (false, false);
+            return Locks::default();
         }
-        let (mut some, mut all) = (false, true);
+        let (mut some, mut some_for_good, mut all) = (false, false, true);
         for (at, source) in run.in_force.sources.iter().enumerate() {
             if source.is_motion
                 || is_dormant(run, members, source)
@@ -187,6 +194,7 @@ impl Bodies {
                     .body(source.own_body)
                     .is_some_and(|body| self.can_refill_seat(run, members, body))
             });
+            some_for_good |= lasting.clone().next().is_some();
             // The route of a proposal changes only at the bounds of the guards.
             let bounds = route
                 .iter()
@@ -198,7 +206,7 @@ impl Bodies {
                 .all(|stage| stage.optional.is_none() || stage.on_pass == Next::Continue);
             all &= costs.all(|cost| lasting.clone().any(|(_, stage)| stage.guard.holds(cost)));
         }
-        (some, some && all)
+        Locks { some, some_for_good, all_for_good: some && all }
     }
 }
 
