@@ -9,6 +9,7 @@ mod autonomy;
 mod blockers;
 mod by_group;
 mod by_kind;
+mod by_money;
 mod capture;
 mod column_families;
 mod controls_in_use;
@@ -293,6 +294,7 @@ pub fn all() -> impl Iterator<Item = &'static Metric> {
         funding::METRICS,
         quorum::METRICS,
         accountability::WRONGFUL_SANCTIONS,
+        by_money::METRICS,
     ]
     .into_iter()
     .flatten()

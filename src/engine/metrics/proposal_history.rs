@@ -38,6 +38,8 @@ pub struct History {
     pub restarted: bool,
     /// Whether some of its money is diverted if it is paid.
     pub diverts: bool,
+    /// The money that it asks to be paid, in major units; 0 for a decision that pays nothing.
+    pub asked: f64,
 }
 
 impl History {

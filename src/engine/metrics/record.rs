@@ -263,7 +263,10 @@ impl<'s> Recorder<'s> {
         match *event {
             Event::Submitted(proposal) => {
                 let (table, at) = (world.proposals(), proposal.idx());
+                let rules = self.scenario.version(table.version()[at]);
+                let pays = rules.sources[table.source()[at].idx()].pays != Pays::Nothing;
                 self.histories.push(History {
+                    asked: if pays { table.cost()[at].major() } else { 0.0 },
                     kind: world.kind_of(proposal),
                     submitted: now,
                     decided: None,

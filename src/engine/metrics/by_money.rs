@@ -1,0 +1,48 @@
+//! Metrics that weigh each request by the money that it asks for. Most organisations make many small
+//! decisions and a few large ones, and a count hides the large ones.
+
+use super::throughput::delays;
+use super::{Better, History, Metric, Recorder, Topic, Unit, Value};
+use folkmoot_base::units::share_of;
+
+/// See the module.
+pub(crate) const METRICS: &[Metric] = &[
+    Metric {
+        id: "wait_by_money_days",
+        name: "wait for a decision, by money",
+        unit: Unit::Days,
+        better: Better::Down,
+        definition: "Mean time from submission to decision of honest proposals, weighted by the money asked for; by number if \
+                     none asks for any.",
+        value: Value::OfRun(|r| mean_by_money(r, delays(r))),
+        ..Metric::with_defaults(Topic::Speed, "guides: decision bottlenecks")
+    },
+    Metric {
+        id: "good_blocked_by_money_share",
+        name: "good proposals stopped, by money",
+        unit: Unit::Share,
+        better: Better::Down,
+        definition: "Share of the money asked for by good, honest proposals that was refused or lapsed; by number if none asks \
+                     for any.",
+        value: Value::OfRun(|r| {
+            mean_by_money(r, r.settled().filter(|l| l.good()).map(|l| (l, f64::from(l.stopped()))))
+        }),
+        ..Metric::with_defaults(Topic::Errors, "guides: power imbalances")
+    },
+];
+
+/// Returns the weighted mean of a value of honest proposals. An attack must not change the weights,
+/// and the rules, not the run, say whether money counts.
+fn mean_by_money<'r>(
+    r: &Recorder,
+    values: impl Iterator<Item = (&'r History, f64)>,
+) -> Option<f64> {
+    let counts_money = crate::control::flows::asks_for_money(r.scenario);
+    let (mut sum, mut total_weight) = (0.0, 0.0);
+    for (history, value) in values.filter(|(history, _)| !history.adversary && !history.is_motion) {
+        let weight = if counts_money { history.asked } else { 1.0 };
+        sum += weight * value;
+        total_weight += weight;
+    }
+    share_of(sum, total_weight)
+}
