@@ -342,4 +342,7 @@ pub enum Event {
     AliasCreated(PartyId, PartyId),
     /// A further name is gone, because its owner has left.
     AliasClosed(PartyId),
+    /// Too few attend a meeting of a body for the quorum of this proposal's stage. Later items that
+    /// miss theirs at the same meeting have no event.
+    StageQuorumMissed(BodyId, ProposalId),
 }

@@ -144,6 +144,7 @@ pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
         let (world, venues) = (sim.world(), StageContext::staffed(scenario));
         let mut found = unreachable_outcomes::unheld(world);
         found.extend(time_limits::void_meetings(world));
+        found.extend(venues.iter().filter_map(|venue| time_limits::void_stage(world, venue)));
         let checks = [time_limits::cut_short, time_limits::outlasting, time_limits::office];
         found.extend(
             venues.iter().flat_map(|venue| checks.iter().filter_map(move |check| check(venue))),

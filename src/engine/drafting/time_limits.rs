@@ -173,7 +173,7 @@ pub(crate) fn office(venue: &StageContext) -> Option<Defect> {
 pub(crate) fn lone_attender(world: &World, venue: &StageContext) -> Option<Defect> {
     let (stage, body, seats) = (venue.stage(), venue.body()?, venue.holders(world));
     let meets = body.meets.as_ref().filter(|meets| {
-        stage.at_meeting && meets.quorum.or(stage.meeting_quorum).is_none() && seats.len() > 2
+        stage.at_meeting && meets.first_quorum_for(stage).is_none() && seats.len() > 2
     })?;
     let (_, lightest, _) = *seats.iter().min_by_key(|(.., weight)| *weight)?;
     let passes = |is_in_favour| {
@@ -190,45 +190,61 @@ pub(crate) fn lone_attender(world: &World, venue: &StageContext) -> Option<Defec
     let message = format!(
         "one member of `{name}` is the only one present at {share} of its meetings, and decides for all"
     );
-    let hint = format!("unless that is intended, write `quorum = \"2/{}\"`", seats.len());
+    let key = if stage.meeting_quorum.is_some() { "meeting_quorum" } else { "quorum" };
+    let hint = format!("unless that is intended, write `{key} = \"2/{}\"`", seats.len());
     Some(Defect::new(Flaw::DecisiveSeat, meeting_path(body, "attendance"), message, hint))
 }
 
-/// Meetings that practically never have their quorum, or only with everybody.
+/// Returns the meetings that practically never have their quorum, or only with everybody.
 pub(crate) fn void_meetings(world: &World) -> Vec<Defect> {
-    let scenario = world.scenario();
     let void = |(idx, body): (usize, &Body)| {
         let meets = body.meets.as_ref()?;
         let quorum = meets.lowest_quorum()?;
         let key = if meets.quorum == Some(quorum) { "quorum" } else { "reconvene.quorum" };
-        let present = attendance_pmf(world, BodyId::at(idx), meets);
-        let seats = present.len() as u64 - 1;
-        let needed = quorum.ceil_of(seats);
-        let (name, path, chance) =
-            (&body.name, meeting_path(body, key), present[needed as usize..].iter().sum::<f64>());
-        if chance >= RARE_EVENT_SHARE {
-            return (needed == seats && seats > 2 && quorum.num < quorum.den).then(|| {
-                let message = format!("`{quorum}` requires all {seats} members of `{name}`: a single absence prevents a meeting");
-                let hint = format!("write `quorum = \"{}/{seats}\"`, or `\"100%\"` if that is intended", seats - 1);
-                Defect::new(Flaw::RoundedThreshold, path, message, hint)
-            });
-        }
-        let fewer = present.iter().scan(0.0, |sum, mass| {
-            *sum += mass;
-            Some(*sum)
-        });
-        let usual = share_below(Ratio {
-            num: fewer.take_while(|sum| *sum <= RARE_EVENT_SHARE).count() as u64,
-            den: seats,
-        });
-        let chance = percent(chance.max(MIN_PROBABILITY));
-        let message = format!(
-            "a meeting of `{name}` needs {needed} of {seats} members: the probability that enough attend is {chance}"
-        );
-        let hint = format!("write `quorum = {usual}`, which nine meetings in ten reach");
-        Some(Defect::new(Flaw::UnmetQuorum, path, message, hint))
+        unmet_quorum(world, BodyId::at(idx), quorum, meeting_path(body, key), "quorum")
     };
-    scenario.bodies.iter().enumerate().filter_map(void).collect()
+    world.scenario().bodies.iter().enumerate().filter_map(void).collect()
+}
+
+/// Returns the same of a stage that has a quorum of its own.
+pub(crate) fn void_stage(world: &World, venue: &StageContext) -> Option<Defect> {
+    let stage = Some(venue.stage()).filter(|stage| stage.meeting_quorum.is_some())?;
+    let quorum = venue.body()?.meets.as_ref()?.quorum_for(stage)?;
+    unmet_quorum(world, venue.body_id()?, quorum, venue.path("meeting_quorum"), "meeting_quorum")
+}
+
+/// * `key`: what the hint tells the author to write.
+fn unmet_quorum(
+    world: &World,
+    id: BodyId,
+    quorum: Ratio,
+    path: String,
+    key: &str,
+) -> Option<Defect> {
+    let Body { name, meets, .. } = &world.scenario().bodies[id.idx()];
+    let present = attendance_pmf(world, id, meets.as_ref()?);
+    let seats = present.len() as u64 - 1;
+    let needed = quorum.ceil_of(seats);
+    let chance: f64 = present[needed as usize..].iter().sum();
+    if chance >= RARE_EVENT_SHARE {
+        return (needed == seats && seats > 2 && quorum.num < quorum.den).then(|| {
+            let message = format!("`{quorum}` requires all {seats} members of `{name}`: a single absence prevents a meeting");
+            let hint = format!("write `{key} = \"{}/{seats}\"`, or `\"100%\"` if that is intended", seats - 1);
+            Defect::new(Flaw::RoundedThreshold, path, message, hint)
+        });
+    }
+    let fewer = present.iter().scan(0.0, |sum, mass| {
+        *sum += mass;
+        Some(*sum)
+    });
+    let n_usual = fewer.take_while(|sum| *sum <= RARE_EVENT_SHARE).count() as u64;
+    let usual = share_below(Ratio { num: n_usual, den: seats });
+    let chance = percent(chance.max(MIN_PROBABILITY));
+    let message = format!(
+        "a meeting of `{name}` needs {needed} of {seats} members: the probability that enough attend is {chance}"
+    );
+    let hint = format!("write `{key} = {usual}`, which nine meetings in ten reach");
+    Some(Defect::new(Flaw::UnmetQuorum, path, message, hint))
 }
 
 /// The probability of each number of members at a meeting, from none to all. They come

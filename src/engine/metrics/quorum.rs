@@ -11,8 +11,8 @@ pub(crate) const METRICS: &[Metric] = &[Metric {
     name: "meetings without a quorum",
     unit: Unit::Share,
     better: Better::Down,
-    definition: "Share of a body's meetings with business that missed their quorum, for the body where it is highest; an \
-                 adjourned meeting counts once, when it is reconvened. 0 if none missed it.",
+    definition: "Share of a body's meetings with business that missed their quorum, or that of a stage, for the body where it \
+                 is highest; an adjourned meeting counts once, when it is reconvened. 0 if none missed it.",
     value: Value::OfRun(|r| Some(r.quorums.largest_missed_share())),
     ..Metric::with_defaults(Topic::Speed, "guides: quorum")
 }];
@@ -45,6 +45,10 @@ impl QuorumRecord {
                 self.sitting = is_quorate.then_some(body);
                 self.by_body[body.idx()].n_missed +=
                     u32::from(!is_quorate && world.has_business(body, world.now()));
+            }
+            Event::StageQuorumMissed(body, _) => {
+                self.sitting = None;
+                self.by_body[body.idx()].n_missed += 1;
             }
             Event::Adjourned(body, _) => {
                 let counts = &mut self.by_body[body.idx()];

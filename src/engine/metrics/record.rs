@@ -327,6 +327,7 @@ impl<'s> Recorder<'s> {
             }
             Event::Met(..)
             | Event::Adjourned(..)
+            | Event::StageQuorumMissed(..)
             | Event::Tabled(..)
             | Event::Judged(..)
             | Event::AuditOrdered(_)

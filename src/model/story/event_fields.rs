@@ -92,7 +92,9 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
             meeting_fields(names, event)
         }
         Event::ElectionHeld(..) | Event::ElectionPostponed(..) => meeting_fields(names, event),
-        Event::NoticeWaived(body, _) | Event::SeatForfeited(_, body) => {
+        Event::NoticeWaived(body, _)
+        | Event::StageQuorumMissed(body, _)
+        | Event::SeatForfeited(_, body) => {
             vec![("body", json!(names.body(body)))]
         }
         Event::AwaitsWindow(_, on) => vec![("for_tick", json!(on))],

@@ -201,6 +201,7 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Tabled(_, p, _)
         | Event::MeetingCalled(_, p, ..)
         | Event::NoticeWaived(_, p)
+        | Event::StageQuorumMissed(_, p)
         | Event::AwaitsWindow(p, _)
         | Event::StageEnded(p, _, _)
         | Event::Escalated(p, _)

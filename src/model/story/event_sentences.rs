@@ -56,6 +56,12 @@ impl Scene<'_> {
             Event::Adjourned(body, on) => {
                 format!("the meeting of {} is adjourned to {}", self.names.body(body), day(on))
             }
+            Event::StageQuorumMissed(body, _) => {
+                format!(
+                    "too few members of {} are present for the quorum of its stage",
+                    self.names.body(body)
+                )
+            }
             Event::AwaitsWindow(_, on) => {
                 format!("it waits for the window that opens on {}", day(on))
             }

@@ -2,6 +2,7 @@
 
 use super::calendar::Dates;
 use super::default_percent;
+use folkmoot_base::rules::Stage;
 use folkmoot_base::units::{BodyId, Clock, Ratio, Tick, Ticks};
 use folkmoot_base::written::Threshold;
 use schemars::JsonSchema;
@@ -116,6 +117,20 @@ impl Meetings {
         let second = self.convening.reconvene.map_or(Some(first), |reconvene| reconvene.quorum)?;
         Some(if second.value() < first.value() { second } else { first })
             .filter(|quorum| quorum.num > 0 || first.num == 0)
+    }
+
+    /// Returns the least share of the seats with which a meeting can decide a stage; `None` if any
+    /// number can.
+    #[doc(hidden)]
+    pub fn quorum_for(&self, stage: &Stage) -> Option<Ratio> {
+        stage.meeting_quorum.or(self.lowest_quorum()).filter(|quorum| quorum.num > 0)
+    }
+
+    /// Returns the share of the seats that a first meeting needs for a stage; `None` if it needs
+    /// none.
+    #[doc(hidden)]
+    pub fn first_quorum_for(&self, stage: &Stage) -> Option<Ratio> {
+        stage.meeting_quorum.or(self.quorum).filter(|quorum| quorum.num > 0)
     }
 
     /// Returns whether there are meetings that nobody has to call.

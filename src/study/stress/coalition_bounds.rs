@@ -120,10 +120,7 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
         .and_then(|body| scenario.bodies[body.idx()].meets.as_ref())
         .filter(|_| stage.at_meeting);
     let quorum = meets.map_or(0, |meets| {
-        stage
-            .meeting_quorum
-            .or(meets.lowest_quorum())
-            .map_or(1, |quorum| quorum.ceil_of(electorate.seats.into()))
+        meets.quorum_for(stage).map_or(1, |quorum| quorum.ceil_of(electorate.seats.into()))
     });
     let alone = |yes: Side| {
         let (count, elapsed) = (Count { yes, ..Count::default() }, Ticks(u32::MAX));

@@ -83,7 +83,12 @@ impl Resolver<'_, '_> {
 
     /// Warns of a share that asks for other seats than the simple fraction that it was rounded
     /// from.
-    fn check_rounded_share(&mut self, path: &str, (share, reach): (Ratio, Enough), seats: u32) {
+    pub(super) fn check_rounded_share(
+        &mut self,
+        path: &str,
+        (share, reach): (Ratio, Enough),
+        seats: u32,
+    ) {
         if self.is_fully_parsed {
             self.report_defects(Defect::of_rounding(path, share, reach, seats));
         }

@@ -6,7 +6,9 @@ use crate::scenario::file::route::{AtFile, RecusalsFile, RecuseFile};
 use crate::scenario::file::{NextFile, StageFile};
 use crate::scenario::{Body, BodyKind, Group, Kind, error_messages};
 use folkmoot_base::rules::route::Decider;
-use folkmoot_base::rules::{Asks, Defect, Executive, Flaw, Guard, Mechanism, Next, Route, Stage};
+use folkmoot_base::rules::{
+    Asks, Defect, Enough, Executive, Flaw, Guard, Mechanism, Next, Route, Stage,
+};
 use folkmoot_base::text;
 use folkmoot_base::units::{GroupId, StageId};
 
@@ -146,6 +148,13 @@ impl Resolver<'_, '_> {
         if self.is_fully_parsed {
             self.check_enough_voters(path, &mechanism, decider, seats);
             self.check_stage_rounding(path, &mechanism, decider, seats);
+            if let Some((quorum, n_seats)) = stage.meeting_quorum.zip(seats.of(decider)) {
+                self.check_rounded_share(
+                    &format!("{path}.meeting_quorum"),
+                    (quorum, Enough::AtLeast),
+                    n_seats,
+                );
+            }
             self.check_meeting_required(path, stage, &mechanism, seats.holds_meetings(decider));
         }
         if stage.judging.is_some() && !matches!(mechanism.asks(), Asks::Objection | Asks::Consent) {

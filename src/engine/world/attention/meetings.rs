@@ -369,6 +369,7 @@ impl Attention {
         powers: MeetingPowers,
     ) {
         let mut left = powers.slots;
+        self.report_missed_stage_quorum(events, decisions, body, powers);
         for at in 0..self.agendas.bodies[body.idx()].items.len() {
             let slot = self.agendas.bodies[body.idx()].items[at];
             let Some(notified_by) = powers.admits(decisions.stage(slot)) else { continue };
@@ -388,6 +389,27 @@ impl Attention {
                     self.discuss_at_meeting(floor, events, decisions, (body, slot));
                 }
             }
+        }
+    }
+
+    /// Reports the first item that a meeting with its own quorum must leave for that of a stage.
+    fn report_missed_stage_quorum(
+        &self,
+        events: &mut Vec<Event>,
+        decisions: &Decisions,
+        body: BodyId,
+        powers: MeetingPowers,
+    ) {
+        let is_left = |slot: &&Slot| {
+            let state = decisions.stage_state(**slot);
+            powers.admits(decisions.stage(**slot)).is_none()
+                && !state.tabled
+                && Some(state.opened) <= powers.has_notice
+        };
+        if powers.is_held
+            && let Some(slot) = self.agendas.bodies[body.idx()].items.iter().find(is_left)
+        {
+            events.push(Event::StageQuorumMissed(body, decisions.states[slot.idx()].proposal));
         }
     }
 

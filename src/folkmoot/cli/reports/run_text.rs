@@ -157,6 +157,9 @@ pub(super) fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
     };
     let undecided = notable("open_at_horizon_share")
         .map(|share| share + " of all proposals were never decided. This can make waits, error rates and turnout look better.");
+    let no_quorum = notable("missed_quorum_share")
+        .filter(|_| undecided.is_some())
+        .map(|share| format!("One body missed a quorum at {share} of its meetings."));
     let has_limit = scenario.kinds.iter().any(|kind| kind.limit.is_some())
         || scenario.cells.iter().any(|cell| cell.limit.is_some())
         || scenario.bodies.iter().any(|body| body.limit.is_some());
@@ -175,7 +178,13 @@ pub(super) fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
         && metric_mean(findings, "drained_share").is_some_and(|share| share <= 0.0);
     let untested = "The adversary made no dishonest proposal in the measured period: these runs do not show whether one would be stopped.";
     let untested = (scenario.organisation.adversary.is_some() && is_idle).then_some(untested);
-    let lines = [locked.as_deref(), undecided.as_deref(), unfunded.as_deref(), untested];
+    let lines = [
+        locked.as_deref(),
+        undecided.as_deref(),
+        no_quorum.as_deref(),
+        unfunded.as_deref(),
+        untested,
+    ];
     lines.into_iter().flatten().map(|line| wrapped(line, "")).collect()
 }
 

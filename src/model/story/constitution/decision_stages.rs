@@ -208,8 +208,8 @@ impl TextRenderer<'_> {
         } else {
             None
         };
-        let has_quorum = stage.at_meeting
-            && stage.meeting_quorum.or(meets.and_then(|meets| meets.quorum)).is_some();
+        let has_quorum =
+            stage.at_meeting && meets.is_some_and(|meets| meets.first_quorum_for(stage).is_some());
         let counts_recused = has_quorum && (stage.recuses_proposer || stage.recuses_groups());
         rule.provisions(&article)
             .then(rule.counts_weight().then(|| rule.weighting().provisions()))
