@@ -359,6 +359,10 @@ pub struct Kind {
     pub admission: Admission,
     /// Whether money can be paid by it.
     pub moves_money: bool,
+    /// Whether somebody can be paid by it: a stream pays for work or purchases with it, or the file
+    /// says so in `moves_money` or `adversary.kind`. Only then can it be used for a theft.
+    #[doc(hidden)]
+    pub pays_out: bool,
     /// The most that can be committed by it; `None` for no limit.
     pub limit: Option<Limit>,
     /// Whether it can spend the reserve.

@@ -37,7 +37,8 @@ pub struct DecisionFile {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub bars_thieves: bool,
     /// Whether this kind of decision can pay out money; if `false`, nothing can be stolen through
-    /// it. Absent: it can, unless only amendments, sanctions or removals use it.
+    /// it. Absent: it can, unless only amendments, sanctions or removals use it; but the searches
+    /// for attacks use it only if work, a purchase or `adversary.kind` does.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub moves_money: Option<bool>,
     /// The most that this kind of decision can commit. A proposal above `request` is rejected when

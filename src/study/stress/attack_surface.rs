@@ -154,7 +154,7 @@ impl AttackSurface {
                 .chain(&mut surface.coalitions)
                 .for_each(|moves| moves.retain(is_of_use));
             let may_steal =
-                kind.moves_money && terms.goal.is_theft() && kind.admission.is_open_to(own);
+                kind.pays_out && terms.goal.is_theft() && kind.admission.is_open_to(own);
             Some(AttackSurface {
                 group: String::new(),
                 office: Some(body.name.clone()),
@@ -176,7 +176,7 @@ impl AttackSurface {
         kind: &Kind,
         (group, own): (usize, BodyId),
     ) -> AttackSurface {
-        let steals = kind.moves_money && terms.goal.is_theft();
+        let steals = kind.pays_out && terms.goal.is_theft();
         let is_possible = |step: &Move| {
             let needs_theft =
                 matches!(step.role(), Role::Theft | Role::Habit) || step.escort().is_some();

@@ -212,7 +212,7 @@ fn added_stages(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
         };
         Amendment {
             words,
-            edits: scenario.kinds.iter().filter(|kind| kind.moves_money).map(edit).collect(),
+            edits: scenario.kinds.iter().filter(|kind| kind.pays_out).map(edit).collect(),
         }
     };
     stages.into_iter().map(everywhere).collect()

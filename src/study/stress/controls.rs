@@ -148,13 +148,7 @@ fn paying_kinds(scenario: &Scenario) -> Vec<Holder> {
         );
         Some(Holder { path, name, limit: kind.limit, demand: demand(at).or(least)? })
     };
-    scenario
-        .kinds
-        .iter()
-        .enumerate()
-        .filter(|(_, kind)| kind.moves_money)
-        .filter_map(holder)
-        .collect()
+    scenario.kinds.iter().enumerate().filter(|(_, kind)| kind.pays_out).filter_map(holder).collect()
 }
 
 /// `€5 000`, or `€5 000 for research and €900 for events`.
@@ -312,7 +306,7 @@ fn instalments(scenario: &Scenario) -> Vec<Amendment> {
             above.map_or_else(String::new, |sum| format!(", cost_above = {}", sum.major()));
         let terms = format!("{{ count = 3, every = \"{days} days\"{threshold} }}");
         let kinds =
-            scenario.kinds.iter().filter(|kind| kind.moves_money && kind.instalments.is_none());
+            scenario.kinds.iter().filter(|kind| kind.pays_out && kind.instalments.is_none());
         Amendment {
             words: format!(
                 "proposals{which} are paid in three instalments {days} days apart, with a check before the later ones"

@@ -468,8 +468,7 @@ impl Space {
 
 /// Returns whether an adversary meets the same rules under two kinds of decision.
 fn are_alike(one: &Kind, other: &Kind) -> bool {
-    (&one.route, &one.admission, one.moves_money)
-        == (&other.route, &other.admission, other.moves_money)
+    (&one.route, &one.admission, one.pays_out) == (&other.route, &other.admission, other.pays_out)
         && (one.limit, one.uses_reserve, one.instalments)
             == (other.limit, other.uses_reserve, other.instalments)
 }

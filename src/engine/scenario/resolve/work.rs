@@ -1,8 +1,8 @@
 //! Resolves cells and proposal streams.
 
 use super::Resolver;
-use crate::scenario::file::{CellFile, ProposalsFile, WorkFile};
-use crate::scenario::{Body, Cell, Kind, Pays, Source};
+use crate::scenario::file::{CellFile, DistributionSpec, ProposalsFile, WorkFile};
+use crate::scenario::{Body, Cell, Distribution, Kind, Pays, Source};
 use folkmoot_base::random::Key;
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{BodyId, CellId, DAY_MS, GroupId};
@@ -82,6 +82,22 @@ impl Resolver<'_, '_> {
     /// Ideas that a stream is expected to have in a run.
     pub(super) fn expected_idea_count(&self, per_day: f64) -> f64 {
         per_day * self.file.horizon.0 as f64 / DAY_MS as f64
+    }
+
+    /// Returns whether work, a purchase or the adversary is paid by a kind of decision.
+    pub(super) fn is_used_to_pay(&self, kind: &str) -> bool {
+        let file = self.file;
+        let has_cost =
+            |size: &DistributionSpec| !matches!(size.0, Distribution::Fixed(cost) if cost <= 0.0);
+        let mut work = file.cells.0.iter().filter_map(|(_, cell)| cell.work.as_ref());
+        let buys = |stream: &ProposalsFile| stream.pays == Pays::AtOnce || stream.done_by.is_some();
+        work.any(|work| work.kind == kind && has_cost(&work.size))
+            || file
+                .proposals
+                .0
+                .iter()
+                .any(|(_, it)| it.kind == kind && buys(it) && has_cost(&it.size))
+            || file.adversary.as_ref().is_some_and(|adversary| adversary.kind == kind)
     }
 
     /// What a cell proposes, as a stream that its own body brings forward.

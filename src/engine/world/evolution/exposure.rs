@@ -72,7 +72,7 @@ impl Forecast<'_> {
         let [old, new] = versions.map(|version| self.run.day_zero.version(version));
         let mut largest_rise = 0.0_f64;
         for (old_kind, new_kind) in
-            old.kinds.iter().zip(&new.kinds).filter(|(_, kind)| kind.moves_money)
+            old.kinds.iter().zip(&new.kinds).filter(|(_, kind)| kind.pays_out)
         {
             let bodies = (0..new.bodies.len()).map(BodyId::at);
             for body in bodies.clone().filter(|body| new_kind.admission.is_open_to(*body)) {

@@ -41,7 +41,7 @@ pub(super) fn attacks(scenario: &Scenario) -> Vec<(Attack, Scenario)> {
         let variant = Variant::new(scenario, &edits)?;
         Some((Attack { words, edits }, variant.scenario))
     };
-    let paying = scenario.kinds.iter().filter(|kind| kind.moves_money);
+    let paying = scenario.kinds.iter().filter(|kind| kind.pays_out);
     let at_limits = paying.flat_map(|kind| {
         cost_limits(scenario, kind).into_iter().filter_map(|limit| at_limit(kind, limit))
     });

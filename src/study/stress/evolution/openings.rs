@@ -95,7 +95,7 @@ impl Drafter<'_> {
             (
                 kind.route.clone(),
                 kind.admission.clone(),
-                (kind.limit, kind.instalments, kind.moves_money),
+                (kind.limit, kind.instalments, kind.pays_out),
                 seated,
             )
         };
