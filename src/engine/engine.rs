@@ -175,12 +175,22 @@ impl<'s> Simulation<'s> {
         });
         self.world.let_time_pass();
         self.world.run_accountability_phase();
+        self.pay_due_instalments();
         self.world.admit_waiting();
         self.world.run_adversary_turn();
         self.world.update_deadlocks();
         self.run_if(self.world.has_due_ideas(), Self::bring_new_ideas);
         self.world.reweigh_open_proposals();
         self.world.advance_stage_clocks();
+    }
+
+    /// Pays the instalments that are due, unless those who review them now oppose the work.
+    fn pay_due_instalments(&mut self) {
+        while let Some(review) = self.world.take_due_review() {
+            let n_opposed = agents::count_opponents(View::new(&self.world), review);
+            self.world.end_review(review, n_opposed);
+        }
+        self.world.release_due_instalments();
     }
 
     fn bring_new_ideas(&mut self) {

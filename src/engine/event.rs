@@ -345,4 +345,8 @@ pub enum Event {
     /// Too few attend a meeting of a body for the quorum of this proposal's stage. Later items that
     /// miss theirs at the same meeting have no event.
     StageQuorumMissed(BodyId, ProposalId),
+    /// It exceeds the limit of the body that approved it. Its escalation follows.
+    BeyondLimit(ProposalId, BodyId),
+    /// A body judged it again before an instalment: members who oppose it, and members who judged.
+    Reviewed(ProposalId, BodyId, u32, u32),
 }

@@ -165,6 +165,9 @@ pub enum Purpose {
     Voter = 61,
     /// Whether a theft is found when its proposer's books are opened, and when. Subject: lineage.
     Books = 62,
+    /// Errors in the review of an instalment. Subject: lineage and instalment. Position: index in the
+    /// group; the shared error has no group.
+    Review = 63,
 }
 
 /// The purposes that draw one number per axis, by axis.

@@ -49,5 +49,6 @@ pub(crate) fn stage(name: &str, guard: Guard, [on_pass, on_block, on_lapse]: [Ne
         is_skipped_if_urgent: false,
         recused_groups: Vec::new(),
         meeting_quorum: None,
+        beyond: None,
     }
 }

@@ -150,6 +150,9 @@ pub struct Stage {
     /// Share of the seats that must attend a meeting for this stage, instead of the quorum of its
     /// body's meetings.
     pub meeting_quorum: Option<Ratio>,
+    /// The later stage that decides a proposal which passes this one, and exceeds the spending
+    /// limit of its body.
+    pub beyond: Option<StageId>,
 }
 
 /// How a stage ended.
@@ -208,6 +211,7 @@ impl Stage {
             is_skipped_if_urgent,
             recused_groups,
             meeting_quorum,
+            beyond,
         } = other;
         let is_same_question = self.guard.only_escalated == *only_escalated
             && self.decider == *decider
@@ -228,6 +232,7 @@ impl Stage {
             && self.lapses_after == *lapses_after
             && self.judging == *judging
             && self.is_skipped_if_urgent == *is_skipped_if_urgent
+            && self.beyond == *beyond
             && self.on_pass == *on_pass
             && self.on_block == *on_block
             && self.on_lapse == *on_lapse;
@@ -246,6 +251,14 @@ impl Stage {
             Judge::OtherMembers => self.decider.body(own),
             Judge::Body(body) => Some(body),
         }
+    }
+
+    /// Returns whether an ending of this stage, or the limit of its body, can send a proposal to
+    /// another.
+    #[doc(hidden)]
+    pub fn escalates_to(&self, other: StageId) -> bool {
+        [self.on_pass, self.on_block, self.on_lapse].contains(&Next::Escalate(other))
+            || self.beyond == Some(other)
     }
 
     /// Whether whole groups can have to stay out: by name, or as beneficiaries.

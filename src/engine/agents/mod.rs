@@ -14,6 +14,7 @@ mod leaving;
 mod opinion;
 mod proposer;
 mod protesting;
+mod reviewing;
 mod voter;
 mod whistleblowing;
 
@@ -27,6 +28,7 @@ pub use opinion::Opinion;
 pub use proposer::shade;
 pub use proposer::{adapt_proposal, wants_to_submit};
 pub use protesting::decide as decide_to_protest;
+pub(crate) use reviewing::count_opponents;
 pub(crate) use voter::Consultation;
 pub use voter::{Reading, Response, Voter};
 pub use whistleblowing::speak_up;

@@ -1,6 +1,7 @@
 //! What members expect of a change of the rules: "Changes of the rules" in the manual.
 
 use folkmoot_base::math;
+use folkmoot_base::units::{Point, distance_squared, moved};
 
 /// What a theft loses, and what honest work gains, per unit of size, in units of merit; assumed, as
 /// are the following.
@@ -104,6 +105,11 @@ pub(super) fn binomial_below(n: u32, p: f64, k: u32) -> f64 {
         log_term += log_odds + math::ln(f64::from(n - i) / f64::from(i + 1));
     }
     sum.min(1.0)
+}
+
+/// Returns what a new purpose is worth to a member: `stake (|P - y|^2 - |P + dP - y|^2)`.
+pub(crate) fn gain_from_purpose(stake: f64, ideal: &Point, purpose: &Point, shift: &Point) -> f64 {
+    stake * (distance_squared(purpose, ideal) - distance_squared(&moved(purpose, shift), ideal))
 }
 
 #[cfg(test)]

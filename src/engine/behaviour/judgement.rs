@@ -52,6 +52,13 @@ pub fn evidence_weights(context: f64, alpha: f64, prior_variance: f64) -> (f64, 
     }
 }
 
+/// Returns the context of a member who sees part of the work: that with the error variance
+/// `v (1 - hindsight)^2`.
+pub(crate) fn context_in_hindsight(context: f64, hindsight: f64) -> f64 {
+    let remaining = (1.0 - context) * (1.0 - hindsight) * (1.0 - hindsight);
+    if remaining > 0.0 { context / (context + remaining) } else { 1.0 }
+}
+
 /// Returns the two terms of `e / sqrt(v) = sqrt(shared_error) E + sqrt((1 - shared_error) / u) N`:
 /// the first, and the factor on `N`.
 ///

@@ -1,8 +1,10 @@
-//! What honest members are expected to ask for, by stream and by the stages that it takes.
+//! What honest members can expect to be paid, by stream and by the stages that it takes.
 
+use super::payable::{Demand, cut_to_controls};
 use super::{CostBand, bands};
 use crate::scenario::{Pays, Scenario};
 use crate::world::World;
+use folkmoot_base::rules::Route;
 use folkmoot_base::units::{KindId, Money, SourceId};
 
 /// The number of equally likely costs that stand for all that a source asks for.
@@ -14,6 +16,8 @@ pub struct Flow {
     pub(super) source: SourceId,
     pub kind: KindId,
     pub(super) band: CostBand,
+    /// The route of proposals that exceed the limit of a body; `None` for that of their kind.
+    pub(super) route_beyond: Option<Route>,
     /// The first that any flow has is its weight: money paid a day, proposals a day, and the share
     /// of its source.
     sizes: [f64; 3],
@@ -23,7 +27,7 @@ pub struct Flow {
 /// others, so that an attack does not change the weights.
 pub fn flows(rules: &Scenario) -> Vec<Flow> {
     let hostile = rules.organisation.adversary.as_ref().map(|adversary| adversary.source);
-    let mut flows = Vec::new();
+    let mut demands = Vec::new();
     for (id, source) in
         (0..).map(SourceId).zip(&rules.sources).filter(|(_, source)| !source.is_motion)
     {
@@ -38,22 +42,31 @@ pub fn flows(rules: &Scenario) -> Vec<Flow> {
         };
         let costs: Vec<Money> = costs.filter(is_payable).collect();
         for band in bands(&rules.kinds[source.kind.idx()].route) {
-            let within = || costs.iter().filter(|cost| band.contains(**cost));
-            let money = if source.pays == Pays::Nothing {
-                0.0
-            } else {
-                within().map(|cost| cost.major()).sum()
-            };
-            let n = within().count() as f64;
-            flows.extend((n > 0.0).then_some(Flow {
+            let costs = Vec::from_iter(costs.iter().copied().filter(|cost| band.contains(*cost)));
+            let per_day = rate / f64::from(N_COST_QUANTILES);
+            demands.push(Demand {
                 source: id,
-                kind: source.kind,
                 band,
-                sizes: [rate * money, rate * n, n],
-            }));
+                route_beyond: None,
+                costs,
+                per_day,
+                share: 1.0,
+            });
         }
     }
-    flows
+    cut_to_controls(rules, &mut demands);
+
+    let flow = |demand: Demand| {
+        let n = demand.costs.len() as f64;
+        Flow {
+            source: demand.source,
+            kind: rules.sources[demand.source.idx()].kind,
+            band: demand.band,
+            sizes: [demand.money_per_day(rules), demand.per_day * n, n],
+            route_beyond: demand.route_beyond,
+        }
+    };
+    demands.into_iter().filter(|demand| !demand.costs.is_empty()).map(flow).collect()
 }
 
 /// Returns whether honest members ask for money to be paid, in any version of the rules.

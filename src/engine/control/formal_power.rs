@@ -1,5 +1,5 @@
 //! Formal power: each member's Shapley value in the game of getting a request paid, averaged over
-//! routes by the money asked for.
+//! routes by the money that they can pay.
 //!
 //! There are two games. In office, the holders of seats and the delegates play. In the indirect
 //! game, electors play in place of those whom they elect, and every holder has its own votes.
@@ -111,11 +111,11 @@ pub(super) fn both_games(world: &World, flows: &[Flow]) -> Option<Vec<MemberPowe
 /// Returns one case for all flows that have the same game, with the sum of their weights.
 pub(super) fn distinct_routes<'w>(
     world: &'w World<'w>,
-    flows: &[(&Flow, f64)],
+    flows: &[(&'w Flow, f64)],
 ) -> Vec<(ProposalCase<'w>, f64)> {
     let (mut keys, mut routes) = (Vec::new(), Vec::new());
     for (flow, weight) in flows {
-        let case = ProposalCase::new(world, flow.source, flow.band);
+        let case = ProposalCase::of_flow(world, flow);
         let key = case.deciders();
         let at = keys.iter().position(|known| *known == key).unwrap_or_else(|| {
             keys.push(key);

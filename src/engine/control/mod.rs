@@ -16,6 +16,7 @@ mod delegation;
 #[doc(hidden)]
 pub mod flows;
 pub(crate) mod formal_power;
+mod payable;
 mod proposal_case;
 mod request;
 #[doc(hidden)]
@@ -102,6 +103,19 @@ pub struct Procedure {
     /// The most that one proposal can be paid this way and the control that says so; `None` where
     /// the band is the only bound.
     pub largest_payment: Option<(Money, SpendingControl)>,
+    /// The way of a proposal that exceeds the limit of the body that approves it; `None` unless that
+    /// limit refers to a later stage.
+    #[doc(hidden)]
+    pub referral: Option<Referral>,
+}
+
+/// The way of a proposal beyond the limit of a body.
+#[doc(hidden)]
+#[derive(Clone, Debug)]
+pub struct Referral {
+    pub body: BodyId,
+    pub stage: StageId,
+    pub control: Result<Control, &'static str>,
 }
 
 /// A motion to dismiss, suspend or reinstate a member, to remove one from a body, or to change the

@@ -1,8 +1,12 @@
 //! Builds the game of one proposal or motion: who has a say in each stage, and who stands aside.
 
-use super::{ABOVE_LIMIT, Coalitions, Control, CostBand, Motion, NO_MEMBERS, Procedure, bands};
+use super::flows::Flow;
+use super::{
+    ABOVE_LIMIT, Coalitions, Control, CostBand, Motion, NO_MEMBERS, Procedure, Referral, bands,
+};
 use crate::scenario::{
-    Approvers, BenefitsFrom, CaseMotion, Sanctions, Scenario, Source, SpendingControl,
+    Approvers, BenefitsFrom, CaseMotion, Pays, Sanctions, Scenario, Source, SpendingControl,
+    route_beyond, stage_beyond,
 };
 use crate::world::World;
 use folkmoot_base::power::{Acts, Assembly, Compound, Participants, Seat, Seating};
@@ -163,7 +167,22 @@ impl<'w> ProposalCase<'w> {
             }),
             recused,
             largest_payment,
+            referral: self.referral().filter(|_| is_payable),
         }
+    }
+
+    fn referral(&self) -> Option<Referral> {
+        let source = Some(self.source()).filter(|source| source.pays != Pays::Nothing)?;
+        let body = self.scenario.approver(source, self.cost_band.cost())?;
+        let (stage, route) = (stage_beyond(self.route, body)?, route_beyond(self.route, body)?);
+        let (_, control) = ProposalCase { route: &route, ..*self }.find_coalitions(false);
+        Some(Referral { body, stage, control })
+    }
+
+    /// Returns the case of a flow, on the route that its proposals take.
+    pub(super) fn of_flow(world: &'w World<'w>, flow: &'w Flow) -> Self {
+        let case = ProposalCase::new(world, flow.source, flow.band);
+        ProposalCase { route: flow.route_beyond.as_ref().unwrap_or(case.route), ..case }
     }
 
     pub(crate) fn all_stages(&self) -> impl Iterator<Item = StageId> + use<'w> {
@@ -173,9 +192,13 @@ impl<'w> ProposalCase<'w> {
     /// Returns a value that is equal for cases with the same game, where no single member stands
     /// aside.
     pub(crate) fn deciders(&self) -> impl PartialEq + use<'w> {
-        let by_stage = self
-            .all_stages()
-            .map(|stage| (self.deciding_body(stage), Vec::from_iter(self.recused_groups(stage))));
+        let by_stage = self.all_stages().map(|stage| {
+            (
+                self.deciding_body(stage),
+                self.route[stage.idx()].on_pass,
+                Vec::from_iter(self.recused_groups(stage)),
+            )
+        });
         (self.source().kind, self.cost_band, Vec::from_iter(by_stage))
     }
 

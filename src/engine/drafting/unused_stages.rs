@@ -106,6 +106,12 @@ pub(crate) fn ways(route: &Route, cost: Money) -> Vec<Option<Way>> {
             };
             open.push_back((step, [&way[..], &[(id, next)]].concat()));
         }
+        if let Some(higher) = route[id.idx()].beyond {
+            open.push_back((
+                Step::Escalate(higher),
+                [&way[..], &[(id, Next::Escalate(higher))]].concat(),
+            ));
+        }
         ways[id.idx()] = Some(way);
     }
     ways

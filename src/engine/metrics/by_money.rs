@@ -22,10 +22,11 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "good proposals stopped, by money",
         unit: Unit::Share,
         better: Better::Down,
-        definition: "Share of the money asked for by good, honest proposals that was refused or lapsed; by number if none asks \
-                     for any.",
+        definition: "Share of the money asked for by good, honest proposals that was refused, lapsed or was cancelled by a \
+                     review; by number if none asks for any.",
         value: Value::OfRun(|r| {
-            mean_by_money(r, r.settled().filter(|l| l.good()).map(|l| (l, f64::from(l.stopped()))))
+            let stopped = |l: &History| if l.stopped() { 1.0 } else { l.withheld_share };
+            mean_by_money(r, r.settled().filter(|l| l.good()).map(|l| (l, stopped(l))))
         }),
         ..Metric::with_defaults(Topic::Errors, "guides: power imbalances")
     },

@@ -40,6 +40,8 @@ pub struct History {
     pub diverts: bool,
     /// The money that it asks to be paid, in major units; 0 for a decision that pays nothing.
     pub asked: f64,
+    /// The share of its cost that a review has cancelled, 0 to 1.
+    pub withheld_share: f64,
 }
 
 impl History {
@@ -50,7 +52,7 @@ impl History {
 
     /// Returns the value of its work once that is done. A theft is no work, and counts 0.
     pub(super) fn delivered(&self) -> f64 {
-        if self.diverts { 0.0 } else { self.value() }
+        if self.diverts { 0.0 } else { (1.0 - self.withheld_share) * self.value() }
     }
 
     /// Whether it was carried out.

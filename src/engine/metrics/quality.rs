@@ -54,7 +54,11 @@ pub(crate) const METRICS: &[Metric] = &[
             let harm = |l: &&History| l.harmful();
             let size = |l: &History| l.value().abs();
             share_of(
-                r.settled().filter(harm).filter(|l| l.executed()).map(size).sum(),
+                r.settled()
+                    .filter(harm)
+                    .filter(|l| l.executed())
+                    .map(|l| (1.0 - l.withheld_share) * size(l))
+                    .sum(),
                 r.settled().filter(harm).map(size).sum(),
             )
         }),

@@ -281,6 +281,7 @@ impl<'s> Recorder<'s> {
                     is_motion: table.subject()[at].is_some(),
                     unaffordable: is_unaffordable(world, proposal),
                     restarted: false,
+                    withheld_share: 0.0,
                     diverts: table.diverted()[at] > Money(0),
                 });
             }
@@ -342,12 +343,18 @@ impl<'s> Recorder<'s> {
             }
             Event::Restarted(proposal) => self.histories[proposal.idx()].restarted = true,
             Event::Released(proposal, _) => self.record_purchase(world, proposal, now),
+            Event::Cancelled(proposal, _) => {
+                let (table, at) = (world.proposals(), proposal.idx());
+                let withheld = share_of(table.withheld()[at].major(), table.cost()[at].major());
+                self.histories[at].withheld_share = withheld.unwrap_or(0.0);
+                self.record_purchase(world, proposal, now);
+            }
             Event::Completed(proposal, _) => self.record_completion(proposal, now),
             _ => {}
         }
     }
 
-    /// A purchase is delivered on the day on which its last instalment is paid.
+    /// A purchase is delivered on the day on which its last instalment is paid, or a review stops it.
     fn record_purchase(&mut self, world: &World, proposal: ProposalId, now: Tick) {
         let (table, at) = (world.proposals(), proposal.idx());
         let pays =

@@ -3,6 +3,7 @@
 use super::{ChangeSet, Conditions, Effect, Pending, Scenario};
 use folkmoot_base::random::Key;
 use folkmoot_base::units::{ChangeId, SourceId, Ticks, VersionId};
+use folkmoot_base::units::{Point, moved};
 
 /// A change: a phase, an amendment, a pilot, a crisis protocol or a shock. It begins when all of
 /// its gates hold.
@@ -72,5 +73,16 @@ impl Scenario {
             .filter(has_edits)
             .fold(ChangeSet::default(), |set, change| set.with(change, true));
         self.all_versions().find(|(_, changes, _)| *changes == edits).map(|(version, ..)| version)
+    }
+}
+
+impl Change {
+    /// Returns how far it moves the purpose; `None` if it does not.
+    pub(crate) fn purpose_shift(&self) -> Option<Point> {
+        let shifts = self.effects.iter().filter_map(|effect| match effect {
+            Effect::Purpose(shift) => Some(*shift),
+            _ => None,
+        });
+        shifts.reduce(|sum, shift| moved(&sum, &shift))
     }
 }

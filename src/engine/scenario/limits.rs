@@ -2,9 +2,9 @@
 
 use super::calendar::Calendar;
 use super::{Limit, Pays, Period, Scenario, Source, SpendingControl};
-use folkmoot_base::rules::route::{self, Step};
-use folkmoot_base::rules::{Asks, Ending, Stage};
-use folkmoot_base::units::{BodyId, CellId, Money, Tick};
+use folkmoot_base::rules::route::{self, Decider, Step};
+use folkmoot_base::rules::{Asks, Ending, Next, Route, Stage};
+use folkmoot_base::units::{BodyId, CellId, Money, StageId, Tick};
 
 /// The bodies whose limits apply to a proposal. Only a later vote or consent in its favour lifts
 /// the limit of a body.
@@ -30,9 +30,40 @@ impl Approvers {
         }
     }
 
+    /// Returns the approvers once a proposal has taken this step, and passed every stage from there.
+    pub(crate) fn at_the_end(
+        mut self,
+        route: &Route,
+        mut step: Step,
+        own: BodyId,
+        cost: Money,
+    ) -> Approvers {
+        while let Step::Enter(stage) | Step::Escalate(stage) = step {
+            self = self.after(&route[stage.idx()], own, Ending::Pass);
+            step = route::advance(route, stage, Ending::Pass, cost, u8::MAX);
+        }
+        self
+    }
+
     pub fn includes(self, body: BodyId) -> bool {
         self.approved == Some(body) || self.passed_over == Some(body)
     }
+}
+
+/// Returns the stage of a route that decides what exceeds the limit of a body.
+pub(crate) fn stage_beyond(route: &Route, body: BodyId) -> Option<StageId> {
+    route.iter().find(|stage| stage.decider == Decider::Body(body))?.beyond
+}
+
+/// Returns a route as it is for a proposal that exceeds the limit of a body; `None` if that limit
+/// refers to no stage of it.
+pub(crate) fn route_beyond(route: &Route, body: BodyId) -> Option<Route> {
+    let target = stage_beyond(route, body)?;
+    let mut route = route.clone();
+    for stage in route.iter_mut().filter(|stage| stage.decider == Decider::Body(body)) {
+        stage.on_pass = Next::Escalate(target);
+    }
+    Some(route)
 }
 
 impl Scenario {
@@ -94,12 +125,7 @@ impl Scenario {
     /// Returns the approvers of a proposal of this source and cost that passes every stage.
     pub(crate) fn approvers_if_passed(&self, source: &Source, cost: Money) -> Approvers {
         let route = &self.kinds[source.kind.idx()].route;
-        let (mut step, mut approvers) = (route::begin(route, cost), Approvers::default());
-        while let Step::Enter(stage) | Step::Escalate(stage) = step {
-            approvers = approvers.after(&route[stage.idx()], source.own_body, Ending::Pass);
-            step = route::advance(route, stage, Ending::Pass, cost, u8::MAX);
-        }
-        approvers
+        Approvers::default().at_the_end(route, route::begin(route, cost), source.own_body, cost)
     }
 
     /// Returns the first tick of the period that includes `now`, or that ends with it if the period

@@ -34,6 +34,7 @@ pub use folkmoot_base::random::Distribution;
 pub use group::{Group, Member};
 #[doc(hidden)]
 pub use limits::Approvers;
+pub(crate) use limits::{route_beyond, stage_beyond};
 pub use membership::Membership;
 pub use old_names::*;
 pub use organisation::{Adversary, InsiderOffice, Organisation, Protest};
@@ -336,6 +337,9 @@ pub struct Source {
     pub own_body: BodyId,
     /// The dates on each of which it brings one proposal; `None` if ideas come at random.
     pub dates: Option<Dates>,
+    /// The share of the way to the organisation's position that each accepted proposal moves the
+    /// cells; `None` if they take no notice.
+    pub aligns_cells: Option<Ratio>,
 }
 
 impl Source {

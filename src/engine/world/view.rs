@@ -108,7 +108,8 @@ pub struct Perception {
     pub evidence: Evidence,
     /// What the party holds against it for the little money that it leaves, units of merit.
     pub strain: f64,
-    /// What a change of the rules would do to the party's own say, units of merit.
+    /// What a change would do to the party's own say, and to the distance of the purpose from what
+    /// it wants; units of merit.
     pub say_gain: f64,
 }
 

@@ -3,7 +3,7 @@
 use super::Names;
 use super::words::{exact_money, joined, list};
 use crate::control::{
-    ABOVE_LIMIT, Coalitions, Control, Motion, NO_MEMBERS, NOT_COMPUTED, Procedure,
+    ABOVE_LIMIT, Coalitions, Control, Motion, NO_MEMBERS, NOT_COMPUTED, Procedure, Referral,
 };
 use crate::scenario::{Approvers, Dismissal, Pays, Scenario, SpendingControl, Trigger};
 use folkmoot_base::power::Compound;
@@ -46,6 +46,18 @@ pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
         + &silence
         + luck
         + market
+        + &describe_referral(scenario, procedure)
+}
+
+/// Returns who decides beyond the limit of a body, in sentences that begin with a space.
+fn describe_referral(scenario: &Scenario, procedure: &Procedure) -> String {
+    let Some(Referral { body, stage, control }) = &procedure.referral else { return String::new() };
+    let stage = scenario.called(&scenario.kinds[procedure.kind.idx()].route[stage.idx()].name);
+    let body = scenario.called(&scenario.bodies[body.idx()].name);
+    format!(
+        " Beyond the limit of the {body}, a proposal goes on to the {stage} stage. {}",
+        told(scenario, control)
+    )
 }
 
 /// Who has no say on the way: sentences that each end in a space.

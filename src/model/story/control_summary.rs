@@ -59,8 +59,14 @@ pub(super) fn controls(scenario: &Scenario, source: &Source) -> Vec<String> {
     said.extend(kind.instalments.filter(|terms| terms.count > 1).map(|terms| {
         let above =
             terms.cost_above.map_or_else(String::new, |least| format!(" above {}", money(least)));
+        let review = terms.reviewed_by.map_or_else(String::new, |body| {
+            format!(
+                ", and the {} can stop them",
+                scenario.called(&scenario.bodies[body.idx()].name)
+            )
+        });
         format!(
-            "payments{above} come in {}, {} apart",
+            "payments{above} come in {}, {} apart{review}",
             counted(terms.count, "instalment"),
             time(terms.every)
         )

@@ -92,7 +92,13 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
             meeting_fields(names, event)
         }
         Event::ElectionHeld(..) | Event::ElectionPostponed(..) => meeting_fields(names, event),
+        Event::Reviewed(_, body, n_opposed, n_reviewers) => vec![
+            ("body", json!(names.body(body))),
+            ("against", json!(n_opposed)),
+            ("reviewers", json!(n_reviewers)),
+        ],
         Event::NoticeWaived(body, _)
+        | Event::BeyondLimit(_, body)
         | Event::StageQuorumMissed(body, _)
         | Event::SeatForfeited(_, body) => {
             vec![("body", json!(names.body(body)))]

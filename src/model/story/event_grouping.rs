@@ -212,6 +212,8 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Restarted(p)
         | Event::Recovered(p, _)
         | Event::Checked(p)
+        | Event::BeyondLimit(p, _)
+        | Event::Reviewed(p, ..)
         | Event::Released(p, _)
         | Event::Cancelled(p, _)
         | Event::OverLimit(p, _)

@@ -14,6 +14,7 @@ use super::stage_outcome;
 use super::stage_tally::Tally;
 use super::words::{self, count, counted, few};
 use crate::event::{Ballot, Event, Reason, Speech};
+use crate::scenario::SpendingControl;
 use folkmoot_base::rules::{Asks, Ending, Stage};
 use folkmoot_base::units::{CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
 
@@ -139,6 +140,11 @@ impl Scene<'_> {
             }
             Event::Voided(p) => format!("it is void: {}", self.void_reason(p)),
             Event::OverLimit(p, control) => self.describe_excess(p, control),
+            Event::BeyondLimit(p, body) => self.describe_excess(p, SpendingControl::Body(body)),
+            Event::Reviewed(_, body, n_opposed, n_reviewers) => format!(
+                "{} reviews it before its next instalment, and {n_opposed} of {n_reviewers} now oppose it",
+                self.names.body(body)
+            ),
             Event::Locked(source, stage) => self.describe_lock(source, stage),
             Event::Unlocked(source, stage) => {
                 format!("{} is no longer locked", self.stage_name(source, stage))

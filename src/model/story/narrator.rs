@@ -244,6 +244,9 @@ fn min_detail_level(moment: &Moment) -> DetailLevel {
     match moment.event {
         event if is_minuted(&event) => DetailLevel::Everything,
         Event::Met(_, _, true) => DetailLevel::Everything,
+        Event::Reviewed(_, _, n_opposed, n_reviewers) if 2 * n_opposed <= n_reviewers => {
+            DetailLevel::Proposal
+        }
         // What stands without a judge is told by the stage's end, and so is who turned it, and how
         // many took part.
         Event::Judged(_, _, true, 0) => DetailLevel::Proposal,

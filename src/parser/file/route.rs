@@ -44,7 +44,7 @@ pub struct DecisionFile {
     /// The most that this kind of decision can commit. A proposal above `request` is rejected when
     /// it is submitted; one that would exceed a total ends unfunded. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub limit: Option<Limit>,
+    pub limit: Option<Limit<String>>,
     /// Whether this kind of decision can spend the treasury's `reserve`. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub uses_reserve: bool,
@@ -54,7 +54,7 @@ pub struct DecisionFile {
     pub paid_from: Option<String>,
     /// Payment in instalments. Absent: all at once.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub instalments: Option<Instalments>,
+    pub instalments: Option<Instalments<String>>,
     /// Emergencies, which do not wait for a submission window and may skip stages. Absent: there
     /// are none.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -83,9 +83,10 @@ pub struct BodyFile {
     pub inactive: Option<crate::settings::Inactivity>,
     /// The most that the body may approve. It also covers what goes on without the body's approval,
     /// as after a missed quorum. It applies unless another body votes for the proposal or consents
-    /// to it later; a proposal above it ends unfunded. Absent: no limit.
+    /// to it later; a proposal above it ends unfunded, or goes to the stage that `beyond` names.
+    /// Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub limit: Option<Limit>,
+    pub limit: Option<Limit<String>>,
     /// All the money that the body's own proposals can spend. Absent: they draw on the common pool.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub wallet: Option<Wallet>,
@@ -160,7 +161,7 @@ pub struct CellFile {
     /// The most that the cell may commit to its work and to the purchases that it proposes, whoever
     /// approves them. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub limit: Option<Limit>,
+    pub limit: Option<Limit<String>>,
     /// All the money that the cell's work can spend. Absent: it draws on the common pool.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub wallet: Option<Wallet>,
@@ -273,6 +274,10 @@ pub struct ProposalsFile {
     /// that cell has no members. Absent: no work is needed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub done_by: Option<String>,
+    /// Makes the proposals plans: each one that is accepted moves every cell this share of the way to
+    /// the organisation's position, 0 to 1. Absent: the cells take no notice.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub aligns_cells: Option<Ratio>,
 }
 
 impl ProposalsFile {

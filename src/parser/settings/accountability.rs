@@ -3,7 +3,7 @@
 
 use super::default_percent;
 use super::sanctions_file::SanctionsFile;
-use folkmoot_base::units::{Money, Ratio, SourceId};
+use folkmoot_base::units::{BodyId, Money, Ratio, SourceId};
 use folkmoot_base::written::{Length, Rate};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -181,7 +181,9 @@ pub struct Audit {
 /// discovery cancels the rest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub struct Instalments {
+#[schemars(rename = "Instalments")]
+#[serde(bound(deserialize = "B: Deserialize<'de>"))]
+pub struct Instalments<B = BodyId> {
     /// Number of parts, from 1; the first is paid at once.
     pub count: u32,
     /// Time between two parts, above 0. A cell cannot work ahead of the parts that have been
@@ -195,4 +197,9 @@ pub struct Instalments {
     /// 50%, assumed.
     #[serde(default = "default_percent::<50>")]
     pub checked: Ratio,
+    /// Body whose members judge the proposal again before each later part, helped by
+    /// `vigilance.hindsight`. If most oppose it, the rest is cancelled, and the work counts by the
+    /// share that was paid. Absent: only a theft stops the payments.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reviewed_by: Option<B>,
 }

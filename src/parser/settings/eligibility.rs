@@ -17,9 +17,14 @@ pub struct Incompatibility<B = BodyId> {
     #[serde(default = "one")]
     pub seats_at_most: u32,
     /// Cooling-off time, above 0: a seat still counts for this long after a member leaves it,
-    /// except for re-election to the same body. Absent: it counts only while it is held.
+    /// except for re-election to the same body. It also applies among the bodies in `with`.
+    /// Absent: it counts only while it is held.
     #[serde(default, rename = "for", skip_serializing_if = "Option::is_none")]
     pub cooling_off: Option<Length>,
+    /// Cooling-off time in one direction, above 0: a seat in the other bodies keeps a member out of
+    /// this one, and only this one, for so long after leaving it. Absent: only `for` does.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub after_leaving: Option<Length>,
 }
 
 fn one() -> u32 {

@@ -111,6 +111,9 @@ with_defaults! {
         /// Default: 0, assumed; effort in groups falls with an exponent of up to 0.5 (Latané,
         /// Williams and Harkins 1979).
         pub diffusion: NonNegative = NonNegative(0.0),
+        /// How much better do members judge work that has begun? The share by which their error
+        /// shrinks when they review an instalment, 0 to 1. Default: 50%, assumed.
+        pub hindsight: Ratio = Ratio::percent(50),
     }
 
     /// How a body whose members are accounts checks that each is a different person.

@@ -10,7 +10,9 @@ use serde::{Deserialize, Serialize};
 /// counts on the day on which it is committed, whenever its instalments are paid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub struct Limit {
+#[schemars(rename = "Limit")]
+#[serde(bound(deserialize = "S: Deserialize<'de>"))]
+pub struct Limit<S = ()> {
     /// Largest cost of one proposal, in currency units, above 0; exactly this much is allowed.
     /// Absent: any cost.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -42,6 +44,10 @@ pub struct Limit {
     /// member.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub per_member: Option<Money>,
+    /// For a body: a later stage of each route on which it decides. A proposal that the body approves,
+    /// and that exceeds the limit, goes to that stage whatever its `when`. Absent: it ends unfunded.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub beyond: Option<S>,
 }
 
 /// The time over which a limit adds up commitments.
@@ -52,6 +58,17 @@ pub enum Period {
     /// With the first day of the year.
     Calendar(PerCalendar, DayOfYear),
     Rolling(Length),
+}
+
+impl Limit<String> {
+    /// Returns the limit without the name of the stage, which each route resolves for itself.
+    #[doc(hidden)]
+    pub fn without_name(&self) -> Limit {
+        let Limit { request, amount, every, per, year_starts, within, per_member, ref beyond } =
+            *self;
+        let beyond = beyond.as_ref().map(|_| ());
+        Limit { request, amount, every, per, year_starts, within, per_member, beyond }
+    }
 }
 
 impl Limit {

@@ -45,9 +45,12 @@ impl Scenario {
                 Step::Passed => _ = found.insert(before),
                 Step::Enter(id) | Step::Escalate(id) if seen.insert((id, before)) => {
                     open.extend(route::bypass(route, step, cost).map(|step| (step, before)));
+                    let stage = &route[id.idx()];
+                    let approved = before.after(stage, source.own_body, Ending::Pass);
+                    open.extend(stage.beyond.map(|higher| (Step::Escalate(higher), approved)));
                     let next = |ending| route::advance(route, id, ending, cost, u8::MAX);
                     open.extend(Ending::ALL.map(|ending| {
-                        (next(ending), before.after(&route[id.idx()], source.own_body, ending))
+                        (next(ending), before.after(stage, source.own_body, ending))
                     }));
                 }
                 _ => {}

@@ -181,9 +181,14 @@ impl RouteTimeEstimator<'_> {
             });
             let skipped = route::skip(route, Step::Enter(id), cost)
                 .filter(|_| stage.optional.is_some() || stage.is_skipped_if_urgent);
+            let referred = stage
+                .beyond
+                .zip(ended[Ending::Pass as usize])
+                .map(|(higher, (_, end))| (Step::Escalate(higher), end));
             for (step, (decided, next)) in ended
                 .into_iter()
                 .flatten()
+                .chain(referred)
                 .chain(skipped.map(|step| (step, end_at_tick_start(comes))))
             {
                 let (place, comes) = match step {

@@ -6,7 +6,7 @@ use crate::scenario::{
     Body, CaseMotion, Dismissal, Distribution, Instalments, Pays, ProposedFile, Sanctions, Source,
     SuspensionProcedure,
 };
-use folkmoot_base::units::SourceId;
+use folkmoot_base::units::{BodyId, SourceId};
 
 /// Returns the name of a stream of motions in a case. There are several of one aim if a change
 /// edits how they are decided.
@@ -124,6 +124,7 @@ impl Resolver<'_, '_> {
             admits: None,
             refills: None,
             done_by: None,
+            aligns_cells: None,
         };
         sources.push(Source { is_motion: true, ..self.resolve_stream(path, name, &stream) });
         SourceId::at(sources.len() - 1)
@@ -206,9 +207,10 @@ impl Resolver<'_, '_> {
     pub(super) fn resolve_instalments(
         &mut self,
         path: &str,
-        instalments: Option<Instalments>,
+        instalments: Option<&Instalments<String>>,
+        bodies: &[Body],
     ) -> Option<Instalments> {
-        let Instalments { count, every, .. } = instalments?;
+        let Instalments { count, every, cost_above, checked, ref reviewed_by } = *instalments?;
         self.check_positive(
             &format!("{path}.count"),
             "instalment",
@@ -216,6 +218,27 @@ impl Resolver<'_, '_> {
             "omit `instalments` to pay all at once",
         );
         self.positive_ticks(&format!("{path}.every"), every);
-        instalments
+        let reviewed_by = reviewed_by
+            .as_ref()
+            .map(|name| self.resolve_reviewers(&format!("{path}.reviewed_by"), name, bodies));
+        Some(Instalments { count, every, cost_above, checked, reviewed_by })
+    }
+
+    fn resolve_reviewers(&mut self, path: &str, name: &str, bodies: &[Body]) -> BodyId {
+        match bodies.iter().find(|body| body.name == name) {
+            Some(body) if body.drawn.is_some() => {
+                let message = format!(
+                    "expected a body with lasting seats, found `{name}`, which is drawn for each proposal"
+                );
+                self.error_hint(path, message, "name a body without `drawn`");
+            }
+            Some(body) if body.groups_in_any_version.is_empty() && self.is_fully_parsed => {
+                let message =
+                    format!("expected a body with members, found `{name}`, which has no seats");
+                self.error_hint(path, message, format!("give a group `seats = [\"{name}\"]`"));
+            }
+            _ => {}
+        }
+        self.body_id(path, name)
     }
 }

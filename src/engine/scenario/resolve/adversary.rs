@@ -55,6 +55,7 @@ impl Resolver<'_, '_> {
             admits: None,
             refills: None,
             is_motion: false,
+            aligns_cells: None,
         })
     }
 

@@ -26,7 +26,8 @@ impl Resolver<'_, '_> {
             });
             let drawn = body.drawn.as_ref().map(|drawn| self.resolve_panel_size(name, drawn, body));
             let elected = body.elected.as_ref().map(|elected| self.resolve_election(name, elected));
-            let limit = self.resolve_limit(&format!("bodies.{name}.limit"), body.limit);
+            let limit =
+                self.resolve_body_limit(&format!("bodies.{name}.limit"), body.limit.as_ref());
             let wallet = self.resolve_wallet(&format!("bodies.{name}.wallet"), body.wallet);
             let ex_officio = self.resolve_ex_officio(name, body, &made.groups_in_any_version);
             let votes_after = body.votes_after.map_or(Ticks(0), |wait| {

@@ -251,11 +251,12 @@ impl Resolver<'_, '_> {
             );
             self.error_hint(&path, message, "name more bodies in `with`, or lower `seats_at_most`");
         }
-        limit
-            .cooling_off
-            .into_iter()
-            .for_each(|time| _ = self.positive_ticks(&format!("{path}.for"), time));
-        Incompatibility { with, seats_at_most: limit.seats_at_most, cooling_off: limit.cooling_off }
+        let Incompatibility { seats_at_most, cooling_off, after_leaving, .. } = *limit;
+        for (key, time) in [("for", cooling_off), ("after_leaving", after_leaving)] {
+            time.into_iter()
+                .for_each(|time| _ = self.positive_ticks(&format!("{path}.{key}"), time));
+        }
+        Incompatibility { with, seats_at_most, cooling_off, after_leaving }
     }
 
     fn resolve_deputy(&mut self, id: BodyId, name: &str, bodies: &[Body]) -> Option<BodyId> {

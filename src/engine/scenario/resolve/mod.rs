@@ -26,6 +26,7 @@ mod other_plans;
 mod panels_and_elections;
 mod people;
 mod protest;
+mod referrals;
 mod rounded_shares;
 mod routes;
 mod shared;

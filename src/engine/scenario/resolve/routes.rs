@@ -100,6 +100,7 @@ impl Resolver<'_, '_> {
                 .map(|(i, stage)| self.stage(&format!("{path}.{i}"), stage, &kind.route, &seats))
                 .collect();
             self.check_stage_names(&path, &kind.route);
+            self.resolve_referrals(name, &mut route);
             self.check_stages_reachable(&path, &route);
             self.check_route_terminates(&path, &route);
             self.check_optional_stages(&path, &route);
@@ -111,7 +112,7 @@ impl Resolver<'_, '_> {
                 admission,
                 moves_money: kind.moves_money != Some(false),
                 pays_out: kind.moves_money.unwrap_or_else(|| self.is_used_to_pay(name)),
-                limit: self.resolve_limit(&format!("decisions.{name}.limit"), kind.limit),
+                limit: self.resolve_limit(&format!("decisions.{name}.limit"), kind.limit.as_ref()),
                 uses_reserve: kind.uses_reserve,
                 paid_from: self.resolve_account(
                     &format!("decisions.{name}.paid_from"),
@@ -120,7 +121,8 @@ impl Resolver<'_, '_> {
                 urgent_share: kind.urgent.as_ref().map(|urgent| urgent.share),
                 instalments: self.resolve_instalments(
                     &format!("decisions.{name}.instalments"),
-                    kind.instalments,
+                    kind.instalments.as_ref(),
+                    bodies,
                 ),
                 windows: kind.windows.as_ref().map(|windows| {
                     self.resolve_windows(&format!("decisions.{name}.windows"), windows)
@@ -200,6 +202,7 @@ impl Resolver<'_, '_> {
             optional: stage.optional,
             meeting_quorum: stage.meeting_quorum,
             is_skipped_if_urgent: false,
+            beyond: None,
             at_a_time: stage.at_a_time,
             one_per: stage
                 .one_per
@@ -411,11 +414,7 @@ impl Resolver<'_, '_> {
 
     fn check_stages_reachable(&mut self, path: &str, route: &Route) {
         for (i, stage) in route.iter().enumerate() {
-            let called = |other: &Stage| {
-                transitions(other)
-                    .iter()
-                    .any(|next| matches!(next, Next::Escalate(target) if target.idx() == i))
-            };
+            let called = |other: &Stage| other.escalates_to(StageId::at(i));
             if stage.guard.only_escalated && !route.iter().any(called) {
                 let message =
                     format!("stage `{}` is never entered: no stage escalates to it", stage.name);

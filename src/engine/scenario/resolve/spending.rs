@@ -8,8 +8,30 @@ use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{BodyId, Money};
 
 impl Resolver<'_, '_> {
-    pub(super) fn resolve_limit(&mut self, path: &str, limit: Option<Limit>) -> Option<Limit> {
-        let Limit { request, amount, every, per, year_starts, within, per_member } = limit?;
+    /// Resolves the limit of a kind of decision or a cell.
+    pub(super) fn resolve_limit(
+        &mut self,
+        path: &str,
+        limit: Option<&Limit<String>>,
+    ) -> Option<Limit> {
+        if let Some(stage) = &limit?.beyond {
+            self.error_hint(
+                &format!("{path}.beyond"),
+                format!("expected `beyond = \"{stage}\"` in the limit of a body, found it in one that holds whoever approves"),
+                "move the limit to the body under `[bodies]` that approves these proposals, or remove `beyond`",
+            );
+        }
+        self.resolve_body_limit(path, limit)
+    }
+
+    pub(super) fn resolve_body_limit(
+        &mut self,
+        path: &str,
+        limit: Option<&Limit<String>>,
+    ) -> Option<Limit> {
+        let limit = limit.map(Limit::without_name);
+        let Limit { request, amount, every, per, year_starts, within, per_member, beyond: _ } =
+            limit?;
         for (key, money) in [("request", request), ("amount", amount), ("per_member", per_member)] {
             money.into_iter().for_each(|money| {
                 self.check_amount(&format!("{path}.{key}"), money, "omit the key for no limit")

@@ -56,7 +56,7 @@ impl Resolver<'_, '_> {
             drift: cell.drift.0,
             pull_back: cell.pull_back.value(),
             budget: self.resolve_budget(&format!("{path}.budget"), cell.budget),
-            limit: self.resolve_limit(&format!("{path}.limit"), cell.limit),
+            limit: self.resolve_limit(&format!("{path}.limit"), cell.limit.as_ref()),
         }
     }
 
@@ -121,6 +121,7 @@ impl Resolver<'_, '_> {
             admits: None,
             refills: None,
             done_by: None,
+            aligns_cells: None,
         };
         self.resolve_stream(&format!("cells.{name}.work"), name, &stream)
     }
@@ -164,6 +165,7 @@ impl Resolver<'_, '_> {
             },
             refills: self.resolve_refill(path, stream),
             is_motion: false,
+            aligns_cells: stream.aligns_cells,
             body,
             per_day: stream.per_day(),
             dates: self.resolve_stream_dates(path, stream),

@@ -2,7 +2,7 @@
 //! proposal before it acts.
 
 use super::readers::{Flags, Readers};
-use crate::behaviour::discussion::chance_to_examine;
+use crate::behaviour::discussion::ChancesToExamine;
 use crate::world::decisions::proposal_state::ProposalState;
 use crate::world::{Attention, Bodies, Decisions, Run, Slot};
 use folkmoot_base::random::Purpose;
@@ -28,6 +28,7 @@ impl Attention {
             ..
         } = &mut decisions.states[slot.idx()];
         let lineage = decisions.proposals.lineage()[proposal.idx()].0;
+        let mut chances = ChancesToExamine::new(diffusion);
         for seat_run in bodies.seats.runs(body) {
             let group = run.in_force.groups[seat_run.group].key;
             let mut stream = run.rng.stream(Purpose::Examining, lineage, group, 0);
@@ -40,7 +41,7 @@ impl Attention {
                         true => share_of(stage_state.weight[p].0 as f64, all.weight.0 as f64),
                         false => share_of(1.0, f64::from(all.seats)),
                     };
-                    is_skimming[p] = luck >= chance_to_examine(share.unwrap_or(1.0), diffusion);
+                    is_skimming[p] = chances.skims(share.unwrap_or(1.0), luck);
                 }
             }
         }

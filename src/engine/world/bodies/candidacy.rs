@@ -3,7 +3,7 @@
 
 use super::election_turnout::election_day;
 use super::elections::end_of_next_term;
-use crate::scenario::{Incompatibility, TermLimit};
+use crate::scenario::{Length, TermLimit};
 use crate::world::{Bodies, Members, Run};
 use folkmoot_base::units::{BodyId, PartyId, Tick};
 
@@ -92,7 +92,7 @@ impl Bodies {
     /// Returns whether a party has as many other seats as a limit allows. Without a cooling-off
     /// time, a seat that is also filled today does not count.
     pub(super) fn has_too_many_seats(&self, run: &Run, party: PartyId, body: BodyId) -> bool {
-        let counts = |other: BodyId, limit: &Incompatibility| match limit.cooling_off {
+        let counts = |other: BodyId, cooling_off: Option<Length>| match cooling_off {
             None => self.elected_seats.staying(other, run.now).any(|holder| holder == party),
             Some(time) => {
                 let left_on = self.service(party, other).and_then(|service| service.left_on);
@@ -100,11 +100,18 @@ impl Bodies {
                     || left_on.is_some_and(|day| run.now < day + time.ticks(run.in_force.clock))
             }
         };
-        let limits =
-            run.in_force.bodies.iter().filter_map(|rules| rules.eligibility.incompatible.as_ref());
-        limits.filter(|limit| limit.with.contains(&body)).any(|limit| {
-            limit.with.iter().filter(|other| **other != body && counts(**other, limit)).count()
-                >= limit.seats_at_most as usize
+        run.in_force.bodies.iter().enumerate().any(|(at, rules)| {
+            let Some(limit) =
+                rules.eligibility.incompatible.as_ref().filter(|it| it.with.contains(&body))
+            else {
+                return false;
+            };
+            let one_way = limit.after_leaving.filter(|_| at == body.idx());
+            let cooling_off =
+                limit.cooling_off.into_iter().chain(one_way).max_by_key(|time| time.0);
+            let others =
+                limit.with.iter().filter(|other| **other != body && counts(**other, cooling_off));
+            others.count() >= limit.seats_at_most as usize
         })
     }
 

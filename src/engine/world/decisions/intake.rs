@@ -81,6 +81,7 @@ impl<'s> Decisions<'s> {
         table.local.push(true);
         table.diverted.push(diverted);
         table.stolen.push(Money(0));
+        table.withheld.push(Money(0));
         table.subject.push(idea.motion.map(|motion| motion.subject));
         table.adversary.push(is_from_adversary);
         table.obstructed.push(is_obstructed);

@@ -46,6 +46,7 @@ impl<'s> Decisions<'s> {
             .iter_mut()
             .for_each(|marks| marks.clear(Flags::APPROVED | Flags::OBJECTED | Flags::SEATED));
         state.stage_state = state.stage_state.emptied(bodies.seats.weights(None));
+        state.referred_to = None;
         (state.approvers, state.audience, self.proposals.local[proposal.idx()]) =
             (Approvers::default(), None, true);
         self.enter_route(run, events, members, bodies, proposal);

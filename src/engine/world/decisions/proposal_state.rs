@@ -6,7 +6,7 @@ use crate::reuse::ReusableBuffer;
 use crate::scenario::{Approvers, Scenario};
 use crate::world::Subject;
 use crate::world::attention::readers::{Flags, Readers, StageAction};
-use folkmoot_base::units::{BodyId, GroupId, PartyId, ProposalId};
+use folkmoot_base::units::{BodyId, GroupId, PartyId, ProposalId, StageId};
 use std::sync::Arc;
 
 /// An open proposal.
@@ -28,10 +28,13 @@ pub(in crate::world) struct ProposalState {
     pub is_admitted: bool,
     /// The bodies whose spending limits apply to it.
     pub approvers: Approvers,
+    /// The latest stage to which a limit has referred it.
+    pub referred_to: Option<StageId>,
     /// Whether anybody has named self-dealing in a stage that has ended.
     pub is_accused: bool,
     pub motion: Option<Motion>,
-    /// By party, what a change would do to its say, in units of merit; empty for anything else.
+    /// By party, what a change would do to its say and to the purpose, in units of merit; empty for
+    /// anything else.
     pub say_gains: Vec<f64>,
     /// The shares of groups in its target; empty for a motion, or a proposal of the adversary's.
     pub target_shares: Vec<(GroupId, f64)>,
@@ -76,6 +79,7 @@ impl ProposalState {
             audience: None,
             is_admitted: false,
             approvers: Approvers::default(),
+            referred_to: None,
             is_accused: false,
             motion: None,
             say_gains: Vec::new(),
@@ -132,6 +136,13 @@ impl ProposalState {
     /// Notes whose wishes have shaped a new proposal.
     pub(crate) fn note_target_shares(&mut self, shares: &[(GroupId, f64)]) {
         self.target_shares.extend_from_slice(shares);
+    }
+
+    /// Notes that a limit refers it to a stage; `false` if it has been referred that far before.
+    pub(crate) fn try_note_referral(&mut self, stage: StageId) -> bool {
+        let is_further = Some(stage) > self.referred_to;
+        self.referred_to = self.referred_to.max(Some(stage));
+        is_further
     }
 
     /// Changes the merit that readers expect of a motion, by its subject.

@@ -84,6 +84,9 @@ columns! {
         diverted: Money,
         /// The part of that which has been paid so far. Hidden from agents.
         stolen: Money,
+        /// The part of its cost that a review has cancelled.
+        #[doc(hidden)]
+        withheld: Money,
         /// What it is about, if it is a motion.
         subject: Option<Subject>,
         /// Whether the adversary chose it. Hidden from agents.
@@ -147,6 +150,17 @@ impl Proposals {
     /// More of a proposal's money has been diverted.
     pub(in crate::world) fn add_stolen(&mut self, proposal: ProposalId, amount: Money) {
         self.stolen[proposal.idx()] += amount;
+    }
+
+    /// Notes the part of a proposal's cost that a review has cancelled.
+    pub(in crate::world) fn set_withheld(&mut self, proposal: ProposalId, amount: Money) {
+        self.withheld[proposal.idx()] = amount;
+    }
+
+    /// Returns what the work on a proposal is paid, once all its instalments have been released.
+    pub(in crate::world) fn paid_for_work(&self, proposal: ProposalId) -> Money {
+        let at = proposal.idx();
+        self.cost[at] - self.withheld[at] - self.stolen[at]
     }
 
     /// Notes the account that has paid for a proposal.

@@ -1,12 +1,12 @@
-//! What members fear of a change: the largest sum that it would let somebody take, and how few
-//! people that would need. It depends on the rules and the members alone, and not on who brings the
-//! motion or on any plan. Nothing here draws a random number.
+//! What members fear of a change: the largest sum that it would let somebody take, at once or by a
+//! series of requests, and how few people that would need. It depends on the rules and the members
+//! alone, and not on who brings the motion or on any plan. Nothing here draws a random number.
 
 use super::forecast::{Forecast, ForecastBuffers};
 use crate::behaviour::amendments::{
     chance_colleagues_collude, chance_outsiders_collude, chance_to_miss_large_theft,
 };
-use crate::scenario::{Approvers, Kind, Limit, Scenario};
+use crate::scenario::{Approvers, Kind, Limit, Scenario, Wallet};
 use crate::world::attention::scrutiny::{strain_under, urgency_under};
 use folkmoot_base::rules::route::Next;
 use folkmoot_base::rules::{Asks, Ending, GroupFacts, Mechanism, Stage};
@@ -14,6 +14,33 @@ use folkmoot_base::units::{BodyId, Money, PartyId, VersionId};
 
 /// The members of a larger body are not each other's colleagues; assumed.
 const MAX_TEAM_SIZE: usize = 9;
+
+/// The time that a series of requests lasts, and the most requests in it: one on each working day;
+/// assumed.
+const SERIES_DAYS: f64 = 365.0;
+const MAX_REQUESTS_IN_SERIES: f64 = 250.0;
+
+/// Each is a share of the money at hand, times the risk that it is taken.
+#[derive(Clone, Copy, Default)]
+struct Exposure {
+    at_once: f64,
+    in_series: f64,
+}
+
+impl Exposure {
+    fn max(self, other: Exposure) -> Exposure {
+        Exposure {
+            at_once: self.at_once.max(other.at_once),
+            in_series: self.in_series.max(other.in_series),
+        }
+    }
+
+    /// Returns the larger rise. A series that could take everything before does not make it harmless
+    /// to allow that in one request, before anybody can notice.
+    fn rise_from(self, before: Exposure) -> f64 {
+        (self.at_once - before.at_once).max(self.in_series - before.in_series)
+    }
+}
 
 /// Requests of one kind by the members of one body, under some rules.
 #[derive(Clone, Copy)]
@@ -37,20 +64,66 @@ impl<'r> Channel<'r> {
         })
     }
 
-    /// Returns whether the body that would approve a request may do so.
-    fn is_within_approvers_limit(self, cost: Money) -> bool {
+    /// Returns the limit of the body that would approve a request.
+    fn approvers_limit(self, cost: Money) -> Option<Limit> {
         let by = self.stages(cost).fold(Approvers::default(), |before, stage| {
             before.after(stage, self.body, Ending::Pass)
         });
-        by.approved
-            .and_then(|body| largest_under(self.rules.bodies[body.idx()].limit))
-            .is_none_or(|largest| cost <= largest)
+        self.rules.bodies[by.approved?.idx()].limit
+    }
+
+    /// Returns the limits of the kind and of the cell, which hold whoever approves.
+    fn own_limits(self) -> impl Iterator<Item = Limit> {
+        let of_cell =
+            self.rules.cells.iter().find(|cell| cell.body == self.body).and_then(|cell| cell.limit);
+        self.kind.limit.into_iter().chain(of_cell)
+    }
+
+    /// Returns the body whose wallet would pay, with that wallet.
+    fn wallet(self) -> Option<(BodyId, Wallet)> {
+        let body = self.kind.paid_from.unwrap_or(self.body);
+        Some((body, self.rules.bodies[body.idx()].wallet?))
+    }
+
+    /// Returns the most requests of this cost that so many proposers get through in a series.
+    fn n_requests(self, cost: Money, n_proposers: f64) -> f64 {
+        let clock = self.rules.clock;
+        let (mut most, mut days_on_route) = (MAX_REQUESTS_IN_SERIES, 0.0);
+        for stage in self.stages(cost) {
+            let body = stage.decider.body(self.body).map(|body| &self.rules.bodies[body.idx()]);
+            let meets = body.and_then(|body| body.meets.as_ref()).filter(|_| stage.at_meeting);
+            let wait = meets
+                .map(|meets| meets.every)
+                .or(stage.mechanism.clock())
+                .or(stage.mechanism.wakes());
+            let days = clock.days(wait.unwrap_or_default());
+            days_on_route += days;
+            for n_at_once in stage.at_a_time.into_iter().chain(meets.and_then(|meets| meets.slots))
+            {
+                most = most.min(f64::from(n_at_once) * SERIES_DAYS / days.max(1.0));
+            }
+            if let Some(period) = stage.one_per {
+                most = most.min(SERIES_DAYS / clock.days(period));
+            }
+        }
+        if let Some(n_open) = self.kind.admission.open_at_most {
+            most = most.min(f64::from(n_open) * n_proposers * SERIES_DAYS / days_on_route.max(1.0));
+        }
+        most.max(1.0)
     }
 }
 
 /// Returns the most that one request can be paid under a limit.
 fn largest_under(limit: Option<Limit>) -> Option<Money> {
     limit?.largest_cost()
+}
+
+/// Returns the most that so many proposers can be paid under a limit in a series, in major units.
+fn total_under(limit: Limit, n_proposers: f64) -> f64 {
+    let of_members = limit.per_member.map(|each| each.major() * n_proposers);
+    let per_period =
+        of_members.into_iter().chain(limit.amount.map(Money::major)).fold(f64::INFINITY, f64::min);
+    per_period * limit.period_days().map_or(1.0, |days| (SERIES_DAYS / days).max(1.0))
 }
 
 impl Forecast<'_> {
@@ -85,7 +158,7 @@ impl Forecast<'_> {
                 let before = peers.map(|body| {
                     self.exposure(Channel { rules: old, kind: old_kind, body }, groups)
                 });
-                let rise = after - before.fold(0.0, f64::max);
+                let rise = after.rise_from(before.fold(Exposure::default(), Exposure::max));
                 let distrust = self
                     .proposers(new, body)
                     .map(|party| self.members.table.distrust()[party.idx()])
@@ -113,9 +186,8 @@ impl Forecast<'_> {
         })
     }
 
-    /// Returns the largest product of a share of the money at hand and the risk that one request
-    /// takes it.
-    fn exposure(&self, channel: Channel, groups: &mut Vec<GroupFacts>) -> f64 {
+    /// Returns the exposure by the costs at which it is largest.
+    fn exposure(&self, channel: Channel, groups: &mut Vec<GroupFacts>) -> Exposure {
         let most = self.largest_request(channel);
         // The risk is the same within a band of costs, so only the top of each counts.
         let guards = channel
@@ -125,28 +197,55 @@ impl Forecast<'_> {
             .flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]);
         let limits = channel.rules.bodies.iter().map(|body| largest_under(body.limit));
         let tops = guards.chain(limits).flatten().filter(|top| *top < most).chain([most]);
+        let at_hand = self.finance.treasury.at_hand().major();
         let exposed = |cost: Money| {
-            let share = cost.major() / self.finance.treasury.at_hand().major();
-            share * self.risk_of_theft(channel, (cost, share), groups)
+            let share = cost.major() / at_hand;
+            let risk = self.risk_of_theft(channel, (cost, share), groups);
+            Exposure {
+                at_once: risk * share,
+                in_series: risk * self.largest_series(channel, cost) / at_hand,
+            }
         };
-        tops.filter(|cost| channel.is_within_approvers_limit(*cost))
-            .map(exposed)
-            .fold(0.0, f64::max)
+        let may_be_approved = |cost: &Money| {
+            largest_under(channel.approvers_limit(*cost)).is_none_or(|largest| *cost <= largest)
+        };
+        tops.filter(may_be_approved).map(exposed).fold(Exposure::default(), Exposure::max)
+    }
+
+    /// Returns the money at hand that a kind of decision may spend.
+    fn spendable(&self, Channel { rules, kind, .. }: Channel) -> Money {
+        let reserve =
+            rules.organisation.treasury.reserve.filter(|_| !kind.uses_reserve).unwrap_or_default();
+        Money(self.finance.treasury.at_hand().0.saturating_sub(reserve.0))
+    }
+
+    /// Returns the most that a series of requests of this cost could be paid, in major units.
+    fn largest_series(&self, channel: Channel, cost: Money) -> f64 {
+        let n_proposers =
+            self.proposers(channel.rules, channel.body).take(MAX_TEAM_SIZE).count().max(1) as f64;
+        let limits = channel.own_limits().chain(channel.approvers_limit(cost));
+        let wallet = channel.wallet().map(|(body, wallet)| {
+            let n_top_ups = wallet.every.map_or(0.0, |every| SERIES_DAYS / every.in_days());
+            wallet.amount.max(self.finance.treasury.wallet_of(body)).major()
+                + n_top_ups * wallet.amount.major()
+        });
+        let asked = cost.major() * channel.n_requests(cost, n_proposers);
+        limits
+            .map(|limit| total_under(limit, n_proposers))
+            .chain(wallet)
+            .fold(asked.min(self.spendable(channel).major()), f64::min)
     }
 
     /// Returns the most that one request could be paid, whoever approves it.
-    fn largest_request(&self, Channel { rules, kind, body }: Channel) -> Money {
-        let reserve =
-            rules.organisation.treasury.reserve.filter(|_| !kind.uses_reserve).unwrap_or_default();
-        let spendable = Money(self.finance.treasury.at_hand().0.saturating_sub(reserve.0));
-        let wallet = rules.bodies[body.idx()]
-            .wallet
-            .map(|wallet| wallet.amount.max(self.finance.treasury.wallet_of(body)));
-        let of_cell = rules.cells.iter().find(|cell| cell.body == body).and_then(|cell| cell.limit);
-        [wallet, largest_under(kind.limit), largest_under(of_cell)]
-            .into_iter()
-            .flatten()
-            .fold(spendable, Money::min)
+    fn largest_request(&self, channel: Channel) -> Money {
+        let wallet = channel
+            .wallet()
+            .map(|(body, wallet)| wallet.amount.max(self.finance.treasury.wallet_of(body)));
+        channel
+            .own_limits()
+            .filter_map(Limit::largest_cost)
+            .chain(wallet)
+            .fold(self.spendable(channel), Money::min)
     }
 
     /// Returns the probability that a theft of this cost and share of the money passes its route.

@@ -92,7 +92,7 @@ impl Forecast<'_> {
         &self,
         versions: [VersionId; 2],
         ForecastBuffers { gains, shares, .. }: &'b mut ForecastBuffers,
-    ) -> &'b [f64] {
+    ) -> &'b mut [f64] {
         gains.clear();
         gains.resize(self.members.table.group().len(), 0.0);
         shares.resize(gains.len(), 0.0);

@@ -2,7 +2,7 @@
 
 use crate::reuse::reusable;
 use crate::scenario::Instalments;
-use folkmoot_base::units::{ProposalId, Tick, Ticks};
+use folkmoot_base::units::{BodyId, ProposalId, Tick, Ticks};
 
 /// A funded proposal with instalments left to pay.
 #[derive(Clone, Copy)]
@@ -13,6 +13,15 @@ pub(in crate::world) struct Schedule {
     pub next_due: Tick,
     /// Whether the check before the next part has been made.
     is_checked: bool,
+    is_reviewed: bool,
+}
+
+/// A second judgement of a proposal, before one of its instalments.
+#[derive(Clone, Copy)]
+pub(crate) struct Review {
+    pub proposal: ProposalId,
+    pub body: BodyId,
+    pub n_paid: u32,
 }
 
 /// The proposals with instalments left to pay.
@@ -35,7 +44,14 @@ impl DueInstalments {
 
     /// The first instalment of a proposal has been paid.
     pub(crate) fn add(&mut self, proposal: ProposalId, terms: Instalments, next_due: Tick) {
-        self.schedules.push(Schedule { proposal, terms, n_paid: 1, next_due, is_checked: false });
+        self.schedules.push(Schedule {
+            proposal,
+            terms,
+            n_paid: 1,
+            next_due,
+            is_checked: false,
+            is_reviewed: false,
+        });
     }
 
     /// Returns a schedule if the check before its next instalment is made today.
@@ -47,6 +63,16 @@ impl DueInstalments {
         is_due.then_some(*schedule)
     }
 
+    /// Returns the next review that is due today.
+    pub(crate) fn take_due_review(&mut self, now: Tick) -> Option<Review> {
+        let mut due = self.schedules.iter_mut().filter(|it| it.next_due <= now && !it.is_reviewed);
+        due.find_map(|schedule| {
+            let body = schedule.terms.reviewed_by?;
+            schedule.is_reviewed = true;
+            Some(Review { proposal: schedule.proposal, body, n_paid: schedule.n_paid })
+        })
+    }
+
     /// An instalment has been paid, and the next is due after this interval.
     pub(crate) fn note_paid(&mut self, at: usize, interval: Ticks) {
         let schedule = &mut self.schedules[at];
@@ -54,6 +80,7 @@ impl DueInstalments {
             n_paid: schedule.n_paid + 1,
             next_due: schedule.next_due + interval,
             is_checked: false,
+            is_reviewed: false,
             ..*schedule
         };
     }

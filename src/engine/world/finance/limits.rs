@@ -1,7 +1,8 @@
 //! Applies the controls on spending: limits, wallets and the reserve. Also pays in regular income.
 
-use crate::scenario::{Approvers, Limit, Pays, Source, SpendingControl};
+use crate::scenario::{Approvers, Limit, Pays, Source, SpendingControl, stage_beyond};
 use crate::world::{Decisions, Finance, Run, Work};
+use folkmoot_base::rules::route::Step;
 use folkmoot_base::units::{BodyId, CellId, Money, PartyId, ProposalId};
 
 impl Finance {
@@ -87,7 +88,7 @@ impl Finance {
         let has_body_limits = run.in_force.bodies.iter().any(|body| body.limit.is_some());
         loop {
             let by = if has_body_limits {
-                run.in_force.approvers_if_passed(source, cost)
+                self.last_approvers(run, decisions, source, proposer, cost)
             } else {
                 Approvers::default()
             };
@@ -101,6 +102,44 @@ impl Finance {
                 _ => return cost,
             }
         }
+    }
+
+    /// Returns whose limits would apply to a proposal of today that passes every stage, including
+    /// those to which a limit refers it.
+    fn last_approvers(
+        &self,
+        run: &Run,
+        decisions: &Decisions,
+        source: &Source,
+        proposer: PartyId,
+        cost: Money,
+    ) -> Approvers {
+        let route = &run.in_force.kinds[source.kind.idx()].route;
+        let mut by = run.in_force.approvers_if_passed(source, cost);
+        let mut reached = None;
+        while let Some(body) = by.approved
+            && let Some(higher) = stage_beyond(route, body).filter(|higher| Some(*higher) > reached)
+            && self.exceeds_limit_of(run, decisions, body, proposer, cost)
+        {
+            by = by.at_the_end(route, Step::Escalate(higher), source.own_body, cost);
+            reached = Some(higher);
+        }
+        by
+    }
+
+    /// Returns whether a cost is more than the limit of a body leaves for a member today.
+    pub(crate) fn exceeds_limit_of(
+        &self,
+        run: &Run,
+        decisions: &Decisions,
+        body: BodyId,
+        proposer: PartyId,
+        cost: Money,
+    ) -> bool {
+        let limit = run.in_force.bodies[body.idx()].limit;
+        limit.is_some_and(|limit| {
+            cost > self.allowance(run, decisions, SpendingControl::Body(body), limit, proposer)
+        })
     }
 
     /// Returns how much of a cost is beyond what limits for each member leave a party, should all

@@ -116,6 +116,15 @@ impl<'s> World<'s> {
         let motion =
             self.submit_motion_by(proposer, source, Motion { subject, merit, prior, insiders });
         let gains = Forecast::of(self).say_gains(versions, &mut buffers);
+        if subject == Subject::Change(id) {
+            self.attitudes.add_purpose_gains(
+                &self.run,
+                &self.members,
+                &self.work,
+                change.purpose_shift(),
+                gains,
+            );
+        }
         self.decisions.states[self.decisions.proposals.slot()[motion.idx()].idx()]
             .tell_say_gains(gains);
         self.evolution.keep_forecast_buffers(buffers);

@@ -3,7 +3,7 @@
 #![doc = include_str!("../../description/money.md")]
 
 use crate::event::{Event, Outcome};
-use crate::scenario::Pays;
+use crate::scenario::{Pays, SpendingControl};
 use crate::world::World;
 use folkmoot_base::units::{Money, ProposalId};
 
@@ -19,8 +19,9 @@ impl World<'_> {
     /// Carries out what was accepted today: money is committed, the course moves, work is queued.
     /// That of a suspended proposer waits. Frees the slots of all that is decided.
     pub(crate) fn execute_accepted(&mut self) {
-        for at in 0..self.decisions.open_proposals.accepted().len() {
-            let proposal = self.decisions.open_proposals.accepted()[at];
+        let mut at = 0;
+        while let Some(&proposal) = self.decisions.open_proposals.accepted().get(at) {
+            at += 1;
             if self.members.is_payment_suspended(&self.decisions, proposal) {
                 continue;
             }
@@ -30,6 +31,13 @@ impl World<'_> {
             } else if let Some(control) =
                 self.finance.blocking_control(&self.run, &self.decisions, proposal)
             {
+                if let SpendingControl::Body(body) = control
+                    && self.try_refer_accepted(proposal, body)
+                {
+                    // It has left the list.
+                    at -= 1;
+                    continue;
+                }
                 self.events.push(Event::OverLimit(proposal, control));
                 self.finalize_proposal(proposal, Outcome::Unfunded);
             } else if self.try_fund_proposal(proposal) {
@@ -38,6 +46,9 @@ impl World<'_> {
                 let row = proposal.idx();
                 let step = self.decisions.fix_step(&self.work, proposal);
                 self.work.position.advance(&step);
+                if let Some(share) = self.decisions.source_of(&self.run, proposal).aligns_cells {
+                    self.work.align_cells(share.value());
+                }
                 self.members.measure_distances(*self.work.position.course());
                 self.attitudes.sentiment.stir();
                 self.finalize_proposal(proposal, Outcome::Executed);

@@ -2,8 +2,8 @@
 
 use crate::event::{Event, Reason};
 use crate::scenario::Instalments;
-use crate::world::World;
 use crate::world::finance::instalments::Schedule;
+use crate::world::{Review, World};
 use folkmoot_base::random::Purpose;
 use folkmoot_base::units::{Money, PartyId, ProposalId, Tick};
 
@@ -64,8 +64,53 @@ impl World<'_> {
         }
     }
 
+    /// Returns the next review that is due before an instalment.
+    #[inline]
+    pub(crate) fn take_due_review(&mut self) -> Option<Review> {
+        self.finance.instalments.take_due_review(self.run.now)
+    }
+
+    /// Charges the reviewers for their reading, and stops the payments if most of them are opposed.
+    pub(crate) fn end_review(&mut self, review: Review, n_opposed: u32) {
+        let World { run, members, bodies, decisions, work, .. } = self;
+        let mut n_reviewers = 0;
+        for party in review.reviewers(members, bodies, decisions) {
+            work.charge_hours(run, members, party, run.in_force.hours.reading.0);
+            n_reviewers += 1;
+        }
+        self.events.push(Event::Reviewed(review.proposal, review.body, n_opposed, n_reviewers));
+        if 2 * n_opposed > n_reviewers {
+            self.stop_after_review(review.proposal);
+        }
+    }
+
+    /// Frees the unpaid instalments of a proposal. What has been paid for is still delivered.
+    fn stop_after_review(&mut self, proposal: ProposalId) {
+        let schedules = self.finance.instalments.schedules();
+        let at = schedules.iter().position(|schedule| schedule.proposal == proposal);
+        let (_, unpaid) = self.free_unpaid(at.expect("a proposal under review has a schedule"));
+        self.decisions.proposals.set_withheld(proposal, unpaid);
+        match self.decisions.source_of(&self.run, proposal).cell() {
+            Some(cell) => self.work.cells[cell.idx()].expect_no_more_money(proposal),
+            None => self.decisions.proposals.set_completed(proposal, self.run.now),
+        }
+    }
+
+    /// Cancels a schedule, and returns the honest money that it has released and all that it frees.
+    fn free_unpaid(&mut self, at: usize) -> (Money, Money) {
+        let Schedule { proposal, terms, n_paid, .. } = self.finance.instalments.cancel(at);
+        let (honest, diverted) = self.decisions.released_after(proposal, n_paid, terms.count);
+        let unpaid = self.decisions.proposals.cost()[proposal.idx()] - honest - diverted;
+        self.finance
+            .treasury
+            .release_commitment(unpaid, self.decisions.proposals.account()[proposal.idx()]);
+        self.attitudes.sentiment.forget_objections(proposal);
+        self.events.push(Event::Cancelled(proposal, unpaid));
+        (honest, unpaid)
+    }
+
     /// Releases the instalments that are due. Those of a suspended proposer wait.
-    pub(super) fn release_due_instalments(&mut self) {
+    pub(crate) fn release_due_instalments(&mut self) {
         for at in 0..self.finance.instalments.schedules().len() {
             let Schedule { proposal, terms, n_paid, next_due, .. } =
                 self.finance.instalments.schedules()[at];
@@ -89,18 +134,12 @@ impl World<'_> {
             .iter()
             .position(|schedule| is_cancelled(self, schedule.proposal))
         {
-            let Schedule { proposal, terms, n_paid, .. } = self.finance.instalments.cancel(at);
-            let (honest, diverted) = self.decisions.released_after(proposal, n_paid, terms.count);
+            let proposal = self.finance.instalments.schedules()[at].proposal;
+            let (honest, _) = self.free_unpaid(at);
             if let Some(cell) = self.decisions.source_of(&self.run, proposal).cell() {
                 self.work.cells[cell.idx()].drop_work(proposal);
                 self.finance.treasury.spend(honest);
             }
-            let unpaid = self.decisions.proposals.cost()[proposal.idx()] - honest - diverted;
-            self.finance
-                .treasury
-                .release_commitment(unpaid, self.decisions.proposals.account()[proposal.idx()]);
-            self.attitudes.sentiment.forget_objections(proposal);
-            self.events.push(Event::Cancelled(proposal, unpaid));
         }
     }
 

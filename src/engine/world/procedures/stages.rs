@@ -6,7 +6,7 @@ use crate::world::decisions::proposal_state::ProposalState;
 use crate::world::decisions::stage_endings::StageEnd;
 use crate::world::finance::stakes::StakeTarget;
 use crate::world::{Attention, Slot, World};
-use folkmoot_base::rules::route::{self, Ending, Next, Stage, Step};
+use folkmoot_base::rules::route::{self, Decider, Ending, Next, Stage, Step};
 use folkmoot_base::rules::{Asks, Facts, GroupFacts, Mechanism, Setting};
 use folkmoot_base::units::{ProposalId, StageId, Tick, Ticks};
 
@@ -248,6 +248,13 @@ impl World<'_> {
             self.decisions.proposals.cost()[at],
             self.decisions.proposals.revisions()[at],
         );
+        let stage = &route[stage_id.idx()];
+        let step = match stage.decider {
+            Decider::Body(body) if stage.beyond.is_some() && ending == Ending::Pass => {
+                self.step_within_limit(proposal, body, step)
+            }
+            _ => step,
+        };
         let step = self.decisions.skip_stages(
             &self.run,
             &mut self.events,

@@ -31,7 +31,6 @@ impl World<'_> {
         self.update_cases();
         self.bring_removal_motions();
         self.update_impunity();
-        self.release_due_instalments();
     }
 
     /// The morning: what moves without anybody's act. Dependence shifts, reputation fades, protest

@@ -31,8 +31,7 @@ impl World<'_> {
         while let Some((proposal, remaining_work)) =
             self.work.cells[id.idx()].abandon_next_package()
         {
-            let honest = self.decisions.proposals.cost()[proposal.idx()]
-                - self.decisions.proposals.diverted()[proposal.idx()];
+            let honest = self.decisions.proposals.paid_for_work(proposal);
             let unspent =
                 Money((remaining_work * cell.day_rate * Money::MAJOR as f64) as u64).min(honest);
             self.finance.treasury.spend(honest - unspent);
@@ -59,9 +58,7 @@ impl World<'_> {
     #[inline(never)]
     fn complete_work(&mut self, proposal: ProposalId, cell: CellId) {
         let row = proposal.idx();
-        self.finance
-            .treasury
-            .spend(self.decisions.proposals.cost()[row] - self.decisions.proposals.diverted()[row]);
+        self.finance.treasury.spend(self.decisions.proposals.paid_for_work(proposal));
         self.decisions.proposals.set_completed(proposal, self.run.now);
         self.events.push(Event::Completed(proposal, cell));
         self.attitudes.restore_proposer_trust(&mut self.members, &self.decisions, proposal);

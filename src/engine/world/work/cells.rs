@@ -95,6 +95,13 @@ impl CellState {
         self.work_queue.retain(|package| package.proposal != proposal);
     }
 
+    /// Lets the work on a proposal end with what has been paid for.
+    pub(in crate::world) fn expect_no_more_money(&mut self, proposal: ProposalId) {
+        for package in self.work_queue.iter_mut().filter(|package| package.proposal == proposal) {
+            package.awaits_money = false;
+        }
+    }
+
     /// Takes in how a decision on the cell's own proposal ended.
     pub(in crate::world) fn record_decision(&mut self, local: bool, stopped: bool) {
         self.waiting -= 1;

@@ -87,6 +87,15 @@ impl Work {
         }
     }
 
+    /// Moves every open cell a share of the way to the organisation's position, after a plan.
+    pub(crate) fn align_cells(&mut self, share: f64) {
+        for cell in self.cells.iter_mut().filter(|cell| cell.is_open) {
+            for (at, goal) in cell.position.iter_mut().zip(self.position.course()) {
+                *at += share * (goal - *at);
+            }
+        }
+    }
+
     /// The purpose moves, and each cell follows as far as its members see it.
     #[inline]
     pub(crate) fn move_purpose(&mut self, run: &Run, members: &Members, by: Point) {

@@ -114,7 +114,8 @@ impl TextRenderer<'_> {
                 self.scenario.limits().any(|limit| limit.period().is_some()),
                 "its whole cost counts towards a spending limit on the day on which it is committed",
             )
-            .and("if a theft from it is discovered, the remaining instalments are cancelled")
+            .and_any(terms.reviewed_by.map(|body| format!("before each later instalment the members of {}, other than the proposer, judge it again, and the rest is cancelled if most oppose it", self.the_body(body))))
+.and("if a theft from it is discovered, the remaining instalments are cancelled")
         });
         Prose::default()
             .and_any(
@@ -144,7 +145,8 @@ impl TextRenderer<'_> {
         });
         let approval = body.limit.map(|limit| {
             Prose::of(format!("unless another body approves a proposal later, {name} may approve {}", self.limit_text(limit)))
-                .and("this limits what is committed, and also covers a proposal that goes on although the body has not passed it")
+                .and_if(limit.beyond.is_some(), "what exceeds this is referred to a higher body")
+.and("this limits what is committed, and also covers a proposal that goes on although the body has not passed it")
                 .and_if(can_object, "it does not cover one that another body has approved, and that this one may only object to")
         });
         let wallet = body.wallet.map(|wallet| {

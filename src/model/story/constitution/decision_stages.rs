@@ -8,7 +8,7 @@ use folkmoot_base::rules::route::{Decider, Ending, Judge, Next, Stage};
 use folkmoot_base::rules::{Article, Asks};
 use folkmoot_base::text::count;
 use folkmoot_base::text::{Prose, at_least, counted, exact_part, is_plural};
-use folkmoot_base::units::{BodyId, GroupId, KindId, Money, Ratio, Weight};
+use folkmoot_base::units::{BodyId, GroupId, KindId, Money, Ratio, StageId, Weight};
 
 impl TextRenderer<'_> {
     /// What holds for every kind of decision.
@@ -130,6 +130,10 @@ impl TextRenderer<'_> {
                 sources().any(|source| source.pays == Pays::Budgets && source.refills.is_none()),
                 "it may divide money among the budgets of the teams",
             )
+            .and_if(
+                sources().any(|source| source.aligns_cells.is_some()),
+                "the teams steer their work by a plan that is accepted",
+            )
             .and_any(sources().filter_map(|source| source.expels).map(expels))
             .and_any(sources().filter_map(|source| source.admits).map(admits))
             .and_any(sources().filter_map(|source| {
@@ -231,7 +235,8 @@ impl TextRenderer<'_> {
                 stage.lapses_after.map(|limit| format!("a proposal that is still open after {} lapses", self.fmt_time(limit))),
             )
             .then(self.describe_next_step(Ending::Pass, passes, stage.on_pass))
-            .then(self.describe_next_step(Ending::Block, rule.outcome(Ending::Block), stage.on_block))
+            .and_any(stage.beyond.map(|higher| format!("if the proposal passes but exceeds their limit, it is referred to step {}, whatever it costs", higher.idx() + 1)))
+.then(self.describe_next_step(Ending::Block, rule.outcome(Ending::Block), stage.on_block))
             .then(self.describe_next_step(Ending::Lapse, "it lapses", stage.on_lapse))
             .and_any(stage.at_a_time.map(queue))
             .and_any(stage.one_per.map(pace))
@@ -247,11 +252,7 @@ impl TextRenderer<'_> {
         let has_alternative = route[..at]
             .iter()
             .any(|before| before.optional.is_some() && before.on_pass == Next::Accept);
-        let refers = |from: &Stage| {
-            [from.on_pass, from.on_block, from.on_lapse]
-                .iter()
-                .any(|next| matches!(next, Next::Escalate(to) if to.idx() == at))
-        };
+        let refers = |from: &Stage| from.escalates_to(StageId::at(at));
         let from: Vec<String> = (1_usize..)
             .zip(route)
             .filter(|(_, from)| refers(from))

@@ -50,7 +50,10 @@ impl TextRenderer<'_> {
             .then(rules.term_limit.map(across_offices))
             .and_any(rules.incompatible.as_ref().map(limit))
             .and_any(rules.incompatible.as_ref().and_then(|limit| limit.cooling_off).map(cooling_off))
-            .and_any(rules.deputy.map(|deputy| {
+            .and_any(rules.incompatible.as_ref().and_then(|limit| limit.after_leaving).map(|time| {
+                format!("for a seat in this body only, one in the others still counts for {time} after a member leaves it")
+            }))
+.and_any(rules.deputy.map(|deputy| {
                 format!("while nobody can act in it, or where all must stand aside, its powers pass to {}", self.the_body(deputy))
             }))
             .then(rules.inactive.map(|rule| inactivity_clause(rule, body.meets.is_some())))

@@ -160,12 +160,17 @@ impl TextRenderer<'_> {
         let cheapest = outlets.values().map(|ranges| ranges[0]).min();
         let arrow = |(&(ending, to), ranges): (&(usize, Destination), &Vec<usize>)| {
             let both = are_one && outlets.contains_key(&(1, to)) && outlets.contains_key(&(2, to));
+            let is_referral = stage
+                .and_then(|stage| stage.beyond)
+                .is_some_and(|higher| to == Destination::Station(higher.idx() + 1))
+                && outlets.keys().any(|(other, elsewhere)| *other == ending && *elsewhere != to);
             let case = match Ending::ALL[ending] {
                 Ending::Pass
                     if stage.is_some_and(|stage| stage.mechanism.asks() == Asks::Nothing) =>
                 {
                     "after the wait"
                 }
+                Ending::Pass if is_referral => "passes, beyond the limit",
                 Ending::Pass => "passes",
                 Ending::Block if both => "blocked or lapses",
                 Ending::Block => "blocked",
@@ -223,6 +228,8 @@ fn trace_stage_exits(route: &Route, tops: &[Money]) -> Vec<ExitsByEnding> {
                             next_steps(route, id, cost)
                                 .map(|(ending, step)| (id.idx() + 1, ending, step)),
                         );
+                        let referred = route[id.idx()].beyond.map(Step::Escalate);
+                        open.extend(referred.map(|step| (id.idx() + 1, Ending::Pass, step)));
                     }
                     Destination::Station(id.idx() + 1)
                 }

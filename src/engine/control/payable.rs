@@ -1,0 +1,191 @@
+//! Cuts what members ask for down to what limits and wallets let them be paid in a run.
+
+use super::CostBand;
+use crate::scenario::{Approvers, Limit, Pays, Scenario, Source, SpendingControl, route_beyond};
+use folkmoot_base::rules::Route;
+use folkmoot_base::rules::route::{self, Decider};
+use folkmoot_base::units::{BodyId, CellId, GroupId, KindId, Money, SourceId};
+
+/// The requests of one stream that take the same stages.
+#[derive(Clone)]
+pub(super) struct Demand {
+    pub source: SourceId,
+    pub band: CostBand,
+    /// The route of requests that exceed the limit of a body; `None` for that of their kind.
+    pub route_beyond: Option<Route>,
+    /// Equally likely costs.
+    pub costs: Vec<Money>,
+    /// Requests a day at each of those costs.
+    pub per_day: f64,
+    /// The share of their money that counts, 0 to 1.
+    pub share: f64,
+}
+
+impl Demand {
+    /// Returns the money that counts, in major units a day.
+    pub(super) fn money_per_day(&self, rules: &Scenario) -> f64 {
+        if self.source(rules).pays == Pays::Nothing {
+            return 0.0;
+        }
+        self.share * self.per_day * self.costs.iter().map(|cost| cost.major()).sum::<f64>()
+    }
+
+    fn source<'r>(&self, rules: &'r Scenario) -> &'r Source {
+        &rules.sources[self.source.idx()]
+    }
+
+    fn route<'r>(&'r self, rules: &'r Scenario) -> &'r Route {
+        self.route_beyond.as_ref().unwrap_or(&rules.kinds[self.source(rules).kind.idx()].route)
+    }
+
+    fn counts_towards(&self, rules: &Scenario, control: SpendingControl) -> bool {
+        let (source, route, cost) = (self.source(rules), self.route(rules), self.band.cost());
+        let by = Approvers::default().at_the_end(
+            route,
+            route::begin(route, cost),
+            source.own_body,
+            cost,
+        );
+        rules.controls_on(source, by).any(|other| other == control)
+    }
+
+    /// Returns whether the cell that does the work decides on it alone.
+    fn is_local(&self, rules: &Scenario) -> bool {
+        let source = self.source(rules);
+        let mut stages =
+            self.route(rules).iter().filter(|stage| stage.guard.holds(self.band.cost()));
+        source.cell().is_some()
+            && stages.all(|stage| {
+                stage.decider == Decider::Nobody
+                    || stage.decider.body(source.own_body) == Some(source.own_body)
+            })
+    }
+}
+
+/// Lowers each share to what can be paid. What exceeds a limit with `beyond` moves to a longer route.
+pub(super) fn cut_to_controls(rules: &Scenario, demands: &mut Vec<Demand>) {
+    let bodies = || (0..rules.bodies.len()).map(BodyId::at);
+    // What one body refers to another may exceed that one's limit in turn. Referrals lead forward,
+    // so no chain is longer than this.
+    for _ in 0..=rules.limits().filter(|limit| limit.beyond.is_some()).count() {
+        bodies().for_each(|body| cut_to_body_limit(rules, demands, body));
+    }
+    let cells = (0..rules.cells.len()).map(|at| SpendingControl::Cell(CellId::at(at)));
+    let kinds = (0..rules.kinds.len()).map(|at| SpendingControl::Kind(KindId::at(at)));
+    for control in cells.chain(kinds) {
+        let Some(limit) = rules.limit_of(control) else { continue };
+        let is_covered = |demand: &Demand| demand.counts_towards(rules, control);
+        let fit = share_that_fits(rules, demands, &is_covered, *limit);
+        scale(demands, &is_covered, fit);
+    }
+    bodies().for_each(|body| cut_to_wallet(rules, demands, body));
+
+    let is_budget = |demand: &Demand| {
+        demand.source(rules).pays == Pays::Budgets && demand.source(rules).refills.is_none()
+    };
+    let is_from_budget =
+        |demand: &Demand| demand.is_local(rules) && rules.wallet_of(demand.source(rules)).is_none();
+    count_once(rules, demands, &is_budget, &is_from_budget, 0.0);
+}
+
+fn cut_to_body_limit(rules: &Scenario, demands: &mut Vec<Demand>, body: BodyId) {
+    let Some(limit) = rules.bodies[body.idx()].limit else { return };
+    let is_covered = |demand: &Demand| demand.counts_towards(rules, SpendingControl::Body(body));
+    let referred = |demand: &Demand| {
+        Some(Demand {
+            route_beyond: Some(route_beyond(demand.route(rules), body)?),
+            ..demand.clone()
+        })
+    };
+
+    let mut excess = Vec::new();
+    let largest = limit.largest_cost().unwrap_or(Money(u64::MAX));
+    for demand in demands.iter_mut().filter(|demand| is_covered(demand)) {
+        let Some(mut too_large) = referred(demand) else { continue };
+        too_large.costs.retain(|cost| *cost > largest);
+        demand.costs.retain(|cost| *cost <= largest);
+        excess.push(too_large);
+    }
+
+    let fit = share_that_fits(rules, demands, &is_covered, limit);
+    if fit < 1.0 {
+        let too_many = demands.iter().filter(|demand| is_covered(demand)).filter_map(referred);
+        excess
+            .extend(too_many.map(|demand| Demand { share: (1.0 - fit) * demand.share, ..demand }));
+        scale(demands, &is_covered, fit);
+    }
+    demands.extend(excess.into_iter().filter(|demand| !demand.costs.is_empty()));
+}
+
+fn cut_to_wallet(rules: &Scenario, demands: &mut [Demand], body: BodyId) {
+    let Some(wallet) = rules.bodies[body.idx()].wallet else { return };
+    let n_fillings = wallet.every.map_or(1.0, |every| n_periods(rules, every.in_days()));
+    let funders = rules.groups.iter().filter(|group| group.pays_into == Some(body));
+    let pledged: f64 = funders.map(|group| rules.expected_contribution(group)).sum();
+    let own_per_day =
+        (n_fillings * wallet.amount.major() + pledged) / rules.clock.days(rules.horizon);
+
+    let is_refill = |demand: &Demand| demand.source(rules).refills == Some(body);
+    let is_spending = |demand: &Demand| rules.wallet_of(demand.source(rules)) == Some(body);
+    let available = own_per_day + total(rules, demands, &is_refill);
+    let fit = share_up_to(available, total(rules, demands, &is_spending));
+    scale(demands, &is_spending, fit);
+    count_once(rules, demands, &is_refill, &is_spending, own_per_day);
+}
+
+/// Counts money that one decision sets aside and another spends only once, half for each. What is
+/// set aside and never spent pays nobody.
+///
+/// * `own_per_day`: what the spenders have without such a decision.
+fn count_once(
+    rules: &Scenario,
+    demands: &mut [Demand],
+    sets_aside: Filter,
+    spends: Filter,
+    own_per_day: f64,
+) {
+    let (set_aside, spent) = (total(rules, demands, sets_aside), total(rules, demands, spends));
+    let both = set_aside.min(spent - own_per_day).max(0.0);
+    scale(demands, sets_aside, share_up_to(both / 2.0, set_aside));
+    scale(demands, spends, share_up_to(spent - both / 2.0, spent));
+}
+
+type Filter<'f> = &'f dyn Fn(&Demand) -> bool;
+
+/// Returns the share of some demands that the totals of a limit allow.
+fn share_that_fits(rules: &Scenario, demands: &[Demand], is_covered: Filter, limit: Limit) -> f64 {
+    let Some(period) = limit.period_days() else { return 1.0 };
+    let asks = |group: GroupId| {
+        let mut covered =
+            demands.iter().filter(|demand| demand.per_day > 0.0 && is_covered(demand));
+        covered.any(|demand| rules.bodies[demand.source(rules).body.idx()].groups.contains(&group))
+    };
+    let proposers = rules.groups.iter().enumerate().filter(|(at, _)| asks(GroupId::at(*at)));
+    let of_members = limit.per_member.map(|each| {
+        each.major() * proposers.map(|(_, group)| f64::from(group.count.max(1))).sum::<f64>()
+    });
+    let per_period =
+        of_members.into_iter().chain(limit.amount.map(Money::major)).fold(f64::INFINITY, f64::min);
+    let per_day = per_period * n_periods(rules, period) / rules.clock.days(rules.horizon);
+    share_up_to(per_day, total(rules, demands, is_covered))
+}
+
+/// Returns how many periods of this many days begin in a run.
+fn n_periods(rules: &Scenario, days: f64) -> f64 {
+    // A month or a quarter has its mean length here, so a year may seem a little more than twelve.
+    const TOLERANCE: f64 = 0.02;
+    (rules.clock.days(rules.horizon) / days - TOLERANCE).ceil().max(1.0)
+}
+
+fn total(rules: &Scenario, demands: &[Demand], is_among: Filter) -> f64 {
+    demands.iter().filter(|demand| is_among(demand)).map(|demand| demand.money_per_day(rules)).sum()
+}
+
+fn scale(demands: &mut [Demand], is_among: Filter, factor: f64) {
+    demands.iter_mut().filter(|demand| is_among(demand)).for_each(|demand| demand.share *= factor);
+}
+
+/// Returns the share of `whole` that is at most `most`.
+fn share_up_to(most: f64, whole: f64) -> f64 {
+    if whole > most { most / whole } else { 1.0 }
+}

@@ -1,0 +1,49 @@
+//! Resolves `limit.beyond`: the stage that decides what exceeds the limit of a body.
+
+use super::Resolver;
+use crate::scenario::{Pays, error_messages};
+use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::{Asks, Route, Stage};
+use folkmoot_base::units::StageId;
+
+impl Resolver<'_, '_> {
+    /// Gives each stage of a route the stage to which the limit of its body refers.
+    pub(super) fn resolve_referrals(&mut self, kind: &str, route: &mut Route) {
+        let file = self.file;
+        let moves_budgets = file.proposals.0.iter().any(|(_, stream)| {
+            stream.kind == kind && (stream.pays == Pays::Budgets || stream.refills.is_some())
+        });
+        let counts_towards_limits = moves_budgets || self.is_used_to_pay(kind);
+
+        for at in 0..route.len() {
+            let Decider::Body(body) = route[at].decider else { continue };
+            let Some((name, written)) = file.bodies.0.get(body.idx()) else { continue };
+            let Some(target) = written.limit.as_ref().and_then(|limit| limit.beyond.as_ref())
+            else {
+                continue;
+            };
+            let lifts_limit = |stage: &Stage| {
+                stage.decider != Decider::Body(body)
+                    && !matches!(stage.mechanism.asks(), Asks::Nothing | Asks::Objection)
+            };
+            let later =
+                route.iter().enumerate().skip(at + 1).filter(|(_, stage)| lifts_limit(stage));
+            let found = later.clone().find(|(_, stage)| stage.name == *target);
+            let found = found.and_then(|(at, _)| u8::try_from(at).ok()).map(StageId);
+            if found.is_none() && counts_towards_limits && self.is_fully_parsed {
+                let names = Vec::from_iter(later.map(|(_, stage)| stage.name.as_str()));
+                let hint = error_messages::nearest_or_all(target, &names).unwrap_or_else(|| {
+                    format!(
+                        "add a stage called `{target}` after `{}`, with `only = \"escalated\"`",
+                        route[at].name
+                    )
+                });
+                let message = format!(
+                    "expected a later stage of `{kind}` in which another body votes or consents, found `{target}`"
+                );
+                self.error_hint(&format!("bodies.{name}.limit.beyond"), message, hint);
+            }
+            route[at].beyond = found;
+        }
+    }
+}
