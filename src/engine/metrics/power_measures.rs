@@ -100,7 +100,7 @@ pub(crate) const FAMILIES: &[Family] = &[
     by_group(
         ["formal_power_<group>", "formal power of <group>"],
         "Share of the power to get requests paid that the rules give <group>, as holders of seats and delegates; routes count by \
-         the money asked for on each. For a run, the mean over its days.",
+         the money that each can pay. For a run, the mean over its days.",
         SHAPLEY,
         Value::Apart {
             run: |r, group| r.formal_power.mean(|power| power.by_group[group]),
@@ -123,7 +123,7 @@ pub(crate) const FAMILIES: &[Family] = &[
     ),
     by_group(
         ["veto_share_<group>", "money that one of <group> can stop"],
-        "Largest share of the money asked for that one member of <group> can stop alone, in office or indirectly.",
+        "Largest share of the spending that one member of <group> can stop alone, in office or indirectly.",
         "guides: power imbalances; veto players in the games of formal power",
         Value::OfRun(|r, group| r.formal_power.mean(|power| power.veto_by_group[group])),
     ),

@@ -73,6 +73,13 @@ impl Scenario {
             }
             "value.repair" => stages.any(|stage| matches!(stage.on_block, Next::Revise { .. })),
             "participation.rally_holding" => self.organisation.participation.rally.0 > 1.0,
+            "feelings.impunity" => self.organisation.adversary.is_some(),
+            "vigilance.hindsight" => self
+                .kinds
+                .iter()
+                .any(|kind| kind.instalments.is_some_and(|it| it.reviewed_by.is_some())),
+            "hours.meeting" => self.bodies.iter().any(|body| body.meets.is_some()),
+            "hours.working_day" => !self.cells.is_empty(),
             "hours.item" => self
                 .all_versions()
                 .flat_map(|(.., rules)| &rules.bodies)

@@ -40,6 +40,18 @@ impl Parameter {
         Some(ends.map(|end| if self.unit == "%" { 100.0 * end } else { end }))
     }
 
+    /// Returns whether its key takes only whole numbers.
+    #[doc(hidden)]
+    pub fn is_count(&self) -> bool {
+        Term::at(&self.path).is_some_and(|term| term.forms == ["COUNT"])
+    }
+
+    /// Returns whether its key takes an amount of money, which has at most two decimals.
+    #[doc(hidden)]
+    pub fn is_money(&self) -> bool {
+        Term::at(&self.path).is_some_and(|term| term.meaning.contains("currency units"))
+    }
+
     /// Another number in its place, as the scenario would say it.
     pub fn with(&self, number: f64) -> String {
         // Twelve digits: halves of what people write read as people would write them.

@@ -9,7 +9,9 @@ use crate::cli::run_options::STOP;
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::error::Error;
 use crate::experiment::compare::{CompareRequest, Contrast, Pair, RangeCheck};
-use crate::experiment::robustness::{Coverage, FirstQuestion, Robustness, SampleSize, Verdict};
+use crate::experiment::robustness::{
+    Coverage, FirstQuestion, Robustness, SampleSize, SecondHalf, Verdict,
+};
 use crate::export::{Chart, FindingSpread, Picture};
 use crate::metrics::Unit;
 use crate::report::CompareReport;
@@ -71,17 +73,28 @@ pub(crate) fn render_verdicts(report: &CompareReport, pair: &Pair, coverage: &Co
     let ([a, b], findings) = (report.labels(pair), findings(report, pair));
     let end = if findings.is_empty() { " has no difference that counts." } else { ":" };
     let Coverage { n_sets, n_assumptions, .. } = coverage;
+    let more = if findings.iter().any(|(_, found)| found.n > *n_sets) {
+        " (more for close calls)"
+    } else {
+        ""
+    };
     let opening = match pair.contrasts.iter().any(|contrast| contrast.robustness.is_some()) {
         false => format!("The differences between {a} and {b} have no verdicts."),
         true if *n_assumptions == 0 => {
             format!("Compared with {a}, with every assumption known, {b}{end}")
         }
-        true => format!("Compared with {a}, in {n_sets} plausible sets of assumptions, {b}{end}"),
+        true => {
+            format!("Compared with {a}, in {n_sets} plausible sets of assumptions{more}, {b}{end}")
+        }
     };
     let (mut text, margin) = (wrapped(&opening, ""), " ".repeat(14));
     for (contrast, found) in findings {
         let difference = describe_difference(report, pair, contrast);
         let line = match found.verdict {
+            _ if found.second_half.is_some() => format!(
+                "{difference}; {}.",
+                found.second_half.map(SecondHalf::describe).unwrap_or_default()
+            ),
             Verdict::Holds if *n_assumptions == 0 => format!("{difference}."),
             Verdict::Holds => format!("{difference}; {}.", describe_range(report, contrast, found)),
             _ if is_significant(contrast) => format!("{difference}; {}.", found.describe_counts()),

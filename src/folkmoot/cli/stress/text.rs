@@ -75,6 +75,9 @@ impl<'a> Renderer<'a> {
             (None, Some(best)) => {
                 self.describe_attack(&format!("No attack was found that {none}. Best attempt: "), best, "best-try")
             }
+            (None, None) if self.terms.goal.is_theft() && self.scenario.kinds.iter().all(|kind| !kind.pays_out) => {
+                "No theft was tried, because no kind of decision pays anybody.\n".to_owned()
+            }
             (None, None) => {
                 "No damaging attack was found. This does not prove that the rules are safe: see the costs below.\n".to_owned()
             }
@@ -253,6 +256,14 @@ impl<'a> Renderer<'a> {
         );
         let [run, all] = found.openings.map(format::count);
         let mut not_tried = format!("Not tried: {}.", not_simulated(self.scenario));
+        let unpaid = self.scenario.kinds.iter().filter(|kind| kind.moves_money && !kind.pays_out);
+        let unpaid = Vec::from_iter(unpaid.map(|kind| format!("`{}`", kind.name)));
+        if !unpaid.is_empty() && self.terms.goal.is_theft() {
+            not_tried += &format!(
+                " Nobody is paid by {}, so no theft was tried there; `moves_money = true` allows it.",
+                list(&unpaid)
+            );
+        }
         if !found.moves_not_tried.is_empty() {
             not_tried += &format!(
                 " Moves excluded or not applicable: {}.",

@@ -317,7 +317,7 @@ impl TextRenderer<'_> {
     }
 
     /// `at most €5 000 for one proposal and €20 000 in each period of 90 days`.
-    fn limit_text(&self, limit: Limit) -> String {
+    pub(super) fn limit_text(&self, limit: Limit) -> String {
         let each =
             limit.request.map(|largest| format!("{} for one proposal", self.fmt_money(largest)));
         let totals = limit_words::totals(limit, &|amount| self.fmt_money(amount));

@@ -6,6 +6,7 @@
 
 mod accountability;
 mod amendments;
+mod cell_states;
 mod changes;
 mod decision_stages;
 mod eligibility;
@@ -55,7 +56,8 @@ pub struct Clause {
 /// The text, in order.
 pub fn chapters(scenario: &Scenario) -> Vec<Chapter> {
     let renderer = TextRenderer { scenario };
-    [vec![renderer.members_chapter()], renderer.rule_chapters(), renderer.change_chapters()]
+    let cells = Vec::from_iter(renderer.cells_chapter());
+    [vec![renderer.members_chapter()], renderer.rule_chapters(), renderer.change_chapters(), cells]
         .concat()
 }
 

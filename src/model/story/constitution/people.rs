@@ -46,7 +46,7 @@ impl TextRenderer<'_> {
         )
     }
 
-    fn describe_group(&self, group: usize) -> String {
+    pub(super) fn describe_group(&self, group: usize) -> String {
         match (self.scenario.people(group), self.scenario.groups[group].count) {
             (name, 0) => format!("the {name}"),
             (name, n) if n == 1 || is_plural(&name) || name.ends_with("team") => {

@@ -200,6 +200,12 @@ pub(crate) const QUESTIONS: &[Question] = &[
         &["adversary.plan.*.buy_weight.price"]),
     member("How much do people mind losing their say?", "people mind losing their say {}", MUCH,
         &["feelings.say"]),
+    member("How much do those who pay mind that a known thief stays?", "those who pay mind {} that a known thief stays", MUCH,
+        &["feelings.impunity"]),
+    member("How much better do people judge work that has begun?", "people misjudge work that has begun by {} less", SHARE,
+        &["vigilance.hindsight"]),
+    member("How closely do teams follow a plan?", "teams follow a plan {}", ["half as closely", "twice as closely"],
+        &["proposals.*.aligns_cells"]),
     member("How often do chance events happen?", "chance events happen {}", RATES,
         &["changes.*.chance"]),
     member("How large is a shock?", "a shock is {}", ["half as large", "twice as large"],
@@ -265,12 +271,17 @@ pub(crate) fn amendments(scenario: &Scenario) -> impl Iterator<Item = &Change> {
     scenario.changes.iter().filter(|change| change.proposed.is_some() && !change.never)
 }
 
-/// Returns whether a number can have an effect: `say` has none without an amendment, and a change
-/// that is switched off has none.
+/// Returns whether a number can have an effect. Some need an amendment, an adversary or a review, and
+/// a change that is switched off has none.
 pub(crate) fn can_matter(scenario: &Scenario, path: &str) -> bool {
     let is_of = |change: &Change| path.starts_with(&format!("changes.{}.", change.name));
     match path {
         "feelings.say" => amendments(scenario).next().is_some(),
+        "feelings.impunity" => scenario.organisation.adversary.is_some(),
+        "vigilance.hindsight" => {
+            let mut kinds = scenario.all_versions().flat_map(|(.., rules)| &rules.kinds);
+            kinds.any(|kind| kind.instalments.is_some_and(|terms| terms.reviewed_by.is_some()))
+        }
         _ => !scenario.changes.iter().any(|change| change.never && is_of(change)),
     }
 }

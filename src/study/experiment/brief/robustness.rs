@@ -36,7 +36,11 @@ impl RangeRunner<'_> {
     /// # Errors
     /// If `[ranges]` is invalid, or the machine has no room for the runs.
     pub fn run(&self, trials: &Trials, done: &mut dyn FnMut()) -> Result<Option<Worlds>, Error> {
-        self.with_checker(trials, &mut |checker| checker.run_worlds(SampleSize::USUAL, done))
+        let findings = trials.findings();
+        let findings = Vec::from_iter(&findings);
+        self.with_checker(trials, &mut |checker| {
+            checker.run_worlds(SampleSize::USUAL, &findings, done)
+        })
     }
 
     /// Adds a few tipping points to the verdicts on a pair, for these rows by importance; `None` if
@@ -75,7 +79,9 @@ impl RangeRunner<'_> {
     ) -> Result<Option<T>, Error> {
         let RangeRunner { scenarios, threads, stop } = *self;
         let measure = |batch: &Batch| {
-            let needs_power = batch.metric.is_none_or(|id| id == Criterion::Power.metric_id());
+            let needs_power = batch
+                .metrics
+                .is_none_or(|ids| ids.iter().any(|id| id == Criterion::Power.metric_id()));
             let power = if needs_power { PowerDetail::TopMember } else { PowerDetail::Omitted };
             let scenarios = batch.scenarios.iter().map(|(_, scenario)| scenario);
             Ok(trials
@@ -95,14 +101,10 @@ impl Trials {
     /// Gives every difference its verdict. From then on only a lead that holds puts a rule set out.
     #[doc(hidden)]
     pub fn judge(&mut self, worlds: &Worlds) {
-        let ids = Criterion::EVERY.iter().map(|row| row.metric_id());
-        let mut found = Vec::new();
-        for id in ids.chain(COST_THRESHOLDS.map(|(id, _)| id)) {
-            for pair in (0..self.sets()).flat_map(|b| (0..b).map(move |a| [a, b])) {
-                let verdict = self.finding(id, pair).and_then(|finding| worlds.judge(&finding));
-                found.extend(verdict.map(|verdict| (id.to_owned(), pair, verdict)));
-            }
-        }
+        let with_verdict = |finding: Finding| {
+            worlds.judge(&finding).map(|found| (finding.metric, finding.pair, found))
+        };
+        let found = self.findings().into_iter().filter_map(with_verdict).collect();
         let orders =
             Vec::from_iter(std::iter::once(self.priorities()).chain(self.priorities().others()));
         let winners = |samples: &[_]| {
@@ -112,6 +114,16 @@ impl Trials {
         };
         let choices = worlds.samples().flat_map(winners).collect();
         self.verdicts = Some(Verdicts { coverage: worlds.coverage(), found, choices });
+    }
+
+    /// Returns the difference in every row, between every two rule sets.
+    fn findings(&self) -> Vec<Finding> {
+        let ids = Criterion::EVERY
+            .iter()
+            .map(|row| row.metric_id())
+            .chain(COST_THRESHOLDS.map(|(id, _)| id));
+        let pairs = || (0..self.sets()).flat_map(|b| (0..b).map(move |a| [a, b]));
+        ids.flat_map(|id| pairs().filter_map(move |pair| self.finding(id, pair))).collect()
     }
 
     fn finding(&self, id: &str, pair @ [a, b]: [usize; 2]) -> Option<Finding> {

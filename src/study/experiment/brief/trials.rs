@@ -11,7 +11,7 @@ use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{Kind, Paired, mean, quantile};
 use folkmoot_base::text::snake_case;
 use folkmoot_model::metrics::{
-    BEGAN_DAY_OF, MONEY_RUNS_OUT_MONTH, Milestone, PowerBalance, timeline,
+    BEGAN_DAY_OF, LATE_VALUE_ID, MONEY_RUNS_OUT_MONTH, Milestone, PowerBalance, timeline,
 };
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeSet;
@@ -159,7 +159,7 @@ impl<'a> TrialRunner<'a> {
         let common = EVERY_CRITERION
             .map(Criterion::metric_id)
             .into_iter()
-            .chain([PAID_IN_METRIC, MONEY_RUNS_OUT_MONTH])
+            .chain([PAID_IN_METRIC, MONEY_RUNS_OUT_MONTH, LATE_VALUE_ID])
             .chain(CONTROL_METRICS);
         let mut metrics: Vec<String> = common
             .chain(self.wait.as_ref().map(|(_, id)| id.as_str()))

@@ -2,7 +2,9 @@
 
 use super::{CompareRequest, Comparison, LEVEL};
 use crate::error::Error;
-use crate::experiment::robustness::{Batch, Checker, Finding, SampleSize, Threshold};
+use crate::experiment::robustness::{
+    Batch, Checker, Finding, SampleSize, Threshold, with_late_value,
+};
 use crate::runs::variants::{Evaluator, Halt, unless_interrupted};
 use folkmoot_base::stats::mean;
 use std::sync::atomic::AtomicBool;
@@ -43,9 +45,9 @@ impl RangeCheck<'_> {
         seen: &mut dyn FnMut(usize),
     ) -> Result<(), Halt> {
         let CompareRequest { scenarios, threads, .. } = *request;
+        let all_metrics = with_late_value(request.metrics);
         let measure = |batch: &Batch| {
-            let one = batch.metric.map(|id| [id.to_owned()]);
-            let metrics = one.as_ref().map_or(request.metrics, |one| one);
+            let metrics = batch.metrics.unwrap_or(&all_metrics);
             let scenarios = batch.scenarios.iter().map(|(_, scenario)| scenario).collect();
             Evaluator { metrics, threads: batch.threads, stop }.run(
                 scenarios,
@@ -54,9 +56,9 @@ impl RangeCheck<'_> {
             )
         };
         let checker = Checker { scenarios, measure: &measure, threads, stop };
-        let worlds = checker.run_worlds(self.size, &mut || seen(self.size.n_worlds + 1))?;
+
         let paid_in = money_paid_in(request, stop)?;
-        let mut judged = Vec::new();
+        let mut findings = Vec::new();
         for (at, pair) in comparison.pairs.iter().enumerate() {
             for contrast in &pair.contrasts {
                 let Some(paired) = contrast.paired else { continue };
@@ -68,11 +70,14 @@ impl RangeCheck<'_> {
                     paired,
                     is_significant: contrast.p_holm.is_some_and(|p| p <= 1.0 - LEVEL),
                 };
-                judged.extend(
-                    worlds.judge(&finding).map(|found| ([at, contrast.metric], finding, found)),
-                );
+                findings.push(([at, contrast.metric], finding));
             }
         }
+        let all = Vec::from_iter(findings.iter().map(|(_, finding)| finding));
+        let worlds = checker.run_worlds(self.size, &all, &mut || seen(self.size.n_worlds + 1))?;
+        let with_verdict =
+            |(place, finding)| worlds.judge(&finding).map(|found| (place, finding, found));
+        let mut judged = Vec::from_iter(findings.into_iter().filter_map(with_verdict));
         let rank = |place: &[usize; 2]| self.important.iter().position(|other| other == place);
         judged.sort_by_key(|(place, ..)| rank(place));
         let important = judged.iter_mut().filter(|(place, ..)| rank(place).is_some());

@@ -22,6 +22,7 @@ use attacks::{Attack, attacks};
 use candidates::{Candidate, front};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Paired, Summary, mean};
+use folkmoot_model::metrics::LATE_VALUE_ID;
 use folkmoot_model::metrics::{Column, Columns, NET_LOSS, PowerBalance};
 use folkmoot_model::scenario::{NONE, Scenario, knobs};
 use screening::{MAX_CANDIDATES, Screening};
@@ -243,7 +244,7 @@ fn judge(
             Ok(Measurement::of(
                 scenario,
                 worst,
-                &[],
+                &[LATE_VALUE_ID.to_owned()],
                 batch.replicates.clone(),
                 batch.threads,
                 stop,
@@ -255,21 +256,27 @@ fn judge(
     let scenarios = Vec::from_iter(sets.iter().map(|(candidate, _)| candidate.scenario.clone()));
     let checker =
         Checker { scenarios: &scenarios, measure: &measure, threads: request.threads, stop };
+    let finding = |set: usize, goal: &Column| {
+        let paired = sets[0]
+            .1
+            .sample
+            .difference(&sets[set].1.sample, &goal.id, Kind::Mean, LEVEL)
+            .filter(|_| set > 0)?;
+        let is_significant = paired.p.is_some_and(|p| p <= 1.0 - LEVEL);
+        let (pair, metric, threshold) = ([0, set], goal.id.clone(), threshold_of(goal));
+        Some(Finding { pair, metric, threshold, paired, is_significant })
+    };
+    // Each further set would run every finalist under its attacks, so close calls get none here.
     let worlds =
-        (sets.len() > 1).then(|| checker.run_worlds(SampleSize::USUAL, done)).transpose()?;
+        (sets.len() > 1).then(|| checker.run_worlds(SampleSize::USUAL, &[], done)).transpose()?;
     let finalist = |(set, (candidate, found)): (usize, &(&Candidate, &Measurement))| {
         let effect = |goal: &Column| {
-            let paired = sets[0]
-                .1
-                .sample
-                .difference(&found.sample, &goal.id, Kind::Mean, LEVEL)
-                .filter(|_| set > 0);
-            let verdict = paired.zip(worlds.as_ref()).and_then(|(paired, worlds)| {
-                let is_significant = paired.p.is_some_and(|p| p <= 1.0 - LEVEL);
-                let (pair, metric, threshold) = ([0, set], goal.id.clone(), threshold_of(goal));
-                worlds.judge(&Finding { pair, metric, threshold, paired, is_significant })
-            });
-            (paired, verdict)
+            let finding = finding(set, goal);
+            let verdict = finding
+                .as_ref()
+                .zip(worlds.as_ref())
+                .and_then(|(finding, worlds)| worlds.judge(finding));
+            (finding.map(|finding| finding.paired), verdict)
         };
         let effects = Vec::from_iter(request.goals.iter().map(effect));
         let holds = |found: &Option<Robustness>| {

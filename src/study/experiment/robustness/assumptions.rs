@@ -2,7 +2,7 @@
 
 use super::overrides::Override;
 use super::questions::{is_known, key_of, question_of, with_owner};
-use super::ranges::{AMPLIFIERS, COUNTS, Spread, default_range};
+use super::ranges::{AMPLIFIERS, Spread, default_range};
 use super::span::{Dimension, Number, Position, Scale, Span, magnitude_of};
 use crate::error::Error;
 use crate::experiment::brief::questions::{SHARE, can_matter, matches_pattern};
@@ -185,8 +185,18 @@ fn fixed_number(
         _ => [f64::MIN, f64::MAX],
     };
     let tick = (dimension == Dimension::Days).then(|| scenario.clock.days(Ticks(1)));
-    let step = tick.or(is_among(&COUNTS).then_some(1.0));
-    Number { set, path: parameter.path.clone(), stated, dimension, span: Span::NONE, limits, step }
+    let by_key = Parameter { path: key.to_owned(), ..parameter.clone() };
+    let step = tick.or(by_key.is_count().then_some(1.0));
+    Number {
+        set,
+        path: parameter.path.clone(),
+        stated,
+        dimension,
+        span: Span::NONE,
+        limits,
+        step,
+        is_money: by_key.is_money(),
+    }
 }
 
 fn default_span(scenario: &Scenario, parameter: &Parameter, number: &Number, key: &str) -> Span {

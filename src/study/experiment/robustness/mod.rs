@@ -2,6 +2,7 @@
 //!
 //! ```text
 //!   ranges of the assumptions --> 64 sets, by Latin hypercube --> 8 fresh runs of each rule set in each
+//!   more sets while a finding is near the boundary of "holds"
 //!   a stated difference + its 64 others --> verdict --> the strongest causes --> a few tipping points
 //! ```
 //!
@@ -19,16 +20,17 @@ mod verdict;
 #[doc(hidden)]
 pub use assumptions::{ListedRange, Ranges};
 pub(crate) use overrides::is_below;
-pub use verdict::{Cause, FirstQuestion, Robustness, Verdict};
+pub use verdict::{Cause, FirstQuestion, Robustness, SecondHalf, Verdict};
 
 use crate::experiment::brief::{Criterion, LEVEL};
 use crate::plan::cube::{Source, latin_hypercube};
 use crate::runs::variants::{Halt, Sample};
 use crate::runs::{Pool, in_order};
+use folkmoot_base::format::distinct;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::sensitivity::{correlations, ranks};
-use folkmoot_base::stats::{Kind, Paired};
-use folkmoot_model::metrics::{Column, Unit};
+use folkmoot_base::stats::{Kind, Paired, paired};
+use folkmoot_model::metrics::{Column, LATE_VALUE_ID, Unit};
 use folkmoot_model::scenario::Scenario;
 use span::Position;
 use std::ops::Range;
@@ -37,6 +39,13 @@ use verdict::Gap;
 
 /// The first replicate of the first world, beyond those that any command runs as stated.
 const FIRST_REPLICATE: u64 = 1 << 40;
+
+/// Further sets are drawn so many at a time, and up to so many in all.
+const N_FURTHER_WORLDS: usize = 32;
+const MAX_WORLDS: usize = 192;
+
+/// The metric whose leads must outlast the start of a run.
+const VALUE: &str = "delivered_value_per_month";
 
 /// The most assumptions that are named for a finding.
 const MAX_CAUSES: usize = 3;
@@ -105,7 +114,16 @@ impl Finding {
     }
 
     fn gap_between(&self, first: &Sample, second: &Sample) -> Option<Gap> {
-        Some(self.gap_of(&first.difference(second, &self.metric, Kind::Mean, LEVEL)?))
+        self.gap_in(&self.metric, first, second)
+    }
+
+    fn gap_in(&self, metric: &str, first: &Sample, second: &Sample) -> Option<Gap> {
+        let is_measured = first.metrics.iter().any(|id| id == metric);
+        Some(
+            self.gap_of(
+                &is_measured.then(|| first.difference(second, metric, Kind::Mean, LEVEL))??,
+            ),
+        )
     }
 }
 
@@ -113,8 +131,8 @@ impl Finding {
 pub(crate) struct Batch<'a> {
     /// Rule sets by their numbers, under other assumptions.
     pub scenarios: &'a [(usize, Scenario)],
-    /// The one metric that is needed; `None` for all.
-    pub metric: Option<&'a str>,
+    /// The metrics that are needed; `None` for all, with [`LATE_VALUE_ID`] beside the value.
+    pub metrics: Option<&'a [String]>,
     pub replicates: Range<u64>,
     pub threads: usize,
 }
@@ -129,13 +147,23 @@ pub(crate) struct Checker<'a> {
     pub stop: &'a AtomicBool,
 }
 
+/// The draw of each assumption, and a sample of each rule set.
+type World = (Vec<f64>, Vec<Sample>);
+
+/// Returns these metrics, and the value in the second half of a run if they include the value.
+pub(crate) fn with_late_value(metrics: &[String]) -> Vec<String> {
+    let late = metrics.iter().any(|id| id == VALUE).then(|| LATE_VALUE_ID.to_owned());
+    metrics.iter().cloned().chain(late).collect()
+}
+
 /// The runs of the rule sets in every set of assumptions.
 #[doc(hidden)]
 pub struct Worlds {
     ranges: Ranges,
     size: SampleSize,
-    /// The draw of each assumption, and a sample of each rule set.
-    runs: Vec<(Vec<f64>, Vec<Sample>)>,
+    runs: Vec<World>,
+    /// Those that were drawn for findings near the boundary, and measure only what these need.
+    further: Vec<World>,
     /// Why the first world that is missing was refused.
     refusal: Option<String>,
 }
@@ -152,33 +180,67 @@ pub struct Coverage {
 }
 
 impl Checker<'_> {
-    /// Draws the sets of assumptions and runs them. Calls `done` after each.
+    /// Draws the sets of assumptions and runs them, with more for as long as a finding is too near the
+    /// boundary of "holds" to tell. Calls `done` after each of the first sets.
     pub(crate) fn run_worlds(
         &self,
         size: SampleSize,
+        findings: &[&Finding],
         done: &mut dyn FnMut(),
     ) -> Result<Worlds, Halt> {
         let ranges = Ranges::of(self.scenarios)?;
+        let (runs, refusal) =
+            self.run_hypercube(&ranges, 0..size.n_worlds, size.n_runs, None, done)?;
+        let mut worlds = Worlds { ranges, size, runs, further: Vec::new(), refusal };
+
+        let mut unsettled = findings.to_vec();
+        for first in (size.n_worlds..MAX_WORLDS).step_by(N_FURTHER_WORLDS) {
+            unsettled.retain(|finding| worlds.is_near_boundary(finding));
+            if unsettled.is_empty() {
+                break;
+            }
+            let metrics = with_late_value(&distinct(unsettled.iter().map(|it| it.metric.clone())));
+            let numbers = first..first + N_FURTHER_WORLDS;
+            let (runs, _) = self.run_hypercube(
+                &worlds.ranges,
+                numbers,
+                size.n_runs,
+                Some(&metrics),
+                &mut || (),
+            )?;
+            worlds.further.extend(runs);
+        }
+        Ok(worlds)
+    }
+
+    /// Runs the worlds of these numbers, which are one Latin hypercube. Also returns why the first that
+    /// is missing was refused.
+    fn run_hypercube(
+        &self,
+        ranges: &Ranges,
+        numbers: Range<usize>,
+        n_runs: u64,
+        metrics: Option<&[String]>,
+        done: &mut dyn FnMut(),
+    ) -> Result<(Vec<World>, Option<String>), Halt> {
         let paths = ranges.assumptions.iter().map(|it| it.first().path.as_str()).collect();
-        let draws = latin_hypercube(size.n_worlds, &Source { seed: self.scenarios[0].seed, paths });
+        // Above the bits of the seeds that people choose, so that no other seed has these sets.
+        let seed = self.scenarios[0].seed ^ ((numbers.start as u64) << 48);
+        let draws = latin_hypercube(numbers.len(), &Source { seed, paths });
         let run_world = |world: u64| {
             let moved = self.scenarios.iter().enumerate().map(|(set, scenario)| {
                 ranges.world((set, scenario), &draws[world as usize]).map(|moved| (set, moved))
             });
-            let first = FIRST_REPLICATE + world * size.n_runs;
+            let first = FIRST_REPLICATE + (numbers.start as u64 + world) * n_runs;
             let samples = moved.collect::<Result<Vec<_>, _>>().map(|scenarios| {
-                let replicates = first..first + size.n_runs;
-                (self.measure)(&Batch {
-                    scenarios: &scenarios,
-                    metric: None,
-                    replicates,
-                    threads: 1,
-                })
+                let replicates = first..first + n_runs;
+                (self.measure)(&Batch { scenarios: &scenarios, metrics, replicates, threads: 1 })
             });
             Some((world as usize, samples))
         };
+
         let bytes = self.scenarios.iter().map(|it| it.demand.bytes()).fold(0.0, f64::max);
-        let n_worlds = size.n_worlds as u64;
+        let n_worlds = numbers.len() as u64;
         let pool = Pool::start(self.threads, n_worlds, 2.0 * bytes, self.stop)?;
         let (mut runs, mut refusal) = (Vec::new(), None);
         let n_done = in_order(
@@ -197,9 +259,7 @@ impl Checker<'_> {
                 Ok::<(), Halt>(())
             },
         )?;
-        (n_done == n_worlds)
-            .then_some(Worlds { ranges, size, runs, refusal })
-            .ok_or(Halt::Interruption)
+        (n_done == n_worlds).then_some((runs, refusal)).ok_or(Halt::Interruption)
     }
 }
 
@@ -228,19 +288,85 @@ impl Worlds {
 
     /// Returns the verdict on a finding; `None` if fewer than half of the worlds have a value.
     pub(crate) fn judge(&self, finding: &Finding) -> Option<Robustness> {
-        let [a, b] = finding.pair;
-        let with_value = self.runs.iter().filter_map(|(draws, samples)| {
-            let gap = finding.gap_between(&samples[a], &samples[b])?;
-            // If nothing varies, the few runs of a world would only add noise.
-            Some((draws, if draws.is_empty() { finding.stated() } else { gap }))
-        });
-        let (draws, gaps): (Vec<&Vec<f64>>, Vec<Gap>) = with_value.unzip();
-        let is_enough = 2 * gaps.len() >= self.size.n_worlds;
-        let mut found = Robustness::judge(finding.stated(), &gaps).filter(|_| is_enough)?;
+        let (draws, mut found) = self.judge_whole_run(finding)?;
+        if found.verdict == Verdict::Holds && finding.metric == VALUE {
+            let late = self.judge_second_half(finding);
+            if late.as_ref().is_none_or(|late| late.verdict != Verdict::Holds) {
+                found.verdict = Verdict::MayVanish;
+                found.second_half =
+                    Some(SecondHalf { change: self.change_in_second_half(finding) });
+                return Some(found);
+            }
+        }
         if found.verdict.is_unsettled() {
             found.depends_on = self.strongest_causes(&draws, &found.differences);
         }
         Some(found)
+    }
+
+    /// Returns the draws of the worlds in which a finding has a value, and its verdict by those.
+    fn judge_whole_run(&self, finding: &Finding) -> Option<(Vec<&Vec<f64>>, Robustness)> {
+        let [a, b] = finding.pair;
+        let gap = |(draws, samples): &World| {
+            let gap = finding.gap_between(&samples[a], &samples[b])?;
+            // If nothing varies, the few runs of a world would only add noise.
+            Some(if draws.is_empty() { finding.stated() } else { gap })
+        };
+        let is_enough = 2 * self.runs.iter().filter_map(gap).count() >= self.size.n_worlds;
+        let (draws, gaps): (Vec<&Vec<f64>>, Vec<Gap>) =
+            self.all().filter_map(|world| Some((&world.0, gap(world)?))).unzip();
+        Some((draws, Robustness::judge(finding.stated(), &gaps).filter(|_| is_enough)?))
+    }
+
+    /// Returns the verdict on a lead in value by the second half of the runs alone.
+    fn judge_second_half(&self, finding: &Finding) -> Option<Robustness> {
+        let [a, b] = finding.pair;
+        let gaps = match self.ranges.assumptions.is_empty() {
+            // All runs are then of the same world.
+            true => Vec::from_iter(self.late_difference(finding).map(|all| finding.gap_of(&all))),
+            false => Vec::from_iter(self.all().filter_map(|(_, samples)| {
+                finding.gap_in(LATE_VALUE_ID, &samples[a], &samples[b])
+            })),
+        };
+        Robustness::judge(finding.stated(), &gaps)
+    }
+
+    /// Returns the difference in value in the second half of the runs, over all the first worlds.
+    fn late_difference(&self, finding: &Finding) -> Option<Paired> {
+        let [first, second] = finding.pair.map(|set| {
+            let values =
+                self.runs.iter().flat_map(|(_, samples)| samples[set].column(LATE_VALUE_ID));
+            Vec::from_iter(values)
+        });
+        let (first, second): (Vec<f64>, Vec<f64>) =
+            first.into_iter().zip(second).filter_map(|(a, b)| a.zip(b)).unzip();
+        paired(&first, &second, LEVEL)
+    }
+
+    fn change_in_second_half(&self, finding: &Finding) -> Option<f64> {
+        let Paired { a, difference, .. } = self.late_difference(finding)?;
+        Some(if a.abs() > 0.0 {
+            difference / a.abs()
+        } else {
+            difference.signum() * f64::from(difference.abs() > 0.0)
+        })
+    }
+
+    /// Returns whether further worlds could well move a finding into "holds", or out of it.
+    fn is_near_boundary(&self, finding: &Finding) -> bool {
+        let Some((_, whole)) = self.judge_whole_run(finding) else { return false };
+        if self.ranges.assumptions.is_empty()
+            || !matches!(whole.verdict, Verdict::Holds | Verdict::MayVanish)
+        {
+            return false;
+        }
+        let late = (finding.metric == VALUE).then(|| self.judge_second_half(finding)).flatten();
+        let weaker = late.filter(|late| late.kept - late.reversed < whole.kept - whole.reversed);
+        weaker.unwrap_or(whole).is_near_boundary()
+    }
+
+    fn all(&self) -> impl Iterator<Item = &World> {
+        self.runs.iter().chain(&self.further)
     }
 
     fn strongest_causes(&self, draws: &[&Vec<f64>], differences: &[f64]) -> Vec<Cause> {

@@ -71,6 +71,8 @@ const REFINED: &[Question] = &[
         &["hours.reading"]),
     member("How long does it take to discuss a request and to vote?", "discussing and voting take {}", ["half as long", "twice as long"],
         &["hours.item", "hours.ballot"]),
+    member("How long does a meeting take, besides its items?", "a meeting takes {} besides its items", ["half as long", "twice as long"],
+        &["hours.meeting"]),
 ];
 
 /// Besides the brief's: facts, rules, and the tactics of an attack, which are tuned to the rules

@@ -73,10 +73,10 @@ const RANGES: &[DefaultRange] = &[
         &["people.*.exit_threshold*", "cells.*.people.exit_threshold*", ".renewal"]),
     range(Spread::UpToDouble, "It builds in a conclusion, such as \u{201c}autonomy helps\u{201d}. A finding should survive without it.",
         &[".motivation.autonomy", ".motivation.interference", ".motivation.waiting", "cells.*.pull_back", "feelings.delay_per_day",
-          "feelings.overruled", "feelings.contagion", "feelings.say", "leverage.deference", "vigilance.prudence", "vigilance.reaction"]),
+          "feelings.overruled", "feelings.contagion", "feelings.say", "feelings.impunity", "proposals.*.aligns_cells", "leverage.deference", "vigilance.prudence", "vigilance.reaction"]),
     range(Spread::Factor(2.0), "Auditors use 0.5 to 2 %.", &["vigilance.materiality"]),
     range(Spread::Odds(3.0), "Its source, if it has one, measures something else nearby.",
-        &["vigilance.candour", "vigilance.suspicion", "vigilance.shared_error", ".diverted", "audit.finds", ".instalments.checked",
+        &["vigilance.candour", "vigilance.suspicion", "vigilance.shared_error", "vigilance.hindsight", ".diverted", "audit.finds", ".instalments.checked",
           "sanctions.inquiry", "sanctions.recover.share", ".unhappy.response", ".urgent.share", ".optional", ".complaints.founded",
           ".identity.catches", ".identity.excludes", "people.*.trust", "prices.apologies", "prices.confession", "prices.for_sale",
           "prices.lendable", "participation.rally_holding", ".trains.gain", ".loses"]),
@@ -95,16 +95,6 @@ pub(super) fn default_range(key: &str) -> &'static DefaultRange {
     let claims = |range: &&DefaultRange| range.paths.iter().any(|it| matches_pattern(it, key));
     RANGES.iter().find(claims).unwrap_or(&USUAL)
 }
-
-/// Numbers that are whole, and at least 1.
-pub(super) const COUNTS: [&str; 6] = [
-    "adversary.insiders.seats",
-    "space.axes",
-    "vigilance.voices",
-    ".sybil.names",
-    ".join.count",
-    ".tranches.count",
-];
 
 /// Factors that are at least 1.
 pub(super) const AMPLIFIERS: [&str; 2] = ["value.alarm", "participation.rally"];

@@ -107,6 +107,8 @@ pub(super) struct Number {
     pub limits: [f64; 2],
     /// It is a multiple of this: 1 for a count, a tick for a duration.
     pub step: Option<f64>,
+    /// Whether it is rounded to hundredths.
+    pub is_money: bool,
 }
 
 impl Number {
@@ -124,6 +126,7 @@ impl Number {
         }
         let rounded = match self.step {
             Some(step) => (exact / step).round().max(1.0) * step,
+            None if self.is_money && exact < 1.0 => (100.0 * exact).round().max(1.0) / 100.0,
             None => format!("{exact:.2e}").parse().unwrap_or(exact),
         };
         rounded.clamp(self.limits[0].min(self.stated), self.limits[1].max(self.stated))
@@ -184,7 +187,16 @@ mod tests {
 
     fn number(stated: f64, span: Span, step: Option<f64>) -> Number {
         let (set, path, dimension) = (0, String::new(), Dimension::Plain);
-        Number { set, path, stated, dimension, span, limits: [f64::MIN, f64::MAX], step }
+        Number {
+            set,
+            path,
+            stated,
+            dimension,
+            span,
+            limits: [f64::MIN, f64::MAX],
+            step,
+            is_money: false,
+        }
     }
 
     #[test]

@@ -119,7 +119,7 @@ impl Checker<'_> {
         let [Some(first), Some(second)] = moved else { return Ok(None) };
         let samples = (self.measure)(&Batch {
             scenarios: &[first, second],
-            metric: Some(&finding.metric),
+            metrics: Some(std::slice::from_ref(&finding.metric)),
             replicates: 0..RUNS_PER_STEP,
             threads: self.threads,
         })?;

@@ -1,5 +1,6 @@
 //! Gives a finding its verdict from its differences in the sets of assumptions.
 
+use folkmoot_base::math::sqrt;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
 use serde::Serialize;
@@ -19,7 +20,8 @@ pub enum Verdict {
     /// The same side leads in at least 90 % of the sets of assumptions, after taking off one set for
     /// each in which the other side leads.
     Holds,
-    /// The lead is kept in fewer, but the other side is hardly ever ahead.
+    /// The lead is kept in fewer, or a lead in value does not outlast the start of the run; but the
+    /// other side is hardly ever ahead.
     MayVanish,
     /// Each side is ahead under some assumptions.
     Depends,
@@ -69,6 +71,9 @@ pub struct Robustness {
     /// The three assumptions with which the difference varies most, the strongest first; empty
     /// unless the verdict is unsettled.
     pub depends_on: Vec<Cause>,
+    /// Set if a lead in value would hold, but for the second half of the run.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub second_half: Option<SecondHalf>,
     /// The difference in each set.
     #[serde(skip)]
     #[doc(hidden)]
@@ -77,6 +82,31 @@ pub struct Robustness {
     #[serde(skip)]
     #[doc(hidden)]
     pub are_leads: Vec<bool>,
+}
+
+/// The value delivered once the start of a run no longer tells.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+pub struct SecondHalf {
+    /// The mean difference over the sets, as a share of the first rule set's value; `None` if the run
+    /// is too short for its calendar.
+    pub change: Option<f64>,
+}
+
+impl SecondHalf {
+    /// Says `in the second half of the run, 1 % higher`.
+    #[doc(hidden)]
+    pub fn describe(self) -> String {
+        let Some(change) = self.change else {
+            return "the run is too short to tell that from its start".to_owned();
+        };
+        let percent = (100.0 * change).round();
+        let size = match percent {
+            1.0.. => format!("{percent} % higher"),
+            ..=-1.0 => format!("{} % lower", -percent),
+            _ => "the same".to_owned(),
+        };
+        format!("in the second half of the run, {size}")
+    }
 }
 
 /// An assumption on which a finding depends. Values are those of its first path: shares from 0 to
@@ -161,9 +191,16 @@ impl Robustness {
             high,
             n,
             depends_on: Vec::new(),
+            second_half: None,
             differences,
             are_leads: others.iter().map(|gap| gap.margin(gap.sign()) > 0.0).collect(),
         })
+    }
+
+    /// Returns whether the share that decides on "holds" lies within two standard errors of its bound.
+    pub(super) fn is_near_boundary(&self) -> bool {
+        let standard_error = sqrt(MIN_KEPT * (1.0 - MIN_KEPT) / self.n as f64);
+        (self.kept - self.reversed - MIN_KEPT).abs() < 2.0 * standard_error
     }
 
     /// Returns in how many sets the lead is kept, and in how many reversed.
@@ -175,6 +212,9 @@ impl Robustness {
     /// Says `true in 29 of 64, reversed in 11`.
     #[doc(hidden)]
     pub fn describe_counts(&self) -> String {
+        if self.second_half.is_some() {
+            return "it does not outlast the start of the run".to_owned();
+        }
         match self.counts() {
             [kept, 0] => format!("true in {kept} of {}", self.n),
             [kept, reversed] => format!("true in {kept} of {}, reversed in {reversed}", self.n),

@@ -1,0 +1,123 @@
+//! Gathers each cell's purpose, members, money and powers: its *Cell State*.
+
+use super::{Chapter, TextRenderer};
+use crate::control::{CostBand, bands};
+use crate::scenario::{Cell, Kind, Source};
+use crate::story::limit_words;
+use crate::story::words::{decisions, list};
+use folkmoot_base::format::distinct;
+use folkmoot_base::rules::route::{self, Decider, Step};
+use folkmoot_base::rules::{Asks, Ending};
+use folkmoot_base::text::{Prose, counted};
+use folkmoot_base::units::{BodyId, CellId};
+
+impl TextRenderer<'_> {
+    /// Returns a paragraph for each cell, under the rules of the first day; `None` without cells.
+    pub(super) fn cells_chapter(&self) -> Option<Chapter> {
+        let cells = self
+            .scenario
+            .cells
+            .iter()
+            .enumerate()
+            .filter(|(_, cell)| !self.never_forms(cell.group));
+        let states =
+            cells.map(|(at, cell)| (cell.name.as_str(), self.cell_state(CellId::at(at), cell)));
+        Some(Chapter::from_clauses("The state of each team", states))
+            .filter(|it| !it.clauses.is_empty())
+    }
+
+    fn cell_state(&self, id: CellId, cell: &Cell) -> Prose {
+        let name = self.the_body(cell.body);
+        let members = match self.scenario.groups[cell.group.idx()].count {
+            0 => format!("{name} forms later"),
+            n => format!("{name} has {}", counted(n, "member")),
+        };
+        let streams = self.scenario.sources.iter().filter(|it| it.per_day > 0.0);
+        let streams =
+            Vec::from_iter(streams.filter(|it| it.cell() == Some(id) || it.body == cell.body));
+        let kinds = distinct(streams.iter().map(|source| source.kind));
+        Prose::of(members)
+            .and(self.cell_purpose(cell, &streams))
+            .and(self.cell_money(cell))
+            .and_any(
+                kinds
+                    .into_iter()
+                    .map(|kind| self.cell_powers(cell, &self.scenario.kinds[kind.idx()])),
+            )
+            .and_any(self.say_elsewhere(cell))
+    }
+
+    fn cell_purpose(&self, cell: &Cell, streams: &[&Source]) -> String {
+        let task = |source: &&Source| match (source.cell().is_some(), source.body == cell.body) {
+            (true, true) => "carries out work that it proposes itself".to_owned(),
+            (true, false) => format!("carries out tasks for {}", self.the_body(source.body)),
+            (false, _) => format!("proposes {}", self.scenario.called(&source.name)),
+        };
+        let tasks = distinct(streams.iter().map(task));
+        if tasks.is_empty() { "it has no work".to_owned() } else { format!("it {}", list(&tasks)) }
+    }
+
+    fn cell_money(&self, cell: &Cell) -> String {
+        let source = match (self.scenario.bodies[cell.body.idx()].wallet, cell.budget) {
+            (Some(_), _) => limit_words::wallet(self.scenario, cell.body, &|it| self.fmt_money(it)),
+            (None, Some(budget)) => format!(
+                "a budget of {} every {}, and from the common pool",
+                self.fmt_money(budget.amount),
+                budget.every
+            ),
+            (None, None) => "the common pool".to_owned(),
+        };
+        let limit =
+            cell.limit.map_or_else(String::new, |limit| format!(", {}", self.limit_text(limit)));
+        format!("it is paid from {source}{limit}")
+    }
+
+    /// Returns whose approval the cell needs for one kind of decision, by cost.
+    fn cell_powers(&self, cell: &Cell, kind: &Kind) -> String {
+        let ways = Vec::from_iter(
+            bands(&kind.route).into_iter().map(|band| (band, others_asked(kind, band, cell.body))),
+        );
+        let describe = |alike: &[(CostBand, Vec<(BodyId, bool)>)]| {
+            let ((first, others), (last, _)) = (&alike[0], &alike[alike.len() - 1]);
+            let other = |(body, may_only_object): &(BodyId, bool)| match may_only_object {
+                true => format!("no veto from {}", self.the_body(*body)),
+                false => format!("the approval of {}", self.the_body(*body)),
+            };
+            let power = match others.is_empty() {
+                true => "decides alone".to_owned(),
+                false => format!("needs {}", list(&Vec::from_iter(others.iter().map(other)))),
+            };
+            let costs = self.describe_cost_range(first.above, last.at_most);
+            costs.map_or_else(|| format!("it {power}"), |costs| format!("{costs} it {power}"))
+        };
+        let powers = Vec::from_iter(ways.chunk_by(|one, next| one.1 == next.1).map(describe));
+        format!("in {}, {}", decisions(&self.scenario.called(&kind.name)), powers.join("; "))
+    }
+
+    /// Names the kinds of decision in which the cell has a say on the proposals of others.
+    fn say_elsewhere(&self, cell: &Cell) -> Option<String> {
+        let has_say =
+            |kind: &&Kind| kind.route.iter().any(|stage| stage.decider == Decider::Body(cell.body));
+        let kinds = self.scenario.kinds.iter().filter(has_say);
+        let kinds = Vec::from_iter(kinds.map(|kind| decisions(&self.scenario.called(&kind.name))));
+        (!kinds.is_empty()).then(|| format!("it has a say in {}, whoever proposes", list(&kinds)))
+    }
+}
+
+/// Returns the bodies other than `own` that a proposal of some cost must pass, each with whether it may
+/// only object.
+fn others_asked(kind: &Kind, band: CostBand, own: BodyId) -> Vec<(BodyId, bool)> {
+    let (mut others, mut step) = (Vec::new(), route::begin(&kind.route, band.cost()));
+    while let Step::Enter(id) | Step::Escalate(id) = step {
+        let stage = &kind.route[id.idx()];
+        step = route::bypass(&kind.route, step, band.cost()).unwrap_or_else(|| {
+            let body = stage
+                .decider
+                .body(own)
+                .filter(|body| *body != own && stage.mechanism.asks() != Asks::Nothing);
+            others.extend(body.map(|body| (body, stage.mechanism.asks() == Asks::Objection)));
+            route::advance(&kind.route, id, Ending::Pass, band.cost(), u8::MAX)
+        });
+    }
+    distinct(others)
+}
