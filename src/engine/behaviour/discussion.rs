@@ -168,7 +168,38 @@ mod tests {
     #[test]
     fn effort_falls_with_the_share_of_the_votes() {
         for (share, diffusion, expected) in [(0.25, 0.5, 0.5), (1.0, 0.5, 1.0), (0.0, 0.5, 0.0)] {
-            assert!((chance_to_examine(share, diffusion) - expected).abs() < 1e-12, "{share}");
+            let skims = |luck| ChancesToExamine::new(diffusion).skims(share, luck);
+            assert!(skims(expected + 1e-12) && !skims(expected - 1e-12), "{share}");
+        }
+    }
+
+    #[test]
+    fn the_test_of_who_skims_equals_that_by_the_power() {
+        let edges = (0..70).map(|k| math::pow(2.0, -f64::from(k)));
+        let shares = Vec::from_iter(
+            edges.flat_map(|edge| [edge, edge.next_down(), 0.7 * edge]).chain([0.0]),
+        );
+        for diffusion in [0.05, 0.25, 0.5, 1.0] {
+            for share in &shares {
+                let chance = math::pow(*share, diffusion);
+                for luck in [
+                    0.0,
+                    0.3 * chance,
+                    chance.next_down(),
+                    chance,
+                    chance.next_up(),
+                    2.5 * chance,
+                    0.999,
+                ] {
+                    let mut chances = ChancesToExamine::new(diffusion);
+                    chances.skims(0.123, 0.5);
+                    assert_eq!(
+                        chances.skims(*share, luck),
+                        luck >= chance,
+                        "{share}^{diffusion}, {luck}"
+                    );
+                }
+            }
         }
     }
 }

@@ -33,6 +33,7 @@ mod participation;
 pub mod people;
 pub mod power;
 pub mod random;
+pub mod reactions;
 mod relations;
 pub mod turnout;
 mod voters;

@@ -303,3 +303,44 @@ fn listed(question: &str, number: &Number, key: &str, entry: Option<&Override>) 
         },
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::path::Path;
+
+    fn assert_every_draw_is_accepted(scenario: &Scenario) {
+        let ranges = Ranges::of(std::slice::from_ref(scenario)).expect("its ranges are valid");
+        for ends in [[0.013; 2], [0.987; 2], [0.013, 0.987], [0.987, 0.013]] {
+            let draws = Vec::from_iter(ends.into_iter().cycle().take(ranges.assumptions.len()));
+            if let Err(problems) = ranges.world((0, scenario), &draws) {
+                panic!("{}: {problems}", scenario.name);
+            }
+        }
+    }
+
+    #[test]
+    fn a_drawn_price_is_rounded_to_what_its_key_accepts() {
+        assert_every_draw_is_accepted(
+            &Scenario::load("../../scenarios/token_vote.toml").expect("it is shipped"),
+        );
+    }
+
+    #[test]
+    #[ignore = "slow: parses every shipped scenario five times"]
+    fn no_shipped_scenario_loses_a_set_of_assumptions() {
+        let (mut folders, mut n_checked) = (vec![Path::new("../../scenarios").to_owned()], 0);
+        while let Some(folder) = folders.pop() {
+            for entry in folder.read_dir().expect("it is a folder") {
+                let path = entry.expect("it is readable").path();
+                if path.is_dir() {
+                    folders.push(path);
+                } else if let Ok(scenario) = Scenario::load(&path) {
+                    assert_every_draw_is_accepted(&scenario);
+                    n_checked += 1;
+                }
+            }
+        }
+        assert!(n_checked > 100);
+    }
+}

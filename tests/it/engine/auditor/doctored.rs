@@ -188,6 +188,8 @@ const DOCTORINGS: &[(Promise, fn(&mut History))] = &[
     (Promise::PeriodLimit, |it| it.costs = [30, 11, 29, 0, 0]),
     (Promise::WalletLimit, |it| it.costs = [30, 10, 31, 0, 0]),
     (Promise::Instalments, |it| it.events.push((5, Released(P[0], Money(1))))),
+    (Promise::Referral, |it| it.events.push((5, BeyondLimit(P[0], BOARD)))),
+    (Promise::Review, |it| it.events.push((5, Reviewed(P[0], BOARD, 0, 2)))),
     (Promise::NoticeAllowed, |it| it.events.push((9, GaveNotice(M[4], Reason::Disappointed)))),
     (Promise::ExitTerms, |it| it.replace(DEPARTURE, 26, DEPARTURE)),
     (Promise::ExitTerms, |it| it.replace(NOTICE, 21, NOTICE)),

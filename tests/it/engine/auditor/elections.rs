@@ -453,7 +453,10 @@ fn has_no_mover(books: &Books, source: SourceId, no_candidates: &[PartyId]) -> b
 fn has_room(books: &Books, party: PartyId, body: BodyId, limit: &Incompatibility) -> bool {
     let counts = |other: &&BodyId| {
         let seat = books.offices.seat_of(party, **other);
-        let Some(time) = limit.cooling_off else {
+        let declares_it =
+            books.rules.bodies[body.idx()].eligibility.incompatible.as_ref() == Some(limit);
+        let times = [limit.cooling_off, limit.after_leaving.filter(|_| declares_it)];
+        let Some(time) = times.into_iter().flatten().max_by_key(|time| time.0) else {
             return seat.is_some_and(|seat| seat.mandate_ends > books.today);
         };
         let left_on = books.offices.left_on.get(&(party, **other));

@@ -12,6 +12,7 @@ mod exits;
 mod money;
 mod offices;
 mod report;
+mod reviews;
 mod run;
 mod samples;
 mod stages;
@@ -40,6 +41,7 @@ fn audit_with(scenario: &Scenario, run: &Run, guess: Option<Guess>) -> (Report, 
         (elections::Elections::guessing(guess), money::Accounts::default());
     let (mut notices, mut counts) = (exits::Notices::default(), counts::Counts::default());
     let (mut exclusions, mut report) = (exclusions::Exclusions::default(), Report::default());
+    let mut reviews = reviews::Reviews::default();
     for (today, day) in (0..).zip(&run.days) {
         report.tick = today;
         books.begin_day(today, day);
@@ -57,6 +59,7 @@ fn audit_with(scenario: &Scenario, run: &Run, guess: Option<Guess>) -> (Report, 
                 );
             }
             accounts.check(&books, event, &mut report);
+            reviews.check(&books, event, &day.events[at + 1..], &mut report);
             notices.check(&books, event, &day.events[..at], &mut report);
             exclusions.check(&books, event, &mut report);
             counts.enter(&books, event, &day.tallies);

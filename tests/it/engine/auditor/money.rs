@@ -5,7 +5,7 @@ use super::report::{Promise, Report};
 use folkmoot::event::{Event, Outcome};
 use folkmoot::rules::route::Decider;
 use folkmoot::rules::{Asks, Ending};
-use folkmoot::scenario::{Pays, SpendingControl};
+use folkmoot::scenario::{Limit, Pays, SpendingControl};
 use folkmoot::units::{BodyId, CellId, PartyId, ProposalId, StageId};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,6 +26,8 @@ pub struct Accounts {
     unpaid: BTreeMap<ProposalId, u64>,
     /// The most that a wallet can hold; the pool may have been too poor to fill it.
     wallets: BTreeMap<BodyId, u64>,
+    /// The stage to which each proposal was last referred, and whether that has opened.
+    referrals: BTreeMap<ProposalId, (Option<StageId>, bool)>,
 }
 
 impl Accounts {
@@ -53,7 +55,11 @@ impl Accounts {
         match *event {
             Event::CellOpened(cell) => self.top_up(books, books.root.cells[cell.idx()].body),
             Event::Restarted(proposal) => {
-                _ = (self.approvers.remove(&proposal), self.passed_over.remove(&proposal))
+                _ = (self.approvers.remove(&proposal), self.passed_over.remove(&proposal));
+                self.referrals.remove(&proposal);
+            }
+            Event::BeyondLimit(..) | Event::StageOpened(..) | Event::OverLimit(..) => {
+                self.check_referral(books, event, report)
             }
             Event::StageEnded(proposal, stage, ending) => {
                 self.note_approver(books, proposal, stage, ending)
@@ -118,6 +124,62 @@ impl Accounts {
         }
     }
 
+    /// Returns what is committed under a limit in its present period, to one member or to all.
+    fn total(
+        &self,
+        books: &Books,
+        under: SpendingControl,
+        limit: &Limit,
+        member: Option<PartyId>,
+    ) -> u64 {
+        let earlier = self.commitments.iter().rev().filter(|earlier| earlier.under == under);
+        let in_period = earlier.take_while(|earlier| {
+            books.calendar.is_in_period(limit, books.rules, earlier.day, books.today)
+        });
+        let facts = in_period.map(|earlier| books.proposals[&earlier.proposal]);
+        facts
+            .filter(|facts| member.is_none_or(|member| facts.proposer == member))
+            .map(|facts| facts.cost)
+            .sum()
+    }
+
+    fn check_referral(&mut self, books: &Books, event: &Event, report: &mut Report) {
+        let stage_beyond = |proposal: ProposalId, body: BodyId| {
+            let rules = books.root.version(books.proposals[&proposal].version);
+            let mut route = rules.kinds[books.source_of(proposal).kind.idx()].route.iter();
+            route.find(|stage| stage.decider == Decider::Body(body))?.beyond
+        };
+        let is_kept = match *event {
+            Event::BeyondLimit(proposal, body) => {
+                let (facts, higher) = (books.proposals[&proposal], stage_beyond(proposal, body));
+                let is_excess = books.rules.bodies[body.idx()].limit.is_some_and(|limit| {
+                    let total = |member| {
+                        facts.cost + self.total(books, SpendingControl::Body(body), &limit, member)
+                    };
+                    limit.request.is_some_and(|most| facts.cost > most.0)
+                        || limit.amount.is_some_and(|most| total(None) > most.0)
+                        || limit.per_member.is_some_and(|most| total(Some(facts.proposer)) > most.0)
+                });
+                self.referrals.insert(proposal, (higher, false));
+                is_excess && higher.is_some()
+            }
+            Event::StageOpened(proposal, stage) => {
+                let Some((higher, has_opened @ false)) = self.referrals.get_mut(&proposal) else {
+                    return;
+                };
+                *has_opened = true;
+                *higher == Some(stage)
+            }
+            Event::OverLimit(proposal, SpendingControl::Body(body))
+                if stage_beyond(proposal, body).is_some() =>
+            {
+                self.referrals.contains_key(&proposal)
+            }
+            _ => return,
+        };
+        report.check(Promise::Referral, is_kept, || format!("{event:?}"));
+    }
+
     fn check_limits(&mut self, books: &Books, proposal: ProposalId, report: &mut Report) {
         let (source, cost, rules) =
             (books.source_of(proposal), books.proposals[&proposal].cost, books.rules);
@@ -143,18 +205,7 @@ impl Accounts {
         for (under, limit) in controls.into_iter().flatten().chain(of_bodies).filter(|_| cost > 0) {
             self.commitments.push(Commitment { day: books.today, under, proposal });
             let Some(limit) = limit else { continue };
-            let total = |member: Option<PartyId>| -> u64 {
-                let earlier =
-                    self.commitments.iter().rev().filter(|earlier| earlier.under == under);
-                let in_period = earlier.take_while(|earlier| {
-                    books.calendar.is_in_period(&limit, rules, earlier.day, books.today)
-                });
-                let facts = in_period.map(|earlier| books.proposals[&earlier.proposal]);
-                facts
-                    .filter(|facts| member.is_none_or(|member| facts.proposer == member))
-                    .map(|facts| facts.cost)
-                    .sum()
-            };
+            let total = |member| self.total(books, under, &limit, member);
             let amounts = [
                 limit.request.map(|most| (Promise::RequestLimit, cost, most)),
                 limit.amount.map(|most| (Promise::PeriodLimit, total(None), most)),

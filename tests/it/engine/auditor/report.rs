@@ -56,6 +56,10 @@ promises! {
     WalletLimit,
     /// Instalments pay no more than was committed, and nothing to a suspended member.
     Instalments,
+    /// What exceeds a limit with `beyond` goes to that stage, and nothing else does.
+    Referral,
+    /// A later instalment that needs a review is paid only if most reviewers do not oppose it.
+    Review,
     /// Notice is given and taken back only when the exit terms allow it.
     NoticeAllowed,
     /// Nobody leaves or withdraws money against the exit terms.

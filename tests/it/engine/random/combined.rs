@@ -104,6 +104,7 @@ fn draw(c: &mut Choices) -> String {
     }
     (0..draft.c.between(0, 2)).for_each(|number| draft.combine_change(number));
     draft.combine_deliberation();
+    draft.combine_clauses();
     toml::to_string(&draft.root).expect("it was read as TOML")
 }
 
@@ -298,6 +299,41 @@ impl Draft<'_> {
                 "adversary.plan",
                 &[&format!("[{}, {{ sybil = {{ names = 3, at = DAYS }} }}]", plan[0])],
             );
+        }
+    }
+
+    /// Adds referrals beyond a limit, reviews of instalments, and a cooling-off time in one direction.
+    fn combine_clauses(&mut self) {
+        let changes_route =
+            self.get("changes").is_some_and(|changes| changes.to_string().contains("route"));
+        for body in ["board", "chair"].into_iter().filter(|_| !changes_route) {
+            let has_limit = self.get(&format!("bodies.{body}.limit")).is_some();
+            self.maybe(
+                if has_limit { 0.7 } else { 0.0 },
+                &format!("bodies.{body}.limit.beyond"),
+                &["'higher'"],
+            );
+        }
+        if self.get("bodies").is_some_and(|bodies| bodies.to_string().contains("beyond")) {
+            let lapse = self.c.pick(&["'reject'", "'continue'"]);
+            let higher = format!(
+                "name = 'higher'\nonly = 'escalated'\nvote = {{ body = 'assembly' }}\nlapses_after = '20 days'\non_lapse = {lapse}"
+            );
+            let higher = Value::Table(higher.parse().expect("it is TOML"));
+            self.get("decisions.grants.route")
+                .and_then(Value::as_array_mut)
+                .expect("it is set")
+                .push(higher);
+        }
+        if self.get("decisions.grants.instalments").is_some() {
+            self.maybe(
+                0.5,
+                "decisions.grants.instalments.reviewed_by",
+                &["'board'", "'assembly'", "'chair'"],
+            );
+        }
+        if self.get("bodies.chair.incompatible").is_some() {
+            self.maybe(0.5, "bodies.chair.incompatible.after_leaving", &["DAYS"]);
         }
     }
 
