@@ -16,7 +16,7 @@ fn standstills(edits: &[Edit]) -> f64 {
 #[test]
 fn waiting_for_a_meeting_a_window_or_business_is_no_standstill() {
     let windows =
-        ("decisions.purchase.windows", "{ months = ['February', 'July'], open_for = '14 days' }");
+        ("decisions.purchase.windows", "{ months = ['February', 'July'], lasts = '14 days' }");
     let november = ("starts_on", "'1 November'");
     for edits in [
         &[TWICE_A_YEAR][..],
@@ -53,7 +53,7 @@ fn a_vacancy_locks_a_stage_only_if_nobody_can_fill_it() {
                 "{ by = 'board', seats = 1, term = '5 years', by_election = '30 days' }",
             ),
             ("bodies.treasurer.removal", "{ body = 'board', kind = 'removal' }"),
-            ("decisions.removal", "{ route = [] }"),
+            ("decisions.removal", "{ route = [{ timelock = { delay = '1 day' } }] }"),
             ("bodies.treasurer.complaints", "{ rate = '1 per day' }"),
             ("horizon", "'20 days'"),
         ];
@@ -64,11 +64,11 @@ fn a_vacancy_locks_a_stage_only_if_nobody_can_fill_it() {
 }
 
 #[test]
-fn the_wait_by_money_is_that_of_the_large_requests() {
-    let petty =
-        [NO_LIMIT, ("proposals.small.size", "1"), ("bodies.board.meets.every", "'180 days'")];
-    assert!(mean(&trustees(&petty), "delay_median_days", 10) < 3.0);
-    assert_near(mean(&trustees(&petty), "wait_by_money_days", 10), 90.0, 10.0);
+fn a_wait_counts_by_its_money() {
+    let rare_meetings =
+        [NO_LIMIT,  ("bodies.board.meets.every", "'180 days'")];
+    assert!(mean(&trustees(&rare_meetings), "delay_median_days", 10) < 3.0);
+    assert_near(mean(&trustees(&rare_meetings), "wait_by_money_days", 10), 90.0 * 60.0 / 156.0, 4.0);
 }
 
 #[test]

@@ -45,7 +45,7 @@ fn stress_finds_nothing_where_a_recused_signer_has_no_accomplice() {
 #[test]
 fn stress_steals_through_an_admission_only_if_that_moves_money() {
     let admissions = "[proposals.applications]\nbody = 'staff'\nkind = 'admission'\nadmits = 'staff'\narrivals = 0.01\nsize = 0\n\
-                      [decisions.admission]\nroute = [{ executive = { body = 'treasurer' } }]\n";
+                      [decisions.admission]\nroute = [{ executive = { body = 'staff' } }]\n";
     let uses_admission = |sets: &[&str]| {
         let found =
             attacks(&format!("{TRUSTEES}{admissions}"), &[&["horizon='120 days'"], sets].concat());
