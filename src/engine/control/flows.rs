@@ -48,6 +48,7 @@ pub fn flows(rules: &Scenario) -> Vec<Flow> {
                 source: id,
                 band,
                 route_beyond: None,
+                refills: source.refills,
                 costs,
                 per_day,
                 share: 1.0,

@@ -13,6 +13,8 @@ pub(super) struct Demand {
     pub band: CostBand,
     /// The route of requests that exceed the limit of a body; `None` for that of their kind.
     pub route_beyond: Option<Route>,
+    /// The body into whose wallet the money goes.
+    pub refills: Option<BodyId>,
     /// Equally likely costs.
     pub costs: Vec<Money>,
     /// Requests a day at each of those costs.
@@ -49,6 +51,11 @@ impl Demand {
         rules.controls_on(source, by).any(|other| other == control)
     }
 
+    /// Returns whether the money goes to the budgets of cells, and not into a wallet.
+    fn is_budget(&self, rules: &Scenario) -> bool {
+        self.source(rules).pays == Pays::Budgets && self.refills.is_none()
+    }
+
     /// Returns whether the cell that does the work decides on it alone.
     fn is_local(&self, rules: &Scenario) -> bool {
         let source = self.source(rules);
@@ -78,11 +85,10 @@ pub(super) fn cut_to_controls(rules: &Scenario, demands: &mut Vec<Demand>) {
         let fit = share_that_fits(rules, demands, &is_covered, *limit);
         scale(demands, &is_covered, fit);
     }
+    divide_budgets(rules, demands);
     bodies().for_each(|body| cut_to_wallet(rules, demands, body));
 
-    let is_budget = |demand: &Demand| {
-        demand.source(rules).pays == Pays::Budgets && demand.source(rules).refills.is_none()
-    };
+    let is_budget = |demand: &Demand| demand.is_budget(rules);
     let is_from_budget =
         |demand: &Demand| demand.is_local(rules) && rules.wallet_of(demand.source(rules)).is_none();
     count_once(rules, demands, &is_budget, &is_from_budget, 0.0);
@@ -117,6 +123,21 @@ fn cut_to_body_limit(rules: &Scenario, demands: &mut Vec<Demand>, body: BodyId) 
     demands.extend(excess.into_iter().filter(|demand| !demand.costs.is_empty()));
 }
 
+/// Gives each cell that has a wallet its equal part of the budgets, as a refill.
+fn divide_budgets(rules: &Scenario, demands: &mut Vec<Demand>) {
+    let bodies = rules.cells.iter().map(|cell| cell.body);
+    let wallets = Vec::from_iter(bodies.filter(|body| rules.bodies[body.idx()].wallet.is_some()));
+    let mut refills = Vec::new();
+    for budget in demands.iter_mut().filter(|demand| demand.is_budget(rules)) {
+        let share = budget.share / rules.cells.len().max(1) as f64;
+        for body in &wallets {
+            refills.push(Demand { refills: Some(*body), share, ..budget.clone() });
+        }
+        budget.share = (budget.share - share * wallets.len() as f64).max(0.0);
+    }
+    demands.extend(refills);
+}
+
 fn cut_to_wallet(rules: &Scenario, demands: &mut [Demand], body: BodyId) {
     let Some(wallet) = rules.bodies[body.idx()].wallet else { return };
     let n_fillings = wallet.every.map_or(1.0, |every| n_periods(rules, every.in_days()));
@@ -125,7 +146,7 @@ fn cut_to_wallet(rules: &Scenario, demands: &mut [Demand], body: BodyId) {
     let own_per_day =
         (n_fillings * wallet.amount.major() + pledged) / rules.clock.days(rules.horizon);
 
-    let is_refill = |demand: &Demand| demand.source(rules).refills == Some(body);
+    let is_refill = |demand: &Demand| demand.refills == Some(body);
     let is_spending = |demand: &Demand| rules.wallet_of(demand.source(rules)) == Some(body);
     let available = own_per_day + total(rules, demands, &is_refill);
     let fit = share_up_to(available, total(rules, demands, &is_spending));

@@ -100,8 +100,8 @@ impl Attack {
             && bodies.seats.chairs(source.body).any(may_ask)
     }
 
-    /// When the next theft that is still hidden comes out, unless a confession, an audit or a check
-    /// finds it sooner; `None` if none does in this run.
+    /// When the next theft that is still hidden comes out, unless a confession, an audit, a check
+    /// or the opening of books finds it sooner; `None` if none does in this run.
     pub(crate) fn next_discovery(&self, run: &Run) -> Option<Tick> {
         self.hidden_thefts
             .iter()

@@ -13,10 +13,13 @@ impl World<'_> {
     pub(super) fn update_electorates(&mut self) {
         for at in 0..self.decisions.open_proposals.open().len() {
             let slot = self.decisions.open_proposals.open()[at];
-            let (state, stage) = (self.decisions.stage_state(slot), self.decisions.stage(slot));
+            let state = self.decisions.stage_state(slot);
+            if !state.live {
+                continue;
+            }
+            let stage = self.decisions.stage(slot);
             let has_period = stage.mechanism.clock().is_some() || stage.mechanism.is_joint();
-            if !state.live
-                || has_period && state.closes <= self.run.now
+            if has_period && state.closes <= self.run.now
                 || state.has_deputies
                 || stage.mechanism.is_alone()
             {

@@ -28,9 +28,10 @@ impl TextRenderer<'_> {
 
     fn cell_state(&self, id: CellId, cell: &Cell) -> Prose {
         let name = self.the_body(cell.body);
-        let members = match self.scenario.groups[cell.group.idx()].count {
-            0 => format!("{name} forms later"),
-            n => format!("{name} has {}", counted(n, "member")),
+        let group = &self.scenario.groups[cell.group.idx()];
+        let members = match group.membership.later {
+            true => format!("{name} forms later"),
+            false => format!("{name} has {}", counted(group.count, "member")),
         };
         let streams = self.scenario.sources.iter().filter(|it| it.per_day > 0.0);
         let streams =

@@ -65,10 +65,13 @@ fn a_vacancy_locks_a_stage_only_if_nobody_can_fill_it() {
 
 #[test]
 fn a_wait_counts_by_its_money() {
-    let rare_meetings =
-        [NO_LIMIT,  ("bodies.board.meets.every", "'180 days'")];
+    let rare_meetings = [NO_LIMIT, ("bodies.board.meets.every", "'180 days'")];
     assert!(mean(&trustees(&rare_meetings), "delay_median_days", 10) < 3.0);
-    assert_near(mean(&trustees(&rare_meetings), "wait_by_money_days", 10), 90.0 * 60.0 / 156.0, 4.0);
+    assert_near(
+        mean(&trustees(&rare_meetings), "wait_by_money_days", 10),
+        90.0 * 60.0 / 156.0,
+        4.0,
+    );
 }
 
 #[test]

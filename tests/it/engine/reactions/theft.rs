@@ -48,7 +48,7 @@ fn second_theft_share(discovery: &'static str, more: &[Edit]) -> f64 {
 fn a_known_thief_no_longer_talks_a_theft_through() {
     let [caught, unseen] = ["'1 day'", "'1000 years'"].map(|time| second_theft_share(time, &[]));
     assert!(caught < unseen / 2.0, "{caught} and {unseen}");
-assert_near(caught, second_theft_share("'1 day'", &[("vigilance.listening", "0")]), 0.02);
+    assert_near(caught, second_theft_share("'1 day'", &[("vigilance.listening", "0")]), 0.02);
 }
 
 #[test]
