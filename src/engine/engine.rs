@@ -186,7 +186,7 @@ impl<'s> Simulation<'s> {
 
     /// Pays the instalments that are due, unless those who review them now oppose the work.
     fn pay_due_instalments(&mut self) {
-        while let Some(review) = self.world.take_due_review() {
+        while let Some(review) = View::new(&self.world).due_review() {
             let n_opposed = agents::count_opponents(View::new(&self.world), review);
             self.world.end_review(review, n_opposed);
         }

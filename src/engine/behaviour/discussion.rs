@@ -71,55 +71,10 @@ pub(crate) fn as_heard(truth: f64, claim: f64, deceived: f64) -> f64 {
     truth + deceived * (claim - truth)
 }
 
-/// The probabilities `s^diffusion` that members with the shares `s` of the votes examine a proposal.
-///
-/// A power is slow, and a large body would need one for each seat. But a share lies between two
-/// powers of 2, and its probability between theirs, which settles nearly every draw.
-pub(crate) struct ChancesToExamine {
-    diffusion: f64,
-    /// At `k`, the probability for the share `2^(1 - k)`; 0 until it is needed.
-    edges: [f64; N_EDGES],
-    /// The last share for which the power was worked out, with that power.
-    last: (f64, f64),
-}
-
-const N_EDGES: usize = 65;
-
-/// A relative margin that is far above the error of a power.
-const EDGE_MARGIN: f64 = 1e-9;
-
-impl ChancesToExamine {
-    pub(crate) fn new(diffusion: f64) -> Self {
-        ChancesToExamine { diffusion, edges: [0.0; N_EDGES], last: (1.0, 1.0) }
-    }
-
-    /// Returns `luck >= share^diffusion`, for a share from 0 to 1.
-    #[inline]
-    pub(crate) fn skims(&mut self, share: f64, luck: f64) -> bool {
-        if share.to_bits() != self.last.0.to_bits() {
-            // The share lies from `2^-k` to below `2^(1 - k)`.
-            let k = 1023_usize.wrapping_sub((share.to_bits() >> 52) as usize);
-            // The first share is worked out in any case: where votes are equal, it is the only one.
-            if k < N_EDGES - 1 && self.last.0 < 1.0 {
-                if luck >= self.edge(k) * (1.0 + EDGE_MARGIN) {
-                    return true;
-                }
-                if luck < self.edge(k + 1) * (1.0 - EDGE_MARGIN) {
-                    return false;
-                }
-            }
-            self.last = (share, math::pow(share, self.diffusion));
-        }
-        luck >= self.last.1
-    }
-
-    #[inline]
-    fn edge(&mut self, k: usize) -> f64 {
-        if self.edges[k] <= 0.0 {
-            self.edges[k] = math::pow(2.0, (1.0 - k as f64) * self.diffusion);
-        }
-        self.edges[k]
-    }
+/// Returns the probability that a member with the share `s` of the votes examines a proposal:
+/// `s^diffusion`.
+pub(crate) fn chance_to_examine(vote_share: f64, diffusion: f64) -> f64 {
+    math::pow(vote_share, diffusion)
 }
 
 /// Returns the merit of a proposal that is revised after a block: `q + repair c`, where `c` is the
@@ -168,38 +123,7 @@ mod tests {
     #[test]
     fn effort_falls_with_the_share_of_the_votes() {
         for (share, diffusion, expected) in [(0.25, 0.5, 0.5), (1.0, 0.5, 1.0), (0.0, 0.5, 0.0)] {
-            let skims = |luck| ChancesToExamine::new(diffusion).skims(share, luck);
-            assert!(skims(expected + 1e-12) && !skims(expected - 1e-12), "{share}");
-        }
-    }
-
-    #[test]
-    fn the_test_of_who_skims_equals_that_by_the_power() {
-        let edges = (0..70).map(|k| math::pow(2.0, -f64::from(k)));
-        let shares = Vec::from_iter(
-            edges.flat_map(|edge| [edge, edge.next_down(), 0.7 * edge]).chain([0.0]),
-        );
-        for diffusion in [0.05, 0.25, 0.5, 1.0] {
-            for share in &shares {
-                let chance = math::pow(*share, diffusion);
-                for luck in [
-                    0.0,
-                    0.3 * chance,
-                    chance.next_down(),
-                    chance,
-                    chance.next_up(),
-                    2.5 * chance,
-                    0.999,
-                ] {
-                    let mut chances = ChancesToExamine::new(diffusion);
-                    chances.skims(0.123, 0.5);
-                    assert_eq!(
-                        chances.skims(*share, luck),
-                        luck >= chance,
-                        "{share}^{diffusion}, {luck}"
-                    );
-                }
-            }
+            assert!((chance_to_examine(share, diffusion) - expected).abs() < 1e-12, "{share}");
         }
     }
 }

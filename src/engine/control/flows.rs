@@ -2,7 +2,7 @@
 
 use super::payable::{Demand, cut_to_controls};
 use super::{CostBand, bands};
-use crate::scenario::{Pays, Scenario};
+use crate::scenario::{Pays, Scenario, Source};
 use crate::world::World;
 use folkmoot_base::rules::Route;
 use folkmoot_base::units::{KindId, Money, SourceId};
@@ -83,6 +83,13 @@ pub fn asks_for_money(scenario: &Scenario) -> bool {
     })
 }
 
+/// Returns whether somebody is there to have the ideas of a stream, and to do its work.
+pub(crate) fn has_proposers(world: &World, source: &Source) -> bool {
+    let has_workers = source.cell().is_none_or(|cell| world.teams()[cell.idx()].is_open);
+    let mut members = world.seats().members(source.body);
+    has_workers && members.any(|party| world.parties().active()[party.idx()])
+}
+
 /// Returns the flows that count today, with their weights. Where any asks for money, only money
 /// counts.
 pub(super) fn weighted<'f>(
@@ -109,6 +116,6 @@ impl Flow {
 
     /// Returns whether somebody is there to have the idea, and to do the work.
     pub(crate) fn is_open(&self, world: &World) -> bool {
-        world.has_proposers(&world.rules().sources[self.source.idx()])
+        has_proposers(world, &world.rules().sources[self.source.idx()])
     }
 }

@@ -29,6 +29,7 @@ pub use vetoes::veto_holders;
 use crate::engine::Simulation;
 use crate::scenario::{Pays, Scenario, SpendingControl};
 use crate::world::World;
+pub(crate) use flows::has_proposers;
 use folkmoot_base::power::{Acts, Compound, Estimate, PowerTable};
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_base::rules::{Route, Stage};

@@ -384,7 +384,12 @@ impl<'s> Recorder<'s> {
 
     /// Returns whether a proposal has had the time for the longest way through its route.
     pub(super) fn is_past_route(&self, history: &History) -> bool {
-        history.submitted + self.max_route_ticks_by_kind[history.kind.idx()] <= self.now
+        history.submitted + self.longest_route(history) <= self.now
+    }
+
+    /// Returns the time for the longest way through the route of a proposal, without queues.
+    pub(super) fn longest_route(&self, history: &History) -> Ticks {
+        self.max_route_ticks_by_kind[history.kind.idx()]
     }
 
     /// Decisions after the warm-up.

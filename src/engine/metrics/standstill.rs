@@ -1,6 +1,8 @@
 //! Whether a run ends at a standstill, or merely between two dates of its calendar.
 
 use super::{History, Recorder};
+use crate::control::has_proposers;
+use crate::event::Outcome;
 use crate::world::World;
 use folkmoot_base::units::Tick;
 
@@ -21,26 +23,35 @@ impl Impasse {
         let mut streams =
             world.rules().sources.iter().filter(|source| source.per_day > 0.0).peekable();
         let is_cut_off = streams.peek().is_some()
-            && !streams.any(|source| world.has_proposers(source) && world.may_submit(source.kind));
+            && !streams.any(|source| has_proposers(world, source) && world.may_submit(source.kind));
         Impasse { has_lasting_lock: world.has_lasting_lock(), is_cut_off }
     }
 }
 
 /// Returns whether nothing has been decided lately, although business is overdue or nobody can
-/// bring any.
+/// bring any. A proposal that lapses is not decided.
 pub(super) fn is_at_standstill(r: &Recorder) -> bool {
-    if r.decided_lately(INACTIVITY_DAYS).next().is_some() {
+    let has_lapsed = |history: &History| history.outcome == Some(Outcome::Lapsed);
+    let decisions = r.histories.iter().filter(|history| !has_lapsed(history));
+    let last_decision = decisions.filter_map(|history| history.decided).max();
+    if last_decision.is_some_and(|at| r.days_between(at, r.now) <= INACTIVITY_DAYS) {
         return false;
     }
-    let last_decision = r.histories.iter().filter_map(|history| history.decided).max();
+    let since = last_decision.unwrap_or(Tick(0));
+    let is_turned_away = |history: &&History| {
+        history.outcome.is_some()
+            && history.submitted >= since
+            && (history.decided.is_none() || has_lapsed(history))
+    };
+    // One proposal that finds no support says nothing about the next.
+    let turns_all_away = r.histories.iter().filter(is_turned_away).count() > 1;
     // A short run could otherwise decide nothing at all, and pass.
     let patience = INACTIVITY_DAYS.min(r.days() / 2.0);
     let is_overdue = |history: &History| {
-        let is_open = history.outcome.is_none();
-        let is_turned_away =
-            history.decided.is_none() && history.submitted >= last_decision.unwrap_or(Tick(0));
-        (is_open || is_turned_away)
-            && r.is_past_route(history)
+        // What the last meeting left over has until the next.
+        let waits_since = history.submitted.max(since);
+        (history.outcome.is_none() || turns_all_away && is_turned_away(&history))
+            && waits_since + r.longest_route(history) <= r.now
             && r.days_between(history.submitted, r.now) > patience
     };
     r.impasse.is_cut_off || r.histories.iter().any(is_overdue)

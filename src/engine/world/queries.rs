@@ -1,7 +1,7 @@
 //! What others may ask of a [`World`]. Nothing here changes it.
 
 use crate::event::{Event, Reason};
-use crate::scenario::{ChangeSet, Scenario, Source};
+use crate::scenario::{ChangeSet, Scenario};
 use crate::world::finance::outlook::FundingOutlook;
 use crate::world::{
     CellState, Closing, Features, Hearing, Ideals, Ledger, MemberTable, Proposals, Seats, Slot,
@@ -148,16 +148,6 @@ impl<'s> World<'s> {
     /// Returns whether a locked stage that nobody can refill stops some proposals.
     pub(crate) fn has_lasting_lock(&self) -> bool {
         self.bodies.locks(&self.run, &self.members).some_for_good
-    }
-
-    /// Returns whether somebody is there to have the ideas of a stream, and to do its work.
-    pub(crate) fn has_proposers(&self, source: &Source) -> bool {
-        let has_workers = source.cell().is_none_or(|cell| self.work.cells[cell.idx()].is_open);
-        has_workers
-            && self
-                .seats()
-                .members(source.body)
-                .any(|party| self.members.table.active()[party.idx()])
     }
 
     /// What the stages came to that ended in the current tick, in the order of their events.

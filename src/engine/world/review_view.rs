@@ -25,6 +25,12 @@ impl Review {
 }
 
 impl<'w> View<'w> {
+    /// Returns the next review that is due before an instalment.
+    #[inline]
+    pub(crate) fn due_review(&self) -> Option<Review> {
+        self.world.finance.instalments.due_review(self.world.run.now)
+    }
+
     /// Returns those who take part in a review.
     pub(crate) fn reviewers(&self, review: Review) -> impl Iterator<Item = PartyId> + 'w {
         review.reviewers(&self.world.members, &self.world.bodies, &self.world.decisions)

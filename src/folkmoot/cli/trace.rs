@@ -38,6 +38,7 @@ With --json: one object per event and line, in order: {tick, day, event}, and wh
   change, indicator, value    a change, and what one of its conditions read (observed)
   unhappy, answered           of a survey (surveyed)
   becomes                     a member's name in its new cell (transferred)
+  cause, subject              why a case is opened; whom or what a motion is about
   cell, money, group, reason, means, because, seats, entitled
 or {error: {place, found, expected, hint}}. Keys and events are only ever added.";
 

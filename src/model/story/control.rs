@@ -47,6 +47,19 @@ pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
         + luck
         + market
         + &describe_referral(scenario, procedure)
+        + &describe_review(scenario, procedure)
+}
+
+/// Returns who can stop the later instalments, in a sentence that begins with a space.
+fn describe_review(scenario: &Scenario, procedure: &Procedure) -> String {
+    let terms = scenario.kinds[procedure.kind.idx()].instalments.filter(|terms| {
+        let above = terms.cost_above.zip(procedure.band.at_most);
+        terms.count > 1 && above.is_none_or(|(least, most)| most > least)
+    });
+    terms.and_then(|terms| terms.reviewed_by).map_or_else(String::new, |body| {
+        let body = scenario.called(&scenario.bodies[body.idx()].name);
+        format!(" A majority of the {body} can stop later instalments, which formal power does not count.")
+    })
 }
 
 /// Returns who decides beyond the limit of a body, in sentences that begin with a space.

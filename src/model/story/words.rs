@@ -130,7 +130,7 @@ pub(super) fn motion_outcome(outcome: Outcome) -> &'static str {
 /// What weighed most on a party that leaves, after `because`.
 pub fn reason(reason: Reason) -> &'static str {
     match reason {
-        Reason::Disappointed => "it is disappointed with the results",
+        Reason::Disappointed => "the results are disappointing",
         Reason::Estranged => "it disagrees with the organisation's position",
         Reason::Contagion => "others left",
         Reason::Impunity => "a known thief is still in office",

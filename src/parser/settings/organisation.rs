@@ -67,7 +67,7 @@ with_defaults! {
         /// Fehr and Herz 2014).
         pub say: NonNegative = NonNegative(1.0),
         /// How much a member who pledges money or pays dues minds each grave theft that was
-        /// discovered over 30 days ago, and whose proposer has met no sanction; in units of merit.
+        /// discovered over 30 days ago, and whose proposer is still in office; in units of merit.
         /// Default: 0.25, assumed.
         pub impunity: NonNegative = NonNegative(0.25),
     }

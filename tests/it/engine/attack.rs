@@ -243,7 +243,7 @@ fn the_adversary_adapts_to_what_it_has_seen() {
     );
     assert_eq!(
         live(&[(MORE, "{ back_off = { to = 0.9 } }")]).requests[..3],
-        [(0, 4, 1_000), (10, 4, 900), (20, 4, 810)]
+        [(0, 4, 1_000), (10, 5, 900), (20, 4, 810)]
     );
     assert_eq!(
         live(&[(MORE, "{ take_turns = {} }")]).requests[..2],

@@ -117,7 +117,7 @@ discovery = "100_000 days"
     .to_owned();
     for (funder, place) in order.into_iter().enumerate() {
         text += &format!(
-            "[people.f{funder}]\narchetype = \"domain_expert\"\ncount = 1\nomega = 0\npledge = 30_000.0{}\n",
+            "[people.f{funder}]\narchetype = \"domain_expert\"\ncount = 1\nomega = 0\ntrust = 0\npledge = 30_000.0{}\n",
             funder + 1
         );
         text += &format!("exit_threshold = {}\n", thresholds[place]);
@@ -179,6 +179,7 @@ exit_threshold = -99
 archetype = "domain_expert"
 count = 10
 omega = 0
+trust = 0
 pledge = 10_000
 exit_threshold = {{ normal = {{ mean = -0.1, sd = 0.3 }} }}
 [bodies.core]

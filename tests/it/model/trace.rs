@@ -94,7 +94,7 @@ fn every_event_has_a_sentence_of_its_own() {
         gave_notice: community_representative gives notice: it disagrees with the organisation's position
         took_back: community_representative withdraws the notice
         left: community_representative leaves with €5: it fears that earlier leavers will take all the money
-        skipped: community_representative withholds a payment that is due
+        skipped: community_representative withholds a payment that is due: it disagrees with the organisation's position
         bought: the adversary buys votes for €123
         captured: the organisation counts as captured: too much of the money was diverted
         took_part: two of six took part
@@ -164,7 +164,7 @@ fn the_story_of_every_proposal_ends_as_the_proposal_did() {
         assert_eq!(teller.chosen, Some(p));
         let table = sim.world().proposals();
         let said = match table.outcome()[p.idx()] {
-            Some(Outcome::Executed) => "it is accepted|it is carried out",
+            Some(Outcome::Executed) => "it is accepted|it is carried out|is dismissed",
             Some(Outcome::Unfunded) => "there is no money",
             Some(Outcome::Rejected) => "it is rejected",
             Some(Outcome::Lapsed) => "it lapses",
@@ -179,6 +179,8 @@ fn the_story_of_every_proposal_ends_as_the_proposal_did() {
         );
         let last = teller.in_all(sim.world()).join(" ");
         let end = table.outcome()[p.idx()].map_or("still open at the end", words::outcome);
+        // A motion is not carried out, but carried.
+        let end = if table.subject()[p.idx()].is_some() { "" } else { end };
         assert!(last.starts_with(&format!("{name}: {end}")), "{last}");
     }
 }
@@ -287,11 +289,11 @@ fn a_run_is_told_day_by_day() {
         Day 27.   Cell playbooks asks for €6 533 (playbooks-1, good: worth 0.11 on the merit scale); core 2,
                     core 3 and core 4 speak on it; stage core ends the same day: three of four took part,
                     nobody objected; it has consent; it is accepted the same day and waits for its cell.
-        Day 30.   The adversary, through core 1, asks for €99 347, of which €49 673 would be diverted
+        Day 30.   The adversary, through core 3, asks for €99 347, of which €49 673 would be diverted
                     (adversary-2, harmful: worth -1.62 on the merit scale).
         Day 31.   core 1 makes a proposal (budgets-1, harmful: worth -0.06 on the merit scale).
                   core 1 makes a proposal (plans-1, good: worth 1.29 on the merit scale).
-        Day 34.   adversary-2: core 2 speaks on it; core 3 and core 4 speak on it, and lie; core 2 objects
+        Day 34.   adversary-2: core 1 and core 4 speak on it, and lie; core 2 speaks on it; core 2 objects
                     (over budget); stage core ends after 4 days: three of three took part, one objection
                     upheld; it has no consent; without core 2 the outcome would have been different; it is
                     rejected after 4 days.
@@ -299,11 +301,12 @@ fn a_run_is_told_day_by_day() {
                     took part, nobody objected; it has consent.
 
         In the whole run
-          127 proposals: 92 carried out, 34 rejected, 1 still open; 87 delivered.
-          Harmful: 45, of which 17 carried out. Good: 77, of which 3 stopped (counting, as the metrics do,
+          127 proposals: 91 carried out, 35 rejected, 1 still open; 85 delivered.
+          Harmful: 45, of which 15 carried out. Good: 77, of which 3 stopped (counting, as the metrics do,
           only those with time to be decided).
-          Money: €1 000 000 paid in; €800 431 spent, €9 234 committed to work, €116 650 diverted, €0
-          refunded, €73 685 left.
+          Sanctions: two cases, two suspensions, two dismissals.
+          Money: €1 000 000 paid in; €766 780 spent, €21 480 committed to work, €82 999 diverted, €0
+          refunded, €128 740 left.
     "#]]
     .assert_eq(&told);
 }
@@ -396,9 +399,9 @@ fn a_party_is_told_by_what_it_does() {
         Day 160.  domain_expert is against adversary-6.
 
         In the whole run
-          domain_expert read 29 proposals, cast twelve ballots (eight against), objected three times, and
-          was decisive in two stages.
-          It submitted no proposals; it is still a member, with a satisfaction of 0.44.
+          domain_expert read 28 proposals, cast ten ballots (five against), objected once, and was decisive
+          in two stages.
+          It submitted no proposals; it is still a member, with a satisfaction of 0.58.
           Of €30 000 pledged it paid in €30 000 and took back €0.
     "#]]
     .assert_eq(&told);

@@ -107,11 +107,11 @@ fn no_public_item_is_added_by_accident() {
         format!("{name} {}\n", count_file(&folder.join("lib.rs"), &folder))
     });
     expect![[r#"
-        base 1761
-        parser 1266
-        engine 1259
+        base 1764
+        parser 1274
+        engine 1267
         model 202
-        study 1891
+        study 1895
         records 199
         validate 59
         folkmoot 429

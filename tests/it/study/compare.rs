@@ -195,11 +195,11 @@ fn a_comparison_reads_in_plain_words() {
         metrics,
     ]);
     expect![[r#"
-        Under both rule sets the money runs out in month 20 to 21 of 24 (70 % to 95 % of runs with an
+        Under both rule sets the money runs out in month 20 to 22 of 24 (65 % to 70 % of runs with an
         attack).
 
-        Compared with partnership, day differs significantly in 1 chosen metric: long wait, 2.77 days
-        shorter (no credit: day runs out of money).
+        Compared with partnership, day differs significantly in 1 chosen metric: long wait, 1.47 days
+        shorter (better).
 
         No verdicts: other assumptions were not checked; that takes 100 replicates.
 
@@ -212,55 +212,55 @@ fn a_comparison_reads_in_plain_words() {
         B - A: what changes from partnership to day
 
         metric             A              B              difference              runs  pairing  p        best
-        harm_passed_share  41.3 %         43.2 %         +1.93 (-0.02 to +3.87)  20    x3.61    0.104    A 65 %, B 35 %
-        delay_p90_days     10.6 days      7.78 days      -2.77 (-3.37 to -2.18)  20    x1.75    < 0.001  no credit
+        harm_passed_share  50.1 %         50.3 %         +0.21 (-3.72 to +4.14)  20    x5.43    1.000    A 50 %, B 50 %
+        delay_p90_days     12.6 days      11.1 days      -1.47 (-2.17 to -0.77)  20    x5.23    < 0.001  A 13 %, B 88 %
         captured           100 % of runs  100 % of runs  0.0 (-16.1 to +16.1)    20             1.000    A 50 %, B 50 %
 
-        2866 proposals were submitted in A, 2853 in B, 2852 of them in both.
-        The outcome changed for 268 of these proposals, over all runs.
+        2717 proposals were submitted in A, 2705 in B, 2673 of them in both.
+        The outcome changed for 147 of these proposals, over all runs.
 
-          163 carried out in A, rejected in B (29 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
-          playbooks-34 of replicate 0:
-            A: day 566: stage core ends the same day: two of four took part, nobody objected; it has consent.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-34
-            B: day 566: stage core ends the same day: two of four took part, one objection upheld; it has no consent.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal playbooks-34
+          77 carried out in A, rejected in B (35 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
+          playbooks-43 of replicate 0:
+            A: day 720: stage core ends the same day: two of two took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-43
+            B: day 720: stage core ends the same day: one of one took part, one objection upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal playbooks-43
 
-          40 rejected in A, carried out in B (40 of them harmful). In A, stage review: it is blocked; in B, stage review: it passes.
+          21 rejected in A, carried out in B (15 of them harmful). In A, stage core: it has no consent; in B, stage core: it has consent.
+          playbooks-39 of replicate 0:
+            A: day 664: stage core ends after 6 days: two of two took part, one objection upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-39
+            B: day 664: stage core ends after 6 days: one of one took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal playbooks-39
+
+          18 rejected in A, carried out in B (16 of them harmful). In A, stage review: it is blocked; in B, stage review: it passes.
           adversary-3 of replicate 0:
             A: day 68: stage review ends after 5 days: six of six read it, three objections upheld; it is blocked.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-3
             B: day 64: stage review ends after 1 day: one of six read it, nobody objected; it passes.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal adversary-3
 
-          16 carried out in A, rejected in B. In A, stage stakeholders: it passes; in B, stage stakeholders: it is voted down.
-          budgets-3 of replicate 0:
-            A: day 389: stage stakeholders ends after 56 days: six for, nobody against, out of six; it passes.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal budgets-3
-            B: day 389: stage stakeholders ends after 56 days: nobody for, six against, out of six; it is voted down.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal budgets-3
+          13 carried out in A, rejected in B. In A, stage stakeholders: it passes; in B, stage stakeholders: it is voted down.
+          budgets-5 of replicate 1:
+            A: day 209: stage stakeholders ends after 17 days: three for, nobody against, out of six; it passes.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal budgets-5
+            B: day 209: stage stakeholders ends after 17 days: nobody for, three against, out of six; it is voted down.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal budgets-5
 
-          12 rejected in A, carried out in B (12 of them harmful). In A, stage review: it is blocked; in B, carried out.
-          adversary-20 of replicate 1:
-            A: day 577: stage review ends after 3 days: six of six read it, two objections upheld, one not yet judged; it is blocked.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal adversary-20
-            B: carried out.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal adversary-20
+          3 carried out in A, rejected in B (1 of them harmful). In A, stage cell: it has consent; in B, stage cell: it has no consent.
+          playbooks-53 of replicate 5:
+            A: day 710: stage cell ends the same day: five of five took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 5 --proposal playbooks-53
+            B: day 710: stage cell ends the same day: five of five took part, four objections upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 5 --proposal playbooks-53
 
-          9 carried out in A, rejected in B (9 of them harmful). In A, stage core: it has consent; in B, stage cell: it has no consent.
-          adversary-25 of replicate 2:
-            A: day 720: stage core ends the same day: two of three took part, nobody objected; it has consent.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 2 --proposal adversary-25
-            B: day 720: stage cell ends the same day: four of four took part, one objection upheld; it has no consent.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 2 --proposal adversary-25
-
-          7 carried out in A, rejected in B (1 of them harmful). In A, stage review: it passes; in B, stage review: it is blocked.
-          adversary-16 of replicate 0:
-            A: day 458: stage review ends after 3 days: three of six read it, one objection not yet judged; it passes.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-16
-            B: day 458: stage review ends after 3 days: six of six read it, three objections upheld; it is blocked.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal adversary-16
-          21 more changed in 8 other ways.
+          3 carried out in A, accepted without money for it in B.
+          playbooks-40 of replicate 11:
+            A: carried out.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 11 --proposal playbooks-40
+            B: accepted without money for it.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 11 --proposal playbooks-40
+          12 more changed in 11 other ways.
     "#]].assert_eq(&told);
 }
 
@@ -290,10 +290,10 @@ fn the_text_starts_with_a_verdict_and_shows_ten_rows_unless_asked_for_all() {
     );
     assert!(
         verdict.contains(": top member’s power over spending, ")
-            && verdict.contains("; share of all money stolen, "),
+            && verdict.contains("; share of all money lost for good,  "),
         "{verdict}"
     );
-    assert!(rows.len() == 10 && rows.iter().any(|id| id == "drained_share"), "{rows:?}");
+    assert!(rows.len() == 10 && rows.iter().any(|id| id == "net_loss_share"), "{rows:?}");
 
     let (same_verdict, all) = verdict_and_rows(&[board, "--all"]);
     assert_eq!(same_verdict, verdict);
@@ -361,7 +361,7 @@ fn a_folder_holds_tables_and_a_picture() {
     };
     let contrasts = read("contrasts.csv");
     assert!(
-        contrasts.lines().count() == 1 + folkmoot::metrics::all().count() + 3
+        contrasts.lines().count() == 1 + folkmoot::metrics::all().count() + 4
             && contrasts.contains("partnership,day,harm_passed_share")
     );
     assert!(read("changes.csv").starts_with("a,b,from,to,n,harmful,parted_a,parted_b,"));

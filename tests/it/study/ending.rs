@@ -20,7 +20,7 @@ fn four() -> String {
 
 #[test]
 fn the_first_lines_say_of_each_metric_which_setting_is_best_and_which_worst() {
-    let text = place("replicates = 12", &four()).printed(&["sweep", "what.toml"]);
+    let text = place("replicates = 40", &four()).printed(&["sweep", "what.toml"]);
     let lines: Vec<&str> = text.lines().collect();
     for (line, id) in lines.iter().zip(["harm_passed_share", "delay_p90_days"]) {
         assert!(line.starts_with(&format!("{id} (lower is better): ")), "{text}");

@@ -285,7 +285,10 @@ fn the_lone_thief_is_told_beside_the_rings() {
             "{ name = 'board', council = { body = 'board', approvals = 3 }, lapses_after = '9 days' }",
         ),
         ("decisions.operational.brought_by", "['board']"),
-        ("proposals.own", "{ body = 'board', kind = 'operational', arrivals = 0.02, size = 100 }"),
+        (
+            "proposals.own",
+            "{ body = 'board', kind = 'operational', arrivals = 0.02, size = 100, pays = 'at_once' }",
+        ),
         ("people.board.context", "0.3"),
         ("horizon", "30 days"),
         ("adversary", "none"),

@@ -63,7 +63,8 @@ fn an_amendment_that_passes_in_silence_is_found_and_one_that_needs_every_vote_is
 }
 
 /// The sitting members cannot be bought; a group without members is open.
-const PACKABLE: [(&str, &str); 3] = [
+const PACKABLE: [(&str, &str); 4] = [
+    ("decisions.operational.moves_money", "true"),
     ("prices.groups.members", UNBUYABLE),
     ("people.members.context", "1"),
     (

@@ -30,7 +30,7 @@ fn a_run_states_what_compare_says_of_the_rule() {
         .replace('\n', " ");
     assert!(
         answer.contains("Under attack: without `review`, ")
-            && answer.contains(" % of all money is stolen; with it, "),
+            && answer.contains(" % of all money is stolen and not recovered; with it,  "),
         "{text}"
     );
     let without = format!("gone:{REVIEW}=none");

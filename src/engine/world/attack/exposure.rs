@@ -14,7 +14,7 @@ struct TrackRecord {
     is_exposed: bool,
     n_rejected_in_a_row: u32,
     n_paid_since_exposure: u32,
-    last_sanction: Option<Tick>,
+    last_removal: Option<Tick>,
 }
 
 /// The track records of the insiders who have asked for money.
@@ -40,14 +40,14 @@ impl TrackRecords {
         (!has_given_up).then_some(record.n_rejected_in_a_row)
     }
 
-    /// Returns whether an insider has been suspended or removed from a body on this day or later.
-    pub(crate) fn was_sanctioned_since(&self, party: PartyId, day: Tick) -> bool {
-        self.find(party).is_some_and(|record| record.last_sanction >= Some(day))
+    /// Returns whether an insider has been removed from a body on this day or later.
+    pub(crate) fn was_removed_since(&self, party: PartyId, day: Tick) -> bool {
+        self.find(party).is_some_and(|record| record.last_removal >= Some(day))
     }
 
-    pub(crate) fn note_sanction(&mut self, party: PartyId, now: Tick) {
+    pub(crate) fn note_removal(&mut self, party: PartyId, now: Tick) {
         if let Some(record) = self.records.iter_mut().find(|record| record.party == party) {
-            record.last_sanction = Some(now);
+            record.last_removal = Some(now);
         }
     }
 
@@ -84,7 +84,7 @@ impl TrackRecords {
                     is_exposed: false,
                     n_rejected_in_a_row: 0,
                     n_paid_since_exposure: 0,
-                    last_sanction: None,
+                    last_removal: None,
                 });
                 self.records.len() - 1
             });

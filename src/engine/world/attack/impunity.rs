@@ -6,7 +6,7 @@ use folkmoot_base::units::{PartyId, ProposalId, Tick};
 /// Days that funders give the organisation to answer a theft; assumed.
 const DAYS_TO_ANSWER: f64 = 30.0;
 
-/// A discovered theft whose proposer has met no sanction since it was paid.
+/// A discovered theft whose proposer has met no lasting sanction since it was paid.
 pub(super) struct UnansweredTheft {
     proposal: ProposalId,
     thief: PartyId,
@@ -37,13 +37,13 @@ impl Attack {
         self.unanswered_thefts.push(theft);
     }
 
-    /// Notes that a member has been suspended, or removed from a body.
-    pub(crate) fn note_sanction(&mut self, run: &Run, party: PartyId) {
-        self.track_records.note_sanction(party, run.now);
+    /// Notes that a member has been removed from a body.
+    pub(crate) fn note_removal(&mut self, run: &Run, party: PartyId) {
+        self.track_records.note_removal(party, run.now);
     }
 
     /// Forgets the thefts that have been answered, and returns `U`: the summed severity of the
-    /// others whose time for an answer is over.
+    /// others whose time for an answer is over. A suspension answers a theft only while it lasts.
     #[inline]
     pub(crate) fn update_impunity(
         &mut self,
@@ -59,7 +59,7 @@ impl Attack {
         thefts.retain(|&UnansweredTheft { proposal, thief, .. }| {
             let paid = decisions.proposals.decided()[proposal.idx()];
             let is_answered = !members.table.active()[thief.idx()]
-                || self.track_records.was_sanctioned_since(thief, paid)
+                || self.track_records.was_removed_since(thief, paid)
                 || bodies.has_lost_office_since(thief, paid)
                 || self.is_barred(run, decisions.kind_of(run, proposal), thief);
             !is_answered
@@ -68,6 +68,7 @@ impl Attack {
 
         let is_overdue = |theft: &&UnansweredTheft| {
             f64::from(run.now.since(theft.discovered).0) * run.days_per_tick >= DAYS_TO_ANSWER
+                && !members.cases.is_suspended(theft.thief)
         };
         self.unanswered_thefts.iter().filter(is_overdue).map(|theft| theft.severity).sum()
     }

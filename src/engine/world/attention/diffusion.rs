@@ -2,7 +2,7 @@
 //! proposal before it acts.
 
 use super::readers::{Flags, Readers};
-use crate::behaviour::discussion::ChancesToExamine;
+use crate::behaviour::discussion::chance_to_examine;
 use crate::world::decisions::proposal_state::ProposalState;
 use crate::world::{Attention, Bodies, Decisions, Run, Slot};
 use folkmoot_base::random::Purpose;
@@ -29,6 +29,8 @@ impl Attention {
         } = &mut decisions.states[slot.idx()];
         let lineage = decisions.proposals.lineage()[proposal.idx()].0;
         let mut chances = ChancesToExamine::new(diffusion);
+        let all = stage_state.electorate;
+        let total = if is_weighted { all.weight.0 as f64 } else { f64::from(all.seats) };
         for seat_run in bodies.seats.runs(body) {
             let group = run.in_force.groups[seat_run.group].key;
             let mut stream = run.rng.stream(Purpose::Examining, lineage, group, 0);
@@ -36,12 +38,95 @@ impl Attention {
                 let (luck, has_examined) =
                     (stream.uniform(), marks[p].any(Flags::READ) && !is_skimming[p]);
                 if marks[p].any(Flags::SEATED) && !has_examined {
-                    let all = stage_state.electorate;
-                    let share = match is_weighted {
-                        true => share_of(stage_state.weight[p].0 as f64, all.weight.0 as f64),
-                        false => share_of(1.0, f64::from(all.seats)),
-                    };
-                    is_skimming[p] = chances.skims(share.unwrap_or(1.0), luck);
+                    let own = if is_weighted { stage_state.weight[p].0 as f64 } else { 1.0 };
+                    is_skimming[p] = chances.skims(share_of(own, total).unwrap_or(1.0), luck);
+                }
+            }
+        }
+    }
+}
+
+/// The probabilities `s^diffusion` that members with the shares `s` of the votes examine a proposal.
+///
+/// A power is slow, and a large body would need one for each seat. But a share lies between two
+/// powers of 2, and its probability between theirs, which settles nearly every draw.
+struct ChancesToExamine {
+    diffusion: f64,
+    /// At `k`, the probability for the share `2^(1 - k)`; 0 until it is needed.
+    edges: [f64; N_EDGES],
+    /// The last share for which the power was worked out, with that power.
+    last: (f64, f64),
+}
+
+const N_EDGES: usize = 65;
+
+/// A relative margin that is far above the error of a power.
+const EDGE_MARGIN: f64 = 1e-9;
+
+impl ChancesToExamine {
+    fn new(diffusion: f64) -> Self {
+        ChancesToExamine { diffusion, edges: [0.0; N_EDGES], last: (1.0, 1.0) }
+    }
+
+    /// Returns `luck >= share^diffusion`, for a share from 0 to 1.
+    #[inline]
+    fn skims(&mut self, share: f64, luck: f64) -> bool {
+        if share.to_bits() != self.last.0.to_bits() {
+            // The share lies from `2^-k` to below `2^(1 - k)`.
+            let k = 1023_usize.wrapping_sub((share.to_bits() >> 52) as usize);
+            // The first share is worked out in any case: where votes are equal, it is the only one.
+            if k < N_EDGES - 1 && self.last.0 < 1.0 {
+                if luck >= self.edge(k) * (1.0 + EDGE_MARGIN) {
+                    return true;
+                }
+                if luck < self.edge(k + 1) * (1.0 - EDGE_MARGIN) {
+                    return false;
+                }
+            }
+            self.last = (share, chance_to_examine(share, self.diffusion));
+        }
+        luck >= self.last.1
+    }
+
+    #[inline]
+    fn edge(&mut self, k: usize) -> f64 {
+        if self.edges[k] <= 0.0 {
+            self.edges[k] = chance_to_examine(2.0 / (1_u128 << k) as f64, self.diffusion);
+        }
+        self.edges[k]
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use folkmoot_base::math;
+
+    #[test]
+    fn the_test_of_who_skims_equals_that_by_the_power() {
+        let edges = (0..70).map(|k| math::pow(2.0, -f64::from(k)));
+        let shares = Vec::from_iter(
+            edges.flat_map(|edge| [edge, edge.next_down(), 0.7 * edge]).chain([0.0]),
+        );
+        for diffusion in [0.05, 0.25, 0.5, 1.0] {
+            for share in &shares {
+                let chance = math::pow(*share, diffusion);
+                for luck in [
+                    0.0,
+                    0.3 * chance,
+                    chance.next_down(),
+                    chance,
+                    chance.next_up(),
+                    2.5 * chance,
+                    0.999,
+                ] {
+                    let mut chances = ChancesToExamine::new(diffusion);
+                    chances.skims(0.123, 0.5);
+                    assert_eq!(
+                        chances.skims(*share, luck),
+                        luck >= chance,
+                        "{share}^{diffusion}, {luck}"
+                    );
                 }
             }
         }

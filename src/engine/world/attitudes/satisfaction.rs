@@ -170,7 +170,11 @@ impl Attitudes {
 
     /// Returns what unanswered thefts take off a party's level. Only honest members who pledge
     /// money or pay dues mind them.
+    #[inline(always)]
     fn impunity_felt_by(&self, run: &Run, members: &Members, p: usize) -> f64 {
+        if self.sentiment.impunity <= 0.0 {
+            return 0.0;
+        }
         let table = &members.table;
         let has_dues = || run.in_force.groups[table.group()[p].idx()].dues.is_some();
         let pays = table.pledge()[p] > Money(0) || run.features.dues && has_dues();
@@ -311,9 +315,17 @@ impl Attitudes {
             .level()
                 - threshold;
         }
-        if self.sentiment.impunity > 0.0 {
+        if self.sentiment.impunity > 0.0 && run.features.dues {
             for (patience, p) in patience.iter_mut().zip(range) {
                 *patience -= self.impunity_felt_by(run, members, p);
+            }
+        } else if self.sentiment.impunity > 0.0 {
+            // The same without dues, in a form that vectorises.
+            let table = &members.table;
+            let columns = table.pledge()[range.clone()].iter().zip(&table.bought()[range]);
+            for (patience, (pledge, is_bought)) in patience.iter_mut().zip(columns) {
+                let minds = (*pledge > Money(0)) & !*is_bought;
+                *patience -= if minds { self.sentiment.impunity } else { 0.0 };
             }
         }
     }

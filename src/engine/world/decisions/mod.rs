@@ -20,6 +20,7 @@ mod pivotal;
 pub(super) mod proposal_state;
 pub(super) mod proposals;
 mod recusal;
+mod referrals;
 mod seat_run_actions;
 mod skipped_stages;
 pub(super) mod slot;

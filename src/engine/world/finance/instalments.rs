@@ -1,7 +1,10 @@
 //! The schedules of the proposals that are paid in instalments.
 
+use crate::event::Event;
 use crate::reuse::reusable;
 use crate::scenario::Instalments;
+use crate::world::{Decisions, Finance};
+use folkmoot_base::units::Money;
 use folkmoot_base::units::{BodyId, ProposalId, Tick, Ticks};
 
 /// A funded proposal with instalments left to pay.
@@ -64,13 +67,20 @@ impl DueInstalments {
     }
 
     /// Returns the next review that is due today.
-    pub(crate) fn take_due_review(&mut self, now: Tick) -> Option<Review> {
-        let mut due = self.schedules.iter_mut().filter(|it| it.next_due <= now && !it.is_reviewed);
-        due.find_map(|schedule| {
-            let body = schedule.terms.reviewed_by?;
-            schedule.is_reviewed = true;
-            Some(Review { proposal: schedule.proposal, body, n_paid: schedule.n_paid })
+    #[inline]
+    pub(crate) fn due_review(&self, now: Tick) -> Option<Review> {
+        let mut due = self.schedules.iter().filter(|it| it.next_due <= now && !it.is_reviewed);
+        due.find_map(|it| {
+            Some(Review { proposal: it.proposal, body: it.terms.reviewed_by?, n_paid: it.n_paid })
         })
+    }
+
+    /// Notes that a proposal has been reviewed, and returns the place of its schedule.
+    pub(crate) fn note_review(&mut self, proposal: ProposalId) -> usize {
+        let at = self.schedules.iter().position(|schedule| schedule.proposal == proposal);
+        let at = at.expect("a proposal under review has a schedule");
+        self.schedules[at].is_reviewed = true;
+        at
     }
 
     /// An instalment has been paid, and the next is due after this interval.
@@ -93,5 +103,22 @@ impl DueInstalments {
     /// Forgets a schedule, and returns it.
     pub(crate) fn cancel(&mut self, at: usize) -> Schedule {
         self.schedules.remove(at)
+    }
+}
+
+impl Finance {
+    /// Cancels a schedule, and returns the honest money that it has released and all that it frees.
+    pub(crate) fn free_unpaid(
+        &mut self,
+        decisions: &Decisions,
+        events: &mut Vec<Event>,
+        at: usize,
+    ) -> (Money, Money) {
+        let Schedule { proposal, terms, n_paid, .. } = self.instalments.cancel(at);
+        let (honest, diverted) = decisions.released_after(proposal, n_paid, terms.count);
+        let unpaid = decisions.proposals.cost()[proposal.idx()] - honest - diverted;
+        self.treasury.release_commitment(unpaid, decisions.proposals.account()[proposal.idx()]);
+        events.push(Event::Cancelled(proposal, unpaid));
+        (honest, unpaid)
     }
 }

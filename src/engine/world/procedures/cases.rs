@@ -194,7 +194,6 @@ impl World<'_> {
                 self.members.cases.suspend(at, self.run.now, end);
                 self.withdraw_from_open_stages(accused, |_| true);
                 self.events.push(Event::Suspended(accused));
-                self.attack.note_sanction(&self.run, accused);
                 has_begun = true;
                 let case = self.members.cases.open()[at];
                 let appeal = sanctions
@@ -321,7 +320,7 @@ impl World<'_> {
                     bars_for.map_or(Tick::NEVER, |time| self.run.now + Ticks(1) + time),
                 );
                 self.events.push(Event::Removed(party, body));
-                self.attack.note_sanction(&self.run, party);
+                self.attack.note_removal(&self.run, party);
                 self.withdraw_from_open_stages(party, |state| state.audience == Some(body));
                 self.update_seats(self.run.now + Ticks(1));
             }

@@ -32,7 +32,12 @@ impl World<'_> {
                 self.finance.blocking_control(&self.run, &self.decisions, proposal)
             {
                 if let SpendingControl::Body(body) = control
-                    && self.try_refer_accepted(proposal, body)
+                    && self.decisions.try_refer_accepted(
+                        (&self.run, &self.finance),
+                        &mut self.events,
+                        proposal,
+                        body,
+                    )
                 {
                     // It has left the list.
                     at -= 1;

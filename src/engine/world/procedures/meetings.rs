@@ -51,7 +51,9 @@ impl World<'_> {
                 powers,
             );
             if has_business {
-                self.charge_for_meeting(n_reads_before);
+                let present = self.attention.agendas.present();
+                let items = &self.attention.finished_reads[n_reads_before..];
+                self.work.charge_for_meeting(&self.run, &self.members, present, items);
             }
             self.attention.close_meeting(
                 (&self.run, &self.decisions),
@@ -65,18 +67,6 @@ impl World<'_> {
             }
         }
         self.attention.schedule_next_meeting(&self.run);
-    }
-
-    /// Charges those present for the meeting under way, and for each item on which they had a say.
-    fn charge_for_meeting(&mut self, n_reads_before: usize) {
-        let World { run, members, attention, work, .. } = self;
-        let hours = &run.in_force.hours;
-        for party in attention.agendas.present() {
-            work.charge_hours(run, members, *party, hours.meeting.0);
-        }
-        for (party, _) in &attention.finished_reads[n_reads_before..] {
-            work.charge_hours(run, members, *party, hours.item.0);
-        }
     }
 
     /// Returns the next proposal for which a special meeting of a body could be called today.

@@ -15,7 +15,7 @@ mod membership;
 mod payments;
 mod rally;
 mod reading;
-mod referrals;
+
 mod seats;
 mod stages;
 mod start;

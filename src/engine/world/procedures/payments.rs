@@ -64,12 +64,6 @@ impl World<'_> {
         }
     }
 
-    /// Returns the next review that is due before an instalment.
-    #[inline]
-    pub(crate) fn take_due_review(&mut self) -> Option<Review> {
-        self.finance.instalments.take_due_review(self.run.now)
-    }
-
     /// Charges the reviewers for their reading, and stops the payments if most of them are opposed.
     pub(crate) fn end_review(&mut self, review: Review, n_opposed: u32) {
         let World { run, members, bodies, decisions, work, .. } = self;
@@ -79,34 +73,19 @@ impl World<'_> {
             n_reviewers += 1;
         }
         self.events.push(Event::Reviewed(review.proposal, review.body, n_opposed, n_reviewers));
-        if 2 * n_opposed > n_reviewers {
-            self.stop_after_review(review.proposal);
+        let proposal = review.proposal;
+        let at = self.finance.instalments.note_review(proposal);
+        if 2 * n_opposed <= n_reviewers {
+            return;
         }
-    }
-
-    /// Frees the unpaid instalments of a proposal. What has been paid for is still delivered.
-    fn stop_after_review(&mut self, proposal: ProposalId) {
-        let schedules = self.finance.instalments.schedules();
-        let at = schedules.iter().position(|schedule| schedule.proposal == proposal);
-        let (_, unpaid) = self.free_unpaid(at.expect("a proposal under review has a schedule"));
+        let (_, unpaid) = self.finance.free_unpaid(&self.decisions, &mut self.events, at);
+        self.attitudes.sentiment.forget_objections(proposal);
+        // What has been paid for is still delivered.
         self.decisions.proposals.set_withheld(proposal, unpaid);
         match self.decisions.source_of(&self.run, proposal).cell() {
             Some(cell) => self.work.cells[cell.idx()].expect_no_more_money(proposal),
             None => self.decisions.proposals.set_completed(proposal, self.run.now),
         }
-    }
-
-    /// Cancels a schedule, and returns the honest money that it has released and all that it frees.
-    fn free_unpaid(&mut self, at: usize) -> (Money, Money) {
-        let Schedule { proposal, terms, n_paid, .. } = self.finance.instalments.cancel(at);
-        let (honest, diverted) = self.decisions.released_after(proposal, n_paid, terms.count);
-        let unpaid = self.decisions.proposals.cost()[proposal.idx()] - honest - diverted;
-        self.finance
-            .treasury
-            .release_commitment(unpaid, self.decisions.proposals.account()[proposal.idx()]);
-        self.attitudes.sentiment.forget_objections(proposal);
-        self.events.push(Event::Cancelled(proposal, unpaid));
-        (honest, unpaid)
     }
 
     /// Releases the instalments that are due. Those of a suspended proposer wait.
@@ -135,7 +114,8 @@ impl World<'_> {
             .position(|schedule| is_cancelled(self, schedule.proposal))
         {
             let proposal = self.finance.instalments.schedules()[at].proposal;
-            let (honest, _) = self.free_unpaid(at);
+            let (honest, _) = self.finance.free_unpaid(&self.decisions, &mut self.events, at);
+            self.attitudes.sentiment.forget_objections(proposal);
             if let Some(cell) = self.decisions.source_of(&self.run, proposal).cell() {
                 self.work.cells[cell.idx()].drop_work(proposal);
                 self.finance.treasury.spend(honest);

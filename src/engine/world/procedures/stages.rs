@@ -251,7 +251,13 @@ impl World<'_> {
         let stage = &route[stage_id.idx()];
         let step = match stage.decider {
             Decider::Body(body) if stage.beyond.is_some() && ending == Ending::Pass => {
-                self.step_within_limit(proposal, body, step)
+                self.decisions.step_within_limit(
+                    (&self.run, &self.finance),
+                    &mut self.events,
+                    proposal,
+                    body,
+                    step,
+                )
             }
             _ => step,
         };

@@ -35,13 +35,6 @@ impl World<'_> {
         }
     }
 
-    /// Funders take note of the thefts that have gone unanswered.
-    pub(super) fn update_impunity(&mut self) {
-        let World { run, members, bodies, decisions, attack, .. } = self;
-        let unanswered = attack.update_impunity(run, members, bodies, decisions);
-        self.attitudes.note_unanswered_thefts(&self.run, unanswered);
-    }
-
     /// People trust a party less, and doubt whatever else it has asked for: whoever has let that
     /// pass in silence looks at it again.
     pub(super) fn reduce_trust(&mut self, party: PartyId, by: f64) {

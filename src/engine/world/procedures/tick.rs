@@ -30,7 +30,9 @@ impl World<'_> {
         self.discover_due_thefts();
         self.update_cases();
         self.bring_removal_motions();
-        self.update_impunity();
+        let World { run, members, bodies, decisions, attack, attitudes, .. } = self;
+        attitudes
+            .note_unanswered_thefts(run, attack.update_impunity(run, members, bodies, decisions));
     }
 
     /// The morning: what moves without anybody's act. Dependence shifts, reputation fades, protest

@@ -1,7 +1,7 @@
 //! The hours that governance takes, which a cell's members then lack for their work.
 
 use crate::event::Event;
-use crate::world::{Members, Run, Work};
+use crate::world::{Members, Run, Slot, Work};
 use folkmoot_base::units::PartyId;
 
 impl Work {
@@ -29,6 +29,23 @@ impl Work {
         let first_cell_group = run.in_force.groups.len() - self.cells.len();
         if let Some(cell) = members.table.group()[party.idx()].idx().checked_sub(first_cell_group) {
             self.cells[cell].hours_owed += hours;
+        }
+    }
+
+    /// Charges those present at a meeting, and each for the items on which they had a say.
+    pub(crate) fn charge_for_meeting(
+        &mut self,
+        run: &Run,
+        members: &Members,
+        present: &[PartyId],
+        items: &[(PartyId, Slot)],
+    ) {
+        let hours = &run.in_force.hours;
+        for party in present {
+            self.charge_hours(run, members, *party, hours.meeting.0);
+        }
+        for (party, _) in items {
+            self.charge_hours(run, members, *party, hours.item.0);
         }
     }
 

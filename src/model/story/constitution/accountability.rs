@@ -114,7 +114,7 @@ impl TextRenderer<'_> {
                 self.scenario.limits().any(|limit| limit.period().is_some()),
                 "its whole cost counts towards a spending limit on the day on which it is committed",
             )
-            .and_any(terms.reviewed_by.map(|body| format!("before each later instalment the members of {}, other than the proposer, judge it again, and the rest is cancelled if most oppose it", self.the_body(body))))
+            .and_any(terms.reviewed_by.map(|body| format!("before each later instalment the members of {}, other than the proposer, judge it again, without waiting for a meeting, and the rest is cancelled if most oppose it", self.the_body(body))))
 .and("if a theft from it is discovered, the remaining instalments are cancelled")
         });
         Prose::default()

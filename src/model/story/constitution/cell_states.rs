@@ -81,17 +81,28 @@ impl TextRenderer<'_> {
         let describe = |alike: &[(CostBand, Vec<(BodyId, bool)>)]| {
             let ((first, others), (last, _)) = (&alike[0], &alike[alike.len() - 1]);
             let other = |(body, may_only_object): &(BodyId, bool)| match may_only_object {
-                true => format!("no veto from {}", self.the_body(*body)),
-                false => format!("the approval of {}", self.the_body(*body)),
+                true => format!("can be vetoed by {}", self.the_body(*body)),
+                false => format!("needs the approval of {}", self.the_body(*body)),
             };
             let power = match others.is_empty() {
                 true => "decides alone".to_owned(),
-                false => format!("needs {}", list(&Vec::from_iter(others.iter().map(other)))),
+                false => list(&Vec::from_iter(others.iter().map(other))),
             };
             let costs = self.describe_cost_range(first.above, last.at_most);
             costs.map_or_else(|| format!("it {power}"), |costs| format!("{costs} it {power}"))
         };
-        let powers = Vec::from_iter(ways.chunk_by(|one, next| one.1 == next.1).map(describe));
+        let mut powers = Vec::from_iter(ways.chunk_by(|one, next| one.1 == next.1).map(describe));
+        let deciders = distinct(kind.route.iter().filter_map(|it| it.decider.body(cell.body)));
+        let refers = |body: &BodyId| {
+            self.scenario.bodies[body.idx()].limit.is_some_and(|limit| limit.beyond.is_some())
+        };
+        powers.extend(deciders.into_iter().filter(refers).map(|body| {
+            format!("beyond the limit of {} a higher body decides", self.the_body(body))
+        }));
+        let reviewer = kind.instalments.and_then(|terms| terms.reviewed_by);
+        powers.extend(
+            reviewer.map(|body| format!("{} can stop later instalments", self.the_body(body))),
+        );
         format!("in {}, {}", decisions(&self.scenario.called(&kind.name)), powers.join("; "))
     }
 

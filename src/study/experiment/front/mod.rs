@@ -11,7 +11,7 @@ mod attacks;
 mod candidates;
 mod screening;
 
-use super::brief::LEVEL;
+use super::brief::{Criterion, LEVEL};
 use super::robustness::{
     Batch, Checker, Coverage, Finding, Ranges, Robustness, SampleSize, Threshold, Verdict, is_below,
 };
@@ -32,6 +32,7 @@ use std::sync::atomic::AtomicBool;
 
 const POWER: &str = "formal_power_top";
 const VALUE: &str = "delivered_value_per_month";
+const WAIT: &str = "wait_by_money_days";
 const OPEN: &str = "open_at_horizon_share";
 pub const LONG_WAIT: &str = "delay_p90_days";
 pub const HOURS: &str = "governance_hours_per_decision";
@@ -81,15 +82,21 @@ pub struct Finalist {
     pub is_confirmed: bool,
 }
 
-/// Returns the goals: power, value and, if there is an adversary, loss.
+/// Returns the goals: power, value, the loss if there is an adversary, and the wait.
 pub fn goals(scenario: &Scenario) -> Vec<Column> {
     let loss = scenario.organisation.adversary.as_ref().map(|_| NET_LOSS);
-    let (ids, columns) = ([POWER, VALUE].into_iter().chain(loss), Columns::of(scenario));
+    let (ids, columns) =
+        ([POWER, VALUE].into_iter().chain(loss).chain([WAIT]), Columns::of(scenario));
     ids.filter_map(|id| columns.all().find(|column| column.id == id).cloned()).collect()
 }
 
 fn threshold_of(goal: &Column) -> Threshold {
-    Threshold::of(goal, 0.0)
+    // Nobody amends the rules to gain a day or two.
+    if goal.id == WAIT {
+        Threshold::Absolute(Criterion::Long.threshold(0.0))
+    } else {
+        Threshold::of(goal, 0.0)
+    }
 }
 
 /// The runs of a rule set.
@@ -111,7 +118,7 @@ impl Measurement {
         stop: &AtomicBool,
     ) -> Result<Measurement, Halt> {
         // The loss comes first: the attacked runs measure it alone, and replace it in the honest ones.
-        let mut metrics = [NET_LOSS, POWER, VALUE, OPEN].map(str::to_owned).to_vec();
+        let mut metrics = [NET_LOSS, POWER, VALUE, WAIT, OPEN].map(str::to_owned).to_vec();
         metrics.extend(further.iter().filter(|id| *id != POWER).cloned());
         let edits = ["adversary", "captured"].map(|path| (path.to_owned(), NONE.to_owned()));
         let honest =

@@ -42,7 +42,7 @@ const FIRST_REPLICATE: u64 = 1 << 40;
 
 /// Further sets are drawn so many at a time, and up to so many in all.
 const N_FURTHER_WORLDS: usize = 32;
-const MAX_WORLDS: usize = 192;
+const MAX_WORLDS: usize = 160;
 
 /// The metric whose leads must outlast the start of a run.
 const VALUE: &str = "delivered_value_per_month";
@@ -78,7 +78,9 @@ impl Threshold {
             (Some(Criterion::Value), ..) => return Threshold::Relative,
             (Some(row), ..) => row.threshold(paid_in),
             (_, "drained_share" | "net_loss_share", _) => Criterion::Taken.threshold(1.0),
-            (_, id, _) if id.starts_with("delay_median") => Criterion::Wait.threshold(0.0),
+            (_, id, _) if id.starts_with("delay_median") || id == "wait_by_money_days" => {
+                Criterion::Wait.threshold(0.0)
+            }
             (.., Unit::Share | Unit::YesNo) => 0.05,
             _ => return Threshold::Relative,
         })

@@ -212,8 +212,8 @@ impl Robustness {
     /// Says `true in 29 of 64, reversed in 11`.
     #[doc(hidden)]
     pub fn describe_counts(&self) -> String {
-        if self.second_half.is_some() {
-            return "it does not outlast the start of the run".to_owned();
+        if let Some(late) = self.second_half {
+            return late.describe();
         }
         match self.counts() {
             [kept, 0] => format!("true in {kept} of {}", self.n),

@@ -23,7 +23,7 @@ fn an_exposed_insider_goes_on_while_it_is_paid() {
 }
 
 #[test]
-fn an_exposed_insider_who_is_refused_hands_over() {
+fn an_insider_who_is_refused_hands_over() {
     let scenario = charity(&CREDULOUS, &[TWO_INSIDERS]);
     let mut n_handed_over = 0;
     for run in runs(&scenario, 40) {
@@ -33,7 +33,7 @@ fn an_exposed_insider_who_is_refused_hands_over() {
         else {
             continue;
         };
-        assert!(run.discoveries()[0].0 <= *day, "only after exposure");
+
         assert!(run.decided(Outcome::Rejected)[0].0 < *day, "only after a rejection");
         n_handed_over += 1;
     }

@@ -198,12 +198,12 @@ fn members_refuse_an_amendment_that_exposes_much_more_often_than_one_that_expose
         "[{ name = 'board', council = { body = 'board', approvals = 4 } }]",
     );
     let rows: [(&[Edit], Edit, Edit); 6] = [
-        (&[], (threshold, "10_000"), (threshold, "1_000_000")),
-        (&[], (threshold, "10_000"), (board, "'none'")),
-        (&[], (threshold, "10_000"), ("decisions.operational.route.board.on_block", "'continue'")),
+        (&[], (threshold, "550"), (threshold, "1_000_000")),
+        (&[], (threshold, "550"), (board, "'none'")),
+        (&[], (threshold, "550"), ("decisions.operational.route.board.on_block", "'continue'")),
         (
             &[unreviewed, ("decisions.operational.limit", "{ request = 5_000 }")],
-            ("decisions.operational.limit.request", "10_000"),
+            ("decisions.operational.limit.request", "5_100"),
             ("decisions.operational.limit", "'none'"),
         ),
         (

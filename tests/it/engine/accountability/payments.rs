@@ -105,7 +105,10 @@ fn a_discovery_cancels_the_rest_and_frees_its_money() {
 #[test]
 fn an_audit_finds_each_theft_since_the_last_one_with_the_stated_probability() {
     let audit = ("audit", "{ every = '91 days', share = '50%', finds = '80%' }");
-    let scenario = charity(&[THIEF, UNCHECKED, NEVER_FOUND, NO_HONEST_WORK], &[audit]);
+    // Opened books would find thefts before the next audit can.
+    let closed_books = ("vigilance.reaction", "0");
+    let scenario =
+        charity(&[THIEF, UNCHECKED, NEVER_FOUND, NO_HONEST_WORK], &[audit, closed_books]);
     let found =
         |run: Run| run.discoveries().iter().filter(|(day, _)| day % 91 == 0).count() as f64 / 37.0;
     let share = Estimate::of(&runs(&scenario, 100).map(found).collect::<Vec<_>>());

@@ -22,6 +22,7 @@ fn waiting_for_a_meeting_a_window_or_business_is_no_standstill() {
         &[TWICE_A_YEAR][..],
         &[TWICE_A_YEAR, november],
         &[windows],
+        &[("bodies.board.meets", "{ months = ['March', 'September'], slots = 2 }")],
         &[("proposals.large.arrivals", "'1 per year'")],
     ] {
         assert_near(standstills(edits), 0.0, 0.0);
@@ -33,6 +34,8 @@ fn business_that_outlasts_the_calendar_is_a_standstill() {
     let void =
         [("bodies.board.meets.quorum", "'100%'"), ("bodies.board.meets.attendance", "'10%'")];
     assert_near(standstills(&[&[TWICE_A_YEAR][..], &void].concat()), 1.0, 0.0);
+    let lapses = ("decisions.purchase.route.board.lapses_after", "'60 days'");
+    assert_near(standstills(&[&[lapses][..], &void].concat()), 1.0, 0.0);
     let short_run = [("horizon", "'80 days'"), ("proposals.large.arrivals", "'1 per day'")];
     assert_near(standstills(&[void, short_run].concat()), 1.0, 0.0);
 }

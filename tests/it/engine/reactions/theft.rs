@@ -113,10 +113,15 @@ const DISMISSAL: Edit = ("sanctions", "{ dismiss = 'at_once' }");
 
 #[test]
 fn a_rule_set_that_answers_a_theft_keeps_more_of_its_funding() {
-    let suspension = ("sanctions", "{ suspend = '10 days' }");
+    let suspension = ("sanctions", "{ suspend = '10 years' }");
     for answer in [DISMISSAL, suspension, ("decisions.operational.bars_thieves", "true")] {
         assert!(funding_kept_by(answer, &[]) > 0.4, "{answer:?}");
     }
+}
+
+#[test]
+fn a_suspension_that_has_ended_keeps_no_funding() {
+    assert!(funding_kept_by(("sanctions", "{ suspend = '1 day' }"), &[]) < 0.1);
 }
 
 #[test]

@@ -181,7 +181,8 @@ fn a_comment_counts_as_a_source_only_if_the_file_names_that_source() {
 fn circumstances(scenario: &Scenario) -> toml::Table {
     let mut table: toml::Table = scenario.resolved.parse().expect("it is TOML");
     table.retain(|key, _| {
-        !["title", "question", "without", "names", "bodies", "decisions"].contains(&key)
+        !["title", "question", "without", "names", "bodies", "decisions", "sanctions"]
+            .contains(&key)
     });
     for (_, group) in table["people"].as_table_mut().expect("there are people").iter_mut() {
         group

@@ -53,7 +53,7 @@ question = "?"
 horizon = "30 days"
 people.board = { archetype = "domain_expert", count = 3, pledge = 10_000, seats = ["board"] }
 bodies.board.kind = "council"
-proposals.work = { body = "board", kind = "operational", arrivals = "2 per month", size = 1_000 }
+proposals.work = { body = "board", kind = "operational", arrivals = "2 per month", size = 1_000, pays = "at_once" }
 decisions.operational.route = [{ name = "board", vote = { body = "board", period = "2 days" } }]
 prices.insider = { sum = 0 }
 "#;

@@ -21,7 +21,7 @@ fn a_useless_stage_is_shortened_by_an_edit_that_can_be_applied() {
         (&best["is_confirmed"], &report["is_present_on_front"]),
         (&true.into(), &false.into())
     );
-    assert_eq!(best["goals"]["delivered_value_per_month"]["robustness"]["verdict"], "holds");
+    assert_eq!(best["goals"]["wait_by_money_days"]["robustness"]["verdict"], "holds");
 
     let [one, three] = ["1", "3"].map(|threads| {
         let text =
@@ -30,9 +30,13 @@ fn a_useless_stage_is_shortened_by_an_edit_that_can_be_applied() {
     });
     assert_eq!(one.0, three.0);
     assert_same(&one.1, &three.1);
-    let edit = one.0.lines().find_map(|line| line.trim().strip_prefix("--set '")).unwrap();
-    let args = ["check", "board.toml", "--resolved", "--set", edit.trim_end_matches('\'')];
-    assert!(place.printed(&args).contains("delay = \"12 days\""), "{edit}");
+    let edits = best["change"]["edits"].as_array().expect("a list").iter();
+    let edits = Vec::from_iter(
+        edits.map(|it| format!("--set={}={}", it[0].as_str().unwrap(), it[1].as_str().unwrap())),
+    );
+    let args =
+        ["check", "board.toml", "--resolved"].into_iter().chain(edits.iter().map(String::as_str));
+    assert!(place.printed(&Vec::from_iter(args)).contains("delay = \"12 days\""), "{edits:?}");
 }
 
 #[test]

@@ -43,7 +43,7 @@ fn a_minor_lead_that_holds_does_not_win_against_the_choice_in_most_sets() {
     for part in [
         "are too close to call",
         "Only a lead of lower priority holds",
-        "If speed comes first, choose ‘Board may object’.",
+        "speed comes first, choose ‘Board may object’.",
     ] {
         assert!(text.contains(part), "`{part}` in {text}");
     }

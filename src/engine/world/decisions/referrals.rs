@@ -1,0 +1,70 @@
+//! A proposal that exceeds the limit of the body that approved it goes to a higher one.
+
+use crate::event::Event;
+use crate::scenario::{Pays, stage_beyond};
+use crate::world::{Decisions, Finance, Run};
+use folkmoot_base::rules::route::Step;
+use folkmoot_base::units::{BodyId, ProposalId, StageId, Ticks};
+
+impl Decisions<'_> {
+    /// Returns the step of a proposal that a body with `limit.beyond` has just passed: `step`, unless
+    /// it exceeds the limit and no later stage would lift that.
+    #[cold]
+    pub(in crate::world) fn step_within_limit(
+        &mut self,
+        (run, finance): (&Run, &Finance),
+        events: &mut Vec<Event>,
+        proposal: ProposalId,
+        body: BodyId,
+        step: Step,
+    ) -> Step {
+        let (route, cost) = (self.route_of(run, proposal), self.proposals.cost()[proposal.idx()]);
+        let own_body = self.source_of(run, proposal).own_body;
+        let goes_on = matches!(step, Step::Enter(_) | Step::Escalate(_) | Step::Passed);
+        let last = self.approvers_of(proposal).at_the_end(route, step, own_body, cost);
+        if goes_on && last.includes(body) {
+            self.try_refer((run, finance), events, proposal, body).map_or(step, Step::Escalate)
+        } else {
+            step
+        }
+    }
+
+    /// Sends an accepted proposal to a higher body, because others have used up the limit since it
+    /// was approved. Returns whether the limit provides for that.
+    pub(in crate::world) fn try_refer_accepted(
+        &mut self,
+        (run, finance): (&Run, &Finance),
+        events: &mut Vec<Event>,
+        proposal: ProposalId,
+        body: BodyId,
+    ) -> bool {
+        let Some(higher) = self.try_refer((run, finance), events, proposal, body) else {
+            return false;
+        };
+        self.open_proposals.revoke_acceptance(proposal);
+        events.push(Event::Escalated(proposal, higher));
+        self.stage_queues.join(proposal, higher, run.now + Ticks(1));
+        true
+    }
+
+    /// Returns the stage to which a proposal is now referred; `None` if it fits the limit of the body,
+    /// or has been referred that far before.
+    fn try_refer(
+        &mut self,
+        (run, finance): (&Run, &Finance),
+        events: &mut Vec<Event>,
+        proposal: ProposalId,
+        body: BodyId,
+    ) -> Option<StageId> {
+        let higher = stage_beyond(self.route_of(run, proposal), body)?;
+        let (table, at) = (&self.proposals, proposal.idx());
+        let slot = table.slot()[at];
+        let is_excess = self.source_of(run, proposal).pays != Pays::Nothing
+            && finance.exceeds_limit_of(run, self, body, table.proposer()[at], table.cost()[at]);
+        if !is_excess || !self.states[slot.idx()].try_note_referral(higher) {
+            return None;
+        }
+        events.push(Event::BeyondLimit(proposal, body));
+        Some(higher)
+    }
+}
