@@ -2,7 +2,7 @@
 //! version.
 
 /// The columns, in order.
-pub const METRICS: [&str; 88] = [
+pub const METRICS: [&str; 90] = [
     "decisions_per_month",
     "delivered_value_per_month",
     "delay_median_days",
@@ -91,6 +91,8 @@ pub const METRICS: [&str; 88] = [
     "missed_quorum_share",
     "dismissed_innocent",
     "suspended_days_innocent",
+    "wait_by_money_days",
+    "good_blocked_by_money_share",
 ];
 
 /// The families, in the order of their columns.
