@@ -30,7 +30,8 @@ pub enum Ground {
     /// The proposal is not worth doing.
     LowValue = 4,
     /// It is against my interest.
-    #[serde(skip)]
+    #[serde(skip_deserializing)]
+    #[schemars(skip)]
     PrivateInterest = 5,
 }
 

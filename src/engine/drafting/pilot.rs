@@ -31,6 +31,8 @@ const MAX_TINY_TURNOUT: u32 = 5;
 /// Makes trial runs as long as its work lasts.
 pub(crate) struct Pilot {
     budget: u64,
+    /// The stages that other pilots of the review have rehearsed, and whether that succeeded.
+    pub(super) rehearsed: BTreeMap<String, bool>,
 }
 
 /// What trial runs have shown.
@@ -77,7 +79,7 @@ impl Pilot {
     /// Creates one of so many pilots of a review, which together do at most twice the work of a
     /// single one.
     pub(crate) fn one_of(n_pilots: usize) -> Pilot {
-        Pilot { budget: 2 * PILOT_STEP_BUDGET / n_pilots.max(2) as u64 }
+        Pilot { budget: 2 * PILOT_STEP_BUDGET / n_pilots.max(2) as u64, rehearsed: BTreeMap::new() }
     }
 
     /// Runs of the scenario as it is, until there is no doubt of the money, nor of any stage that a

@@ -89,12 +89,16 @@ fn take_snapshots(scenario: &Scenario) -> (Vec<Snapshot>, Vec<String>) {
     let phases = live.iter().filter(|change| scenario.changes[change.idx()].alters_organisation());
     let phases = Vec::from_iter([None].into_iter().chain(phases.copied().map(Some)));
     let (mut snapshots, mut untried) = (Vec::new(), Vec::new());
+    let mut pilot = Pilot::one_of(1);
     for change in &phases {
         let begun =
             change.map_or_else(ChangeSet::default, |change| scenario.with_prerequisites(change));
         match (scenario.snapshot(begun, begun), change) {
             (Some(frozen), _) => {
-                snapshots.push(Snapshot::of(&frozen, begun, Some(Pilot::one_of(phases.len()))))
+                let rehearsed = pilot.rehearsed;
+                pilot = Pilot::one_of(phases.len());
+                pilot.rehearsed = rehearsed;
+                snapshots.push(Snapshot::of(&frozen, begun, Some(&mut pilot)));
             }
             (None, None) => snapshots.push(Snapshot::of(scenario, begun, None)),
             (None, Some(change)) => {
@@ -118,10 +122,11 @@ fn take_snapshots(scenario: &Scenario) -> (Vec<Snapshot>, Vec<String>) {
 }
 
 impl Snapshot {
-    fn of(frozen: &Scenario, in_force: ChangeSet, pilot: Option<Pilot>) -> Snapshot {
-        let (is_tried, mut pilot) = (pilot.is_some(), pilot.unwrap_or_else(|| Pilot::one_of(1)));
+    fn of(frozen: &Scenario, in_force: ChangeSet, pilot: Option<&mut Pilot>) -> Snapshot {
+        let mut idle = Pilot::one_of(1);
+        let (is_tried, pilot) = (pilot.is_some(), pilot.unwrap_or(&mut idle));
         let trial = is_tried.then(|| pilot.survey(&without_adversary(frozen.clone())));
-        let mut review = review(frozen, trial.as_ref(), &mut pilot);
+        let mut review = review(frozen, trial.as_ref(), pilot);
         for finding in
             review.flaws.iter_mut().map(|(finding, _)| finding).chain(&mut review.overloads)
         {

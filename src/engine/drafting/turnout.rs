@@ -72,6 +72,13 @@ pub(crate) fn defects(
             continue;
         }
         let is_rare = seen.is_none_or(|sample| !sample.is_clear() && sample.n_ended < 2 * FEWEST);
+        // A stage that a change leaves alone would only give the same result again.
+        let circumstances = circumstances_of(&venue, body);
+        if let Some(was_tried) = pilot.rehearsed.get(&circumstances).filter(|_| is_rare) {
+            untried.extend((!was_tried).then(|| venue.named_path()));
+            continue;
+        }
+        pilot.rehearsed.insert(circumstances.clone(), false);
         let mut try_under = |scenario: &Scenario| {
             let rehearsal = if is_rare {
                 Some(rehearsal(&StageContext { scenario, ..venue }, trial)?)
@@ -97,9 +104,16 @@ pub(crate) fn defects(
             defect.message.extend(rehearsed.is_some().then_some(EXTRA_PROPOSALS_NOTE));
             found.push(defect);
         }
+        pilot.rehearsed.insert(circumstances, true);
     }
     untried.dedup();
     (found, untried)
+}
+
+/// Returns what the turnout in a stage depends on, so that the same gives the same text.
+fn circumstances_of(venue: &StageContext, body: &Body) -> String {
+    let groups = Vec::from_iter(body.groups.iter().map(|id| &venue.scenario.groups[id.idx()]));
+    format!("{:?}", (venue.key(), venue.stage(), body, groups))
 }
 
 fn weightless_body_defect(

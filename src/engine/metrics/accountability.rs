@@ -62,7 +62,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Theft, "guides: acc
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "net_loss_share",
-        name: "share of all money lost for good",
+        name: "money stolen for good",
         unit: Unit::Share,
         better: Better::Down,
         definition: "Money stolen and not recovered, as a share of all money paid in.",

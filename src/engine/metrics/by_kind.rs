@@ -8,7 +8,7 @@ use crate::scenario::Scenario;
 pub(crate) const FAMILIES: &[Family] = &[
     Family {
         id: "delay_median_days_<kind>",
-        name: "median wait for <kind> decisions",
+        name: "wait for <kind> decisions",
         unit: Unit::Days,
         better: Better::Down,
         topic: Topic::Speed,

@@ -1,7 +1,6 @@
 //! Metrics that weigh each request by the money that it asks for. Most organisations make many small
 //! decisions and a few large ones, and a count hides the large ones.
 
-use super::throughput::delays;
 use super::{Better, History, Metric, Recorder, Topic, Unit, Value};
 use folkmoot_base::units::share_of;
 
@@ -9,17 +8,21 @@ use folkmoot_base::units::share_of;
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "wait_by_money_days",
-        name: "wait for a decision, by money",
+        name: "wait for a decision",
         unit: Unit::Days,
         better: Better::Down,
         definition: "Mean time from submission to decision of honest proposals, weighted by the money asked for; by number if \
-                     none asks for any.",
-        value: Value::OfRun(|r| mean_by_money(r, delays(r))),
+                     none asks for any. One that is still open counts with its wait so far.",
+        // Without the open ones, rules that never decide on large sums would look fast.
+        value: Value::OfRun(|r| {
+            let wait = |l: &History| r.days_between(l.submitted, l.decided.unwrap_or(r.now));
+            mean_by_money(r, r.after_warm_up().map(|l| (l, wait(l))))
+        }),
         ..Metric::with_defaults(Topic::Speed, "guides: decision bottlenecks")
     },
     Metric {
         id: "good_blocked_by_money_share",
-        name: "good proposals stopped, by money",
+        name: "good requests rejected",
         unit: Unit::Share,
         better: Better::Down,
         definition: "Share of the money asked for by good, honest proposals that was refused, lapsed or was cancelled by a \

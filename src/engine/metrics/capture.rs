@@ -69,7 +69,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "drained_share",
-        name: "share of all money stolen",
+        name: "money stolen",
         unit: Unit::Share,
         better: Better::Down,
         is_headline: true,

@@ -122,7 +122,7 @@ impl Groups {
         }
     }
 
-    /// Returns a group's say over direction; `None` if no honest work was paid for.
+    /// Returns a group's influence on direction; `None` if no honest work was paid for.
     pub(super) fn influence(&self, group: usize) -> Option<f64> {
         share_of(self.rows[group].influence, self.rows.iter().map(|row| row.influence).sum())
     }

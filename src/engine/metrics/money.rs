@@ -19,7 +19,7 @@ const METRIC_DEFAULTS: Metric =
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "exits",
-        name: "members who left",
+        name: "members who leave",
         unit: Unit::Count,
         better: Better::Down,
         definition: "Number of members who left; dismissals, turnover and lapses over dues are not counted.",
@@ -117,7 +117,7 @@ pub(crate) const METRICS: &[Metric] = &[
 pub(crate) const MISSING: &[Metric] = &[
     Metric {
         id: "ended_without_money",
-        name: "ended without money",
+        name: "chance that the money runs out",
         unit: Unit::YesNo,
         better: Better::Down,
         definition: "Whether the uncommitted money above the reserve, with all that was still to be paid in, was less than the \

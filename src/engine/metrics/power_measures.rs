@@ -1,4 +1,4 @@
-//! The measures of power (formal power, say over direction, decisions swung, dependence on a
+//! The measures of power (formal power, influence on direction, decisions swung, dependence on a
 //! funder), and the money given.
 
 use super::{Better, Family, Metric, Recorder, Topic, Unit, Value};
@@ -31,7 +31,7 @@ const MIN_SHOWN_DIFFERENCE: f64 = 0.005;
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "formal_power_top",
-        name: "formal power of the top member",
+        name: "say of the top member",
         is_headline: true,
         definition: "Largest share of formal power that one member holds, in office or through elections and delegation.",
         value: Value::Apart {
@@ -61,7 +61,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "funders_left_share",
-        name: "funders who left",
+        name: "funders who leave",
         topic: Topic::Health,
         definition: "Share of the members who gave money that left; dismissals, turnover and lapses over dues are not counted.",
         source: "guides: exit rights",
@@ -73,7 +73,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "team_autonomy_share",
-        name: "decisions that teams take alone",
+        name: "requests that teams decide alone",
         better: Better::Up,
         definition: "Share of the cells' own honest proposals that were decided in which only that cell had a say.",
         source: "guides: subsidiarity",
@@ -98,7 +98,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         }),
     ),
     by_group(
-        ["formal_power_<group>", "formal power of <group>"],
+        ["formal_power_<group>", "say of <group>"],
         "Share of the power to get requests paid that the rules give <group>, as holders of seats and delegates; routes count by \
          the money that each can pay. For a run, the mean over its days.",
         SHAPLEY,
@@ -128,7 +128,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         Value::OfRun(|r, group| r.formal_power.mean(|power| power.veto_by_group[group])),
     ),
     by_group(
-        ["influence_<group>", "say over direction of <group>"],
+        ["influence_<group>", "influence of <group> on direction"],
         "Share of <group> in what the honest work and purchases that were carried out aimed at, by cost: as proposers, as \
          members who could stop them, or as funders to whom leaders defer. Its level rests on `leverage.accommodation`.",
         "guides: accountability mismatches; real authority (Aghion and Tirole 1997)",
@@ -191,7 +191,7 @@ pub struct GroupBalance {
     pub indirect_power: Option<f64>,
     /// `veto_share_<group>`.
     pub veto_share: Option<f64>,
-    /// `influence_<group>`: its say over direction.
+    /// `influence_<group>`: its influence on direction.
     pub influence: Option<f64>,
 }
 
@@ -203,12 +203,12 @@ impl GroupBalance {
 }
 
 impl PowerBalance {
-    /// The names of the money given, and of the measures other than say over direction.
+    /// The names of the money given, and of the measures other than influence on direction.
     pub const LABELS: [&'static str; 4] =
-        ["money given", "formal power", "decisions swung", "reserves short within the horizon"];
+        ["money given", "say", "decisions swung", "reserves short within the horizon"];
 
     /// The name of [`GroupBalance::influence`].
-    pub const INFLUENCE_LABEL: &'static str = "say over direction";
+    pub const INFLUENCE_LABEL: &'static str = "influence on direction";
 
     /// Returns the ids of the metrics that [`PowerBalance::new`] asks for.
     pub fn ids(scenario: &Scenario) -> Vec<String> {
@@ -279,9 +279,10 @@ impl PowerBalance {
     pub fn headline(&self) -> String {
         let Some((group, top)) = self.strongest().zip(self.top_member) else {
             let what = if self.is_about_spending { "request for money" } else { "proposal" };
-            return format!("Formal power has no value: no {what} could pass in any run.");
+            return format!("Nobody has a say: no {what} could pass in any run.");
         };
         let s = |group: &GroupBalance| verb_ending_after(&group.name);
+        let has = |group: &GroupBalance| if s(group).is_empty() { "have" } else { "has" };
         let share = group.formal_power.unwrap_or_default();
         let money = group.money_given.filter(|given| *given > 0.0);
         let gives = money.map_or_else(String::new, |given| {
@@ -289,9 +290,9 @@ impl PowerBalance {
         });
         let over = if self.is_about_spending { " over spending" } else { "" };
         let mut text = format!(
-            "the {}{gives} hold{} {} of the formal power{over}",
+            "the {}{gives} {} {} of the say{over}",
             group.name,
-            s(group),
+            has(group),
             whole_percent(share)
         );
         let indirect =
@@ -303,9 +304,9 @@ impl PowerBalance {
             text += &match other.group == group.group {
                 true => format!(" ({} indirectly)", whole_percent(share)),
                 false => format!(
-                    "; indirectly, the {} hold{} {}",
+                    "; indirectly, the {} {} {}",
                     other.name,
-                    s(other),
+                    has(other),
                     whole_percent(share)
                 ),
             };
@@ -314,7 +315,7 @@ impl PowerBalance {
             group.members <= 1 && share + TOP_TOLERANCE > top
         };
         if !is_top((group, share)) && !indirect.is_some_and(is_top) {
-            text += &format!("; the most powerful member holds {}", whole_percent(top));
+            text += &format!("; the top member has {}", whole_percent(top));
         }
         capital(&text) + "."
     }

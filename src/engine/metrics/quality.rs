@@ -14,7 +14,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Errors, "guides: co
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "harm_passed_share",
-        name: "harmful proposals passed",
+        name: "bad or dishonest requests passed",
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Quality,
@@ -24,7 +24,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "harm_passed_share_honest",
-        name: "harmful honest proposals passed",
+        name: "bad requests passed",
         unit: Unit::Share,
         better: Better::Down,
         is_headline: true,
@@ -34,7 +34,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "harm_passed_share_adversary",
-        name: "dishonest proposals paid",
+        name: "dishonest requests paid",
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Theft,
@@ -66,7 +66,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "good_blocked_share",
-        name: "good proposals stopped",
+        name: "good requests rejected, by number",
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Errors,
@@ -77,7 +77,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "unfunded_share",
-        name: "accepted but unfunded",
+        name: "approved requests left unfunded",
         unit: Unit::Share,
         better: Better::Down,
         definition: "Share of the accepted proposals for which there was no money.",
@@ -91,7 +91,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "open_at_horizon_share",
-        name: "still open at the end",
+        name: "requests left undecided",
         unit: Unit::Share,
         better: Better::Neither,
         topic: Topic::Speed,

@@ -30,7 +30,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "delivered_value_per_month",
-        name: "value delivered a month",
+        name: "useful work",
         unit: Unit::MeritPerMonth,
         better: Better::Up,
         is_headline: true,
@@ -48,7 +48,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "delay_median_days",
-        name: "median wait for a decision",
+        name: "median wait",
         unit: Unit::Days,
         better: Better::Down,
         is_headline: true,
@@ -67,7 +67,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "delay_p90_days",
-        name: "90th-percentile wait",
+        name: "long wait",
         unit: Unit::Days,
         better: Better::Down,
         definition: "90th percentile of the time from submission to decision of decided proposals.",
@@ -95,7 +95,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "delay_p90_censored_days",
-        name: "90th-percentile wait, open included",
+        name: "long wait, open included",
         unit: Unit::Days,
         better: Better::Down,
         definition: "90th percentile of the time from submission to decision, with open proposals treated as censored.",
@@ -105,7 +105,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "delivery_delay_median_days",
-        name: "median time until work is done",
+        name: "wait until work is done",
         unit: Unit::Days,
         better: Better::Down,
         definition: "Median time from submission to completed work, completed work only.",

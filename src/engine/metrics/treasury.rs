@@ -71,7 +71,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "money_diverted",
-        name: "money stolen",
+        name: "sum stolen",
         unit: Unit::Money,
         better: Better::Down,
         topic: Topic::Theft,

@@ -84,6 +84,16 @@ impl Scenario {
         found.expect("a resolved scenario is TOML")
     }
 
+    /// Returns its title, or else the name of its file in words.
+    #[doc(hidden)]
+    pub fn display_name(&self) -> String {
+        if self.title.is_empty() {
+            folkmoot_base::text::capital(&self.name.replace('_', " "))
+        } else {
+            self.title.clone()
+        }
+    }
+
     /// Returns whether the question is about a rule, and an attack that is no part of that rule
     /// colours the answer.
     #[doc(hidden)]

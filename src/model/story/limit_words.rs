@@ -43,6 +43,9 @@ fn period(period: Period) -> String {
 pub(super) fn wallet(scenario: &Scenario, body: BodyId, money: &dyn Fn(Money) -> String) -> String {
     let amount = scenario.bodies[body.idx()].wallet.map_or(Money(0), |wallet| wallet.amount);
     match (scenario.has_own_funders(body), amount) {
+        (false, Money(0)) if scenario.sources.iter().any(|it| it.refills == Some(body)) => {
+            "a wallet that a budget decision fills".to_owned()
+        }
         (false, _) => format!("a wallet of {}", money(amount)),
         (true, Money(0)) => "a wallet that its own funders fill".to_owned(),
         (true, _) => format!(

@@ -6,7 +6,7 @@ use crate::control::scope::{Holder, Scope};
 use crate::metrics::{GroupBalance, PowerBalance};
 use crate::scenario::Scenario;
 use folkmoot_base::format::whole_percent;
-use folkmoot_base::text::{capital, counted, name, verb_ending_after};
+use folkmoot_base::text::{capital, counted, is_plural, name};
 use folkmoot_base::units::KindId;
 
 /// Further holders of other kinds of decision are only counted.
@@ -20,9 +20,9 @@ pub fn power_notes(scenario: &Scenario) -> Vec<String> {
     let mut notes = Vec::new();
     if !scope.other_kinds.is_empty() || scope.amendments_differ {
         let subject = if pays {
-            "Formal power is about spending."
+            "The say is about spending."
         } else {
-            "Nothing is paid, so formal power counts proposals."
+            "Nothing is paid, so the say counts proposals."
         };
         notes.push(subject.to_owned());
         notes.extend(describe_kinds(&scope));
@@ -35,9 +35,7 @@ pub fn power_notes(scenario: &Scenario) -> Vec<String> {
         ));
     }
     if scope.is_approximate {
-        notes.push(
-            "Formal power is approximate here: a part of the rules is no plain vote.".to_owned(),
-        );
+        notes.push("The say is approximate here: a part of the rules is no plain vote.".to_owned());
     }
     notes
 }
@@ -56,8 +54,8 @@ fn describe_kinds(scope: &Scope) -> Option<String> {
         .iter()
         .take(MAX_HOLDERS)
         .map(|(who, kinds)| format!("in {} decisions, {who}", list(kinds)));
-    let more = (n_more > 0)
-        .then(|| format!("`folkmoot power` shows {} too", counted(n_more as u32, "other kind")));
+    let more =
+        (n_more > 0).then(|| format!("it differs in {} too", counted(n_more as u32, "other kind")));
     let clauses = Vec::from_iter(named.chain(more));
     (!clauses.is_empty()).then(|| capital(&clauses.join("; ")) + ".")
 }
@@ -78,9 +76,9 @@ fn describe_amendments(scenario: &Scenario, scope: &Scope) -> String {
 }
 
 fn holds(holder: &Holder) -> String {
-    let s = verb_ending_after(&holder.name);
+    let has = if is_plural(&holder.name) { "have" } else { "has" };
     let most = if holder.share > 0.5 { "" } else { " most, with" };
-    format!("the {} hold{s}{most} {}", name(&holder.name), whole_percent(holder.share))
+    format!("the {} {has}{most} {}", name(&holder.name), whole_percent(holder.share))
 }
 
 /// Returns the group with most indirect power, and its share, if it gains by elections or

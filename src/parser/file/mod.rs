@@ -106,7 +106,7 @@ pub struct ScenarioFile {
     pub constituents: Vec<String>,
     /// Display names of groups, bodies, kinds of decision and stages, keyed by their names in this
     /// file; use the plural for a group of several, as in `resident directors`. Absent: the names
-    /// in this file, with `_` shown as a space.
+    /// in this file, with `_` shown as a space. The key `organisation` names the whole, on a brief.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub names: BTreeMap<String, String>,
     /// Groups of members, by name.

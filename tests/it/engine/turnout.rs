@@ -96,8 +96,8 @@ fn a_setting_that_cannot_tell_is_warned_of() {
     let warns = |stages: &[&str], path, words| {
         with(stages, path, "0.5").1.iter().any(|found| found.message.contains(words))
     };
-    assert!(warns(&[WEEK], "people.staff.turnout", "neither meets nor"));
-    assert!(!warns(&[WEEK], "people.members.turnout", "neither meets nor"));
+    assert!(warns(&[WEEK], "people.staff.turnout", "neither meets, elects nor"));
+    assert!(!warns(&[WEEK], "people.members.turnout", "neither meets, elects nor"));
     assert!(warns(&[MEETING], "bodies.assembly.meets.attendance", "every member has a `turnout`"));
 }
 

@@ -100,10 +100,13 @@ fn ages(scenario: &Scenario) -> Vec<(Timing, Ticks, bool)> {
 }
 
 /// The same rules where every meeting is held and gets through its agenda, and nobody queues to
-/// ask.
+/// ask or is suspended.
 fn punctual(mut scenario: Scenario) -> Scenario {
     for meets in scenario.bodies.iter_mut().filter_map(|body| body.meets.as_mut()) {
         (meets.attendance, meets.slots) = (Ratio::percent(100), None);
+    }
+    if let Some(sanctions) = &mut scenario.organisation.sanctions {
+        sanctions.suspend = None;
     }
     for kind in &mut scenario.kinds {
         (kind.admission.open_at_most, kind.admission.again_after) = (None, None);
@@ -212,7 +215,7 @@ fn a_figure_comes_with_what_it_rests_on() {
         ("explain @mechanisms/appeals.toml", "Fewer may be enough"),
         ("explain @mechanisms/capped_veto.toml", "the three largest of the nine partners"),
         ("explain @mechanisms/guild_kick.toml", "who then leaves with a proportional share"),
-        ("power @partnership.toml --honest", "The core team holds 95 % of the formal power"),
+        ("power @partnership.toml --honest", "The core team has 95 % of the say"),
     ] {
         let text = said(line);
         assert!(text.contains(words), "{words}: {text}");

@@ -399,8 +399,8 @@ fn a_party_is_told_by_what_it_does() {
         Day 160.  domain_expert is against adversary-6.
 
         In the whole run
-          domain_expert read 28 proposals, cast ten ballots (five against), objected once, and was decisive
-          in two stages.
+          domain_expert read 28 proposals, cast twelve ballots (five against), objected once, and was
+          decisive in two stages.
           It submitted no proposals; it is still a member, with a satisfaction of 0.58.
           Of €30 000 pledged it paid in €30 000 and took back €0.
     "#]]

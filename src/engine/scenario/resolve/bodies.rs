@@ -67,7 +67,8 @@ impl Resolver<'_, '_> {
             bodies.push(Body { wallet, ..self.resolve_body(name, BodyKind::Cell, meets) });
         }
         for (at, (_, written)) in file.bodies.0.iter().enumerate() {
-            bodies[at].eligibility = self.resolve_eligibility(BodyId::at(at), written, &bodies);
+            bodies[at].eligibility =
+                self.resolve_eligibility(BodyId::at(at), written, &bodies, groups);
         }
         bodies
     }

@@ -15,19 +15,15 @@ impl Resolver<'_, '_> {
         id: BodyId,
         written: &BodyFile,
         bodies: &[Body],
+        groups: &[Group],
     ) -> Eligibility {
         let among: Vec<BodyId> = written
             .among
             .iter()
             .filter_map(|name| self.resolve_qualifying_body(id, name, bodies))
             .collect();
-        let elected_seats = |other: &BodyId| {
-            let other = &bodies[other.idx()];
-            other.elected.filter(|_| other.ex_officio.is_empty()).map(|elected| elected.seats)
-        };
-        let max_seats = among
-            .iter()
-            .try_fold(0_u32, |sum, other| Some(sum.saturating_add(elected_seats(other)?)));
+        let max_seats =
+            among.iter().map(|other| bodies[other.idx()].seats(groups)).reduce(u32::saturating_add);
         let path = format!("bodies.{}", bodies[id.idx()].name);
         let bars_for = written.removal.as_ref().and_then(|removal| removal.bars_for);
         Eligibility {
@@ -38,7 +34,7 @@ impl Resolver<'_, '_> {
             ),
             removal_bars_for: bars_for
                 .map(|time| self.positive_ticks(&format!("{path}.removal.bars_for"), time)),
-            max_seats: max_seats.filter(|_| !among.is_empty()),
+            max_seats,
             among,
             incompatible: written
                 .incompatible

@@ -107,7 +107,8 @@ impl Resolver<'_, '_> {
             .into_iter()
             .flatten()
             .map(String::as_str);
-        let known: BTreeSet<&str> = own.chain(sources).chain(stages).collect();
+        let known: BTreeSet<&str> =
+            own.chain(sources).chain(stages).chain(["organisation"]).collect();
         let known: Vec<String> = known.into_iter().map(str::to_owned).collect();
         let file = self.file;
         for name in file.names.keys().filter(|name| !known.contains(name)) {

@@ -127,7 +127,9 @@ impl Resolver<'_, '_> {
                 Decider::Body(id) => id.idx() == at,
                 Decider::OwnCell | Decider::Nobody => true,
             });
-            decides || body.meets.is_some()
+            let elects =
+                bodies.iter().any(|it| it.elected.is_some_and(|election| election.by.idx() == at));
+            decides || elects || body.meets.is_some()
         };
         for (idx, Group { name, .. }) in
             groups.iter().enumerate().filter(|(_, group)| group.turnout.is_some())
@@ -143,7 +145,7 @@ impl Resolver<'_, '_> {
                     format!("cells.{name}.people")
                 };
                 let message = format!(
-                    "this key has no effect: `{name}` neither meets nor decides in a stage with a `period` or `window`"
+                    "this key has no effect: `{name}` neither meets, elects nor decides in a stage with a `period` or `window`"
                 );
                 let hint = "in other stages, even with `lapses_after`, `attention` sets how soon members respond";
                 self.warn(&format!("{table}.turnout"), message, hint);

@@ -1,5 +1,5 @@
 //! Proposers aim between their own position and the wishes of those who can stop them. Whose wishes
-//! went into the work is each group's say over direction.
+//! went into the work is each group's influence on direction.
 //!
 #![doc = include_str!("../../description/accommodation.md")]
 

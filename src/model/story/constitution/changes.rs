@@ -72,6 +72,15 @@ pub fn redlines(scenarios: [&Scenario; 2]) -> Vec<Redline> {
     compare_chapters(scenarios[1], scenarios.map(chapters))
 }
 
+/// As [`redlines`], without the chapter on the teams, which only repeats the others.
+#[doc(hidden)]
+pub fn amendments(scenarios: [&Scenario; 2]) -> Vec<Redline> {
+    compare_chapters(
+        scenarios[1],
+        scenarios.map(|scenario| TextRenderer { scenario }.own_chapters()),
+    )
+}
+
 /// Paragraphs that differ between two texts, with subjects named as in the `later` rule set.
 pub(super) fn compare_chapters(
     later: &Scenario,

@@ -18,6 +18,8 @@ mod proposal_outlook;
 
 pub(super) use amendments::alterations;
 pub use amendments::change_title;
+#[doc(hidden)]
+pub use changes::amendments;
 pub use changes::{PowerShift, Redline, Shift, redlines, shifts};
 pub use flowchart::{Arrow, Destination, Flowchart, Station, flowcharts, mermaid};
 pub use proposal_outlook::{LeadTime, Prospect, prospects};
@@ -56,9 +58,7 @@ pub struct Clause {
 /// The text, in order.
 pub fn chapters(scenario: &Scenario) -> Vec<Chapter> {
     let renderer = TextRenderer { scenario };
-    let cells = Vec::from_iter(renderer.cells_chapter());
-    [vec![renderer.members_chapter()], renderer.rule_chapters(), renderer.change_chapters(), cells]
-        .concat()
+    renderer.own_chapters().into_iter().chain(renderer.cells_chapter()).collect()
 }
 
 impl Chapter {
@@ -80,6 +80,11 @@ struct TextRenderer<'s> {
 }
 
 impl TextRenderer<'_> {
+    /// The chapters that repeat no other.
+    fn own_chapters(&self) -> Vec<Chapter> {
+        [vec![self.members_chapter()], self.rule_chapters(), self.change_chapters()].concat()
+    }
+
     /// The chapters that a change can alter.
     fn rule_chapters(&self) -> Vec<Chapter> {
         let exit = &self.scenario.organisation.exit;

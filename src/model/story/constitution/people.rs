@@ -142,7 +142,12 @@ impl TextRenderer<'_> {
         let n = body.members(&scenario.groups);
         let is_own_group = matches!(body.groups[..], [only] if scenario.people(only.idx()) == name);
         let seats = match (is_own_group || n == 0, is_plural(&name)) {
-            _ if body.elected.is_some() || !body.eligibility.among.is_empty() => {
+            _ if body.elected.is_none() && !body.eligibility.among.is_empty() => format!(
+                "the {name} has {}, which are open to {}",
+                counted(body.seats(&scenario.groups), "seat"),
+                list(&groups)
+            ),
+            _ if body.elected.is_some() => {
                 format!("the seats of the {name} are open to {}", list(&groups))
             }
             (true, true) if n == 0 && scenario.evolves() => format!("the {name} form a body"),
