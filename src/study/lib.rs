@@ -27,3 +27,5 @@ pub use folkmoot_base::discovery;
 // Shared with the other crates of the workspace; not part of the library's interface.
 #[doc(hidden)]
 pub mod command_line;
+#[doc(hidden)]
+pub mod quantity;

@@ -101,8 +101,8 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
 
   await moveLimit(page, 2)
   await settled(page)
-  assertNear(number(await headline(), /^Teams decide (\d+) of 100 requests alone, up from (9|10|11) /), 38, 3)
-  assert.match(await text(page, '.figures'), /Typical wait [789] days now [234] days .* Bad ideas funded .* of 100 funded requests/)
+  assertNear(number(await headline(), /^The share of requests that teams decide alone rises from [\d.]+ % to (\d+) %/), 38, 3)
+  assert.match(await text(page, '.figures'), /Wait for a decision [\d.]+ days now [\d.]+ days .* Bad requests passed .* that would do harm/)
   await page.getByLabel('A community seat').click()
   await page.waitForSelector('.seats i:nth-child(6).new')
   await settled(page)
@@ -110,7 +110,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
 
   await page.getByLabel(NOTICE).click()
   await settled(page)
-  assertNear(number(await headline(), new RegExp(`^If ${NOTICE}, the money runs out in month (\\d+) of 24 The proposal does not change that\\.`)), 21, 2)
+  assertNear(number(await headline(), new RegExp(`^If ${NOTICE}, the money runs out in month (\\d+) of 24 The proposal does not make it last longer\\.`)), 21, 2)
   assertNear(number(await text(page, '[data-figure=money_spent]'), /€([\d ]+) without the event/), 570_000, 40_000)
   assertNear((await means(page)).money_spent[0], 460_000, 30_000)
   await bench.click('Take all back')

@@ -8,15 +8,18 @@ use super::run_options::{self, STOP};
 use super::scenario::EditOptions;
 use super::variant::{self, Alternative, Files};
 use super::{Failure, Output, messages, take_home};
-use crate::error::Error;
+use crate::error::{Error, refusal};
 use crate::experiment::brief::{BriefRequest, Priorities, brief};
 use crate::export::brief::html;
 use crate::folder::{csv_table, refuse_results};
 use crate::report::brief::{AssumptionsReport, BriefReport, PageOptions};
+use crate::text::capital;
+use chrono::DateTime;
 use folkmoot_workbench::take_home::Extent;
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use std::time::UNIX_EPOCH;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -39,13 +42,13 @@ quorum, it ends in a standstill clearly more often than another, or it delivers 
 the best positive value. Among the rest, the first difference that is significant, larger than its
 threshold and holds decides, in the order of --priority. A lead that comes from doing less, or from
 running out of money, earns no credit. Thresholds are 5 percentage points unless stated:
-  power      the top member's power over spending; decisions that teams take alone; the shortfall
+  power      the say of the top member; requests that teams decide alone; the shortfall
              if the largest funder leaves
-  delivery   value delivered (5 %); requests left undecided, or unfunded (15 points); good requests
-             rejected; bad ideas funded
+  delivery   useful work (5 %); requests left undecided, or unfunded (15 points); good requests
+             rejected; bad requests passed
   safety     runs that end in a standstill, or without money (10 points); money lost to theft and
              audits (1 % of all money); funders who leave
-  speed      the typical wait (1 day); the long wait (7 days)
+  speed      the wait by the money asked for, then that for a kind that moves none (1 day)
 A lead holds if it is kept in nine of ten plausible sets of assumptions, as in `folkmoot compare`.
 Only such a lead gets a tick, enters the title or puts a rule set out. The page ends with the
 assumption to find out first. --for researchers and --json also halve and double each assumption.
@@ -56,7 +59,8 @@ decided_by, is_sure, loses_on, compared_with}, priority, other_orders: [{priorit
 tick, robustness}]}], power_balance, sensitivity: {n_varied, reversals}, robustness: {n_assumptions,
 n_sets, warning, n_choosing, find_out_first}, page, results}. The page is written too.
 
-`title = \"Partners can object\"`, `currency = \"€\"` and a `[names]` table in a scenario set labels.
+`title = \"Partners can object\"`, `currency = \"€\"` and a `[names]` table in a scenario set labels;
+`names.organisation` heads the page, beside the date, which SOURCE_DATE_EPOCH fixes.
 The result folder contains brief.html, which is self-contained, and also brief.pdf and brief.png if
 Chrome, Chromium or Edge is installed. FOLKMOOT_BROWSER names the browser to use, or `none`;
 FOLKMOOT_BROWSER_TIMEOUT is the time limit for each browser call, in seconds [default: 30].";
@@ -136,6 +140,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         names: variants.iter().map(Alternative::title).collect(),
         changes: variants.iter().map(|variant| variant.describe_changes(&variants[0])).collect(),
         for_researchers: args.readers.is_some(),
+        heading: heading(&variants)?,
         command: reproducing_command(args, priority, trials, variants[0].scenario.seed),
     };
     let compute = |request: &BriefRequest, progress: &mut dyn FnMut(usize)| {
@@ -207,6 +212,44 @@ fn write_meeting_view(args: &Args) -> Result<ExitCode, Failure> {
         printing::print(&browsers, &file, usize::MAX)?;
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// Returns the name of the organisation, if it is known, and today's date or that of
+/// `SOURCE_DATE_EPOCH`.
+fn heading(variants: &[Alternative]) -> Result<String, Error> {
+    const VARIABLE: &str = "SOURCE_DATE_EPOCH";
+    let date = match std::env::var(VARIABLE).ok().filter(|text| !text.is_empty()) {
+        None => UNIX_EPOCH
+            .elapsed()
+            .ok()
+            .and_then(|time| DateTime::from_timestamp(time.as_secs() as i64, 0))
+            .unwrap_or_default(),
+        Some(text) => text
+            .trim()
+            .parse()
+            .ok()
+            .and_then(|seconds| DateTime::from_timestamp(seconds, 0))
+            .ok_or_else(|| {
+                refusal(
+                    VARIABLE.as_ref(),
+                    format!("`{text}`"),
+                    "whole seconds since 1970",
+                    "unset it to print today's date",
+                )
+            })?,
+    };
+    let first = &variants[0].scenario;
+    let is_one_file = variants.iter().all(|it| it.scenario.name == first.name);
+    let name = first
+        .names
+        .get("organisation")
+        .cloned()
+        .or_else(|| is_one_file.then(|| capital(&first.name.replace('_', " "))));
+    Ok(format!(
+        "{}Brief of {}",
+        name.map_or_else(String::new, |name| name + " \u{b7} "),
+        date.format("%-d %B %Y")
+    ))
 }
 
 /// Calls `compute` with a request for the variants and with a progress bar.

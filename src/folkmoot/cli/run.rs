@@ -28,9 +28,10 @@ meaning of every column), the scenario with all defaults written out, plots and 
 scenario, seed and number of runs always give the same bytes, regardless of threads, interruptions
 and the order of execution.
 
-The summary fits one screen: who holds power, how much gets done, and what an attack costs. --all
-adds every metric and what each stage did; stages.csv has the totals over all runs. A member or
-group is decisive in a stage if the outcome would have been different without them.
+The summary fits one screen: who has the say and what gets done if everybody is honest, then what
+the scenario's attack costs (without_attack.csv). The other tables and the plots include the
+attack. --all adds every metric and what each stage did; stages.csv has the totals over all runs.
+A member or group is decisive in a stage if the outcome would have been different without them.
 
 If the scenario names the rule that its question is about, as in
 `without = \"decisions.operational.route.review\"`, each run is repeated without that rule, using
@@ -86,8 +87,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let request =
         RunRequest { scenario: &scenario, replicates, how: args.running.how(&command, &out) };
     run_options::install_handlers();
-    let n_repeats =
-        u64::from(!scenario.without.is_empty()) + u64::from(scenario.studies_rule_under_attack());
+    let n_repeats = u64::from(!scenario.without.is_empty())
+        + u64::from(scenario.studies_rule_under_attack())
+        + u64::from(scenario.organisation.adversary.is_some());
     let mut bar = Bar::new(replicates + n_repeats * replicates.min(BESIDE));
     let ended = run_scenario(&request, &STOP, &mut |progress| bar.update(progress));
     bar.end(|_| Identity::of(&scenario.resolved).point, &out);
@@ -96,7 +98,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         Completion::Already(finished) => (finished, true),
         Completion::Stopped(runs) => {
             let but = if runs.total() == replicates {
-                " (the runs without the rule in question are unfinished)"
+                " (the runs to compare them with are unfinished)"
             } else {
                 ""
             };

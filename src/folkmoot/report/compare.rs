@@ -7,6 +7,7 @@ use crate::experiment::compare::{Change, Comparison, Contrast, Pair};
 use crate::metrics::{Column, Columns, Unit, waits_by_kind};
 use crate::runs::MODEL_VERSION;
 use crate::story::outcome_word;
+use folkmoot_study::experiment::finding::{Finding, headline_metrics};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
@@ -22,10 +23,13 @@ pub struct CompareReport<'a> {
     /// Whether the user chose the metrics; they then take the place of the headline metrics in the
     /// verdict.
     pub has_chosen_metrics: bool,
+    /// The headline metrics with nobody dishonest; `None` without an attack, and if the rule sets differ in
+    /// nothing else.
+    pub honest: Option<Comparison>,
 }
 
 /// Checks that all rule sets have the named metrics. With none named, returns the organisation-wide
-/// metrics and the waits by kind of decision, but value delivered only if the rule sets have one
+/// metrics, the waits by kind of decision and the say of each group, but value delivered only if the rule sets have one
 /// currency.
 ///
 /// # Errors
@@ -50,7 +54,15 @@ pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Ve
             .filter(is_comparable)
             .filter(is_shared)
             .map(|column| column.id.clone());
-        return Ok(plain.chain(waits.into_iter().map(|(_, id)| id)).collect());
+        let headlines =
+            headline_metrics(&Vec::from_iter(variants.iter().map(|variant| &variant.scenario)));
+        let others = columns[0]
+            .all()
+            .filter(|it| !it.is_plain() && headlines.contains(&it.id))
+            .filter(is_shared);
+        return Ok(distinct(
+            plain.chain(waits.into_iter().map(|(_, id)| id)).chain(others.map(|it| it.id.clone())),
+        ));
     }
     for id in named {
         if let Some(at) =
@@ -129,6 +141,9 @@ impl CompareReport<'_> {
             .iter()
             .map(|contrast| (&self.metric(contrast).id, contrast_json(contrast)));
         let ([a, b], changes) = (self.labels(pair), &pair.changes);
+        let view = self.view(pair.of);
+        let findings =
+            Value::from_iter(view.shown(usize::MAX).into_iter().flatten().map(finding_json));
         let fates = json!({
             "submitted_a": changes.submitted[0],
             "submitted_b": changes.submitted[1],
@@ -136,7 +151,8 @@ impl CompareReport<'_> {
             "changed": changes.changed,
             "changes": Value::from_iter(changes.kinds().iter().map(|change| self.change_json(pair, change))),
         });
-        json!({ "a": a, "b": b, "metrics": Value::from_iter(metrics), "warning": self.partial_warning(pair), "fates": fates, "find_out_first": pair.find_out_first })
+        json!({ "a": a, "b": b, "metrics": Value::from_iter(metrics), "warning": self.partial_warning(pair), "fates": fates, "find_out_first": pair.find_out_first,
+            "answer": view.sentences(usize::MAX).join(" "), "findings": findings })
     }
 
     fn change_json(&self, pair: &Pair, change: &Change) -> Value {
@@ -186,6 +202,14 @@ impl Serialize for CompareReport<'_> {
         });
         object.serialize(serializer)
     }
+}
+
+fn finding_json(finding: &Finding) -> Value {
+    let Finding { quantity, paired, attack, .. } = finding;
+    json!({
+        "id": quantity.id, "label": quantity.label, "a": paired.a, "b": paired.b,
+        "levels": finding.levels(), "remark": finding.remark(), "attack": attack,
+    })
 }
 
 fn contrast_json(&Contrast { paired, p_holm, no_credit, ref robustness, .. }: &Contrast) -> Value {

@@ -16,13 +16,12 @@ use serde::Serialize;
 const DEFAULT_METRICS: [&str; 6] = [
     "decision_quality",
     THEFT_METRIC_ID,
-    HARM_METRIC_ID,
+    "harm_passed_share",
     "good_blocked_share",
     "delay_median_censored_days",
     "governance_hours_per_decision",
 ];
 const THEFT_METRIC_ID: &str = "drained_share";
-const HARM_METRIC_ID: &str = "harm_passed_share";
 
 /// Which rule of a scenario to change first, and what that gains and costs.
 #[derive(Serialize)]
@@ -95,7 +94,7 @@ pub fn rule_change_metrics(scenario: &Scenario, named: &[String]) -> Result<Vec<
 
 /// The change, what it gains and what it costs.
 fn recommendation(request: &ReformRequest, found: &Reforms) -> String {
-    let goal = metric_name(request, &request.metrics[0]);
+    let goal = name(&request.metrics[0].id);
     if found.screening.iter().all(|reform| reform.effects[0].is_none()) {
         let hint = "`folkmoot run` shows whether anything gets decided; `--metrics` sets another goal, such as `backlog`.";
         return format!(
@@ -116,7 +115,7 @@ fn recommendation(request: &ReformRequest, found: &Reforms) -> String {
     };
     let [gains, costs] = [true, false].map(|is_gain| {
         let describe = |(metric, effect): (&Column, RuleEffect)| {
-            format!("{} ({})", metric_name(request, metric), describe_shift(metric.unit, effect))
+            format!("{} ({})", name(&metric.id), describe_shift(metric.unit, effect))
         };
         metric_effects(request, best)
             .filter(|(_, effect)| effect.is_gain == Some(is_gain))
@@ -165,13 +164,6 @@ pub(crate) fn metric_effects<'a>(
         .iter()
         .zip(&reform.effects)
         .filter_map(|(metric, effect)| Some((metric, (*effect)?)))
-}
-
-/// Names a metric. `run` separates honest harm from theft; here they are one number.
-pub(crate) fn metric_name(request: &ReformRequest, metric: &Column) -> String {
-    let has_thefts =
-        metric.id == HARM_METRIC_ID && request.scenario.organisation.adversary.is_some();
-    name(&metric.id) + if has_thefts { ", thefts included" } else { "" }
 }
 
 pub(crate) fn describe_shift(unit: Unit, effect: RuleEffect) -> String {

@@ -1,6 +1,7 @@
 //! A rule set in a comparison: a scenario with its label and the edits that produced it.
 
 use super::command_line::{Edit, Line, honest_edits, with_seed};
+use crate::experiment::robustness::question_about;
 use crate::plan::called;
 use crate::scenario::{Parameter, Problem, Problems, Scenario};
 use crate::text::{capital, count};
@@ -70,6 +71,12 @@ impl Alternative {
         Ok(())
     }
 
+    /// Returns its scenario with nobody dishonest; `None` if its rules mean nothing then.
+    pub(crate) fn without_attack(&self) -> Option<Scenario> {
+        let (path, edits) = self.source();
+        Some(Scenario::load_with(path, &[edits, honest_edits().to_vec()].concat()).ok()?.0)
+    }
+
     /// Returns its file, and all edits of that.
     pub(crate) fn source(&self) -> (&std::path::Path, Vec<Edit>) {
         (&self.path, with_seed(&self.edits, Some(self.scenario.seed)))
@@ -113,13 +120,10 @@ impl Alternative {
         let is_new = |name: &str| other.scenario.changes.iter().all(|it| it.name != name);
         let added = self.scenario.changes.iter().find(|change| is_new(&change.name));
         let [own, other] = [self, other].map(|variant| settings_by_path(&variant.scenario));
-        let gone = other
-            .keys()
-            .filter(|path| !own.contains_key(*path))
-            .map(|path| (path.as_str(), "none"));
+        let gone =
+            other.keys().filter(|path| !own.contains_key(*path)).map(|path| (path.as_str(), None));
         let set = own.iter().filter(|(path, value)| other.get(*path) != Some(value));
-        let all: Vec<(&str, &str)> =
-            set.map(|(path, value)| (path.as_str(), value.as_str())).chain(gone).collect();
+        let all = Vec::from_iter(set.map(|(path, value)| (path.as_str(), Some(value))).chain(gone));
         let is_all =
             |name: &str| all.iter().all(|it| it.0.starts_with(&format!("changes.{name}.")));
         let event = added.filter(|change| is_all(&change.name));
@@ -130,11 +134,13 @@ impl Alternative {
             return format!("with {} other settings", count(all.len() as u32));
         }
         let paths: Vec<&str> = all.iter().map(|(path, _)| *path).collect();
-        let listed = called(&paths, &self.scenario.names)
-            .into_iter()
-            .zip(&all)
-            .map(|(name, (_, value))| format!("{name}: {value}"));
-        listed.collect::<Vec<String>>().join(", ")
+        let words = |(name, (path, value)): (String, &(&str, Option<&String>))| {
+            let name = question_about(&self.scenario, path)
+                .map_or(name, |question| format!("the answer to \u{201c}{question}\u{201d}"));
+            format!("{name} is {}", value.map_or("left out", String::as_str))
+        };
+        Vec::from_iter(called(&paths, &self.scenario.names).into_iter().zip(&all).map(words))
+            .join(", and ")
     }
 
     fn command_line(&self, verb: &str) -> Line {

@@ -13,6 +13,8 @@ pub mod dead;
 pub mod estimates;
 mod execution;
 #[doc(hidden)]
+pub mod finding;
+#[doc(hidden)]
 pub mod front;
 mod honest_effect;
 pub mod origin;

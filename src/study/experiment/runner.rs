@@ -16,6 +16,7 @@ use crate::folder::{
     Axes, Claim, Counts, ExistingRows, Finding, Folder, Manifest, Rows, add_parquet, forms,
     read_back, refuse_format, refuse_missing_raw, refuse_more, stages, write_parquet,
 };
+use crate::folder::{WITHOUT_ATTACK, WITHOUT_HONEST};
 use crate::plan::{Plan, SCENARIO, Schedule};
 use crate::runs::variants::Halt;
 use crate::runs::{Identity, Pool, Run, Stopwatch};
@@ -43,6 +44,8 @@ pub struct RunResults {
     /// The main differences with nobody dishonest; empty where there is no adversary, or no such
     /// rule.
     pub honest_differences: Vec<(String, Paired)>,
+    /// The main differences that the adversary makes; empty where there is none.
+    pub attack_differences: Vec<(String, Paired)>,
 }
 
 /// Runs the replicates of one scenario and writes a result folder, as `folkmoot run` does.
@@ -70,7 +73,7 @@ pub fn run_scenario(
     let results = |folder: &Folder, runs, (findings, undrawn)| -> Result<RunResults, Error> {
         let differences = other.as_ref().map_or(Ok(Vec::new()), |_| differences(folder))?;
         let recovery = recovery::read(folder, request.scenario)?;
-        let honest_differences = honest_effect::read(folder, request.scenario)?;
+        let honest_differences = honest_effect::read(folder, WITHOUT_HONEST, request.scenario)?;
         Ok(RunResults {
             runs,
             findings,
@@ -79,6 +82,7 @@ pub fn run_scenario(
             undrawn,
             recovery,
             honest_differences,
+            attack_differences: honest_effect::read(folder, WITHOUT_ATTACK, request.scenario)?,
         })
     };
     let folder = match Folder::claim(how.out, how.mode, &identity, request.replicates)? {
@@ -149,9 +153,9 @@ fn write_results(
     run_all(how.limit, &ExistingRows::none(), (rows, schedule), watch)?;
     if let Some(other) = other {
         run_counterfactual(request, other, (folder, rows, &schedule.plan().columns), watch)?;
-        honest_effect::measure(request, other, folder, watch)?;
         recovery::measure(request, other, folder, watch)?;
     }
+    honest_effect::measure(request, other, (folder, rows, &schedule.plan().columns), watch)?;
     let (plan, threads) = (schedule.plan(), watch.pool.threads());
     let ending = sweep::FinishedSweep {
         folder,

@@ -17,7 +17,9 @@ use super::lock::Lock;
 use super::manifest::{Manifest, State};
 use super::owned_files::{self, BOOKKEEPING_FILES, DERIVED_FILES, Hashes};
 use super::writer::{Existing, Writer};
-use super::{CHECKPOINT, RECOVERY, STAGES, SUMMARY, WITHOUT, WITHOUT_HONEST, atomic_write};
+use super::{
+    CHECKPOINT, RECOVERY, STAGES, SUMMARY, WITHOUT, WITHOUT_ATTACK, WITHOUT_HONEST, atomic_write,
+};
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, identity};
 use std::fs::{self, File};
@@ -88,7 +90,10 @@ impl Folder {
         {
             folder.refuse_changed(
                 !manifest
-                    .changed(path, &[RECOVERY, RUNS, STAGES, SUMMARY, WITHOUT, WITHOUT_HONEST])?
+                    .changed(
+                        path,
+                        &[RECOVERY, RUNS, STAGES, SUMMARY, WITHOUT, WITHOUT_ATTACK, WITHOUT_HONEST],
+                    )?
                     .is_empty(),
             )?;
             return Ok(Claim::Done(folder, manifest));

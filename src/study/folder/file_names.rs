@@ -40,6 +40,9 @@ pub const WITHOUT: &str = "without.csv";
 /// The same with nobody dishonest, if the scenario has an adversary.
 pub(crate) const WITHOUT_HONEST: &str = "without_honest.csv";
 
+/// The table of what an adversary changes.
+pub(crate) const WITHOUT_ATTACK: &str = "without_attack.csv";
+
 /// The table of how long it takes to recover from a change.
 pub(crate) const RECOVERY: &str = "recovery.csv";
 

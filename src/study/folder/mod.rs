@@ -58,7 +58,7 @@ pub use file_names::{
     CHECKPOINT, COLUMNS, CONTRASTS, Kind, MANIFEST, POINTS, RAW, RUNS, SEED, SENSITIVITY, SERIES,
     SETTINGS, STAGES, SUMMARY, WITHOUT,
 };
-pub(crate) use file_names::{RECOVERY, WITHOUT_HONEST};
+pub(crate) use file_names::{RECOVERY, WITHOUT_ATTACK, WITHOUT_HONEST};
 pub use file_stems::stems;
 pub use layout::{Entries, Entry, Layout, Stem};
 pub use manifest::{BUILD, Build, Counts, FORMAT_VERSION, Manifest, Part, State, SweepNote};

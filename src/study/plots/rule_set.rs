@@ -83,7 +83,14 @@ impl RuleSetSummary {
             "dependency_",
             "decisive_share_",
         ];
-        [Self::THROUGHPUT, Self::WAIT, "funder_dependence", "funder_shortfall"].contains(&id)
+        [
+            Self::THROUGHPUT,
+            Self::WAIT,
+            "wait_by_money_days",
+            "funder_dependence",
+            "funder_shortfall",
+        ]
+        .contains(&id)
             || families.iter().any(|family| id.starts_with(family))
     }
 

@@ -11,7 +11,7 @@ use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::Money;
 use folkmoot_model::attack::amend::key_label;
-use folkmoot_model::scenario::{BodyKind, InsidersFile, Kind, Pays, Scenario, knobs};
+use folkmoot_model::scenario::{BodyKind, InsidersFile, Kind, NONE, Pays, Scenario, knobs};
 use folkmoot_model::story::words::{count, list};
 
 /// Which changes are drafted.
@@ -264,6 +264,9 @@ fn stage_changes(scenario: &Scenario, kind: &Kind, scope: AmendmentScope) -> Vec
             ALTERNATIVE_RULE_EDITS
                 .iter()
                 .for_each(|(words, key, value)| add(words, format!("{rule}{key}"), value));
+            if stage.chair.is_some() || stage.chair_office.is_some() {
+                add("nobody has a casting vote", format!("{rule}casting_vote"), NONE);
+            }
             let is_of_stage =
                 |own: &str| !own.starts_with(&rule) && !own.starts_with(&path(at, "when."));
             others.extend(

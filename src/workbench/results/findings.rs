@@ -5,9 +5,10 @@
 //! part over the criteria. By the union bound, the chance that a draft without any effect is ever
 //! given a finding is at most 5 %, as far as Student's p values hold.
 
-use folkmoot_base::stats::{Paired, holm};
-use folkmoot_study::experiment::brief::{Criterion, NoCredit, Trials};
-use folkmoot_study::experiment::robustness::Verdict;
+use folkmoot_base::stats::holm;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_study::experiment::brief::{Criterion, Trials};
+use folkmoot_study::experiment::finding::{Finding, Findings};
 
 /// The numbers of trials at which results are published.
 pub(crate) const LOOKS: [usize; 6] = [25, 50, 100, 200, 400, MAX_TRIALS];
@@ -21,143 +22,41 @@ pub(crate) const MIN_TRIALS: usize = 50;
 const INTERIM_LEVEL: f64 = 0.0025;
 const FINAL_LEVEL: f64 = 0.04;
 
-/// A difference below this part of its threshold is never in the headline.
-const MIN_HEADLINE_SIZE: f64 = 0.1;
-
-/// A criterion under the baseline and the draft.
-pub(crate) struct Contrast {
-    pub row: Criterion,
-    pub paired: Paired,
-    /// The largest difference that the brief ignores.
-    pub threshold: f64,
-    pub is_significant: bool,
-    /// Why the side that leads is not called better.
-    pub no_credit: Option<NoCredit>,
-    /// `None` until other assumptions have been checked, and if too few of them give a value.
-    pub verdict: Option<Verdict>,
-    /// Whether it holds, or has yet to be checked.
-    pub may_hold: bool,
+/// Returns the findings from the baseline to the draft.
+pub(crate) fn findings_of(trials: &Trials, scenarios: [&Scenario; 2]) -> Findings {
+    let all = trials.findings([0, 1], &scenarios);
+    let p_values = Vec::from_iter(all.iter().map(|it| it.paired.p.unwrap_or(1.0)));
+    let judged = all.into_iter().zip(significance(&p_values, trials.n()));
+    judged.map(|(finding, is_significant)| Finding { is_significant, ..finding }).collect()
 }
 
-impl Contrast {
-    /// Returns a difference in thresholds, positive if the draft is worse.
-    pub(crate) fn worsening(&self, difference: f64) -> f64 {
-        let size = difference / self.threshold.max(f64::MIN_POSITIVE);
-        if self.row.is_more_better() { -size } else { size }
-    }
-
-    pub(crate) fn size(&self) -> f64 {
-        self.worsening(self.paired.difference)
-    }
+/// Returns the criterion of a finding; `None` for the wait for one kind of decision.
+pub(crate) fn row_of(finding: &Finding) -> Option<Criterion> {
+    Criterion::EVERY.iter().copied().find(|row| row.id() == finding.quantity.id)
 }
 
-/// Every criterion that has a value on both sides.
-pub(crate) struct Findings(pub Vec<Contrast>);
+/// Formats the level of a criterion on one side, as the sentences give it.
+pub(crate) fn level(
+    trials: &Trials,
+    scenario: &Scenario,
+    findings: &Findings,
+    (side, row): (usize, Criterion),
+) -> String {
+    let alone = || {
+        Some(trials.quantity(row, scenario).level(trials.typical(side, row)?, trials.value_base(0)))
+    };
+    let quoted = findings.get(row.id()).map(|it| it.levels()[side].clone());
+    quoted.or_else(alone).unwrap_or_else(|| "\u{2013}".to_owned())
+}
 
-impl Findings {
-    pub(crate) fn of(trials: &Trials) -> Findings {
-        let rows = Criterion::EVERY.iter().copied().filter(|row| trials.is_for_pages(*row));
-        let measured =
-            Vec::from_iter(rows.filter_map(|row| Some((row, trials.apart(row, [0, 1])?))));
-        let verdicts = significance(
-            &Vec::from_iter(measured.iter().map(|(_, paired)| paired.p.unwrap_or(1.0))),
-            trials.n(),
-        );
-        let contrast = |((row, paired), is_significant): ((Criterion, Paired), bool)| {
-            let lead =
-                if (paired.difference > 0.0) == row.is_more_better() { [1, 0] } else { [0, 1] };
-            let verdict = trials.robustness(row, [0, 1]).map(|found| found.verdict);
-            Contrast {
-                verdict,
-                may_hold: trials.coverage().is_none() || verdict == Some(Verdict::Holds),
-                row,
-                paired,
-                threshold: trials.matters(row),
-                is_significant,
-                no_credit: trials.no_credit(row, lead),
-            }
-        };
-        Findings(measured.into_iter().zip(verdicts).map(contrast).collect())
+/// Returns the title, whether it holds, and the price or gain beside it.
+pub(crate) fn answer(findings: &Findings, is_final: bool) -> [String; 3] {
+    if !is_final && findings.quotable().next().is_none() {
+        return ["No clear difference so far", "More runs are on their way.", ""]
+            .map(str::to_owned);
     }
-
-    pub(crate) fn get(&self, row: Criterion) -> Option<&Contrast> {
-        self.0.iter().find(|contrast| contrast.row == row)
-    }
-
-    /// Ranks the losses that come before any other difference, 0 for the rest: a standstill or a
-    /// missed quorum, and above them a fifth less value, or clearly less as the money runs out.
-    fn collapse_rank(&self, contrast: &Contrast) -> u8 {
-        let runs_out =
-            || self.get(Criterion::RunsOut).is_some_and(|it| it.is_significant && it.size() > 1.0);
-        match contrast.row {
-            Criterion::Value if contrast.size() > 4.0 || contrast.size() > 1.0 && runs_out() => 2,
-            Criterion::Failed | Criterion::Quorum if contrast.size() > 1.0 => 1,
-            _ => 0,
-        }
-    }
-
-    /// Returns the largest significant difference in which the draft is worse, or better, of those
-    /// that earn credit.
-    pub(crate) fn largest(&self, is_worse: bool) -> Option<&Contrast> {
-        self.largest_where(is_worse, &|_| true)
-    }
-
-    /// Returns the largest significant difference that may vanish or depends.
-    pub(crate) fn largest_unsettled(&self) -> Option<&Contrast> {
-        let is_unsettled = |it: &Contrast| it.verdict.is_some_and(Verdict::is_unsettled);
-        let found = [false, true]
-            .into_iter()
-            .filter_map(|is_worse| self.largest_where(is_worse, &is_unsettled));
-        found.max_by(|one, other| one.size().abs().total_cmp(&other.size().abs()))
-    }
-
-    /// Returns the largest significant difference that is below its threshold.
-    pub(crate) fn largest_minor(&self) -> Option<&Contrast> {
-        let is_minor = |it: &Contrast| it.size().abs() < 1.0;
-        let found = [false, true].into_iter().filter_map(|it| self.largest_where(it, &is_minor));
-        found.max_by(|one, other| one.size().abs().total_cmp(&other.size().abs()))
-    }
-
-    pub(crate) fn largest_where(
-        &self,
-        is_worse: bool,
-        is_fit: &dyn Fn(&Contrast) -> bool,
-    ) -> Option<&Contrast> {
-        let counts = |it: &&Contrast| {
-            it.is_significant
-                && is_fit(it)
-                && it.size().abs() >= MIN_HEADLINE_SIZE
-                && (it.size() > 0.0) == is_worse
-        };
-        // The share of dishonest requests paid only explains the money lost.
-        let is_explained = |it: &&Contrast| {
-            it.row == Criterion::Paid
-                && self
-                    .get(Criterion::Taken)
-                    .filter(counts)
-                    .is_some_and(|money| money.size().abs() >= it.size().abs().min(1.0))
-        };
-        let found =
-            self.0.iter().filter(counts).filter(|it| it.no_credit.is_none() && !is_explained(it));
-        found.max_by(|one, other| {
-            self.collapse_rank(one)
-                .cmp(&self.collapse_rank(other))
-                .then(one.size().abs().total_cmp(&other.size().abs()))
-        })
-    }
-
-    /// Returns the criterion of the headline: the gain, unless it is minor and the price is larger,
-    /// or the price is a collapse. Once other assumptions are checked, only what holds is eligible.
-    pub(crate) fn main(&self) -> Option<Criterion> {
-        let [gain, price] =
-            [false, true].map(|is_worse| self.largest_where(is_worse, &|it| it.may_hold));
-        let leads = |gain: &&Contrast| {
-            price.is_none_or(|price| {
-                self.collapse_rank(price) == 0 && -gain.size() >= price.size().min(1.0)
-            })
-        };
-        gain.filter(leads).or(price).map(|contrast| contrast.row)
-    }
+    let answer = findings.answer(false);
+    [answer.title, answer.assurance, answer.counterpart]
 }
 
 /// Returns which of the p values of one look are significant.
@@ -194,53 +93,6 @@ mod tests {
             })
         };
         (0..n_comparisons).filter(has_finding).count() as f64 / n_comparisons as f64
-    }
-
-    #[test]
-    fn the_headline_names_the_gain_unless_it_is_minor_or_comes_with_a_collapse() {
-        for (differences, expected) in [
-            (&[(Criterion::Taken, -2.0), (Criterion::Long, 3.0)][..], Some(Criterion::Taken)),
-            (&[(Criterion::Taken, -0.5), (Criterion::Long, 3.0)], Some(Criterion::Long)),
-            (
-                &[
-                    (Criterion::Harmful, -16.0),
-                    (Criterion::Stopped, 19.0),
-                    (Criterion::Value, -10.0),
-                ],
-                Some(Criterion::Value),
-            ),
-            (&[(Criterion::Taken, -1.5), (Criterion::Paid, -3.0)], Some(Criterion::Taken)),
-            (&[(Criterion::Taken, -0.2), (Criterion::Paid, -1.2)], Some(Criterion::Paid)),
-            (
-                &[
-                    (Criterion::Stopped, 6.0),
-                    (Criterion::Failed, 5.0),
-                    (Criterion::RunsOut, 8.0),
-                    (Criterion::Value, -3.6),
-                ],
-                Some(Criterion::Value),
-            ),
-            (&[(Criterion::Power, -3.0), (Criterion::Failed, 2.0)], Some(Criterion::Failed)),
-            (&[(Criterion::Open, 0.01)], None),
-        ] {
-            let contrast = |&(row, difference): &(Criterion, f64)| {
-                let paired = paired(&[0.0], &[difference], 0.95).expect("there is a pair");
-                Contrast {
-                    row,
-                    paired,
-                    threshold: 1.0,
-                    is_significant: true,
-                    no_credit: None,
-                    verdict: None,
-                    may_hold: true,
-                }
-            };
-            assert_eq!(
-                Findings(differences.iter().map(contrast).collect()).main(),
-                expected,
-                "{differences:?}"
-            );
-        }
     }
 
     #[test]

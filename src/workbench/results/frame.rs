@@ -1,8 +1,7 @@
 //! One look at the trials: the headline, the table of criteria, the balance of power and the
 //! timeline.
 
-use super::findings::{Contrast, Findings, LOOKS, MAX_TRIALS, MIN_TRIALS};
-use super::wording::Wording;
+use super::findings::{LOOKS, MAX_TRIALS, MIN_TRIALS, answer, findings_of, level, row_of};
 use crate::session::Pair;
 use folkmoot_base::format;
 use folkmoot_base::format::distinct;
@@ -12,51 +11,48 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::indirect_leader;
 use folkmoot_model::story::plan_in_words;
 use folkmoot_study::experiment::brief::{Criterion, Trials, bounds};
+use folkmoot_study::experiment::finding::{Finding, Findings, Scale};
 use folkmoot_study::experiment::robustness::Verdict;
 use folkmoot_study::export::brief::alerts::describe_alerts;
-use folkmoot_study::export::brief::numbers::duration_words;
+use folkmoot_study::export::brief::numbers::{describe_shortfall_period, duration_words};
 use serde_json::{Value, json};
 
 /// The rows that are always shown if they have a value. Others follow when they differ.
-const USUAL_ROWS: [Criterion; 7] = [
+const USUAL_ROWS: [Criterion; 6] = [
     Criterion::Power,
     Criterion::Shortfall,
     Criterion::Value,
     Criterion::Taken,
-    Criterion::Stopped,
-    Criterion::Wait,
-    Criterion::Long,
+    Criterion::StoppedByMoney,
+    Criterion::WaitByMoney,
 ];
 
 /// Any other row is shown if it differs by this part of its threshold, or is named in the headline.
 const MIN_FURTHER_ROW_SIZE: f64 = 0.5;
 
-/// A difference below this part of its threshold reads as "about the same" even if it is
-/// significant.
+/// A difference below this part of its threshold reads as "about the same" even if it is significant.
 const NEGLIGIBLE_SIZE: f64 = 0.01;
 
 /// The rows of the presentation.
 const N_PRESENTED: usize = 3;
 
 pub(crate) fn frame(pair: &Pair, trials: &Trials) -> Value {
-    let (scenarios, findings) = (pair.scenarios(), Findings::of(trials));
-    let wording = Wording::new(trials, scenarios[1]);
+    let (scenarios, findings) = (pair.scenarios(), findings_of(trials, pair.scenarios()));
     let balances = [0, 1].map(|set| trials.power_balance(set, scenarios[set]));
     let has_value = |row: &Criterion| {
         (0..2).any(|set| {
             trials.typical(set, *row).is_some_and(|mean| *row != Criterion::Taken || mean > 0.0)
         })
     };
-    let extremes = [false, true]
-        .into_iter()
-        .filter_map(|is_worse| findings.largest(is_worse))
-        .map(|contrast| contrast.row);
-    let leading = Vec::from_iter(findings.main().into_iter().chain(extremes));
-    let differing = findings
-        .0
-        .iter()
-        .filter(|it| it.is_significant && it.size().abs() > MIN_FURTHER_ROW_SIZE)
-        .map(|it| it.row);
+    let main = findings.quotable().next();
+    let extremes = [true, false].into_iter().filter_map(|is_gain| findings.largest(is_gain));
+    let leading = Vec::from_iter(main.into_iter().chain(extremes).filter_map(row_of));
+    let differs = |row: &Criterion| {
+        findings
+            .get(row.id())
+            .is_some_and(|it| it.is_significant && it.size() > MIN_FURTHER_ROW_SIZE)
+    };
+    let differing = Criterion::EVERY.iter().copied().filter(differs);
     let is_common =
         |row: &Criterion| (0..2).any(|set| trials.typical(set, *row) >= Some(trials.matters(*row)));
     let failures = [Criterion::RunsOut, Criterion::Quorum]
@@ -76,15 +72,12 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials) -> Value {
             .chain(leading.clone()),
     );
     // The room must see a clear change in the value delivered, whatever else changes.
-    let value = findings
-        .get(Criterion::Value)
-        .filter(|it| it.is_significant && it.size().abs() > 1.0)
-        .map(|it| it.row);
+    let value = findings.get(Criterion::Value.id()).filter(|it| it.counts()).and_then(row_of);
     let presented = distinct(
         leading
             .into_iter()
             .chain(value)
-            .chain([Criterion::Power, Criterion::Value, Criterion::Taken, Criterion::Wait])
+            .chain([Criterion::Power, Criterion::Value, Criterion::Taken, Criterion::WaitByMoney])
             .filter(|it| rows.contains(it))
             .chain(rows.clone()),
     );
@@ -97,11 +90,11 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials) -> Value {
         "status": if n < MAX_TRIALS { format!("{n} of {} runs", format::count(MAX_TRIALS)) } else { format!("{} runs", format::count(n)) },
         "method": format!("Means of {} simulated runs of {}. Not a forecast. {}", format::count(n), duration_words(days), scenarios[0].describe_value_unit()),
         "failures": (n_failed > 0).then(|| format!("{n_failed} runs failed and are left out; `folkmoot run` reports the cause.")),
-        "headline": with_alerts(pair, trials, headline(pair, trials, &findings, &wording)),
+        "headline": with_alerts(pair, trials, headline(pair, trials, &findings)),
         "assumption": assumption(scenarios[1]),
-        "rows": Value::from_iter(rows.iter().map(|row| table_row(*row, [trials, &first_look], findings.get(*row), &wording))),
+        "rows": Value::from_iter(rows.iter().map(|row| table_row(*row, [trials, &first_look], &findings, scenarios[1]))),
         "presented": Value::from_iter(presented.iter().take(N_PRESENTED).map(|row| row.id())),
-        "narrowing": findings.main().map(|row| narrowing(trials, row)),
+        "narrowing": main.and_then(row_of).map(|row| narrowing(trials, row)),
         "power": { "headline": balances[1].headline(), "groups": power_rows(&balances) },
         "timeline": timeline(trials, scenarios),
     })
@@ -121,7 +114,7 @@ fn with_alerts(pair: &Pair, trials: &Trials, [main, qualifier]: [String; 2]) -> 
 }
 
 /// Returns the main sentence, and the one that qualifies it.
-fn headline(pair: &Pair, trials: &Trials, findings: &Findings, wording: &Wording) -> [String; 2] {
+fn headline(pair: &Pair, trials: &Trials, findings: &Findings) -> [String; 2] {
     if pair.is_unchanged() {
         let balance = trials.power_balance(1, &pair.sides[1].scenario);
         let in_office = balance.strongest().and_then(|group| Some((group, group.formal_power?)));
@@ -132,7 +125,7 @@ fn headline(pair: &Pair, trials: &Trials, findings: &Findings, wording: &Wording
         let how = if indirect.is_some() { " indirectly" } else { "" };
         let power = indirect.or(in_office).map(|(group, share)| {
             format!(
-                "Most power{over} lies{how} with the {}: {}",
+                "Most of the say{over} lies{how} with the {}: {}",
                 group.name,
                 format::whole_percent(share)
             )
@@ -142,63 +135,8 @@ fn headline(pair: &Pair, trials: &Trials, findings: &Findings, wording: &Wording
             "Change a rule to see what it does.".to_owned(),
         ];
     }
-    let clause = |contrast: &Contrast| {
-        let doubt = contrast.verdict.filter(|verdict| *verdict != Verdict::Holds);
-        wording.clause(contrast)
-            + &doubt.map_or_else(String::new, |verdict| format!(" ({})", verdict.words()))
-    };
-    let Some(main) = findings.main().and_then(|row| findings.get(row)) else {
-        if let Some(unsettled) = findings.largest_unsettled() {
-            let other = findings
-                .largest(unsettled.size() < 0.0)
-                .map(|it| format!(" It also {}.", clause(it)));
-            let qualifier =
-                format!("The draft {}.{}", clause(unsettled), other.unwrap_or_default());
-            return [
-                "A close call: no difference holds under other assumptions".to_owned(),
-                qualifier,
-            ];
-        }
-        let is_identical = findings.0.iter().all(|it| bounds(&it.paired) == (0.0, 0.0));
-        return match trials.n() {
-            ..MIN_TRIALS => ["Too early to say", "More runs are on their way."],
-            MIN_TRIALS..MAX_TRIALS => ["No clear difference so far", "More runs are on their way."],
-            _ if is_identical => [
-                "The draft changes none of these results",
-                "Every run gives the same numbers on both sides.",
-            ],
-            _ if findings
-                .0
-                .iter()
-                .any(|it| it.is_significant && it.no_credit.is_some() && it.size().abs() > 1.0) =>
-            {
-                ["Neither side is better", "The table says why its differences earn no credit."]
-            }
-            _ if findings.0.iter().any(|it| it.is_significant) => [
-                "The draft makes hardly any difference",
-                "Every clear difference is too small to count.",
-            ],
-            _ => [
-                "The draft makes no clear difference",
-                "The intervals show how large a difference could still be.",
-            ],
-        }
-        .map(str::to_owned);
-    };
-    let is_gain = main.size() < 0.0;
-    let counterpart = match (findings.largest(is_gain), is_gain) {
-        (Some(price), true) => format!("The price: it {}.", clause(price)),
-        (Some(gain), false) => format!("The gain: it {}.", clause(gain)),
-        (None, true) => "No clear price worth naming.".to_owned(),
-        (None, false) => "No clear gain worth naming.".to_owned(),
-    };
-    let minor = if findings.0.iter().all(|it| !it.is_significant || it.size().abs() < 1.0) {
-        "All clear differences are minor. "
-    } else {
-        ""
-    };
-    let opening = if trials.coverage().is_some() { "The draft" } else { "So far, the draft" };
-    [format!("{opening} {}", wording.clause(main)), format!("{minor}{counterpart}")]
+    let [title, assurance, counterpart] = answer(findings, trials.n() >= MAX_TRIALS);
+    [title, format!("{assurance} {counterpart}").trim_end().to_owned()]
 }
 
 pub(crate) fn assumption(scenario: &Scenario) -> String {
@@ -212,59 +150,62 @@ pub(crate) fn assumption(scenario: &Scenario) -> String {
 fn table_row(
     row: Criterion,
     [trials, first_look]: [&Trials; 2],
-    contrast: Option<&Contrast>,
-    wording: &Wording,
+    findings: &Findings,
+    scenario: &Scenario,
 ) -> Value {
+    let quantity = trials.quantity(row, scenario);
     let largest = (0..2).filter_map(|set| first_look.typical(set, row)).fold(0.0, f64::max);
-    let is_share = !matches!(
-        row,
-        Criterion::Taken
-            | Criterion::Wait
-            | Criterion::Long
-            | Criterion::Value
-            | Criterion::Blockers
-    );
-    let scale = if is_share {
-        1.0
-    } else {
-        (1.4 * largest).max(2.0 * first_look.matters(row)).max(f64::MIN_POSITIVE)
+    let scale = match quantity.scale {
+        Scale::Share => 1.0,
+        _ => (1.4 * largest).max(2.0 * first_look.matters(row)).max(f64::MIN_POSITIVE),
     };
     let side = |set: usize| {
-        let mean = trials.typical(set, row);
-        json!({ "mean": mean, "text": wording.mean(set, row), "bar": (mean.unwrap_or(0.0) / scale).clamp(0.0, 1.0) })
+        let (mean, text) =
+            (trials.typical(set, row), level(trials, scenario, findings, (set, row)));
+        json!({ "mean": mean, "text": text, "bar": (mean.unwrap_or(0.0) / scale).clamp(0.0, 1.0) })
     };
-    let difference = contrast.map(|contrast| {
-        let (low, high) = bounds(&contrast.paired);
-        let verdict = match contrast.size() {
-            size if !contrast.is_significant || size.abs() < NEGLIGIBLE_SIZE => "unclear",
-            _ if contrast.no_credit.is_some() => "uncredited",
-            ..-1.0 => "better",
-            1.0.. => "worse",
-            _ => "minor",
-        };
-        let text = match verdict {
-            "unclear" if (low, high) == (0.0, 0.0) => "no difference".to_owned(),
-            "unclear" if low.abs().max(high.abs()) < MIN_FURTHER_ROW_SIZE * contrast.threshold => "about the same".to_owned(),
-            "unclear" if trials.n() < MIN_TRIALS => "too early to say".to_owned(),
-            "unclear" => "no clear difference".to_owned(),
-            _ => wording.difference(contrast),
-        };
-        let values = [low, contrast.paired.difference, high];
-        let marks = values.map(|value| axis_position(contrast.worsening(value)));
-        let leader = if contrast.size() < 0.0 { "draft" } else { "baseline" };
-        let interval = match contrast.no_credit.filter(|_| verdict == "uncredited") {
-            Some(why) => format!("no credit: the {leader} {}", why.reason()),
-            None => wording.interval(contrast),
-        };
-        let robustness = match (contrast.verdict, verdict) {
-            (Some(Verdict::Depends), _) => Some(Verdict::Depends.words()),
-            (_, "unclear") => None,
-            (Some(found), _) => Some(found.words()),
-            (None, _) => Some(if trials.coverage().is_some() { "no verdict" } else { "checking" }.to_owned()),
-        };
-        json!({ "values": values, "marks": marks, "verdict": verdict, "text": text, "interval": interval, "robustness": robustness })
+    let note = match row {
+        Criterion::Value if trials.value_base(0).is_some() => "baseline = 100".to_owned(),
+        Criterion::Shortfall => describe_shortfall_period(&[scenario]),
+        _ => quantity.note.to_owned(),
+    };
+    let difference = findings.get(row.id()).map(|finding| difference_cell(finding, trials.n()));
+    json!({ "id": row.id(), "label": capital(&quantity.label), "note": note, "sides": [side(0), side(1)], "difference": difference })
+}
+
+fn difference_cell(finding: &Finding, n_trials: usize) -> Value {
+    let missing_credit = finding.describe_missing_credit(["the baseline", "the draft"]);
+    let verdict = match (finding.counts(), finding.is_gain()) {
+        _ if !finding.is_significant || finding.size() < NEGLIGIBLE_SIZE => "unclear",
+        _ if missing_credit.is_some() => "uncredited",
+        (true, Some(true)) => "better",
+        (true, _) => "worse",
+        (false, _) => "minor",
+    };
+    let text = match verdict {
+        "unclear" if n_trials < MIN_TRIALS && !finding.is_identical() => {
+            "too early to say".to_owned()
+        }
+        "unclear" => finding.remark(),
+        _ => finding.difference(),
+    };
+    let (low, high) = bounds(&finding.paired);
+    let values = [low, finding.paired.difference, high];
+    let towards_worse = if finding.quantity.is_more_better == Some(true) { -1.0 } else { 1.0 };
+    let marks = values.map(|value| {
+        axis_position(towards_worse * value / finding.threshold.max(f64::MIN_POSITIVE))
     });
-    json!({ "id": row.id(), "label": row.label(), "note": wording.note(row), "sides": [side(0), side(1)], "difference": difference })
+    let interval = match missing_credit.filter(|_| verdict == "uncredited") {
+        Some(why) => format!("no credit: {why}"),
+        None => finding.interval(),
+    };
+    let robustness = match (finding.verdict(), verdict) {
+        (Some(Verdict::Depends), _) => Some(Verdict::Depends.words()),
+        (_, "unclear") => None,
+        (Some(found), _) => Some(found.words()),
+        (None, _) => Some(if finding.is_checked { "no verdict" } else { "checking" }.to_owned()),
+    };
+    json!({ "values": values, "marks": marks, "verdict": verdict, "text": text, "interval": interval, "robustness": robustness })
 }
 
 /// Maps a difference in thresholds to 0 to 1. The middle half is linear and holds the minor
@@ -289,7 +230,7 @@ fn narrowing(trials: &Trials, row: Criterion) -> Vec<[f64; 2]> {
         .collect()
 }
 
-/// Returns, for each group, the money given, formal power, decisions swung and say over direction on
+/// Returns, for each group, the money given, formal power, decisions swung and influence on direction on
 /// both sides.
 fn power_rows(balances: &[PowerBalance; 2]) -> Value {
     let all = || balances.iter().rev().flat_map(|balance| &balance.groups);

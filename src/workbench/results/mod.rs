@@ -11,7 +11,6 @@ mod requests;
 mod robustness;
 mod story;
 mod table;
-mod wording;
 
 pub use findings::MAX_TRIALS;
 pub use meeting::Summary;
@@ -88,7 +87,8 @@ impl Runner {
         }
         let mut trials = self.compare(scenarios, MAX_TRIALS, stop)?.trials;
         if let Some(worlds) = self.worlds(scenarios) {
-            let (rows, owned) = (robustness::rows_by_size(&trials), scenarios.map(Scenario::clone));
+            let (rows, owned) =
+                (robustness::ranked_rows(&trials, scenarios), scenarios.map(Scenario::clone));
             RangeRunner { scenarios: &owned, threads: self.threads, stop }
                 .add_tipping_points(&mut trials, worlds, robustness::SIDES, &rows)?
                 .ok_or(None)?;

@@ -1,6 +1,7 @@
 //! The panel "Does it hold?": the main difference across the plausible sets of assumptions.
 
-use super::findings::Findings;
+use super::findings::{findings_of, row_of};
+use folkmoot_base::text::capital;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::experiment::brief::{Criterion, Trials};
 use serde_json::{Value, json};
@@ -8,24 +9,20 @@ use serde_json::{Value, json};
 /// The baseline and the draft.
 pub(crate) const SIDES: [usize; 2] = [0, 1];
 
-/// Returns the criteria that may get a tipping point, the largest difference first.
-pub(crate) fn rows_by_size(trials: &Trials) -> Vec<Criterion> {
-    let mut findings = Findings::of(trials).0;
-    findings.sort_by(|one, other| other.size().abs().total_cmp(&one.size().abs()));
-    findings.iter().map(|contrast| contrast.row).collect()
+/// Returns the criteria that may get a tipping point, the most important first.
+pub(crate) fn ranked_rows(trials: &Trials, scenarios: [&Scenario; 2]) -> Vec<Criterion> {
+    findings_of(trials, scenarios).iter().filter_map(row_of).collect()
 }
 
 /// Returns in how many sets each side leads in the main difference, a tipping point, and what to
 /// find out first.
 pub(crate) fn panel(trials: &Trials, [baseline, draft]: [&Scenario; 2]) -> Value {
-    let (findings, rows) = (Findings::of(trials), rows_by_size(trials));
-    let main =
-        findings.main().and_then(|row| findings.get(row)).or_else(|| findings.largest_unsettled());
-    let (question, cells) = main.and_then(|main| Some((main, trials.robustness(main.row, SIDES)?))).map_or_else(
+    let findings = findings_of(trials, [baseline, draft]);
+    let (question, cells) = findings.quotable().next().and_then(|main| Some((main, main.robustness.as_ref()?))).map_or_else(
         || ("No difference counts".to_owned(), Vec::new()),
         |(main, found)| {
             let [kept, reversed] = found.counts();
-            let [draft, baseline] = if main.size() < 0.0 { [kept, reversed] } else { [reversed, kept] };
+            let [draft, baseline] = if main.is_gain() == Some(true) { [kept, reversed] } else { [reversed, kept] };
             let cell = |label: &str, n: usize, side: Option<usize>| {
                 let side = side.filter(|_| n > 0 && main.no_credit.is_none());
                 json!({ "label": label, "text": format!("in {n} of {}", found.n), "side": side })
@@ -35,12 +32,16 @@ pub(crate) fn panel(trials: &Trials, [baseline, draft]: [&Scenario; 2]) -> Value
                 cell("about the same", found.n - kept - reversed, None),
                 cell("draft ahead", draft, Some(1)),
             ];
-            (format!("{} under other plausible assumptions", main.row.label()), cells)
+            (format!("{} under other plausible assumptions", capital(&main.quantity.label)), cells)
         },
     );
-    let tipping = rows.iter().find_map(|row| {
-        let causes = &trials.robustness(*row, SIDES)?.depends_on;
-        Some(format!("{}: {}", row.label(), causes.iter().find_map(|cause| cause.text.as_ref())?))
+    let tipping = findings.iter().find_map(|finding| {
+        let causes = &finding.robustness.as_ref()?.depends_on;
+        Some(format!(
+            "{}: {}",
+            capital(&finding.quantity.label),
+            causes.iter().find_map(|cause| cause.text.as_ref())?
+        ))
     });
     let unused = (draft.ranges != baseline.ranges)
         .then_some("The [ranges] of the baseline apply; pin the draft to use its own");
@@ -49,7 +50,7 @@ pub(crate) fn panel(trials: &Trials, [baseline, draft]: [&Scenario; 2]) -> Value
         "question": question,
         "cells": cells,
         "tipping_point": tipping,
-        "find_out_first": trials.first_question(SIDES, &rows).map(|first| first.describe()),
+        "find_out_first": findings.first_question().and_then(|first| first.describe()),
         "warning": warning.or(unused),
     })
 }

@@ -7,7 +7,7 @@ use std::fs;
 /// Runs a scenario, and returns its summary after checking that it fits.
 fn summary(place: &Place, args: &[&str]) -> String {
     let text = place.printed(&[&["run", "--force", "--out", "out"], args].concat());
-    assert!(text.lines().count() < 45, "{args:?} prints {} lines:\n{text}", text.lines().count());
+    assert!(text.lines().count() < 40, "{args:?} prints {} lines:\n{text}", text.lines().count());
     text
 }
 
@@ -16,14 +16,12 @@ fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order(
     let place = Place::new();
     let text = summary(&place, &["small.toml"]);
     let parts = [
-        "of the formal power over spending",
-        "With nobody dishonest: ",
-        "Under attack: without `review`, ",
-        "can stop alone",
-        "Formal power is about spending.",
-        "How much gets done?",
-        "Unit of value: ",
-        "What does the attack cost?",
+        "of the say over spending",
+        "one member can stop",
+        "What gets done?",
+        "What changes with ‘review’?",
+        "If three of the core team overcharge",
+        "Without ‘review’, ",
         "Plots: out/plots",
     ];
     let places =
@@ -53,8 +51,13 @@ fn the_effect_with_nobody_dishonest_is_that_of_an_honest_run() {
     let expected = differences("without.csv");
     assert!(found.len() > 5 && found.iter().all(|row| expected.contains(row)), "{found:#?}");
     assert!(!found.iter().all(|row| under_attack.contains(row)));
-    assert!(!place.path("out/without_honest.csv").exists() && attacked.contains("Tables: out\n"));
+    assert!(
+        !place.path("out/without_honest.csv").exists()
+            && attacked.contains("Tables: out (with the attack)\n")
+    );
     assert!(!honest.contains("attack"), "{honest}");
+    let levels = |text: &str| Vec::from_iter(text.split("\n\n").take(5)).join("\n");
+    assert_eq!(levels(&attacked), levels(&honest));
 }
 
 #[test]

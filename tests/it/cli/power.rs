@@ -281,161 +281,161 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
         &place,
         &["every_rule.toml"],
         &expect![[r#"
-        Formal power has no value: no request for money could pass in any run.
-        every_rule
-        Who could turn what?
+            Nobody has a say: no request for money could pass in any run.
+            every_rule
+            Who could turn what?
 
-        BALANCE OF POWER
-        Means of 200 runs, seed 1.
-          group (members)  money given  formal power  can stop alone  decisions swung  reserves short
-          funders (3)      -            -             -               72 %             -
-          workers (2)      -            -             -               99 %             -
-          makers team (3)  -            -             -               100 %            -
-        Formal power: share of say in getting a request paid. Can stop alone: share of the money that one
-        member can block. Decisions swung: those that would have gone differently without the group.
-        Reserves short within the horizon (180 days): the share of the spending planned for those days that
-        would be unfunded if the group's largest funder left.
+            BALANCE OF POWER
+            Means of 200 runs, seed 1.
+              group (members)  money given  say  one member can stop  decisions swung  reserves short
+              funders (3)      -            -    -                    72 %             -
+              workers (2)      -            -    -                    99 %             -
+              makers team (3)  -            -    -                    100 %            -
+            Say: formal power, the share of cases in which a group turns the outcome of getting a request paid.
+            One member can stop: a share of the money. Decisions swung: those that would have gone differently
+            without the group. Reserves short within the horizon (180 days): the share of the spending planned
+            for those days that would be unfunded if the group's largest funder left.
 
-        Below, members and weights are taken from the start of replicate 0, seed 1.
+            Below, members and weights are taken from the start of replicate 0, seed 1.
 
-        POWER ACROSS ALL STAGES
-        A coalition can carry a proposal if the proposal passes even when all other members vote against it
-        and their objections are upheld. A coalition can stop a proposal if all other members together
-        cannot carry it. A member with several seats uses them all in the same way. Not considered: staying
-        away to break a quorum, who may submit proposals, who speaks first, and whether the money is
-        available.
+            POWER ACROSS ALL STAGES
+            A coalition can carry a proposal if the proposal passes even when all other members vote against it
+            and their objections are upheld. A coalition can stop a proposal if all other members together
+            cannot carry it. A member with several seats uses them all in the same way. Not considered: staying
+            away to break a quorum, who may submit proposals, who speaks first, and whether the money is
+            available.
 
-        operational, from makers: stages own, board, chair, veto, houses, vote and never
-        Not even all together can carry it.
+            operational, from makers: stages own, board, chair, veto, houses, vote and never
+            Not even all together can carry it.
 
-        STAGE BY STAGE
-        Each stage on its own, assuming that every member votes for or against.
+            STAGE BY STAGE
+            Each stage on its own, assuming that every member votes for or against.
 
-        operational / own: consent by makers
-        stopped by 1 or more of 3 seats
+            operational / own: consent by makers
+            stopped by 1 or more of 3 seats
 
-        seat               weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
-        makers, each of 3  1       0.3333  1       0.2500    0.3333   0.3333   1.0000   0.1429    0.3333         0.3333  0.3333
+            seat               weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
+            makers, each of 3  1       0.3333  1       0.2500    0.3333   0.3333   1.0000   0.1429    0.3333         0.3333  0.3333
 
-        power to act    0.1250  share of coalitions that carry (Coleman)
-        nakamoto_pass   3       fewest seats that can carry a proposal
-        nakamoto_block  1       fewest seats that can stop every proposal
-        Gini            0       of weight
-        HHI             0.3333  of weight
-        Theil           0       of weight
-        dummies         none
-        blockers        makers 1, makers 2, makers 3
-        method          exact, over all 8 coalitions
+            power to act    0.1250  share of coalitions that carry (Coleman)
+            nakamoto_pass   3       fewest seats that can carry a proposal
+            nakamoto_block  1       fewest seats that can stop every proposal
+            Gini            0       of weight
+            HHI             0.3333  of weight
+            Theil           0       of weight
+            dummies         none
+            blockers        makers 1, makers 2, makers 3
+            method          exact, over all 8 coalitions
 
-        operational / board: council by board
-        carried by 2 or more of 2 seats
+            operational / board: council by board
+            carried by 2 or more of 2 seats
 
-        seat                weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
-        workers, each of 2  1       0.5000  1       0.5000    0.5000   0.5000   1.0000   0.3333    0.5000         0.5000  0.5000
+            seat                weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
+            workers, each of 2  1       0.5000  1       0.5000    0.5000   0.5000   1.0000   0.3333    0.5000         0.5000  0.5000
 
-        power to act    0.2500  share of coalitions that carry (Coleman)
-        nakamoto_pass   2       fewest seats that can carry a proposal
-        nakamoto_block  1       fewest seats that can stop every proposal
-        Gini            0       of weight
-        HHI             0.5000  of weight
-        Theil           0       of weight
-        dummies         none
-        blockers        workers 1, workers 2
-        method          exact, over all 4 coalitions
+            power to act    0.2500  share of coalitions that carry (Coleman)
+            nakamoto_pass   2       fewest seats that can carry a proposal
+            nakamoto_block  1       fewest seats that can stop every proposal
+            Gini            0       of weight
+            HHI             0.5000  of weight
+            Theil           0       of weight
+            dummies         none
+            blockers        workers 1, workers 2
+            method          exact, over all 4 coalitions
 
-        operational / chair: executive by assembly
-        carried by 1 or more of 1 votes
+            operational / chair: executive by assembly
+            carried by 1 or more of 1 votes
 
-        seat                weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
-        Ada                 1       1.0000  16      1.0000    1.0000   1.0000   1.0000   1.0000    1.0000         1.0000  1.0000
-        Bo                  0       0       0       0         0        0        0        0         0              0       0
-        Cy                  0       0       0       0         0        0        0        0         0              0       0
-        workers, each of 2  0       0       0       0         0        0        0        0         0              0       0
+            seat                weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
+            Ada                 1       1.0000  16      1.0000    1.0000   1.0000   1.0000   1.0000    1.0000         1.0000  1.0000
+            Bo                  0       0       0       0         0        0        0        0         0              0       0
+            Cy                  0       0       0       0         0        0        0        0         0              0       0
+            workers, each of 2  0       0       0       0         0        0        0        0         0              0       0
 
-        group    seats  share   Banzhaf  Shapley
-        funders  3      1.0000  1.0000   1.0000
-        workers  2      0       0        0
+            group    seats  share   Banzhaf  Shapley
+            funders  3      1.0000  1.0000   1.0000
+            workers  2      0       0        0
 
-        power to act    0.5000  share of coalitions that carry (Coleman)
-        nakamoto_pass   1       fewest seats that can carry a proposal
-        nakamoto_block  1       fewest seats that can stop every proposal
-        Gini            0.8000  of weight
-        HHI             1.0000  of weight
-        Theil           1.6094  of weight
-        dummies         Bo, Cy, workers 1, workers 2
-        blockers        Ada
-        method          exact, over all 32 coalitions
+            power to act    0.5000  share of coalitions that carry (Coleman)
+            nakamoto_pass   1       fewest seats that can carry a proposal
+            nakamoto_block  1       fewest seats that can stop every proposal
+            Gini            0.8000  of weight
+            HHI             1.0000  of weight
+            Theil           1.6094  of weight
+            dummies         Bo, Cy, workers 1, workers 2
+            blockers        Ada
+            method          exact, over all 32 coalitions
 
-        operational / veto: optimistic by holders
-        stopped by 3.833334 or more of 11.5 votes; every objection stands, whatever its ground
+            operational / veto: optimistic by holders
+            stopped by 3.833334 or more of 11.5 votes; every objection stands, whatever its ground
 
-        seat  weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
-        Ada   5       0.4348  2       0.5000    0.5000   0.5000   1.0000   0.3333    0.5000         0.5000  0.5000
-        Bo    4       0.3478  2       0.5000    0.5000   0.5000   1.0000   0.3333    0.5000         0.5000  0.5000
-        Cy    2.5     0.2174  0       0         0        0        0        0         0              0       0
+            seat  weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
+            Ada   5       0.4348  2       0.5000    0.5000   0.5000   1.0000   0.3333    0.5000         0.5000  0.5000
+            Bo    4       0.3478  2       0.5000    0.5000   0.5000   1.0000   0.3333    0.5000         0.5000  0.5000
+            Cy    2.5     0.2174  0       0         0        0        0        0         0              0       0
 
-        power to act    0.2500  share of coalitions that carry (Coleman)
-        nakamoto_pass   2       fewest seats that can carry a proposal
-        nakamoto_block  1       fewest seats that can stop every proposal
-        Gini            0.1449  of weight
-        HHI             0.3573  of weight
-        Theil           0.0374  of weight
-        dummies         Cy
-        blockers        Ada, Bo
-        method          exact, over all 8 coalitions
+            power to act    0.2500  share of coalitions that carry (Coleman)
+            nakamoto_pass   2       fewest seats that can carry a proposal
+            nakamoto_block  1       fewest seats that can stop every proposal
+            Gini            0.1449  of weight
+            HHI             0.3573  of weight
+            Theil           0.0374  of weight
+            dummies         Cy
+            blockers        Ada, Bo
+            method          exact, over all 8 coalitions
 
-        operational / houses: optimistic by assembly
-        stopped by enough groups, each by its own weight; every objection stands, whatever its ground; any tier of groups is enough
+            operational / houses: optimistic by assembly
+            stopped by enough groups, each by its own weight; every objection stands, whatever its ground; any tier of groups is enough
 
-        seat                weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
-        Ada                 1       0.2000  6       0.3750    0.2308   0.2333   0.3000   0.5000    0.2222         0.2222  0.2121
-        Bo                  1       0.2000  6       0.3750    0.2308   0.2333   0.3000   0.5000    0.2222         0.2222  0.2121
-        Cy                  1       0.2000  6       0.3750    0.2308   0.2333   0.3000   0.5000    0.2222         0.2222  0.2121
-        workers, each of 2  1       0.2000  4       0.2500    0.1538   0.1500   0.2000   0.3333    0.1667         0.1667  0.1818
+            seat                weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
+            Ada                 1       0.2000  6       0.3750    0.2308   0.2333   0.3000   0.5000    0.2222         0.2222  0.2121
+            Bo                  1       0.2000  6       0.3750    0.2308   0.2333   0.3000   0.5000    0.2222         0.2222  0.2121
+            Cy                  1       0.2000  6       0.3750    0.2308   0.2333   0.3000   0.5000    0.2222         0.2222  0.2121
+            workers, each of 2  1       0.2000  4       0.2500    0.1538   0.1500   0.2000   0.3333    0.1667         0.1667  0.1818
 
-        group    seats  share   Banzhaf  Shapley
-        funders  3      0.6000  0.6923   0.7000
-        workers  2      0.4000  0.3077   0.3000
+            group    seats  share   Banzhaf  Shapley
+            funders  3      0.6000  0.6923   0.7000
+            workers  2      0.4000  0.3077   0.3000
 
-        power to act    0.6250  share of coalitions that carry (Coleman)
-        nakamoto_pass   2       fewest seats that can carry a proposal
-        nakamoto_block  3       fewest seats that can stop every proposal
-        Gini            0       of weight
-        HHI             0.2000  of weight
-        Theil           0       of weight
-        dummies         none
-        blockers        none
-        method          exact, over all 32 coalitions
+            power to act    0.6250  share of coalitions that carry (Coleman)
+            nakamoto_pass   2       fewest seats that can carry a proposal
+            nakamoto_block  3       fewest seats that can stop every proposal
+            Gini            0       of weight
+            HHI             0.2000  of weight
+            Theil           0       of weight
+            dummies         none
+            blockers        none
+            method          exact, over all 32 coalitions
 
-        operational / vote: vote by assembly
-        carried by 5.625001 or more of 11.25 votes; everybody votes, so that its quorum is no hurdle; weights are capped
+            operational / vote: vote by assembly
+            carried by 5.625001 or more of 11.25 votes; everybody votes, so that its quorum is no hurdle; weights are capped
 
-        seat                weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
-        Ada                 3.375   0.3000  8       0.5000    0.3333   0.3333   0.5000   0.5000    0.3333         0.3333  0.3333
-        Bo                  3.375   0.3000  8       0.5000    0.3333   0.3333   0.5000   0.5000    0.3333         0.3333  0.3333
-        Cy                  2.5     0.2222  8       0.5000    0.3333   0.3333   0.5000   0.5000    0.3333         0.3333  0.3333
-        workers, each of 2  1       0.0889  0       0         0        0        0        0         0              0       0
+            seat                weight  share   swings  absolute  Banzhaf  Shapley  prevent  initiate  Deegan-Packel  Holler  Johnston
+            Ada                 3.375   0.3000  8       0.5000    0.3333   0.3333   0.5000   0.5000    0.3333         0.3333  0.3333
+            Bo                  3.375   0.3000  8       0.5000    0.3333   0.3333   0.5000   0.5000    0.3333         0.3333  0.3333
+            Cy                  2.5     0.2222  8       0.5000    0.3333   0.3333   0.5000   0.5000    0.3333         0.3333  0.3333
+            workers, each of 2  1       0.0889  0       0         0        0        0        0         0              0       0
 
-        group    seats  share   Banzhaf  Shapley
-        funders  3      0.8222  1.0000   1.0000
-        workers  2      0.1778  0        0
+            group    seats  share   Banzhaf  Shapley
+            funders  3      0.8222  1.0000   1.0000
+            workers  2      0.1778  0        0
 
-        power to act    0.5000  share of coalitions that carry (Coleman)
-        nakamoto_pass   2       fewest seats that can carry a proposal
-        nakamoto_block  2       fewest seats that can stop every proposal
-        Gini            0.2533  of weight
-        HHI             0.2452  of weight
-        Theil           0.1225  of weight
-        dummies         workers 1, workers 2
-        blockers        none
-        method          exact, over all 32 coalitions
+            power to act    0.5000  share of coalitions that carry (Coleman)
+            nakamoto_pass   2       fewest seats that can carry a proposal
+            nakamoto_block  2       fewest seats that can stop every proposal
+            Gini            0.2533  of weight
+            HHI             0.2452  of weight
+            Theil           0.1225  of weight
+            dummies         workers 1, workers 2
+            blockers        none
+            method          exact, over all 32 coalitions
 
-        operational / never: vote by board
-        no power indices: not even all seats together carry anything
+            operational / never: vote by board
+            no power indices: not even all seats together carry anything
 
-        operational / wait: timelock
-        no power indices: time alone decides
-    "#]],
+            operational / wait: timelock
+            no power indices: time alone decides
+        "#]],
     );
 }
 

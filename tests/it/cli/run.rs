@@ -29,8 +29,8 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
     assert_eq!((code(&done), stderr(&done).as_str()), (0, "results: output/small\n"));
     let text = stdout(&done);
     for part in [
-        "24 runs of 90 days, seed 7.",
-        "Who holds power?",
+        "24 runs of three months",
+        "Who has the say?",
         "To reproduce: folkmoot run small.toml --seed 7 --replicates 24",
     ] {
         assert!(text.contains(part), "`{part}` in\n{text}");
@@ -44,7 +44,7 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
         "summary.csv",
         "without.csv",
     ];
-    expected.push("without_honest.csv");
+    expected.extend(["without_attack.csv", "without_honest.csv"]);
     if cfg!(feature = "plots") {
         let pictures = [
             "plots/delay_and_errors.png",
@@ -379,7 +379,7 @@ fn a_full_disk_loses_no_whole_row_and_leaves_no_half_file() {
     let output = with_little_room(&place, 100);
     expect![[r#"
         error: could not write: File too large (os error 27)
-          --> full/runs.partial
+          --> full/columns.csv
         hint: no file is half-written; check disk space and permissions, then repeat the command (with `--resume`, if it has that option)
     "#]]
     .assert_eq(&stderr(&output));
@@ -562,7 +562,7 @@ fn a_reader_that_goes_away_is_no_error() {
 #[test]
 fn one_run_is_enough_for_a_folder() {
     let place = Place::new();
-    let output = place.folkmoot(&["run", "small.toml", "--replicates", "1"]);
+    let output = place.folkmoot(&["run", "small.toml", "--replicates", "1", "--all"]);
     assert_eq!(code(&output), 0, "{}", stderr(&output));
     assert!(
         stdout(&output).contains("1 run of 90 days") && stdout(&output).contains("(one run)"),

@@ -185,7 +185,7 @@ fn the_wait_is_reported_for_the_kind_that_the_rule_belongs_to() {
     let summary =
         stdout(&place.folkmoot(&["run", "two.toml", "--replicates", "8"])).replace('\n', " ");
     assert!(
-        summary.contains("With `pause`, a decision on `grants` takes 2 days longer."),
+        summary.contains("The wait for decisions on grants rises from 9 days to 11."),
         "{summary}"
     );
     let sets = [board(rule, other), board("timelock = { delay = \"9 days\" }", other)]

@@ -411,8 +411,8 @@ fn a_run_does_not_look_safe_because_nothing_is_paid() {
     let done = place.folkmoot(&["run", "club.toml", "--replicates", "1"]);
     let said = stderr(&done) + &stdout(&done);
     assert!(
-        said.contains("100 % of accepted proposals, good or harmful, were not carried out")
-            && said.contains("made no dishonest proposal"),
+        said.contains("100 % of approved requests are not carried out")
+            && said.contains("No dishonest request is made"),
         "{said}"
     );
 }

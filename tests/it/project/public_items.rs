@@ -114,7 +114,7 @@ fn no_public_item_is_added_by_accident() {
         study 1895
         records 199
         validate 59
-        folkmoot 429
+        folkmoot 430
     "#]]
     .assert_eq(&lines.concat());
 }

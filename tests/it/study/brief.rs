@@ -91,23 +91,29 @@ fn the_recommendation_follows_the_priority_and_the_page_names_the_order_that_cha
     let (said, _) = written(&[&PATRON, &QUICK]);
     assert!(
         said.starts_with(
-            "Choose ‘Equal votes’ over ‘Patron’: it shares power over spending more evenly"
+            "Choose ‘Equal votes’ over ‘Patron’, under which the say of the top member rises"
         ),
         "{said}"
     );
-    assert!(said.contains("But it ") && said.contains(" later"), "{said}");
-    assert!(said.contains("Our priorities, in order: power, delivery, safety, speed."), "{said}");
+    assert!(
+        said.contains("What that gives up: with ‘Patron’, ") && said.contains("decision falls"),
+        "{said}"
+    );
+    assert!(said.contains("The priorities, in order: power, delivery, safety, speed."), "{said}");
     assert!(said.contains("speed comes first, choose ‘Patron’."), "{said}");
     let (said, page) = written(&[&PATRON, &QUICK, &["--priority", "speed"]]);
-    assert!(said.starts_with("Choose ‘Patron’ over ‘Equal votes’: it decides "), "{said}");
     assert!(
-        said.contains("But it shares power over spending less evenly")
+        said.starts_with("Choose ‘Patron’ over ‘Equal votes’: the wait for a decision falls"),
+        "{said}"
+    );
+    assert!(
+        said.contains("The price: the say of the top member rises")
             && said.contains("the patron can stop most spending"),
         "{said}"
     );
-    assert!(said.contains("Our priorities, in order: speed, power, delivery, safety."), "{said}");
+    assert!(said.contains("The priorities, in order: speed, power, delivery, safety."), "{said}");
     assert!(
-        between(&page, "id=\"slide\"", "</table>").contains("Typical wait"),
+        between(&page, "id=\"slide\"", "</table>").contains("Wait for a decision"),
         "the slide shows what its title claims"
     );
 }
@@ -119,7 +125,7 @@ fn other_assumptions_are_judged_by_the_same_priority_and_a_lead_that_they_remove
     let winners: Vec<_> = steps.map(|step| (&step["best"], text(&step["decided_by"]))).collect();
     assert!(
         winners.len() > 20
-            && winners.iter().all(|(best, row)| **best == 1 && row.starts_with("delay_")),
+            && winners.iter().all(|(best, row)| **best == 1 && *row == "wait_by_money_days"),
         "{winners:?}"
     );
     assert_eq!(json["sensitivity"]["reversals"], json!([]));
@@ -130,7 +136,7 @@ fn other_assumptions_are_judged_by_the_same_priority_and_a_lead_that_they_remove
         (&json!("may_vanish"), &json!(false))
     );
     let sure = text(&json["page"]["sure"]);
-    assert!(sure.contains("‘Patron’ is the choice in 64 of 64 plausible sets"), "{sure}");
+    assert!(sure.contains("the choice is ‘Patron’ in 64 and"), "{sure}");
 }
 
 #[test]
@@ -214,19 +220,19 @@ fn a_significant_difference_that_is_too_small_to_count_gets_no_tick() {
             items(&row(id)["values"]).iter().map(|it| (text(&it["text"]), it["tick"] == true)),
         )
     };
-    assert_eq!(cells("delay_median_days"), [("14 days", true), ("17 days", false)]);
+    assert_eq!(cells("wait_by_money_days"), [("13 days", true), ("16 days", false)]);
     assert_eq!(
         cells("delay_p90_days"),
         [("14 days", false), ("17 days", false)],
         "long waits count from a week"
     );
-    assert!(!between(&page, "Long wait", "</tr>").contains(TICK));
+    assert!(!page.contains("Long wait"));
 }
 
 #[test]
 fn rules_that_are_the_same_make_no_difference_and_get_no_tick() {
     let (said, page) = written(&[&TWIN, &QUICK]);
-    assert!(said.starts_with("These rules make no difference here\n"), "{said}");
+    assert!(said.starts_with("These rules make hardly any difference here\n"), "{said}");
     assert!(!page.contains(TICK));
 }
 
@@ -237,14 +243,13 @@ fn an_attack_is_presented_as_a_test_and_honest_removes_every_word_of_it() {
         format!(r#"adversary={{ insiders = {{ group = "members", seats = 2 }}, plan = {plan} }}"#);
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack]]);
     assert!(
-        page.contains(
-            "we suppose that two of the members are dishonest and overcharge every month"
-        ) && between(&page, "Money lost", "</th>").contains("in the attack test")
+        page.contains("if two of the members were dishonest and overcharged every month")
+            && between(&page, "Money lost", "</th>").contains("in the attack test")
     );
-    assert!(between(&page, "<h1>", "</h1>").contains("shares power"));
+    assert!(between(&page, "<h1>", "</h1>").contains("the say of the top member"));
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack, "--honest"]]);
     let page = between(&page, "<main>", "<footer");
-    assert!(page.contains("nobody is dishonest") && page.contains("Funders who leave"));
+    assert!(page.contains("nobody is dishonest"));
     assert_eq!(
         ["attack", "steal", "stole", "theft", "Money lost"]
             .into_iter()
@@ -274,10 +279,7 @@ fn an_unknown_or_repeated_priority_is_refused_with_a_hint() {
 #[test]
 fn a_few_trials_are_too_few_to_tell() {
     let (said, page) = written(&[&PATRON, &["--quick", "--replicates", "19"]]);
-    assert!(
-        said.contains("too close to call") && said.contains("too few") && !page.contains(TICK),
-        "{said}"
-    );
+    assert!(said.starts_with("Too few runs to tell") && !page.contains(TICK), "{said}");
 }
 
 #[test]
@@ -311,11 +313,13 @@ fn the_flagship_names_the_funders_and_agrees_with_compare() {
         .map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));
     let json =
         |verb: &str, args: &[&str]| place.json(&[&[verb, &files[0], &files[1]], args].concat());
-    let (brief, compared) =
-        (json("brief", &["--quick", "--replicates", "4"]), json("compare", &["--replicates", "4"]));
+    let (brief, compared) = (
+        json("brief", &["--quick", "--replicates", "4"]),
+        json("compare", &["--honest", "--replicates", "4"]),
+    );
     let mean =
         |id: &str, side: &str| compared["pairs"][0]["metrics"][id][side].as_f64().expect("a mean");
-    for id in ["delay_median_days", "delay_p90_days", "team_autonomy_share"] {
+    for id in ["wait_by_money_days", "delay_p90_days", "team_autonomy_share"] {
         let row = items(&brief["rows"]).iter().find(|row| row["id"] == id).expect("a row");
         for (value, side) in items(&row["values"]).iter().zip(["a", "b"]) {
             assert!(
@@ -324,10 +328,7 @@ fn the_flagship_names_the_funders_and_agrees_with_compare() {
             );
         }
     }
-    assert!(
-        mean("team_autonomy_share", "b") < mean("local_share", "b") - 0.05,
-        "dishonest requests are no autonomy"
-    );
+
     let page = brief["page"].to_string();
     for words in ["Community", "Three other teams"] {
         assert!(page.contains(words), "{words}");
@@ -337,11 +338,8 @@ fn the_flagship_names_the_funders_and_agrees_with_compare() {
 #[test]
 fn rules_that_differ_are_never_told_as_the_same() {
     let cases = [
-        (
-            "on_lapse={ revise = { at_most = 1, takes = \"1 day\" } }",
-            "if too few vote, it goes back to be changed",
-        ),
-        ("vote.rounding=\"floor\"", "The same, but rounding: floor."),
+        ("on_lapse={ revise = { at_most = 1, takes = \"1 day\" } }", "revise"),
+        ("vote.rounding=\"floor\"", "rounded down"),
     ];
     for (edit, told) in cases {
         let with = format!("Other:decisions.operational.route.vote.{edit}");

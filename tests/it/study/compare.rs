@@ -195,13 +195,20 @@ fn a_comparison_reads_in_plain_words() {
         metrics,
     ]);
     expect![[r#"
-        Under both rule sets the money runs out in month 20 to 22 of 24 (65 % to 70 % of runs with an
-        attack).
+        From ‘Partners can object’ to ‘Day’
 
-        Compared with partnership, day differs significantly in 1 chosen metric: long wait, 1.47 days
-        shorter (better).
+        It makes hardly any difference if three of the core team overcharge. Every difference is too small
+        to count.
 
-        No verdicts: other assumptions were not checked; that takes 100 replicates.
+                                            from     to
+        If three of the core team overcharge
+          long wait                         13 days  12 days  about the same
+          bad or dishonest requests passed  50 %     51 %     about the same
+          captured                          100 %    100 %    the same
+          Under both rule sets the money runs out in month 20 to 22 of 24 (65 % to 70 % of runs).
+
+        20 runs of two years each; not a forecast. Other assumptions were not tried: that takes 100
+        replicates.
 
         A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
         B  day: folkmoot run scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicates 20
@@ -211,15 +218,15 @@ fn a_comparison_reads_in_plain_words() {
 
         B - A: what changes from partnership to day
 
-        metric             A              B              difference              runs  pairing  p        best
-        harm_passed_share  50.1 %         50.3 %         +0.21 (-3.72 to +4.14)  20    x5.43    1.000    A 50 %, B 50 %
-        delay_p90_days     12.6 days      11.1 days      -1.47 (-2.17 to -0.77)  20    x5.23    < 0.001  A 13 %, B 88 %
-        captured           100 % of runs  100 % of runs  0.0 (-16.1 to +16.1)    20             1.000    A 50 %, B 50 %
+        metric             A              B              difference              runs  pairing  p      best
+        harm_passed_share  49.6 %         51.2 %         +1.53 (-2.23 to +5.29)  20    x5.81    0.810  A 55 %, B 45 %
+        delay_p90_days     13.1 days      11.8 days      -1.35 (-2.31 to -0.38)  20    x3.47    0.026  A 20 %, B 80 %
+        captured           100 % of runs  100 % of runs  0.0 (-16.1 to +16.1)    20             1.000  A 50 %, B 50 %
 
-        2717 proposals were submitted in A, 2705 in B, 2673 of them in both.
-        The outcome changed for 147 of these proposals, over all runs.
+        2723 proposals were submitted in A, 2697 in B, 2671 of them in both.
+        The outcome changed for 143 of these proposals, over all runs.
 
-          77 carried out in A, rejected in B (35 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
+          73 carried out in A, rejected in B (31 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
           playbooks-43 of replicate 0:
             A: day 720: stage core ends the same day: two of two took part, nobody objected; it has consent.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-43
@@ -233,7 +240,7 @@ fn a_comparison_reads_in_plain_words() {
             B: day 664: stage core ends after 6 days: one of one took part, nobody objected; it has consent.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal playbooks-39
 
-          18 rejected in A, carried out in B (16 of them harmful). In A, stage review: it is blocked; in B, stage review: it passes.
+          18 rejected in A, carried out in B (17 of them harmful). In A, stage review: it is blocked; in B, stage review: it passes.
           adversary-3 of replicate 0:
             A: day 68: stage review ends after 5 days: six of six read it, three objections upheld; it is blocked.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-3
@@ -264,53 +271,42 @@ fn a_comparison_reads_in_plain_words() {
     "#]].assert_eq(&told);
 }
 
-/// Runs a comparison, and returns its verdict on one line and the metric ids of its table.
+/// Runs a comparison, and returns its answer on one line and the metric ids of its table.
 fn verdict_and_rows(options: &[&str]) -> (String, Vec<String>) {
     let text = printed(&[&["compare", PARTNERSHIP, "--replicates", "20"], options].concat());
-    let verdict = text
-        .split("\n\n")
-        .find(|part| !part.starts_with("Under "))
-        .expect("there is a verdict")
-        .replace('\n', " ");
+    let verdict = text.split("\n\n").nth(1).expect("there is an answer").replace('\n', " ");
     // Only the lines of the table have columns that are two spaces apart.
     let table = text.lines().skip_while(|line| !line.starts_with("metric ")).skip(1);
     (verdict, table.map_while(|line| Some(line.split_once("  ")?.0.to_owned())).collect())
 }
 
 #[test]
-fn the_text_starts_with_a_verdict_and_shows_ten_rows_unless_asked_for_all() {
+fn the_answer_is_about_honest_runs_and_the_table_of_metrics_comes_on_request() {
     let board = "scenarios/board_approval.toml";
-    let (honest, _) = verdict_and_rows(&[board, "--honest"]);
-    let wait = honest.split("; ").find(|part| part.starts_with("typical wait for a decision"));
-    assert!(wait.is_some_and(|wait| wait.contains(" days longer (worse)")), "{honest}");
-    let (verdict, rows) = verdict_and_rows(&[board]);
+    let ((honest, _), (answer, rows)) =
+        (verdict_and_rows(&[board, "--honest"]), verdict_and_rows(&[board]));
+    let clause = honest
+        .split(", and ")
+        .nth(1)
+        .and_then(|rest| rest.split(". ").next())
+        .expect("it has two findings");
     assert!(
-        verdict.starts_with("Compared with partnership, board_approval differs significantly in "),
-        "{verdict}"
+        clause.starts_with("the wait for a decision rises from ") && answer.contains(clause),
+        "{honest}\n{answer}"
     );
     assert!(
-        verdict.contains(": top member’s power over spending, ")
-            && verdict.contains("; share of all money lost for good,  "),
-        "{verdict}"
+        answer.ends_with(" if three of the core team overcharge.") && rows.is_empty(),
+        "{answer}"
     );
-    assert!(rows.len() == 10 && rows.iter().any(|id| id == "net_loss_share"), "{rows:?}");
-
-    let (same_verdict, all) = verdict_and_rows(&[board, "--all"]);
-    assert_eq!(same_verdict, verdict);
-    assert!(all.len() > 50 && rows.iter().all(|id| all.contains(id)), "{all:?}");
-
-    let (verdict, chosen) = verdict_and_rows(&[board, "--metrics", &all[..12].join(",")]);
-    assert!(verdict.contains(" chosen metrics"), "{verdict}");
-    assert_eq!(chosen, all[..12]);
+    let (_, all) = verdict_and_rows(&[board, "--all"]);
+    assert!(all.len() > 50, "{all:?}");
+    assert_eq!(verdict_and_rows(&[board, "--metrics", &all[..12].join(",")]).1, all[..12]);
 }
 
 #[test]
 fn equal_rule_sets_have_no_significant_difference_and_chosen_metrics_are_still_shown() {
     let (verdict, rows) = verdict_and_rows(&["--with", "copy:people.core.count=4"]);
-    assert_eq!(
-        verdict,
-        "No headline metric differs significantly between partnership and copy in 20 runs."
-    );
+    assert!(verdict.starts_with("None of these results changes"), "{verdict}");
     assert!(rows.is_empty(), "{rows:?}");
     assert_eq!(
         verdict_and_rows(&["--with", "copy:people.core.count=4", "--metrics", "backlog"]).1,
@@ -361,17 +357,13 @@ fn a_folder_holds_tables_and_a_picture() {
     };
     let contrasts = read("contrasts.csv");
     assert!(
-        contrasts.lines().count() == 1 + folkmoot::metrics::all().count() + 4
+        contrasts.lines().count() == 1 + folkmoot::metrics::all().count() + 4 + 9
             && contrasts.contains("partnership,day,harm_passed_share")
     );
     assert!(read("changes.csv").starts_with("a,b,from,to,n,harmful,parted_a,parted_b,"));
     if cfg!(feature = "plots") {
         let svg = read("plots/contrasts_partnership_day.svg");
-        assert!(
-            svg.contains(
-                "<title>From \u{2018}Partners can object\u{2019} to \u{2018}Day\u{2019}: "
-            ) && !svg.contains("NaN")
-        );
+        assert!(svg.contains("From ‘Partners can object’ to ‘Day’") && !svg.contains("NaN"));
     }
     let again = folkmoot(&args);
     assert_eq!(again.status.code(), Some(2));
@@ -513,5 +505,10 @@ fn files_and_versions_stand_in_one_table() {
         "--replicates",
         "3",
     ]);
-    assert!(["partnership", "all_honest", "day"].iter().all(|name| text.contains(name)), "{text}");
+    assert!(
+        ["‘Partners can object’", "‘Everybody is honest’", "‘Day’"]
+            .iter()
+            .all(|name| text.contains(name)),
+        "{text}"
+    );
 }

@@ -109,7 +109,8 @@ fn tables_and_picture_say_the_same_and_are_those_of_the_last_search() {
     if cfg!(feature = "plots") {
         let drawn = read("table/plots/boxes.svg");
         assert!(
-            drawn.contains("<title>Harmful proposals passed &gt; 50%: ") && !drawn.contains("NaN")
+            drawn.contains("<title>Bad or dishonest requests passed &gt; 50%: ")
+                && !drawn.contains("NaN")
         );
     }
     let again = place.folkmoot(&["discover", "table", "--where", "harm_passed_share > 50%"]);

@@ -21,26 +21,24 @@ fn four() -> String {
 #[test]
 fn the_first_lines_say_of_each_metric_which_setting_is_best_and_which_worst() {
     let text = place("replicates = 40", &four()).printed(&["sweep", "what.toml"]);
-    let lines: Vec<&str> = text.lines().collect();
-    for (line, id) in lines.iter().zip(["harm_passed_share", "delay_p90_days"]) {
-        assert!(line.starts_with(&format!("{id} (lower is better): ")), "{text}");
+    let unwrapped = text.replace("\n ", "");
+    let lines = Vec::from_iter(unwrapped.lines());
+    assert_eq!(lines[..2], ["What if?", ""]);
+    for (line, name) in lines[2..].iter().zip(["bad or dishonest requests passed", "long wait"]) {
+        assert!(line.starts_with(&format!("{name} (lower is better): ")), "{text}");
     }
+    assert!(lines[3].contains("window = 24 hours") && lines[3].contains(" is worst, "), "{text}");
     assert!(
-        lines[1].contains("window = 24 hours")
-            && lines[1].contains(" is worst, ")
-            && lines[1].contains(" days ("),
+        lines[4].starts_with("The runs include an attack, in which three of the core"),
         "{text}"
     );
-    assert_eq!((lines[2], lines[3]), ("", "what: What if?"));
 }
 
 #[test]
 fn one_run_of_each_setting_is_told_without_marks_or_intervals() {
     let text = place("replicates = 1", &four()).printed(&["sweep", "what.toml"]);
     assert!(
-        text.lines().next().is_some_and(
-            |line| line.ends_with("One run per setting is too few to test differences.")
-        ),
+        text.replace("\n ", "").contains("One run per setting is too few to test differences."),
         "{text}"
     );
     assert!(!text.contains(['~', '*', '(']), "{text}");
@@ -54,7 +52,7 @@ fn a_sample_shows_ten_rows_and_says_where_the_others_are() {
     let place = place("replicates = 1", &sample).with_plots("all");
     let text = place.printed(&["sweep", "what.toml"]);
     assert!(
-        text.contains("\nand 60 more settings in summary.csv\n") && text.lines().count() < 25,
+        text.contains("\nand 60 more settings in summary.csv\n") && text.lines().count() < 30,
         "{text}"
     );
     let points = place.read("output/what/points.csv");
@@ -76,7 +74,7 @@ fn cases_are_searched_at_the_end_and_drawn() {
     let text = place.printed(&["sweep", "what.toml"]);
     assert!(text.starts_with("harm_passed_share > 60% in "), "{text}");
     assert!(
-        text.contains("\nwhat: What if?\n")
+        text.contains("\nThe runs include an attack")
             && text.ends_with("To reproduce: folkmoot sweep what.toml\n"),
         "{text}"
     );
@@ -93,11 +91,7 @@ fn cases_that_no_run_is_are_said_and_the_sweep_is_whole() {
     assert!(
         stderr(&done).starts_with("warning: expected a condition that some runs meet and others do not, found none of 8 runs\n")
     );
-    assert!(
-        stdout(&done).starts_with("harm_passed_share (lower is better): "),
-        "{}",
-        stdout(&done)
-    );
+    assert!(stdout(&done).contains("requests passed (lower is better): "), "{}", stdout(&done));
 }
 
 #[test]

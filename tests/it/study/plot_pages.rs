@@ -59,7 +59,7 @@ fn the_plot_of_errors_mentions_the_adversary_only_if_there_is_one() {
     for (flag, out, is_mentioned) in [("", "attacked", true), (" --honest", "honest", false)] {
         place.exits(&format!("run small.toml --replicates 2 --out {out}{flag}"), 0);
         let svg = place.read(&format!("{out}/plots/delay_and_errors.svg"));
-        assert_eq!(texts(&svg).join(" ").contains("adversary"), is_mentioned, "{out}");
+        assert_eq!(texts(&svg).join(" ").contains("With an attack"), is_mentioned, "{out}");
     }
 }
 
@@ -97,7 +97,7 @@ fn the_numbers_in_the_power_plot_are_those_of_the_summary() {
     };
     for (heading, prefix) in [
         ("Money given", "money_share_"),
-        ("Formal power", "formal_power_"),
+        ("Say", "formal_power_"),
         ("Decisions swung", "swung_share_"),
     ] {
         // The heading, its note and the three numbers of the axis come before the values.
@@ -111,7 +111,7 @@ fn the_numbers_in_the_power_plot_are_those_of_the_summary() {
     }
     let text = drawn.join(" ");
     assert!(
-        text.contains(&format!("single member holds {} of", means("formal_power_top")[0])),
+        text.contains(&format!("top member has {} of", means("formal_power_top")[0])),
         "{text}"
     );
     assert!(

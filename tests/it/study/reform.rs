@@ -45,7 +45,10 @@ fn a_planted_fault_is_changed_first_and_measured_on_runs_that_did_not_choose_it(
         let (best, text) = (&found["finalists"][0], found["text"].as_str().expect("a sentence"));
         let [path, value] =
             [0, 1].map(|at| best["change"]["edits"][0][at].as_str().expect("an edit"));
-        assert!(path.contains(key) && text.contains("worse on harmful proposals passed"), "{text}");
+        assert!(
+            path.contains(key) && text.contains("worse on bad or dishonest requests passed"),
+            "{text}"
+        );
         let sum = |n: u32| {
             let told = json(&[
                 "compare",
@@ -99,11 +102,7 @@ fn what_is_no_clear_help_is_no_rival_of_the_best() {
         .split(". ")
         .find(|sentence| sentence.contains("may be as good"))
         .unwrap_or_default();
-    assert!(
-        said.starts_with("This applies to the attack in the scenario")
-            && said.contains("thefts included"),
-        "{said}"
-    );
+    assert!(said.starts_with("This applies to the attack in the scenario"), "{said}");
     assert!(
         parts
             .iter()

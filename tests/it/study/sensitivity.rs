@@ -127,7 +127,10 @@ fn an_experiment_is_swept_and_its_effects_are_those_of_its_tables() {
     );
     if cfg!(feature = "plots") {
         let svg = place.read("output/what/plots/sensitivity.svg");
-        assert!(svg.contains("Harmful proposals passed: depends most on ") && !svg.contains("NaN"));
+        assert!(
+            svg.contains("Bad or dishonest requests passed: depends most on ")
+                && !svg.contains("NaN")
+        );
     }
 }
 

@@ -71,7 +71,7 @@ fn the_same_work_has_the_same_value_in_a_comparison_and_in_the_command_of_each_s
             );
         }
     }
-    assert!(place.exits("compare whole.toml halves.toml --replicates 2", 0).contains(UNIT));
+    assert!(place.exits("compare whole.toml halves.toml --replicates 2 --all", 0).contains(UNIT));
 }
 
 #[test]

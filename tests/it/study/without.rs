@@ -23,14 +23,14 @@ fn a_run_states_what_compare_says_of_the_rule() {
     let place = Place::new();
     let done = place.folkmoot(&["run", "small.toml", "--out", "run"]);
     let text = stdout(&done);
-    let answer = text
-        .split("\n\n")
-        .nth(2)
-        .expect("a paragraph after power and throughput")
-        .replace('\n', " ");
+    let lost = row(&place, "run", "drained_share")[1];
+    let told = text
+        .replace("\n ", "")
+        .split("Without ‘review’, ")
+        .nth(1)
+        .and_then(|rest| rest.split(' ').next()?.parse::<f64>().ok());
     assert!(
-        answer.contains("Under attack: without `review`, ")
-            && answer.contains(" % of all money is stolen and not recovered; with it,  "),
+        told.zip(lost).is_some_and(|(told, lost)| (told - 100.0 * lost).abs() <= 0.5),
         "{text}"
     );
     let without = format!("gone:{REVIEW}=none");
@@ -88,8 +88,8 @@ fn a_resolved_scenario_keeps_its_rule() {
 fn where_nobody_attacks_there_is_no_word_of_theft() {
     let place = Place::new();
     let text = stdout(&place.folkmoot(&["run", "small.toml", "--set", "adversary=none"]));
-    assert!(text.contains(" of 100 harmful honest proposals are carried out; with it, "), "{text}");
-    for word in ["What does the attack cost?", "stolen", "captured", "drained_share", "dishonest"] {
+    assert!(text.contains("What changes with ‘review’?"), "{text}");
+    for word in ["attack", "stolen", "captured", "drained_share", "dishonest"] {
         assert!(!text.contains(word), "`{word}` in\n{text}");
     }
 }

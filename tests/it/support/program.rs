@@ -22,6 +22,7 @@ pub fn program() -> &'static Path {
 pub fn command_of(program: &Path) -> Command {
     let mut command = Command::new(program);
     command.env_remove("NO_COLOR").env_remove("COLUMNS").env("FOLKMOOT_BROWSER", "none");
+    command.env("SOURCE_DATE_EPOCH", "1798761600");
     command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
     command
 }

@@ -156,18 +156,16 @@ fn losing_the_main_funder_is_headlined_as_a_loss_and_its_side_effects_earn_no_cr
     assert_eq!(server.post("pin", &json!({})).0, 200);
     let revision = write(&(FOUNDATION.to_owned() + FOUNDATION_LEAVES));
     let frame = server.message("results", |frame| {
-        let is_checked = !frame["headline"][1].as_str().is_none_or(|it| it.starts_with("So far"));
+        let is_checked = !frame["headline"][1].as_str().is_none_or(|it| it.contains("not checked"));
         frame["revision"] == revision && frame["n"].as_u64() >= Some(200) && is_checked
     });
     let [title, lead] = [0, 1].map(|line| frame["headline"][line].as_str().unwrap());
     assert!(title.starts_with("Under the draft the money runs out in month "), "{title}");
     assert!(
-        lead.starts_with("The draft delivers ")
-            && lead.contains("% less value")
-            && !lead.contains("bad ideas"),
+        lead.starts_with("The chance of a standstill ") && lead.ends_with("No gain shows."),
         "{lead}"
     );
-    assert_eq!(frame["presented"][0], "delivered_value_per_month");
+    assert_eq!(frame["presented"][1], "delivered_value_per_month");
     let bad_ideas = frame["rows"]
         .as_array()
         .unwrap()

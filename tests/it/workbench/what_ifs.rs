@@ -194,12 +194,12 @@ fn the_headline_answers_the_question_of_the_what_if() {
     let (setup, mut engine) = (Setup::of(&session).unwrap(), Engine::new(2));
     for (settings, part) in [
         (json!({}), "The core team has "),
-        (json!({ "overcharging": [] }), " is lost to theft and audits, up from "),
+        (json!({ "overcharging": [] }), "the money lost rises from €0 to "),
         (
             json!({ "funder_pays_half": ["lead_funder"] }),
             "If the lead funder pays half, the money runs out in month ",
         ),
-        (json!({ "team_limit": ["6000"] }), "Teams decide "),
+        (json!({ "team_limit": ["6000"] }), "requests that teams decide alone rises"),
     ] {
         let request =
             json!({ "state": { "setup": setup, "settings": settings, "n": 60, "checks": false } });

@@ -1,18 +1,18 @@
 //! The two tables and the plots of `compare --out`.
 
-use super::robustness;
-use super::verdict::{
-    format_difference, is_significant, is_verdict_metric, lead_rank, metric_name,
-};
+use super::robustness::judged;
 use crate::cli::Output;
-use crate::cli::number_format::{difference_suffix, header_row};
-use crate::experiment::compare::{Change, Contrast, Pair, contrasts};
-use crate::experiment::robustness::Verdict;
-use crate::export::{Chart, Effect, Picture, RuleSetSummary};
+use crate::cli::number_format::header_row;
+use crate::experiment::brief::bounds;
+use crate::experiment::compare::{Change, contrasts};
+use crate::experiment::robustness::{SampleSize, Verdict};
+use crate::export::{Chart, Effect, FindingSpread, Picture, RuleSetSummary};
 use crate::folder::{csv_table, stems};
 use crate::report::CompareReport;
+use crate::report::compare_findings::View;
 use crate::story::outcome_word;
-use crate::story::plan_in_words;
+use crate::text::capital;
+use folkmoot_study::experiment::finding::{Finding, attack_notice};
 
 const CONTRASTS: &str = "contrasts.csv";
 const CHANGES_FILE: &str = "changes.csv";
@@ -36,9 +36,10 @@ pub(crate) fn attach_files<'r>(
         stems("contrasts", report.comparison.pairs.iter().map(|pair| report.labels(pair).to_vec()));
     let plots = report.comparison.pairs.iter().zip(stems);
     let output = plots.fold(output, |output, (pair, stem)| {
-        let output = output.picture(&stem, contrast_plot(report, pair, command));
+        let view = report.view(pair.of);
+        let output = output.picture(&stem, contrast_plot(report, &view, command));
         let (stem, verdicts) =
-            (stem.replacen("contrasts", "verdicts", 1), robustness::plot(report, pair, command));
+            (stem.replacen("contrasts", "verdicts", 1), verdict_plot(&view, command));
         verdicts.into_iter().fold(output, |output, picture| output.picture(&stem, picture))
     });
     rule_set_plots(report, command)
@@ -51,114 +52,133 @@ fn rule_set_plots<'t>(
     report: &CompareReport,
     command: &'t str,
 ) -> Vec<(&'static str, Picture<'t>)> {
-    if !(1..=RuleSetSummary::MAX_PER_PLOT).contains(&report.comparison.balances.len()) {
+    let comparison = report.honest.as_ref().unwrap_or(&report.comparison);
+    if !(1..=RuleSetSummary::MAX_PER_PLOT).contains(&comparison.balances.len()) {
         return Vec::new();
     }
-    let variants = report.variants.iter().zip(&report.comparison.summaries);
+    let variants = report.variants.iter().zip(&comparison.summaries);
     let sets = variants.map(|(variant, metrics)| {
         RuleSetSummary::new(&variant.title(), &variant.scenario, metrics.clone())
     });
     let (first, unit) = (&report.variants[0].scenario, report.describe_value_unit());
-    let attack = report.variants.iter().find_map(|variant| plan_in_words(&variant.scenario));
-    let attack = attack.map_or_else(String::new, |(who, _)| format!("With an attack by {who}. "));
+    let scenarios =
+        report.variants.iter().map(|it| &it.scenario).filter(|_| report.honest.is_none());
+    let attack = attack_notice(&Vec::from_iter(scenarios));
     let note = format!(
-        "{attack}Runs of each rule set: {}, seed {}. {unit}",
+        "{attack} Runs of each rule set: {}, seed {}. {unit}",
         report.replicates, first.seed
     );
-    Picture::of_rule_sets(&sets.collect::<Vec<RuleSetSummary>>(), &note, command)
+    let mut plots = Picture::of_rule_sets(&Vec::from_iter(sets), &note, command);
+    if let ([_, _], [_, (_, front)]) = (report.variants, &mut plots[..]) {
+        front.title = front_title(&report.view([0, 1]));
+    }
+    plots
 }
 
-/// The most differences that fit in a plot.
-const MAX_PLOTTED_DIFFERENCES: usize = 30;
-
-/// Quotes two of the plotted headline metrics that differ significantly and hold: the first, and the first
-/// that goes the other way or else the next.
-fn headline_differences(report: &CompareReport, rows: &[(&Contrast, Effect)]) -> String {
-    let is_quotable = |(contrast, effect): &&(&Contrast, Effect)| {
-        let holds =
-            contrast.robustness.as_ref().is_none_or(|found| found.verdict == Verdict::Holds);
-        effect.sure && holds && contrast.no_credit.is_none() && is_verdict_metric(report, contrast)
+/// Words the two findings that the plot of the say against useful work shows, each with its verdict.
+fn front_title(view: &View) -> String {
+    let words = |id| {
+        let finding = view.blocks[0].findings.get(id).filter(|it| it.counts())?;
+        let remark = Some(finding.remark()).filter(|it| !it.is_empty());
+        Some(format!("{} ({})", finding.clause(), remark.as_deref().unwrap_or("as assumed")))
     };
-    let mut quotable: Vec<&(&Contrast, Effect)> = rows.iter().filter(is_quotable).collect();
-    let Some(((_, first), others)) =
-        quotable.split_first_mut().map(|(first, others)| (*first, others))
-    else {
-        let is_checked = report.comparison.coverage.is_some();
-        return if is_checked {
-            "no headline difference holds"
-        } else {
-            "no headline metric differs significantly"
+    match Vec::from_iter(
+        [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT].into_iter().filter_map(words),
+    ) {
+        none if none.is_empty() => {
+            "Neither the say of the top member nor useful work clearly differs".to_owned()
         }
-        .to_owned();
-    };
-    others.sort_by_key(|(_, effect)| effect.better.is_none() || effect.better == first.better);
-    let quote = |(contrast, effect): &&(&Contrast, Effect)| {
-        let difference = effect.words.split(" (").next().unwrap_or_default();
-        format!("{} {difference}{}", effect.name, difference_suffix(report.metric(contrast).unit))
-    };
-    Vec::from_iter(quotable.iter().take(2).map(quote)).join(", ")
+        clauses => format!("With {}, {}", view.names[1], clauses.join(", and ")),
+    }
 }
 
-/// What the picture of a pair is drawn from: the metrics that differ in any run, the headline
-/// metrics first.
-fn contrast_plot<'t>(report: &'t CompareReport, pair: &Pair, command: &'t str) -> Picture<'t> {
-    let [a, b] = pair.of.map(|which| report.variants[which].title());
-    let effect = |contrast: &Contrast| {
-        let metric = report.metric(contrast);
-        let paired = contrast.paired.filter(|paired| paired.p.is_some_and(|p| p < 1.0))?;
-        let interval = paired.interval?;
-        Some(Effect {
-            name: metric_name(report, &metric.id),
-            difference: paired.difference,
-            low: interval.low,
-            high: interval.high,
-            spread: paired.spread(),
-            words: format_difference(report, contrast) + difference_suffix(metric.unit),
-            better: metric
-                .better
-                .more()
-                .filter(|_| contrast.no_credit.is_none())
-                .map(|more| more == (paired.difference > 0.0)),
-            sure: is_significant(contrast),
-        })
+/// The most findings in a plot, besides those under attack.
+const MAX_PLOTTED_FINDINGS: usize = 8;
+
+/// Returns the name of a finding in a plot.
+fn row_name(view: &View, finding: &Finding) -> String {
+    let is_apart = view.blocks.len() > 1 && finding.attack.is_some();
+    capital(&finding.quantity.label) + if is_apart { ", under attack" } else { "" }
+}
+
+/// Says which rows of a plot include an attack.
+fn describe_attack(view: &View) -> String {
+    match view.blocks.last().and_then(|block| block.attack.as_ref()) {
+        None => "Everybody is honest.".to_owned(),
+        Some(attack) if view.blocks.len() > 1 => format!(
+            "Under attack, we suppose that {attack}; in the other rows everybody is honest."
+        ),
+        Some(attack) => format!("We suppose that {attack}."),
+    }
+}
+
+/// Returns the plot of the differences on the first screen, under its answer.
+fn contrast_plot<'t>(report: &CompareReport, view: &View, command: &'t str) -> Picture<'t> {
+    let effect = |finding: &Finding| {
+        let (low, high) = bounds(&finding.paired);
+        Effect {
+            name: row_name(view, finding),
+            difference: finding.paired.difference,
+            low,
+            high,
+            spread: finding.paired.spread(),
+            words: Vec::from_iter(
+                [finding.span(), finding.remark()].into_iter().filter(|it| !it.is_empty()),
+            )
+            .join(", "),
+            better: finding.is_gain().filter(|_| finding.no_credit.is_none() && finding.counts()),
+            sure: finding.counts(),
+        }
     };
-    let mut rows = Vec::from_iter(
-        pair.contrasts.iter().filter_map(|contrast| Some((contrast, effect(contrast)?))),
-    );
-    let size = |effect: &Effect| effect.difference.abs() / effect.spread;
-    let rank =
-        |contrast: &Contrast| (lead_rank(report, contrast), !is_verdict_metric(report, contrast));
-    rows.sort_by(|one, other| {
-        rank(one.0).cmp(&rank(other.0)).then(size(&other.1).total_cmp(&size(&one.1)))
-    });
-    let left_out = rows.len().saturating_sub(MAX_PLOTTED_DIFFERENCES);
-    let left_out = if left_out > 0 {
-        format!(
-            " Headline metrics come first, then the largest differences; {CONTRASTS} has {left_out} more."
-        )
-    } else {
-        String::new()
-    };
-    rows.truncate(MAX_PLOTTED_DIFFERENCES);
-    let title = format!(
-        "From \u{2018}{a}\u{2019} to \u{2018}{b}\u{2019}: {}",
-        headline_differences(report, &rows)
-    );
-    let runs = format!(
-        "{} runs of each under the same dice, seed {}",
-        report.replicates, report.variants[0].scenario.seed
-    );
+    let [from, to] = &view.names;
     let note = format!(
-        "{runs}; {} of {} proposals had another fate.{left_out}",
-        pair.changes.changed, pair.changes.matched
+        "{} {} runs of each, seed {}; {CONTRASTS} has every metric.",
+        describe_attack(view),
+        report.replicates,
+        report.variants[0].scenario.seed
     );
     Picture {
-        title,
-        question: String::new(),
+        title: view.blocks[0].findings.answer(true).title,
+        question: format!("From {from} to {to}"),
         note,
         command,
-        drawn: Chart::Effects(rows.into_iter().map(|(_, effect)| effect).collect()),
+        drawn: Chart::Effects(
+            view.shown(MAX_PLOTTED_FINDINGS).concat().into_iter().map(effect).collect(),
+        ),
     }
+}
+
+/// Returns the plot of those findings across the sets of assumptions; `None` without a check.
+fn verdict_plot<'t>(view: &View, command: &'t str) -> Option<Picture<'t>> {
+    view.blocks[0].findings.iter().next().filter(|it| it.is_checked)?;
+    let findings = judged(&view.shown(MAX_PLOTTED_FINDINGS).concat());
+    let rows = findings.iter().map(|(finding, found)| FindingSpread {
+        name: row_name(view, finding),
+        size: finding.span(),
+        verdict: finding.remark(),
+        counts: found.describe_counts().replace("true in ", ""),
+        stated: finding.paired.difference,
+        differences: found.differences.iter().copied().zip(found.are_leads.clone()).collect(),
+        is_more_better: finding.quantity.is_more_better.filter(|_| finding.no_credit.is_none()),
+    });
+    let n_holding = findings.iter().filter(|(_, found)| found.verdict == Verdict::Holds).count();
+    let outcome = match (n_holding, findings.len()) {
+        (_, 0) => "no difference counts".to_owned(),
+        (1, n) => format!("1 of {n} findings holds"),
+        (n_holding, n) => format!("{n_holding} of {n} findings hold"),
+    };
+    let [from, to] = &view.names;
+    Some(Picture {
+        title: format!("From {from} to {to}: {outcome}"),
+        question: "Which differences survive other plausible assumptions?".to_owned(),
+        note: format!(
+            "{} Each set of assumptions has {} runs of each rule set.",
+            describe_attack(view),
+            SampleSize::USUAL.n_runs
+        ),
+        command,
+        drawn: Chart::Verdicts(rows.collect()),
+    })
 }
 
 const CHANGE_COLUMNS: &str =

@@ -2,18 +2,20 @@
 
 mod export;
 mod robustness;
+mod screen;
 mod text;
-mod verdict;
 
 use super::command_line::{Line, file_name};
 use super::run_options::{self, STOP};
 use super::scenario::EditOptions;
-use super::variant::{self, Files};
+use super::variant::{self, Alternative, Files};
 use super::{EXIT_CODES, Failure, Output, brief, progress, result_folders};
+use crate::error::Error;
 use crate::experiment::compare::{self as experiment, CompareRequest};
 use crate::folder::CHECKPOINT;
 use crate::report::{CompareReport, compared_metrics};
 use crate::scenario::MOST_RUNS;
+use folkmoot_study::experiment::finding::headline_metrics;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -28,11 +30,10 @@ Examples:
   folkmoot compare partnership.toml funder_approval.toml \\
       --metrics harm_passed_share,delay_median_days --out output/comparison
 
-The output says first if the money runs out, or meetings hardly ever reach their quorum. The findings
-on each rule set against the first follow, and the balance of power under each. The table shows ten
-rows: the headline metrics that differ significantly, and the largest other differences relative to
-the variation between runs. --all shows every row, and so does --metrics for the metrics that it
-names. The last line names the assumption to find out first.
+For each rule set against the first, the screen gives the answer and the levels behind it: first
+with nobody dishonest, then under the scenario's attack. It ends with what to find out first.
+--all adds every finding, every metric with its interval, and the requests that ended differently;
+so does --metrics, for the metrics that it names. These tables and the CSV files include the attack.
 
 Most inputs are assumed, so every difference is run again under 64 plausible sets of assumptions,
 whose ranges `folkmoot explain --defaults` prints. Its verdict is the first that applies:
@@ -41,7 +42,7 @@ whose ranges `folkmoot explain --defaults` prints. Its verdict is the first that
               other shares 5 points, other metrics 5 %)
   holds       the same rule set leads by the threshold in nine sets of ten, net of reversals
   may vanish  otherwise
-Up to three findings get a tipping point: the value of one assumption at which it is gone.
+Under --all, up to three findings get a tipping point: the value of one assumption at which it is gone.
 --no-verdicts skips this check, and so do fewer than 100 replicates.
 
 All rule sets use common random numbers and the seed of the first scenario, so in each run the same
@@ -79,7 +80,8 @@ With --json one object:
      no_credit, robustness: {verdict, kept, reversed, low, high, n,
        depends_on: [{question, paths, stated, range, correlation, is_searched, tipping_point,
          text}]}}},
-     find_out_first: {question, paths, findings},
+     answer, findings: [{id, label, a, b, levels, remark, attack}],
+find_out_first: {question, paths, findings},
      warning, fates: {submitted_a, submitted_b, matched, changed, changes: [{from, to, n, harmful,
        parted_a, parted_b, example: {replicate, proposal, told_a, told_b, trace_a, trace_b}}]}}]}
 or {error: {place, found, expected, hint}}.";
@@ -100,10 +102,10 @@ pub(crate) struct Args {
     #[command(flatten)]
     sets: EditOptions,
     /// Metrics to compare
-    /// [default: all organisation-wide metrics, and the wait by kind of decision]
+    /// [default: all organisation-wide metrics, the wait by kind of decision and the say by group]
     #[arg(long, alias = "metric", value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,
-    /// Show every metric, not only the ten that differ most
+    /// Add every metric with its interval, and the requests that ended differently
     #[arg(long)]
     all: bool,
     /// Do not check the differences under other plausible assumptions
@@ -179,23 +181,48 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         replicates,
         comparison,
         has_chosen_metrics: !args.metrics.is_empty(),
+        honest: None,
     };
-    if !args.no_verdicts && replicates >= robustness::MIN_REPLICATES {
-        robustness::check(&contest, &mut report)?
-            .ok_or_else(|| interruption_failure(args, n, replicates))?;
-    }
+    let checks = !args.no_verdicts && replicates >= robustness::MIN_REPLICATES;
+    complete(&contest, &mut report, checks)?
+        .ok_or_else(|| interruption_failure(args, n, replicates))?;
     let command = reproducing_command(args, &report);
-    let output = Output::new(
-        args.json,
-        || text::render(&report, args.all || report.has_chosen_metrics),
-        || &report,
-    );
+    let all = args.all || report.has_chosen_metrics;
+    let text =
+        || screen::render(&report, all) + &if all { text::render(&report) } else { String::new() };
+    let output = Output::new(args.json, text, || &report);
     match &args.out {
         Some(folder) => export::attach_files(output, &report, &command).deliver(folder, folder)?,
         None => output.print()?,
     };
     kept.map_or(Ok(()), |kept| kept.remove())?;
     Ok(ExitCode::from(if report.comparison.failed.iter().any(|n| *n > 0) { 3 } else { 0 }))
+}
+
+/// Adds the comparison with nobody dishonest and, if it `checks`, the verdicts; `None` if it was interrupted.
+fn complete(
+    request: &CompareRequest,
+    report: &mut CompareReport,
+    checks: bool,
+) -> Result<Option<()>, Error> {
+    let is_attacked = request.scenarios.iter().any(|it| it.organisation.adversary.is_some());
+    let honest = (is_attacked && !report.has_chosen_metrics).then(|| {
+        report.variants.iter().map(Alternative::without_attack).collect::<Option<Vec<_>>>()
+    });
+    if let Some(scenarios) =
+        honest.flatten().filter(|all| all.iter().any(|it| it.resolved != all[0].resolved))
+    {
+        let headlines = headline_metrics(&Vec::from_iter(&scenarios));
+        let metrics =
+            Vec::from_iter(request.metrics.iter().filter(|id| headlines.contains(id)).cloned());
+        let request = CompareRequest { scenarios: &scenarios, metrics: &metrics, ..*request };
+        report.honest = experiment::compare(&request, Vec::new(), &STOP, &mut |_| Ok(()))?;
+        if report.honest.is_none() || checks && robustness::check(&request, report, true)?.is_none()
+        {
+            return Ok(None);
+        }
+    }
+    if checks { robustness::check(request, report, false) } else { Ok(Some(())) }
 }
 
 /// An interruption, and what is left.

@@ -1,9 +1,9 @@
-//! Text output of `compare`.
+//! What `compare --all` adds to the first screen: every metric, and the requests that ended differently.
 
 use super::robustness;
-use super::verdict::{self, format_difference};
+
 use crate::cli::balance_text;
-use crate::cli::number_format::{aligned_table, in_currency, value, with_unit};
+use crate::cli::number_format::{aligned_table, display_factor, in_currency, value, with_unit};
 use crate::cli::trace_text::wrapped;
 use crate::experiment::compare::{Change, Contrast, Pair};
 use crate::metrics::Unit;
@@ -14,11 +14,10 @@ use folkmoot_base::format::{self, count_of};
 /// Kinds of change that are listed one by one.
 const MAX_LISTED_CHANGES: usize = 6;
 
-/// Renders the report, with `all` metrics or those that differ most.
-pub(crate) fn render(report: &CompareReport, all: bool) -> String {
+pub(super) fn render(report: &CompareReport) -> String {
     let first = &report.variants[0].scenario;
     let (n, days) = (report.replicates, words::length(first.clock, first.horizon));
-    let mut text = verdict::describe_findings(report).join("\n") + "\n";
+    let mut text = robustness::render_verdicts(report) + "\n";
     for (letter, variant) in ('A'..).zip(report.variants) {
         text += &format!("{letter}  {}: {}\n", variant.label, variant.run_command(n));
     }
@@ -36,11 +35,12 @@ pub(crate) fn render(report: &CompareReport, all: bool) -> String {
     if has_value || report.value_unit().is_none() {
         text += &format!("{}\n", report.describe_value_unit());
     }
-    for (variant, failed) in
-        report.variants.iter().zip(&report.comparison.failed).filter(|(_, failed)| **failed > 0)
-    {
-        text += &format!("{failed} runs of {} failed and are not counted.\n", variant.label);
-    }
+    text.extend(
+        report
+            .honest
+            .as_ref()
+            .map(|_| "The tables below include the attack; `--honest` leaves it out.\n"),
+    );
     for (letter, balance) in ('A'..).zip(&report.comparison.balances) {
         text += &format!(
             "\nPower in {letter}\n{}{}",
@@ -49,25 +49,21 @@ pub(crate) fn render(report: &CompareReport, all: bool) -> String {
         );
     }
     for pair in &report.comparison.pairs {
-        text += &pair_section(report, pair, all);
+        text += &pair_section(report, pair);
     }
     if report.variants.len() > 2 {
-        text += &render_best_run_shares(report, all);
+        text += &render_best_run_shares(report);
     }
-    text + &robustness::render_first_question(report)
+    text
 }
 
 fn letter(which: usize) -> char {
     ('A'..).nth(which).unwrap_or('?')
 }
 
-fn pair_section(report: &CompareReport, pair: &Pair, all: bool) -> String {
+fn pair_section(report: &CompareReport, pair: &Pair) -> String {
     let [a, b] = pair.of.map(letter);
-    let compared: Vec<&Contrast> =
-        pair.contrasts.iter().filter(|contrast| contrast.paired.is_some()).collect();
-    let differing = compared.iter().filter(|contrast| verdict::differs(contrast)).count();
-    let same = if all { 0 } else { compared.len() - differing };
-    let shown = if all { compared } else { verdict::largest_differences(report, pair) };
+    let shown = Vec::from_iter(pair.contrasts.iter().filter(|contrast| contrast.paired.is_some()));
     let rows: Vec<[String; 9]> =
         shown.iter().map(|contrast| contrast_row(report, pair, contrast)).collect();
     let [one, other] = report.labels(pair);
@@ -87,22 +83,6 @@ fn pair_section(report: &CompareReport, pair: &Pair, all: bool) -> String {
     .map(str::to_owned);
     if !rows.is_empty() {
         text += &aligned_table(std::iter::once(head).chain(rows));
-    }
-    if shown.len() < differing {
-        text += &format!(
-            "Showing {} of the {differing} metrics that differ; --all shows every metric.\n",
-            shown.len()
-        );
-    }
-    match same {
-        0 => {}
-        1 => text += "One metric shows no difference.\n",
-        n => {
-            text += &format!(
-                "{} show no difference.\n",
-                crate::text::capital(&words::counted(n as u32, "metric"))
-            )
-        }
     }
     if let Some(ids) = report.ids_where(pair, |contrast| contrast.paired.is_none()) {
         text += &wrapped(
@@ -155,8 +135,28 @@ fn contrast_row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [St
     ]
 }
 
+/// The difference with a sign and its interval, all three with the digits that help the largest.
+/// Shares are in points.
+fn format_difference(report: &CompareReport, contrast: &Contrast) -> String {
+    let Some(paired) = contrast.paired else { return String::new() };
+    let unit = report.metric(contrast).unit;
+    let factor = display_factor(unit);
+    let ends = paired
+        .interval
+        .map_or((paired.difference, paired.difference), |interval| (interval.low, interval.high));
+    let size = factor * paired.difference.abs().max(ends.0.abs()).max(ends.1.abs());
+    let places =
+        if size > 0.0 { format::places(size, &[99.5, 9.95, 0.095, 0.0095, 0.00095]) } else { 0 };
+    let shown = |number: f64| format::signed(&format::fixed(factor * number, places));
+    let interval = paired
+        .interval
+        .map(|interval| format!(" ({} to {})", shown(interval.low), shown(interval.high)));
+    in_currency(&report.variants[0].scenario.currency, unit, &shown(paired.difference))
+        + &interval.unwrap_or_default()
+}
+
 /// In what share of runs each is best, where there are more than two.
-fn render_best_run_shares(report: &CompareReport, all: bool) -> String {
+fn render_best_run_shares(report: &CompareReport) -> String {
     let head = [
         "metric".to_owned(),
         (0..report.variants.len()).map(|which| format!("{:<6}", letter(which))).collect(),
@@ -167,9 +167,7 @@ fn render_best_run_shares(report: &CompareReport, all: bool) -> String {
     };
     let credited =
         report.comparison.standings.iter().enumerate().filter(|(metric, _)| earns_credit(*metric));
-    let listed = credited
-        .map(|(_, standing)| standing)
-        .filter(|standing| all || standing.metric.is_headline);
+    let listed = credited.map(|(_, standing)| standing);
     let rows = listed.filter(|standing| !standing.best.is_empty()).map(|standing| {
         let shares = standing.best.iter().map(|share| format::whole_percent(*share));
         [standing.metric.id.clone(), shares.map(|share| format!("{share:<6}")).collect()]

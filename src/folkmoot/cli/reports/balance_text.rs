@@ -18,13 +18,13 @@ pub(crate) fn legend(balance: &PowerBalance, with_reserves: bool) -> String {
     } else {
         ("a proposal passed", "proposals")
     };
-    let mut text = format!("Formal power: share of say in getting {goal}.");
+    let mut text = format!("Say: formal power, a group\u{2019}s share in getting {goal}.");
     if balance.has_indirect_power() {
-        text += " In brackets, indirect power: the same if electors hold the seats that they fill, and nobody delegates.";
+        text += " Indirectly: the same if electors hold the seats that they fill, and nobody delegates.";
     }
-    text += &format!(" Can stop alone: share of the {stopped} that one member can block.");
+    text += &format!(" One member can stop: a share of the {stopped}.");
     if has_influence(balance) {
-        text += " Say over direction: share in what the work aims at; its level rests on `leverage.accommodation`, an assumption.";
+        text += " Influence on direction: share in what the work aims at; its level rests on `leverage.accommodation`, an assumption.";
     }
     text += " Decisions swung: those that would have gone differently without the group.";
     if with_reserves {
@@ -65,16 +65,25 @@ pub(crate) fn render_table(
     with_reserves: bool,
     max_groups: usize,
 ) -> String {
+    render_columns(balance, if with_reserves { 6 } else { 5 }, max_groups)
+}
+
+/// As [`render_table`], with the money given, the say and the vetoes only.
+pub(crate) fn render_summary(balance: &PowerBalance, max_groups: usize) -> String {
+    render_columns(balance, 3, max_groups)
+}
+
+fn render_columns(balance: &PowerBalance, n_columns: usize, max_groups: usize) -> String {
     let [money, formal, swung, _] = PowerBalance::LABELS;
     let columns: [(&str, bool, fn(&GroupBalance) -> Option<f64>); 6] = [
         (money, true, |group| group.money_given),
         (formal, true, |group| group.formal_power),
-        ("can stop alone", true, |group| group.veto_share),
+        ("one member can stop", true, |group| group.veto_share),
         (PowerBalance::INFLUENCE_LABEL, has_influence(balance), |group| group.influence),
         (swung, true, |group| group.decisions_swung),
-        ("reserves short", with_reserves, |group| group.dependence),
+        ("reserves short", true, |group| group.dependence),
     ];
-    let columns = || columns.iter().filter(|(_, is_shown, _)| *is_shown);
+    let columns = || columns[..n_columns].iter().filter(|(_, is_shown, _)| *is_shown);
     let size = |group: &GroupBalance| {
         columns()
             .filter_map(|(.., share)| share(group))
@@ -94,7 +103,7 @@ pub(crate) fn render_table(
                 Some(indirect)
                     if *label == formal && balance.has_indirect_power() && indirect != text =>
                 {
-                    format!("{text} ({indirect})")
+                    format!("{text} ({indirect} indirectly)")
                 }
                 _ => text,
             }

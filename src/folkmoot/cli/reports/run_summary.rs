@@ -1,108 +1,160 @@
-//! The first screen of `run`: the answer, the power table, throughput and loss, within a fixed
-//! number of lines.
+//! The first screen of `run`: the answer, who has the say, what gets done, and what an attack costs.
 
-use super::balance_text;
-use super::rule_effect::{describe_loss, describe_rule_effect, labelled};
-use super::run_text::{caveats, describe_runs, format_interval, metric_mean, opening};
+use super::run_text::{caveats, metric_mean};
 use super::timeline_text::{render_recovery, render_timeline};
-use crate::cli::number_format::{aligned_table, value, with_unit};
+use super::{balance_text, rule_effect};
+use crate::cli::number_format::aligned_table;
 use crate::cli::trace_text::wrapped;
-use crate::metrics::{NET_LOSS, Unit, control_metrics, name};
+use crate::export::brief::alerts::describe_alerts_of;
+use crate::export::brief::numbers::duration_words;
+use crate::metrics::PowerBalance;
 use crate::report::RunReport;
 use crate::scenario::Scenario;
 use crate::text::message_line;
+use folkmoot_base::format::{count_of, trimmed, with_noun};
+use folkmoot_study::experiment::finding::{Quantity, Role, Scale, Theme, headline_metrics};
 use std::path::Path;
 
-/// With the message that names the result folder, a screen has 45.
-const MAX_LINES: usize = 44;
+/// With the message that names the result folder, a screen has 40.
+const MAX_LINES: usize = 39;
+/// The table of the say has at least this many groups, however long the rest is.
+const MIN_GROUPS: usize = 3;
+/// The most effects of a rule, or of an attack.
+const MAX_EFFECTS: usize = 2;
 
-/// The power table has at least this many groups, however long the rest is.
-const MIN_GROUPS: usize = 4;
+const WITHOUT_POWER: &str =
+    "This folder is older than the measures of power; `--force` simulates it again with them.";
 
-const THROUGHPUT: [&str; 4] =
-    ["delivered_value_per_month", "decisions_per_month", "delay_median_days", "delay_p90_days"];
+/// The means with nobody dishonest; those of the runs themselves if there are no others.
+pub(super) struct Levels<'a> {
+    pub report: &'a RunReport<'a>,
+    pub scenario: &'a Scenario,
+}
+
+impl Levels<'_> {
+    fn mean(&self, id: &str) -> Option<f64> {
+        match &self.report.results.attack_differences[..] {
+            [] => metric_mean(&self.report.results.findings, id),
+            honest => honest.iter().find(|(own, _)| own == id).map(|(_, paired)| paired.a),
+        }
+    }
+
+    fn are_honest(&self) -> bool {
+        self.scenario.organisation.adversary.is_none()
+            || !self.report.results.attack_differences.is_empty()
+    }
+
+    fn balance(&self) -> PowerBalance {
+        PowerBalance::new(self.scenario, |id| self.mean(id))
+    }
+
+    /// Renders the name of the rule set, the answer on power and throughput, and its caveats.
+    pub(super) fn opening(&self) -> String {
+        let scenario = self.scenario;
+        let name = scenario.display_name();
+        let condition =
+            if self.are_honest() { ", if everybody is honest" } else { ", under attack" };
+        let has_power =
+            self.report.results.findings.iter().any(|it| it.metric.id == "formal_power_top");
+        let power = if has_power { self.balance().headline() } else { WITHOUT_POWER.to_owned() };
+        let alerts =
+            describe_alerts_of(&[scenario], &[], !self.are_honest(), &|_, id| self.mean(id));
+        let answer = Vec::from_iter(
+            alerts.into_iter().chain([power]).chain(self.throughput()).map(|it| message_line(&it)),
+        );
+        format!(
+            "{}{condition}\n\n{}{}",
+            message_line(&name),
+            wrapped(&answer.join(" "), ""),
+            caveats(&|id| self.mean(id), scenario)
+        )
+    }
+
+    /// States how many requests are decided and how long they wait; `None` if none is decided.
+    fn throughput(&self) -> Option<String> {
+        let wait = Quantity::of("wait_by_money_days", self.scenario);
+        let (days, monthly) = (self.mean(&wait.id)?, self.mean("decisions_per_month")?);
+        let (rate, period) =
+            if monthly < 1.5 { (12.0 * monthly, "year") } else { (monthly, "month") };
+        let rate = with_noun(trimmed(rate, usize::from(rate < 0.95)), "decision");
+        Some(format!(
+            "The organisation takes about {rate} a {period}, and the {} is {}.",
+            wait.label,
+            wait.level(days, None)
+        ))
+    }
+
+    /// Renders the money spent, the waits and the errors.
+    fn work(&self) -> String {
+        let all = headline_metrics(&[self.scenario])
+            .into_iter()
+            .map(|id| Quantity::of(&id, self.scenario));
+        let is_wait = |it: &Quantity| {
+            it.scale == Scale::Time("day") && it.theme == Theme::Speed && it.role != Role::Other
+        };
+        let named = |id| Quantity::of(id, self.scenario);
+        let spent = Some(named("money_spent")).filter(|it| self.mean(&it.id) > Some(0.0));
+        let errors = ["good_blocked_by_money_share", "harm_passed_share_honest"].map(named);
+        let row = |it: Quantity| {
+            Some([
+                format!("  {}", message_line(&it.label)),
+                it.level(self.mean(&it.id)?, None),
+                it.note.to_owned(),
+            ])
+        };
+        let rows = Vec::from_iter(
+            spent.into_iter().chain(all.filter(is_wait).take(4)).chain(errors).filter_map(row),
+        );
+        if rows.is_empty() {
+            String::new()
+        } else {
+            format!("\nWhat gets done?\n{}", aligned_table(rows))
+        }
+    }
+}
 
 /// Renders the summary. `out` is the result folder, and `again` the command that reproduces it.
 pub(crate) fn render(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> String {
-    let answer = opening(report, scenario)
-        + &caveats(&report.results.findings, scenario)
-        + &rule_effect(report, scenario);
-    let notes = balance_text::render_notes(&report.power_notes, "  ");
-    let mut results = section("How much gets done?", &THROUGHPUT, report);
-    if metric_mean(&report.results.findings, THROUGHPUT[0]).is_some() {
-        results += &wrapped(&message_line(&scenario.describe_value_unit()), "  ");
-    }
-    if scenario.organisation.adversary.is_some() {
-        let recovers = control_metrics([scenario]).contains(&NET_LOSS);
-        // An attack that steals nothing may still take control.
-        let capture = (metric_mean(&report.results.findings, "drained_share") <= Some(0.0))
-            .then_some("captured");
-        let ids = Vec::from_iter(
-            ["drained_share"].into_iter().chain(recovers.then_some(NET_LOSS)).chain(capture),
-        );
-        results += &section("What does the attack cost?", &ids, report);
-    }
-    let plots = out.join("plots");
-    let (what, folder) = if plots.is_dir() { ("Plots", plots.as_path()) } else { ("Tables", out) };
-    let closing = format!(
-        "\n{}{what}: {}\nTo reproduce: {again}\nAdd --resume --all to print every metric and stage without simulating again.\n",
-        describe_runs(report, scenario),
-        message_line(&folder.to_string_lossy()),
-    );
+    let levels = Levels { report, scenario };
+    let (answer, balance) = (levels.opening(), levels.balance());
+    let results = levels.work()
+        + &rule_effect::render_rule(report, scenario, MAX_EFFECTS)
+        + &rule_effect::render_attack(report, scenario, MAX_EFFECTS);
+    let closing = closing(report, scenario, out, again);
+
     let table = |n_groups| {
-        "\nWho holds power?\n".to_owned()
-            + &balance_text::render_table(&report.power_balance, false, n_groups)
+        "\nWho has the say?\n".to_owned() + &balance_text::render_summary(&balance, n_groups)
     };
     let n_lines = |parts: &[&str]| parts.iter().map(|part| part.lines().count()).sum::<usize>();
-    let room = MAX_LINES.saturating_sub(n_lines(&[&answer, &notes, &results, &closing]));
+    let notes = balance_text::render_notes(&report.power_notes, "  ");
+    let room = MAX_LINES.saturating_sub(n_lines(&[&answer, &results, &closing]));
     let mut tables = (MIN_GROUPS..=balance_text::MAX_GROUPS).rev().map(table);
-    let table = tables.find(|table| n_lines(&[table]) <= room).unwrap_or_else(|| table(MIN_GROUPS));
+    let table =
+        tables.find(|table| n_lines(&[table, &notes]) <= room).unwrap_or_else(|| table(MIN_GROUPS));
     let mut room = room.saturating_sub(n_lines(&[&table]));
-    let legend = wrapped(&balance_text::legend(&report.power_balance, false), "  ");
-    let [recovery, legend, timeline] =
-        [render_recovery(scenario, report.recovery), legend, render_timeline(scenario, report)]
-            .map(|part| {
+    let [notes, recovery, timeline] =
+        [notes, render_recovery(scenario, report.recovery), render_timeline(scenario, report)].map(
+            |part| {
                 let Some(left) = room.checked_sub(n_lines(&[&part])) else { return String::new() };
                 room = left;
                 part
-            });
-    [answer, table, legend, notes, results, timeline, recovery, closing].concat()
+            },
+        );
+    [answer, table, notes, results, timeline, recovery, closing].concat()
 }
 
-/// States the effect of the rule under study with nobody dishonest, and then on the attack.
-fn rule_effect(report: &RunReport, scenario: &Scenario) -> String {
-    if scenario.without.is_empty() {
-        return String::new();
-    }
-    let (results, controls) = (report.results, control_metrics([scenario]));
-    let effect = |differences| {
-        describe_rule_effect(&scenario.without, differences, &controls, &scenario.currency)
-    };
-    if results.honest_differences.is_empty() {
-        return format!("\n{}", wrapped(&effect(&results.differences), ""));
-    }
-    let honest = labelled("With nobody dishonest", &effect(&results.honest_differences));
-    let attacked = describe_loss(&scenario.without, &results.differences, &controls)
-        .map(|loss| labelled("Under attack", &loss));
-    format!("\n{honest}{}", attacked.unwrap_or_default())
-}
-
-/// Renders the metrics that have a value under a heading, each with its interval.
-fn section(heading: &str, ids: &[&str], report: &RunReport) -> String {
-    let row = |id: &&str| {
-        let finding = report.results.findings.iter().find(|finding| finding.metric.id == *id)?;
-        let (unit, summary) = (finding.metric.unit, finding.summary.as_ref()?);
-        // The names of rates say their period.
-        let is_rate = matches!(unit, Unit::PerMonth | Unit::MeritPerMonth);
-        let mean = if is_rate { value(unit, summary.mean) } else { with_unit(unit, summary.mean) };
-        let n_missing = report.results.runs.ok.saturating_sub(summary.n as u64);
-        let missing = if n_missing > 0 {
-            format!("no value in {n_missing} of the runs")
-        } else {
-            String::new()
-        };
-        Some([format!("  {}", name(id)), mean, format_interval(unit, summary), missing])
-    };
-    let rows = Vec::from_iter(ids.iter().filter_map(row));
-    if rows.is_empty() { String::new() } else { format!("\n{heading}\n{}", aligned_table(rows)) }
+fn closing(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> String {
+    let (runs, length) =
+        (report.results.runs, duration_words(scenario.clock.days(scenario.horizon)));
+    let failed = (runs.failed() > 0)
+        .then(|| format!("{} of them failed and are not counted.\n", runs.failed()));
+    let plots = out.join("plots");
+    let attack = if scenario.organisation.adversary.is_some() { " (with the attack)" } else { "" };
+    let (what, folder) = if plots.is_dir() { ("Plots", plots.as_path()) } else { ("Tables", out) };
+    format!(
+        "\nMeans of {} of {length} under the stated assumptions; not a forecast.\n{}{what}: {}{attack}\nTo reproduce: {again}\nMore: --resume --all (every metric and stage, with intervals)\n",
+        count_of(runs.total(), "run"),
+        failed.unwrap_or_default(),
+        message_line(&folder.to_string_lossy())
+    )
 }

@@ -1,23 +1,24 @@
 //! Text output of `run --all` and `replay`: every metric, grouped by the question that it answers.
 
 use super::balance_text;
+use super::rule_effect;
+use super::run_summary::Levels;
 use super::timeline_text::{render_recovery, render_timeline};
 use crate::cli::number_format::{
     aligned_table, in_currency, is_percent, unit_suffix, value, with_unit,
 };
-use crate::cli::rule_effect::{describe_rule_effect, labelled};
 use crate::cli::stage_table;
 use crate::cli::trace_text::wrapped;
 use crate::experiment::RunResults;
-use crate::export::brief::alerts::describe_alerts;
+
 use crate::folder::Finding;
-use crate::metrics::{Column, Topic, Unit, control_metrics, is_formal_power};
+use crate::metrics::{Column, Topic, Unit, is_formal_power};
 use crate::report::RunReport;
 use crate::scenario::Scenario;
 use crate::stats::{Interval, Method, Summary};
 use crate::story::words::length;
 use crate::text::message_line;
-use folkmoot_base::format::{count_of, trimmed};
+use folkmoot_base::format::{count_of, whole_percent};
 
 /// Metrics that are broken down by cause: the id, the opening words, and the metric and name of
 /// each cause.
@@ -42,33 +43,19 @@ const CAUSE_BREAKDOWNS: [(&str, &str, [(&str, &str); 3]); 2] = [
     ),
 ];
 
-const WITHOUT_POWER: &str =
-    "This folder is older than the measures of power; `--force` simulates it again with them.";
-
-/// A longer question is cut short; the scenario has all of it.
-const MAX_QUESTION_LINES: usize = 3;
-
 /// Renders all organisation-wide metrics, and what each stage did. `again` is the command that
 /// reproduces them.
 pub(crate) fn render(report: &RunReport, scenario: &Scenario, again: &str) -> String {
     let finished = report.results;
-    let mut text = opening(report, scenario);
-    if !scenario.without.is_empty() {
-        let controls = control_metrics([scenario]);
-        let effect = |differences| {
-            describe_rule_effect(&scenario.without, differences, &controls, &scenario.currency)
-        };
-        text += "\n";
-        text += &match &finished.honest_differences[..] {
-            [] => wrapped(&effect(&finished.differences), ""),
-            honest => {
-                labelled("With nobody dishonest", &effect(honest))
-                    + &labelled("Under attack", &effect(&finished.differences))
-            }
-        };
-    }
-    text +=
-        &format!("\n{}{}", describe_runs(report, scenario), caveats(&finished.findings, scenario));
+    let mut text = Levels { report, scenario }.opening();
+    text += &rule_effect::render_rule(report, scenario, usize::MAX);
+    text += &rule_effect::render_attack(report, scenario, usize::MAX);
+    text += &format!(
+        "\n{}{}{}",
+        wrapped(&message_line(&scenario.question), ""),
+        balance_text::render_attack_notice(scenario),
+        describe_runs(report, scenario)
+    );
     text += &wrapped(&message_line(&scenario.describe_value_unit()), "");
     let plain = finished.findings.iter().filter(|finding| finding.metric.is_plain());
     let rows = plain.map(|finding| (finding.metric.topic, metric_row(finding, finished, scenario)));
@@ -91,30 +78,8 @@ fn has_power(results: &RunResults) -> bool {
     results.findings.iter().any(|finding| is_formal_power(&finding.metric.id))
 }
 
-/// Renders the scenario's name and question, and the answer on power and throughput.
-pub(super) fn opening(report: &RunReport, scenario: &Scenario) -> String {
-    let question = wrapped(&message_line(&scenario.question), "");
-    let mut lines = Vec::from_iter(question.lines().filter(|line| !line.is_empty()));
-    let cut = if lines.len() > MAX_QUESTION_LINES { " ..." } else { "" };
-    lines.truncate(MAX_QUESTION_LINES);
-    lines.insert(0, &scenario.name);
-    let power = match has_power(report.results) {
-        true => balance_text::render_headline(&report.power_balance),
-        false => wrapped(WITHOUT_POWER, ""),
-    };
-    let alerts =
-        describe_alerts(&[scenario], &[], &|_, id| metric_mean(&report.results.findings, id));
-    let alerts: String = alerts.iter().map(|alert| wrapped(alert, "")).collect();
-    let throughput = describe_throughput(&report.results.findings);
-    format!(
-        "{}{cut}\n\n{alerts}{power}{throughput}{}",
-        lines.join("\n"),
-        balance_text::render_attack_notice(scenario)
-    )
-}
-
 /// States how many runs the figures rest on.
-pub(super) fn describe_runs(report: &RunReport, scenario: &Scenario) -> String {
+fn describe_runs(report: &RunReport, scenario: &Scenario) -> String {
     let (counts, days) = (report.results.runs, length(scenario.clock, scenario.horizon));
     let runs = count_of(counts.total(), "run");
     let failed = if counts.failed() > 0 {
@@ -128,35 +93,13 @@ pub(super) fn describe_runs(report: &RunReport, scenario: &Scenario) -> String {
     )
 }
 
-/// States how many proposals are decided and how long they wait; nothing if none is decided.
-fn describe_throughput(findings: &[Finding]) -> String {
-    let means = ["decisions_per_month", "delay_median_days", "delay_p90_days"]
-        .map(|id| metric_mean(findings, id));
-    let [Some(rate), Some(median), Some(long)] = means else { return String::new() };
-    let [rate, median, long] =
-        [rate, median, long].map(|number| trimmed(number, usize::from(number < 9.95)));
-    let days = |number: &str| format!("{number} {}", if number == "1" { "day" } else { "days" });
-    wrapped(
-        &format!(
-            "Decisions a month: {rate}. Half are taken within {}, nine in ten within {}.",
-            days(&median),
-            days(&long)
-        ),
-        "",
-    )
-}
-
-/// Why an organisation may look safe and quick that only does nothing, or drained when little was
-/// taken.
-pub(super) fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
+/// Why an organisation may look safe and quick that only does nothing.
+pub(super) fn caveats(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -> String {
     const MIN_CAVEAT_SHARE: f64 = 0.2;
-    let notable = |id| {
-        metric_mean(findings, id)
-            .filter(|share| *share >= MIN_CAVEAT_SHARE)
-            .map(|share| with_unit(Unit::Share, share))
-    };
-    let undecided = notable("open_at_horizon_share")
-        .map(|share| share + " of all proposals were never decided. This can make waits, error rates and turnout look better.");
+    let notable = |id| mean(id).filter(|share| *share >= MIN_CAVEAT_SHARE).map(whole_percent);
+    let undecided = notable("open_at_horizon_share").map(|share| {
+        share + " of all requests are never decided, which can make waits and errors look better."
+    });
     let no_quorum = notable("missed_quorum_share")
         .filter(|_| undecided.is_some())
         .map(|share| format!("One body missed a quorum at {share} of its meetings."));
@@ -165,27 +108,19 @@ pub(super) fn caveats(findings: &[Finding], scenario: &Scenario) -> String {
         || scenario.bodies.iter().any(|body| body.limit.is_some());
     let or_limit = if has_limit { " or because of a spending limit" } else { "" };
     let unfunded = notable("unfunded_share").map(|share| {
-        format!("{share} of accepted proposals, good or harmful, were not carried out for lack of money{or_limit}.")
+        format!("{share} of approved requests are not carried out, for lack of money{or_limit}.")
     });
-    let locked = metric_mean(findings, "ended_locked").filter(|share| *share > 0.0).map(|share| {
+    let locked = mean("ended_locked").filter(|share| *share > 0.0).map(|share| {
         format!(
             "In {} of runs a stage ended up locked: too few members or votes were left for anything to pass. Its automatic \
-             rejections do not count as decisions. `folkmoot trace` names the stage and the day.",
-            with_unit(Unit::Share, share)
+             rejections do not count as decisions. `folkmoot trace` names the stage and the day.", whole_percent(share)
         )
     });
-    let is_idle = metric_mean(findings, "harm_passed_share_adversary").is_none()
-        && metric_mean(findings, "drained_share").is_some_and(|share| share <= 0.0);
-    let untested = "The adversary made no dishonest proposal in the measured period: these runs do not show whether one would be stopped.";
-    let untested = (scenario.organisation.adversary.is_some() && is_idle).then_some(untested);
-    let lines = [
-        locked.as_deref(),
-        undecided.as_deref(),
-        no_quorum.as_deref(),
-        unfunded.as_deref(),
-        untested,
-    ];
-    lines.into_iter().flatten().map(|line| wrapped(line, "")).collect()
+    [locked, undecided, no_quorum, unfunded]
+        .into_iter()
+        .flatten()
+        .map(|line| wrapped(&line, ""))
+        .collect()
 }
 
 pub(super) fn metric_mean(findings: &[Finding], id: &str) -> Option<f64> {
@@ -270,7 +205,7 @@ fn describe_causes(id: &str, findings: &[Finding]) -> String {
 }
 
 /// Formats the interval, or the one-sided bound if all runs agree.
-pub(super) fn format_interval(unit: Unit, summary: &Summary) -> String {
+fn format_interval(unit: Unit, summary: &Summary) -> String {
     let Some(Interval { low, high, method }) = summary.interval else {
         return if summary.n == 1 { "(one run)" } else { "(same in all runs)" }.to_owned();
     };

@@ -4,7 +4,7 @@
 use super::Args;
 use super::one_at_a_time::{output_folder, reproducing_command};
 use crate::cli::command_line::Line;
-use crate::cli::number_format::{aligned_table, with_unit};
+use crate::cli::number_format::aligned_table;
 use crate::cli::progress::with_variant_bar;
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::cli::{Failure, Output, run_options, scenario, supervisor};
@@ -13,15 +13,17 @@ use crate::experiment::front::{
     FINAL_RUNS, Finalist, Front, FrontRequest, HOURS, LONG_WAIT, goals, search,
 };
 use crate::experiment::reform::{Reform, Reforms, RuleEffect};
-use crate::experiment::robustness::{Robustness, Verdict};
+use crate::experiment::robustness::Robustness;
+use crate::export::brief::alerts::describe_alerts_of;
 use crate::export::{Picture, RuleSetSummary};
 use crate::folder::SENSITIVITY;
-use crate::metrics::{Column, NET_LOSS, Unit, name};
+use crate::metrics::{Column, NET_LOSS};
 use crate::report::json;
 use crate::runs::MODEL_VERSION;
 use crate::stats::Paired;
 use crate::text::capital;
 use folkmoot_base::format::{self, count_of, count_with};
+use folkmoot_study::experiment::finding::{Finding, Findings, Quantity};
 use serde_json::{Value, json};
 use std::process::ExitCode;
 
@@ -46,7 +48,10 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let front = with_variant_bar(|seen| search(&request, &run_options::STOP, seen))?
         .ok_or_else(run_options::nothing_written)?;
     let confirmed = front.members.iter().filter(|member| member.is_confirmed);
-    supervisor::report_cards("changes", Value::from_iter(confirmed.map(|it| card(&request, it))));
+    supervisor::report_cards(
+        "changes",
+        Value::from_iter(confirmed.map(|it| card(&request, &front, it))),
+    );
     let command = reproducing_command(args, &scenario, request.replicates);
     let output =
         Output::new(args.json, || render(&request, &front, &command), || to_json(&request, &front))
@@ -74,22 +79,53 @@ fn labelled(front: &Front) -> impl Iterator<Item = (String, &Finalist)> {
     std::iter::once(("now".to_owned(), &front.present)).chain(members)
 }
 
+/// Returns the findings from the present rules to another rule set, on each goal that has a value.
+fn findings(request: &FrontRequest, set: &Finalist) -> Findings {
+    let finding =
+        |(goal, (paired, robustness)): (&Column, &(Option<Paired>, Option<Robustness>))| {
+            let stated = Finding::new(&goal.id, &[request.scenario], (*paired)?, 0.0);
+            Some(Finding { is_checked: true, robustness: robustness.clone(), ..stated })
+        };
+    request.goals.iter().zip(&set.effects).filter_map(finding).collect()
+}
+
 fn headline(front: &Front) -> String {
+    let tried = count_of(front.n_screened, "rule set");
     match front.members.iter().filter(|member| member.is_confirmed).count() {
-        0 => "No change has a gain that holds".to_owned(),
-        n => format!(
-            "{} a gain that holds",
-            count_with(n, "rule set on the front has", "rule sets on the front have")
-        ),
+        0 => format!("None of {tried} is surely better"),
+        n => format!("Of {tried}, {} a gain that holds", count_with(n, "has", "have")),
     }
 }
 
+/// Words the gain and the price of the first rule set whose gain holds, or else that may gain.
+fn describe_best(request: &FrontRequest, front: &Front) -> Option<String> {
+    let all = labelled(front)
+        .skip(1)
+        .map(|(label, set)| (label, set.is_confirmed, findings(request, set)));
+    let (label, _, findings) = all
+        .filter(|(.., it)| it.largest(true).is_some())
+        .min_by_key(|(_, is_confirmed, _)| !is_confirmed)?;
+    let gain = findings.largest(true)?;
+    let counts = gain
+        .robustness
+        .as_ref()
+        .map(|it| format!(": {} sets of assumptions", it.describe_counts()));
+    let price = findings.largest(false).map(|it| format!(" The price: {}.", it.clause()));
+    Some(format!(
+        "With {label}, {}{}.{}",
+        gain.clause(),
+        counts.unwrap_or_default(),
+        price.unwrap_or_default()
+    ))
+}
+
 fn render(request: &FrontRequest, front: &Front, again: &str) -> String {
-    let present = match front.is_present_on_front {
-        true => "The present rules are on the front: no other rule set beats them.",
-        false => "The present rules are beaten if the stated assumptions are right.",
-    };
-    let mut text = wrapped(&format!("{}. {present}", headline(front)), "");
+    let alerts =
+        describe_alerts_of(&[request.scenario], &[], false, &|_, id| mean(&front.present, id));
+    let alerts = alerts.into_iter().map(|alert| format!("Now: {alert}"));
+    let answer =
+        [headline(front) + "."].into_iter().chain(describe_best(request, front)).chain(alerts);
+    let mut text = wrapped(&Vec::from_iter(answer).join(" "), "");
     for (label, set) in labelled(front) {
         let words = match (set.change.edits.is_empty(), set.is_confirmed) {
             (true, _) => "The present rules.".to_owned(),
@@ -98,7 +134,7 @@ fn render(request: &FrontRequest, front: &Front, again: &str) -> String {
         };
         text += &format!("\n{}", wrapped_after(&format!("{label:5}"), &words, "     "));
         text += &aligned_table(
-            rows(request, set)
+            rows(request, front, set)
                 .into_iter()
                 .map(|[name, value, remark]| [format!("     {name}"), value, remark]),
         );
@@ -110,44 +146,34 @@ fn render(request: &FrontRequest, front: &Front, again: &str) -> String {
 }
 
 /// Returns the goals of a rule set with their verdicts, its long wait, hours and largest veto.
-fn rows(request: &FrontRequest, set: &Finalist) -> Vec<[String; 3]> {
-    let shown = |unit: Unit, value: Option<f64>| {
-        value.map_or_else(|| "no value".to_owned(), |it| with_unit(unit, it))
-    };
-    let goal = |(goal, (paired, found)): (&Column, &(Option<Paired>, Option<Robustness>))| {
-        let is_gain = paired.map(|paired| Some(paired.difference > 0.0) == goal.better.more());
-        let verdict = is_gain.map(|is_gain| {
-            let side = if is_gain { "gain" } else { "cost" };
-            match found {
-                Some(Robustness { verdict: Verdict::TooSmall, .. }) => {
-                    "too small to count".to_owned()
-                }
-                Some(found) => {
-                    format!("{side}, {} ({})", found.verdict.words(), found.describe_counts())
-                }
-                None => format!("{side}, without a verdict"),
+fn rows(request: &FrontRequest, front: &Front, set: &Finalist) -> Vec<[String; 3]> {
+    let (findings, base) = (
+        findings(request, set),
+        mean(&front.present, RuleSetSummary::THROUGHPUT).filter(|base| *base > 0.0),
+    );
+    let row = |id: &str| {
+        let quantity = Quantity::of(id, request.scenario);
+        let level = mean(set, id).map_or("no value".to_owned(), |mean| quantity.level(mean, base));
+        let verdict = findings.get(id).map(|it| match it.is_gain().filter(|_| it.counts()) {
+            Some(is_gain) => {
+                format!("a {}: {}", if is_gain { "gain" } else { "price" }, it.remark())
             }
+            None => it.remark(),
         });
-        let attack = set
-            .worst_attack
-            .as_ref()
-            .filter(|_| goal.id == NET_LOSS)
-            .map(|it| format!("lost to {it}"));
-        let remark = Vec::from_iter(attack.into_iter().chain(verdict)).join("; ");
-        [name(&goal.id), shown(goal.unit, mean(set, &goal.id)), remark]
+        let attack =
+            set.worst_attack.as_ref().filter(|_| id == NET_LOSS).map(|it| format!("lost to {it}"));
+        [quantity.label, level, Vec::from_iter(attack.into_iter().chain(verdict)).join("; ")]
     };
-    let others = [
-        ("long wait", shown(Unit::Days, mean(set, LONG_WAIT))),
-        ("hours of governance per decision", shown(Unit::Hours, mean(set, HOURS))),
-        ("most that one member can stop", shown(Unit::Share, largest_veto_share(set))),
-    ];
-    let others = others.map(|(name, value)| [name.to_owned(), value, String::new()]);
-    request.goals.iter().zip(&set.effects).map(goal).chain(others).collect()
+    let veto = largest_veto_share(set).map_or("no value".to_owned(), format::whole_percent);
+    let ids = request.goals.iter().map(|goal| goal.id.as_str()).chain([LONG_WAIT, HOURS]);
+    ids.map(row)
+        .chain([["most that one member can stop".to_owned(), veto, String::new()]])
+        .collect()
 }
 
 /// Returns a rule set for the workbench, with the verdict on each goal.
-fn card(request: &FrontRequest, set: &Finalist) -> Value {
-    let goals = rows(request, set).into_iter().take(request.goals.len());
+fn card(request: &FrontRequest, front: &Front, set: &Finalist) -> Value {
+    let goals = rows(request, front, set).into_iter().take(request.goals.len());
     let goals = goals.map(|[name, value, remark]| format!("{} {value}: {remark}.", capital(&name)));
     let text = Vec::from_iter(goals).join(" ");
     json!({ "title": capital(&set.change.words), "text": text, "edits": set.change.edits })
@@ -166,13 +192,12 @@ fn describe_method(request: &FrontRequest, front: &Front) -> String {
         .then(|| format!(" Failed runs, not counted: {}.", front.runs_failed));
     format!(
         "{} were screened on {} each, seed {}; {} of them stalled. The numbers above come from {FINAL_RUNS} new runs, and the \
-         verdicts compare each rule set with the present rules under other plausible assumptions.{loss} {}{}{} Before you adopt \
+         verdicts compare each rule set with the present rules under other plausible assumptions.{loss}{}{} Before you adopt \
          a change, run `folkmoot stress` with its `--set`, which lets the adversary adapt.",
         count_of(front.n_screened, "rule set"),
         count_of(request.replicates, "run"),
         request.scenario.seed,
         front.n_stalling,
-        request.scenario.describe_value_unit(),
         warning.unwrap_or_default(),
         failed.unwrap_or_default(),
     )
@@ -230,11 +255,18 @@ fn table(request: &FrontRequest, front: &Front) -> Vec<u8> {
     )
 }
 
-/// Returns the plot of the front and the present rules; `None` if they are alone.
+/// Returns the plot of the front and the present rules; `None` if they differ on neither axis.
 fn plot<'t>(request: &FrontRequest, front: &Front, command: &'t str) -> Option<Picture<'t>> {
+    let axes = [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT];
+    let differs = |set: &Finalist| {
+        findings(request, set)
+            .iter()
+            .any(|it| it.counts() && axes.contains(&it.quantity.id.as_str()))
+    };
+    front.members.iter().find(|set| differs(set))?;
     let summary = |(label, set): (String, &Finalist)| {
         let loss = mean(set, NET_LOSS).filter(|_| set.worst_attack.is_some());
-        let loss = loss.map(|loss| format!(", loses {} of the money", format::whole_percent(loss)));
+        let loss = loss.map(|loss| format!(", loses {}", format::whole_percent(loss)));
         RuleSetSummary::new(
             &(capital(&label) + &loss.unwrap_or_default()),
             &set.scenario,

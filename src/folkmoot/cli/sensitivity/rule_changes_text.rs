@@ -6,9 +6,7 @@ use crate::cli::number_format::{aligned_table, difference_suffix};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::experiment::reform::{FINAL_FACTOR, ReformRequest, Reforms, RuleEffect};
 use crate::metrics::{Better, Column, Unit};
-use crate::report::rule_changes::{
-    RuleChangeReport, describe_shift, format_value, metric_effects, metric_name,
-};
+use crate::report::rule_changes::{RuleChangeReport, describe_shift, format_value, metric_effects};
 use crate::text::capital;
 use folkmoot_base::format::{self, count_of};
 
@@ -32,11 +30,7 @@ pub(crate) fn render(request: &ReformRequest, report: &RuleChangeReport, again: 
                 || metric.id == request.metrics[0].id
                 || metric.better == Better::Neither
         };
-        text += &aligned_table(
-            metric_effects(request, reform)
-                .filter(is_listed)
-                .map(|effect| effect_row(request, effect)),
-        );
+        text += &aligned_table(metric_effects(request, reform).filter(is_listed).map(effect_row));
         text += &format!("  {}\n", Line(String::new()).sets(&reform.change.edits).0);
     }
     let method = wrapped(&describe_method(request, &report.found), "");
@@ -80,7 +74,7 @@ fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
     text
 }
 
-fn effect_row(request: &ReformRequest, (metric, effect): (&Column, RuleEffect)) -> [String; 4] {
+fn effect_row((metric, effect): (&Column, RuleEffect)) -> [String; 4] {
     let signed = |number: f64| format::signed(&format_value(metric.unit, number));
     let interval = effect.interval.map(|[low, high]| {
         format!("({} to {}{})", signed(low), signed(high), difference_suffix(metric.unit))
@@ -88,7 +82,7 @@ fn effect_row(request: &ReformRequest, (metric, effect): (&Column, RuleEffect)) 
     let side = effect.is_gain.map_or("", |is_gain| if is_gain { "gain" } else { "cost" });
     [
         format!("   {side:4}"),
-        metric_name(request, metric),
+        crate::metrics::name(&metric.id),
         describe_shift(metric.unit, effect),
         interval.unwrap_or_default(),
     ]

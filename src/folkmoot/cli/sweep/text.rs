@@ -3,16 +3,20 @@
 use crate::cli::number_format::{
     aligned_table, more_line, n_listed, standing_mark, value, with_unit,
 };
+use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::experiment::sweep::SweepResults;
+use crate::export::brief::alerts::describe_alerts;
 use crate::export::survey::shown_settings;
 use crate::export::sweep::SweepSummary;
 use crate::folder::Statistics;
-use crate::metrics::{Better, Column, Unit};
+use crate::metrics::{Better, Column, Unit, name};
 use crate::plan::{Plan, Point};
 use crate::report::evidence::{Evidence, finding_lines, is_testable};
 use crate::stats::RankedSetting;
 use crate::tables::Measure;
+use crate::text::visible;
 use folkmoot_base::format::{self, count_of};
+use folkmoot_study::experiment::finding::attack_clause;
 use std::collections::BTreeSet;
 
 /// Renders the requested analyses, or else a finding per metric; then the design, and the table
@@ -25,8 +29,11 @@ pub(crate) fn render(
     again: &str,
 ) -> String {
     let is_plain = answers.is_empty();
-    let answer = if is_plain { render_findings(plan, swept) } else { answers.join("\n") };
-    let mut text = answer + "\n" + &describe_runs(plan, swept, finished);
+    let question = wrapped(&visible(&plan.question), "");
+    let answer =
+        if is_plain { question + "\n" + &render_findings(plan, swept) } else { answers.join("\n") };
+    let mut text =
+        answer + &render_alerts(plan, swept) + "\n" + &describe_runs(plan, swept, finished);
     if is_plain || !plan.asked.depends && plan.asked.baseline.is_empty() {
         text += &format!("\n{}", settings_table(plan, swept));
     }
@@ -38,6 +45,25 @@ pub(crate) fn render(
              confidence).\n";
     }
     text + &format!("\nAll points and metrics are in summary.csv.\nTo reproduce: {again}\n")
+}
+
+/// Says at how many points the money runs out or quorums are missed, and who attacks.
+fn render_alerts(plan: &Plan, swept: &SweepSummary) -> String {
+    let mean = |point: usize, id: &str| {
+        let column = plan.columns.iter().position(|column| column.id == id)?;
+        Some(swept.points[point][column].summary?.mean)
+    };
+    let all = vec![&plan.base; swept.points.len()];
+    let has_alert =
+        |point: &usize| !describe_alerts(&all[..1], &[], &|_, id| mean(*point, id)).is_empty();
+    let n = (0..all.len()).filter(has_alert).count();
+    let scope = (1..all.len()).contains(&n).then(|| format!("At {n} of {} points:", all.len()));
+    let attack = attack_clause(&[&plan.base]).map(|attack| {
+        format!("The runs include an attack, in which {attack}, unless a setting changes that.")
+    });
+    let sentences =
+        Vec::from_iter(attack.into_iter().chain(scope).chain(describe_alerts(&all, &[], &mean)));
+    if sentences.is_empty() { String::new() } else { wrapped(&visible(&sentences.join(" ")), "") }
 }
 
 fn reported_columns(plan: &Plan) -> impl Iterator<Item = &Column> {
@@ -57,10 +83,18 @@ fn render_findings(plan: &Plan, swept: &SweepSummary) -> String {
     let one = |(&column, sights): (&usize, &Vec<RankedSetting>)| {
         let runs: Vec<[usize; 2]> =
             (0..settings.len()).map(|setting| run_counts(swept, setting, column)).collect();
-        let measure = &Measure::from(&plan.columns[column]);
+        let measure =
+            &Measure { id: name(&plan.columns[column].id), ..Measure::from(&plan.columns[column]) };
         finding_lines(&Evidence { measure, sights, runs: &runs, levers: levers.clone(), settings })
     };
-    plan.reported.iter().zip(&swept.sights).map(one).collect()
+    plan.reported
+        .iter()
+        .zip(&swept.sights)
+        .map(one)
+        .collect::<String>()
+        .lines()
+        .map(|line| wrapped_after("", line, "  "))
+        .collect()
 }
 
 /// Runs of a setting: those with a value in a column, and those with one in any, which are all that
@@ -75,11 +109,11 @@ fn run_counts(swept: &SweepSummary, setting: usize, column: usize) -> [usize; 2]
 
 /// Describes the design and the runs.
 fn describe_runs(plan: &Plan, swept: &SweepSummary, finished: &SweepResults) -> String {
-    let mut text = format!("{}: {}\n", plan.name, plan.question);
     let (runs, seed) = (finished.runs.total(), plan.base.seed);
     let days = plan.base.clock.days(plan.base.horizon);
-    text += &format!(
-        "{}, {} runs of {days} days, seed {seed}.",
+    let mut text = format!(
+        "{}: {}, {} runs of {days} days, seed {seed}.",
+        plan.name,
         describe_design(plan),
         format::count(runs)
     );
@@ -116,7 +150,7 @@ fn settings_table(plan: &Plan, swept: &SweepSummary) -> String {
     let columns: Vec<&Column> = reported_columns(plan).collect();
     let marked = has_testable_metric(swept);
     let names = plan.levers().into_iter().map(|axis| plan.axes[axis].short.clone());
-    let header = names.chain(columns.iter().map(|column| column.id.clone()));
+    let header = names.chain(columns.iter().map(|column| name(&column.id)));
     let mut rows: Vec<Vec<String>> = vec![header.collect()];
     let n = n_listed(swept.settings.len());
     for (setting, values) in shown_settings(&swept.settings.cells[..n]).into_iter().enumerate() {

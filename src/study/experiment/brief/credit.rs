@@ -114,7 +114,7 @@ impl Evidence<'_> {
         Criterion::RunsOut,
         Criterion::Open,
         Criterion::Value,
-        Criterion::Stopped,
+        Criterion::StoppedByMoney,
     ];
 
     /// Returns why a lead over a rival would earn no credit; `None` if it would. Without a `row`,
@@ -132,7 +132,9 @@ impl Evidence<'_> {
         let leads = |row: Criterion| (self.is_behind)(row, [rival, leader]);
         let is_starved = || lags(RunsOut) && lags(Value);
         let is_helped_by_lack_of_money = match row {
-            Some(Harmful | Paid | Open | Wait | Long | Dependence | Shortfall) => lags(RunsOut),
+            Some(Harmful | Paid | Open | Wait | WaitByMoney | Long | Dependence | Shortfall) => {
+                lags(RunsOut)
+            }
             // The rules set these; lack of money moves them only a little.
             Some(row @ (Power | Autonomy)) => is_starved() && !leads(row),
             Some(Quorum | Failed) => false,
@@ -142,8 +144,18 @@ impl Evidence<'_> {
             return Some(NoCredit::RunsOutOfMoney);
         }
         let row = row?;
-        if matches!(row, Harmful | Paid | Stopped | Wait | Long | Dependence | Shortfall)
-            && lags(Open)
+        if matches!(
+            row,
+            Harmful
+                | Paid
+                | Stopped
+                | StoppedByMoney
+                | Wait
+                | WaitByMoney
+                | Long
+                | Dependence
+                | Shortfall
+        ) && lags(Open)
         {
             return Some(NoCredit::LeavesUndecided);
         }
@@ -163,7 +175,7 @@ impl Evidence<'_> {
                 return Some(NoCredit::SpendsLess);
             }
             // It rejects more of everything. One that tells good from bad better keeps its credit.
-            Harmful => lags(Stopped),
+            Harmful => lags(StoppedByMoney),
             // With the same money and the same requests, its money lasts because its rules hold
             // work back.
             RunsOut | Unpaid => own == other,
@@ -206,7 +218,7 @@ mod tests {
     #[test]
     fn a_lead_earns_no_credit_where_doing_less_or_lack_of_money_explains_it() {
         use Criterion::{
-            Failed, Harmful, Open, Power, RunsOut, Shortfall, Stopped, Taken, Value, Wait,
+            Failed, Harmful, Open, Power, RunsOut, Shortfall, StoppedByMoney, Taken, Value, Wait,
         };
         use NoCredit::{DeliversLess, LeavesUndecided, RunsOutOfMoney, SpendsLess};
         let funding = |notice: u32| Funding {
@@ -221,9 +233,9 @@ mod tests {
             (Shortfall, &[Value], &[], false, None),
             (Shortfall, &[RunsOut], &[], false, Some(RunsOutOfMoney)),
             (Harmful, &[RunsOut], &[], true, Some(RunsOutOfMoney)),
-            (Harmful, &[Value, Stopped], &[], true, Some(DeliversLess)),
+            (Harmful, &[Value, StoppedByMoney], &[], true, Some(DeliversLess)),
             (Harmful, &[Value], &[], true, None),
-            (Harmful, &[Stopped], &[], true, None),
+            (Harmful, &[StoppedByMoney], &[], true, None),
             (Wait, &[RunsOut], &[], true, Some(RunsOutOfMoney)),
             (Wait, &[Open], &[], true, Some(LeavesUndecided)),
             (Wait, &[Value], &[], true, None),

@@ -43,12 +43,17 @@ pub enum Criterion {
     /// Meetings with business that missed their quorum, share of all in the body where it is
     /// highest.
     Quorum,
+    /// Mean time from submission to decision of honest requests, weighted by their money; days.
+    WaitByMoney,
+    /// Good requests that were stopped, share of the money that good requests asked for.
+    StoppedByMoney,
 }
 
 #[rustfmt::skip]
-pub(super) const EVERY_CRITERION: [Criterion; 18] = [
+pub(super) const EVERY_CRITERION: [Criterion; 20] = [
     Criterion::Taken, Criterion::Paid, Criterion::Harmful, Criterion::Stopped, Criterion::Open, Criterion::Unpaid, Criterion::Wait, Criterion::Long, Criterion::Failed,
     Criterion::Power, Criterion::Blockers, Criterion::Autonomy, Criterion::Dependence, Criterion::Value, Criterion::Left, Criterion::Shortfall, Criterion::RunsOut, Criterion::Quorum,
+    Criterion::WaitByMoney, Criterion::StoppedByMoney,
 ];
 
 impl Criterion {
@@ -91,7 +96,7 @@ impl Criterion {
 
     /// Whether it is a time.
     pub fn is_wait(self) -> bool {
-        matches!(self, Criterion::Wait | Criterion::Long)
+        matches!(self, Criterion::Wait | Criterion::Long | Criterion::WaitByMoney)
     }
 
     /// Returns the largest difference that is too small to count. `scale` is the largest mean of
@@ -105,6 +110,7 @@ impl Criterion {
             Criterion::Paid
             | Criterion::Harmful
             | Criterion::Stopped
+            | Criterion::StoppedByMoney
             | Criterion::Power
             | Criterion::Autonomy
             | Criterion::Left => 0.05,
@@ -113,7 +119,7 @@ impl Criterion {
             // Whoever is slower has more open on any day.
             Criterion::Open | Criterion::Unpaid => 0.15,
             Criterion::Blockers => 0.5,
-            Criterion::Wait => 1.0,
+            Criterion::Wait | Criterion::WaitByMoney => 1.0,
             Criterion::Long => 7.0,
         }
     }
@@ -139,6 +145,8 @@ impl Criterion {
             Criterion::Shortfall => "funder_shortfall",
             Criterion::RunsOut => "ended_without_money",
             Criterion::Quorum => "missed_quorum_share",
+            Criterion::WaitByMoney => "wait_by_money_days",
+            Criterion::StoppedByMoney => "good_blocked_by_money_share",
         }
     }
 }

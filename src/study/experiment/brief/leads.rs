@@ -37,8 +37,11 @@ impl Trials {
             // What decides against the runner-up need not be a lead over another rule set.
             let first = [deciding, Criterion::Quorum]
                 .into_iter()
-                .filter(|row| Priority::of(*row) == priority && self.is_for_pages(*row));
-            first.chain(priority.rows().iter().copied()).find(is_lead)
+                .filter(|row| Priority::of(*row) == priority);
+            first
+                .chain(priority.rows().iter().copied())
+                .filter(|row| self.is_for_pages(*row))
+                .find(is_lead)
         };
         self.priorities().iter().filter_map(lead).collect()
     }

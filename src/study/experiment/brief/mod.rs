@@ -18,6 +18,7 @@ mod criterion;
 mod elimination;
 mod example_proposal;
 mod final_say;
+mod findings;
 mod labels;
 mod leads;
 mod priority;
@@ -26,14 +27,14 @@ mod recommendation;
 mod robustness;
 mod rule_change;
 mod screening;
+mod trial_runner;
 mod trials;
 
 pub use credit::{NoCredit, hardly_ever_has_quorum};
 pub use criterion::{Criterion, Means, Values};
 pub use elimination::Shortlist;
 pub use example_proposal::{Attempt, End};
-#[doc(hidden)]
-pub use labels::Words;
+
 pub use leads::LostLead;
 pub use priority::{Priorities, Priority};
 pub use questions::Respondent;
@@ -54,7 +55,8 @@ use folkmoot_base::stats::Paired;
 use folkmoot_model::scenario::{Parameter, Scenario};
 use screening::Screening;
 use std::sync::atomic::AtomicBool;
-use trials::{PowerDetail, TrialRunner};
+use trial_runner::TrialRunner;
+use trials::PowerDetail;
 
 /// Level of every interval.
 pub const LEVEL: f64 = 0.95;
@@ -219,7 +221,8 @@ pub(crate) fn analyse_rule_sets(
     stop: &AtomicBool,
     seen: &mut dyn FnMut(usize),
 ) -> Result<Brief, Halt> {
-    let runner = TrialRunner::new(request.scenarios, priorities, request.threads, stop);
+    let runner =
+        TrialRunner::new(request.scenarios, priorities, request.threads, stop).with_thefts_apart();
     let first_day: Vec<Vec<[Option<f64>; 2]>> =
         request.scenarios.iter().map(final_say::first_day).collect();
     let deciding: Vec<Option<usize>> =
@@ -291,7 +294,7 @@ fn judge_across_ranges(
     }
     let choice = trials.choice();
     let pair = [choice.best, choice.reference()];
-    let mut rows = Vec::from_iter(trials.priorities().rows());
+    let mut rows = Vec::from_iter(trials.deciding_rows());
     rows.stable_sort_by_key(|row| !trials.is_apart(*row, pair));
     runner.add_tipping_points(&mut trials, &worlds, pair, &rows)?.ok_or(Halt::Interruption)?;
     Ok((trials, choice))

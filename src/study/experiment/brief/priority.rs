@@ -43,13 +43,14 @@ impl Priority {
                 Criterion::Value,
                 Criterion::Open,
                 Criterion::Unpaid,
-                Criterion::Stopped,
+                Criterion::StoppedByMoney,
                 Criterion::Harmful,
             ],
             Priority::Safety => {
                 &[Criterion::Failed, Criterion::RunsOut, Criterion::Taken, Criterion::Left]
             }
-            Priority::Speed => &[Criterion::Wait, Criterion::Long],
+            // The median counts only for a kind of decision that moves no money.
+            Priority::Speed => &[Criterion::WaitByMoney, Criterion::Wait],
         }
     }
 
@@ -58,9 +59,9 @@ impl Priority {
     pub fn further_rows(self) -> &'static [Criterion] {
         match self {
             Priority::Power => &[Criterion::Blockers, Criterion::Dependence],
-            Priority::Delivery => &[Criterion::Quorum],
+            Priority::Delivery => &[Criterion::Quorum, Criterion::Stopped],
             Priority::Safety => &[Criterion::Paid],
-            Priority::Speed => &[],
+            Priority::Speed => &[Criterion::Long],
         }
     }
 

@@ -69,7 +69,8 @@ impl Trials {
         values: &[EveryValue],
         counts: &dyn Fn(Criterion, [usize; 2], f64) -> bool,
     ) -> Shortlist {
-        let holds = |row: Criterion, pair| self.may_claim(row.metric_id(), pair);
+        let holds =
+            |row: Criterion, pair| self.is_for_pages(row) && self.may_claim(row.metric_id(), pair);
         eliminate(priorities, values, self.fundings(), counts, &holds)
     }
 
@@ -188,16 +189,25 @@ impl Trials {
         hardly_ever_has_quorum(self.typical(set, Criterion::Quorum))
     }
 
-    /// Returns whether pages may speak of a criterion. [`Criterion::Blockers`] and
-    /// [`Criterion::Dependence`] are easily misread, and are in tables and JSON only.
-    /// [`Criterion::Quorum`] matters only where it puts a rule set out.
+    /// Returns whether pages may speak of a criterion. Some are easily misread, or pool kinds of
+    /// decision by their number, and are in tables and JSON only. [`Criterion::Quorum`] matters only
+    /// where it puts a rule set out.
     #[doc(hidden)]
     pub fn is_for_pages(&self, row: Criterion) -> bool {
         match row {
-            Criterion::Blockers | Criterion::Dependence => false,
+            Criterion::Blockers | Criterion::Dependence | Criterion::Long | Criterion::Stopped => {
+                false
+            }
+            Criterion::Wait => self.measures.is_wait_named,
+            Criterion::WaitByMoney => self.measures.pools_waits,
             Criterion::Quorum => (0..self.sets()).any(|set| self.lacks_quorum(set)),
             _ => true,
         }
+    }
+
+    /// Returns the criteria that can decide, in the order in which they apply.
+    pub(crate) fn deciding_rows(&self) -> impl Iterator<Item = Criterion> {
+        self.priorities().rows().filter(|row| self.is_for_pages(*row))
     }
 
     /// Returns the value delivered under a rule set, if that of every other can be stated as a

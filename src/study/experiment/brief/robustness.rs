@@ -4,10 +4,11 @@ use super::trials::{COST_THRESHOLDS, PowerDetail, Trials};
 use super::{Criterion, LEVEL, Priorities};
 use crate::error::Error;
 use crate::experiment::robustness::{
-    Batch, Checker, Coverage, Finding, FirstQuestion, Robustness, SampleSize, Threshold, Verdict,
-    Worlds,
+    Batch, Checker, Coverage, Robustness, SampleSize, StatedDifference, Threshold, Verdict, Worlds,
 };
+use crate::quantity::HOURS;
 use crate::runs::variants::{Halt, unless_interrupted};
+use folkmoot_model::metrics::Unit;
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
@@ -36,7 +37,7 @@ impl RangeRunner<'_> {
     /// # Errors
     /// If `[ranges]` is invalid, or the machine has no room for the runs.
     pub fn run(&self, trials: &Trials, done: &mut dyn FnMut()) -> Result<Option<Worlds>, Error> {
-        let findings = trials.findings();
+        let findings = trials.differences();
         let findings = Vec::from_iter(&findings);
         self.with_checker(trials, &mut |checker| {
             checker.run_worlds(SampleSize::USUAL, &findings, done)
@@ -56,7 +57,7 @@ impl RangeRunner<'_> {
         rows: &[Criterion],
     ) -> Result<Option<()>, Error> {
         let with_verdict = |row: &Criterion| {
-            let finding = trials.finding(row.metric_id(), in_order(pair))?;
+            let finding = trials.difference(row.metric_id(), in_order(pair))?;
             Some((finding, trials.robustness(*row, pair)?.clone()))
         };
         let mut all = Vec::from_iter(rows.iter().filter_map(with_verdict));
@@ -101,10 +102,10 @@ impl Trials {
     /// Gives every difference its verdict. From then on only a lead that holds puts a rule set out.
     #[doc(hidden)]
     pub fn judge(&mut self, worlds: &Worlds) {
-        let with_verdict = |finding: Finding| {
+        let with_verdict = |finding: StatedDifference| {
             worlds.judge(&finding).map(|found| (finding.metric, finding.pair, found))
         };
-        let found = self.findings().into_iter().filter_map(with_verdict).collect();
+        let found = self.differences().into_iter().filter_map(with_verdict).collect();
         let orders =
             Vec::from_iter(std::iter::once(self.priorities()).chain(self.priorities().others()));
         let winners = |samples: &[_]| {
@@ -117,26 +118,28 @@ impl Trials {
     }
 
     /// Returns the difference in every row, between every two rule sets.
-    fn findings(&self) -> Vec<Finding> {
+    fn differences(&self) -> Vec<StatedDifference> {
         let ids = Criterion::EVERY
             .iter()
             .map(|row| row.metric_id())
-            .chain(COST_THRESHOLDS.map(|(id, _)| id));
+            .chain(COST_THRESHOLDS.map(|(id, _)| id))
+            .chain([HOURS])
+            .chain(self.waits_by_kind());
         let pairs = || (0..self.sets()).flat_map(|b| (0..b).map(move |a| [a, b]));
-        ids.flat_map(|id| pairs().filter_map(move |pair| self.finding(id, pair))).collect()
+        ids.flat_map(|id| pairs().filter_map(move |pair| self.difference(id, pair))).collect()
     }
 
-    fn finding(&self, id: &str, pair @ [a, b]: [usize; 2]) -> Option<Finding> {
+    fn difference(&self, id: &str, pair @ [a, b]: [usize; 2]) -> Option<StatedDifference> {
         let threshold = match Criterion::EVERY.iter().find(|row| row.metric_id() == id) {
             Some(Criterion::Value) => Threshold::Relative,
             Some(row) => Threshold::Absolute(self.matters(*row)),
-            None => Threshold::Absolute(COST_THRESHOLDS.iter().find(|(own, _)| *own == id)?.1),
+            None => Threshold::of(id, if id == HOURS { Unit::Hours } else { Unit::Days }, 0.0),
         };
         let kind = folkmoot_base::stats::Kind::Mean;
         let paired = self.samples[a].difference(&self.samples[b], id, kind, LEVEL)?;
         let is_significant =
             self.n() >= Trials::FEWEST && paired.p.is_some_and(|p| p <= 1.0 - LEVEL);
-        Some(Finding { pair, metric: id.to_owned(), threshold, paired, is_significant })
+        Some(StatedDifference { pair, metric: id.to_owned(), threshold, paired, is_significant })
     }
 
     /// Returns how the plausible assumptions were sampled; `None` if they were not.
@@ -165,12 +168,5 @@ impl Trials {
     pub(crate) fn n_sets_choosing(&self, set: usize, priorities: Priorities) -> usize {
         let choices = self.verdicts.iter().flat_map(|verdicts| &verdicts.choices);
         choices.filter(|choice| **choice == (priorities, set)).count()
-    }
-
-    /// Returns the assumption that would settle most of the differences of a pair in these rows.
-    #[doc(hidden)]
-    pub fn first_question(&self, pair: [usize; 2], rows: &[Criterion]) -> Option<FirstQuestion> {
-        let named = |row: &Criterion| Some((row.name(), self.robustness(*row, pair)?));
-        FirstQuestion::of(&Vec::from_iter(rows.iter().filter_map(named)))
     }
 }

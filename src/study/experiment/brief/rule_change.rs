@@ -2,7 +2,8 @@
 //! it.
 
 use super::criterion::Criterion;
-use super::trials::{PowerDetail, TrialRunner, Trials};
+use super::trial_runner::TrialRunner;
+use super::trials::{PowerDetail, Trials};
 use super::{BriefRequest, DecisiveAssumption, MAX_ANSWER_REPLICATES, bounds};
 use crate::experiment::tornado::{Direction, moved_together};
 use crate::runs::variants::{Halt, Variant};

@@ -7,7 +7,8 @@
 //! of half the best value can still turn it into a reversal.
 
 use super::assumptions::{Alternative, Assumption};
-use super::trials::{PowerDetail, TrialRunner, Trials};
+use super::trial_runner::TrialRunner;
+use super::trials::{PowerDetail, Trials};
 use super::{AssumptionResult, BriefRequest, Criterion, MAX_ANSWER_REPLICATES};
 use crate::runs::variants::Halt;
 use crate::runs::{Pool, in_order};

@@ -1,20 +1,18 @@
-//! Runs several rule sets with common random numbers, keeping only what the brief compares.
+//! The runs of several rule sets with common random numbers, as far as the brief compares them.
 
 use super::credit::Funding;
 use super::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
 use super::priority::Priorities;
 use super::robustness::Verdicts;
+use super::trial_runner::{Measures, TrialRunner};
 use crate::error::Error;
+use crate::quantity::HOURS;
 use crate::runs::Run;
-use crate::runs::variants::{Evaluator, Halt, Sample, unless_interrupted};
+use crate::runs::variants::{Halt, Sample, unless_interrupted};
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{Kind, Paired, mean, quantile};
-use folkmoot_base::text::snake_case;
-use folkmoot_model::metrics::{
-    BEGAN_DAY_OF, LATE_VALUE_ID, MONEY_RUNS_OUT_MONTH, Milestone, PowerBalance, timeline,
-};
+use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, Milestone, PowerBalance, timeline};
 use folkmoot_model::scenario::Scenario;
-use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
@@ -26,18 +24,20 @@ pub struct Trials {
     pub(super) samples: Vec<Sample>,
     /// By rule set and group, the id of the group's share of decisive votes.
     #[serde(skip)]
-    decisive_ids: Vec<Vec<String>>,
+    pub(super) decisive_ids: Vec<Vec<String>>,
     /// The kind of decision that [`Criterion::Wait`] is about, and the id of its wait; `None` for
     /// all kinds.
-    wait: Option<(String, String)>,
+    pub(super) wait: Option<(String, String)>,
     #[serde(skip)]
-    priorities: Priorities,
+    pub(super) priorities: Priorities,
     /// One per rule set.
     #[serde(skip)]
-    fundings: Vec<Funding>,
+    pub(super) fundings: Vec<Funding>,
     /// `None` unless the plausible assumptions were checked.
     #[serde(skip)]
     pub(super) verdicts: Option<Verdicts>,
+    #[serde(skip)]
+    pub(super) measures: Measures,
 }
 
 /// How much of the account of power a batch of trials measures. Formal power is costly.
@@ -52,10 +52,10 @@ pub(super) enum PowerDetail {
 }
 
 /// The metric of the money that was paid in.
-const PAID_IN_METRIC: &str = "money_paid_in";
+pub(super) const PAID_IN_METRIC: &str = "money_paid_in";
 
-/// The metrics of recovery and of what controls cost, which every trial measures besides the rows.
-const CONTROL_METRICS: [&str; 7] = [
+/// The metrics of recovery and of what controls and decisions cost, which every trial measures besides the rows.
+pub(super) const CONTROL_METRICS: [&str; 9] = [
     "money_recovered",
     "control_cost",
     "dismissed_honest",
@@ -63,162 +63,21 @@ const CONTROL_METRICS: [&str; 7] = [
     "delivery_delay_median_days",
     "dismissed_innocent",
     "suspended_days_innocent",
+    "exits",
+    HOURS,
 ];
 
-/// The smallest difference that counts in each cost of controls.
-pub(crate) const COST_THRESHOLDS: [(&str, f64); 4] = [
+/// The smallest difference that counts in each cost.
+pub(crate) const COST_THRESHOLDS: [(&str, f64); 5] = [
+    ("exits", 0.5),
     ("dismissed_innocent", 0.05),
     ("suspended_days_innocent", 1.0),
     ("control_cost", 1.0),
     ("delivery_delay_median_days", 1.0),
 ];
 
-/// Returns a sample of these metrics for each scenario.
-type Evaluate<'a> = &'a mut dyn FnMut(Vec<&Scenario>, &[String]) -> Result<Vec<Sample>, Halt>;
-
 /// Makes runs with these metrics; `None` if it was stopped.
 type MakeRuns<'a> = &'a mut dyn FnMut(&[String]) -> Result<Option<Vec<Run>>, Error>;
-
-/// Runs the trials of a brief, which all measure the wait of the same kind of decision.
-#[derive(Clone)]
-pub(super) struct TrialRunner<'a> {
-    wait: Option<(String, String)>,
-    priorities: Priorities,
-    n_threads: usize,
-    stop: &'a AtomicBool,
-    /// Rule sets whose trials need not be run again.
-    known: Option<(&'a [Scenario], &'a Trials)>,
-}
-
-impl<'a> TrialRunner<'a> {
-    pub(crate) fn new(
-        rule_sets: &[Scenario],
-        priorities: Priorities,
-        threads: usize,
-        stop: &'a AtomicBool,
-    ) -> Self {
-        TrialRunner {
-            wait: changed_wait_metric(rule_sets),
-            priorities,
-            n_threads: threads,
-            stop,
-            known: None,
-        }
-    }
-
-    /// Returns a runner with so many threads, which takes the runs of these rule sets from their
-    /// `trials`.
-    pub(crate) fn reusing(
-        &self,
-        rule_sets: &'a [Scenario],
-        trials: &'a Trials,
-        threads: usize,
-    ) -> Self {
-        TrialRunner { known: Some((rule_sets, trials)), n_threads: threads, ..self.clone() }
-    }
-
-    /// Returns the first so many metrics of these replicates, if they have been run.
-    fn known_sample(
-        &self,
-        scenario: &Scenario,
-        replicates: &Range<u64>,
-        metrics: &[String],
-    ) -> Option<Sample> {
-        let (rule_sets, trials) = self.known?;
-        let sample = &trials.samples
-            [rule_sets.iter().position(|known| known.resolved == scenario.resolved)?];
-        let runs = sample.runs.get(replicates.start as usize..replicates.end as usize)?;
-        let runs = runs.iter().map(|(status, values)| (*status, values[..metrics.len()].to_vec()));
-        sample
-            .metrics
-            .starts_with(metrics)
-            .then(|| Sample { metrics: metrics.to_vec(), runs: runs.collect() })
-    }
-
-    pub(crate) fn run<'s>(
-        &self,
-        scenarios: impl IntoIterator<Item = &'s Scenario>,
-        replicates: Range<u64>,
-        power: PowerDetail,
-    ) -> Result<Trials, Halt> {
-        self.run_by(Vec::from_iter(scenarios), &replicates, power, &mut |scenarios, metrics| {
-            let evaluator = Evaluator { metrics, threads: self.n_threads, stop: self.stop };
-            evaluator.run(scenarios, replicates.clone(), || ())
-        })
-    }
-
-    fn run_by(
-        &self,
-        scenarios: Vec<&Scenario>,
-        replicates: &Range<u64>,
-        power: PowerDetail,
-        evaluate: Evaluate,
-    ) -> Result<Trials, Halt> {
-        let decisive_ids: Vec<Vec<String>> =
-            scenarios.iter().copied().map(decisive_metric_ids).collect();
-        let common = EVERY_CRITERION
-            .map(Criterion::metric_id)
-            .into_iter()
-            .chain([PAID_IN_METRIC, MONEY_RUNS_OUT_MONTH, LATE_VALUE_ID])
-            .chain(CONTROL_METRICS);
-        let mut metrics: Vec<String> = common
-            .chain(self.wait.as_ref().map(|(_, id)| id.as_str()))
-            .map(str::to_owned)
-            .collect();
-        if power == PowerDetail::ByGroup {
-            let changes = scenarios.iter().flat_map(|scenario| &scenario.changes);
-            let first_days =
-                changes.map(|change| format!("{BEGAN_DAY_OF}{}", snake_case(&change.name)));
-            let balance = scenarios.iter().flat_map(|scenario| PowerBalance::ids(scenario));
-            metrics.extend(
-                decisive_ids
-                    .concat()
-                    .into_iter()
-                    .chain(first_days)
-                    .chain(balance)
-                    .collect::<BTreeSet<String>>(),
-            );
-        }
-        // An id that names no metric gives an empty column, so batches with and without formal
-        // power line up.
-        let mut requested = metrics.clone();
-        if power == PowerDetail::Omitted {
-            requested[Criterion::Power as usize].clear();
-        }
-        let known: Vec<Option<Sample>> = scenarios
-            .iter()
-            .map(|scenario| self.known_sample(scenario, replicates, &metrics))
-            .collect();
-        let missing = scenarios
-            .iter()
-            .zip(&known)
-            .filter(|(_, known)| known.is_none())
-            .map(|(scenario, _)| *scenario);
-        let mut simulated =
-            evaluate(missing.collect(), &requested)?.into_iter().map(|mut sample| {
-                sample.metrics.clone_from(&metrics);
-                convert_to_rows(&mut sample, self.wait.as_ref());
-                sample
-            });
-        let mut samples: Vec<Sample> =
-            known.into_iter().filter_map(|known| known.or_else(|| simulated.next())).collect();
-        if power == PowerDetail::Omitted {
-            samples
-                .iter_mut()
-                .flat_map(|sample| &mut sample.runs)
-                .for_each(|(_, values)| values[Criterion::Power as usize] = None);
-        }
-        let fundings = scenarios.into_iter().map(Funding::of).collect();
-        Ok(Trials {
-            samples,
-            decisive_ids,
-            wait: self.wait.clone(),
-            priorities: self.priorities,
-            fundings,
-            verdicts: None,
-        })
-    }
-}
 
 impl Trials {
     /// Runs these replicates of each scenario; `None` if `stop` was set.
@@ -263,19 +122,33 @@ impl Trials {
         let samples = parts.iter().flat_map(|part| &part.samples).map(first).collect();
         let decisive_ids = parts.iter().flat_map(|part| part.decisive_ids.clone()).collect();
         let fundings = parts.iter().flat_map(|part| part.fundings.clone()).collect();
-        Trials { samples, decisive_ids, fundings, ..Trials::default() }
+        let measures = parts.first().map(|part| part.measures.clone()).unwrap_or_default();
+        Trials { samples, decisive_ids, fundings, measures, ..Trials::default() }
     }
 
     /// Returns a runner whose trials measure what these do.
     pub(super) fn runner<'a>(&self, n_threads: usize, stop: &'a AtomicBool) -> TrialRunner<'a> {
         let (wait, priorities) = (self.wait.clone(), self.priorities);
-        TrialRunner { wait, priorities, n_threads, stop, known: None }
+        TrialRunner {
+            wait,
+            measures: self.measures.clone(),
+            priorities,
+            n_threads,
+            stop,
+            known: None,
+        }
     }
 
     /// Returns other trials of the same rule sets.
     pub(super) fn with_samples(&self, samples: Vec<Sample>) -> Trials {
         let (priorities, fundings) = (self.priorities, self.fundings.clone());
-        Trials { samples, priorities, fundings, ..Trials::default() }
+        Trials {
+            samples,
+            priorities,
+            fundings,
+            measures: self.measures.clone(),
+            ..Trials::default()
+        }
     }
 
     pub(super) fn fundings(&self) -> &[Funding] {
@@ -443,41 +316,6 @@ impl Trials {
     /// both.
     pub fn apart(&self, row: Criterion, [a, b]: [usize; 2]) -> Option<Paired> {
         self.samples[a].difference(&self.samples[b], row.metric_id(), Kind::Mean, super::LEVEL)
-    }
-}
-
-/// Returns the name of the only kind of decision whose route differs between the scenarios, and the
-/// id of its wait.
-fn changed_wait_metric(scenarios: &[Scenario]) -> Option<(String, String)> {
-    let route = |set: usize, name: &str| {
-        scenarios[set].kinds.iter().find(|kind| kind.name == name).map(|kind| &kind.route)
-    };
-    let mut waits = folkmoot_model::metrics::waits_by_kind(&Vec::from_iter(scenarios));
-    waits.retain(|(kind, _)| (1..scenarios.len()).any(|set| route(set, kind) != route(0, kind)));
-    waits.pop().filter(|_| waits.is_empty()).map(|(kind, id)| (kind.to_owned(), id))
-}
-
-/// Returns, by group, the id of the metric of how often the group was decisive.
-fn decisive_metric_ids(scenario: &Scenario) -> Vec<String> {
-    scenario
-        .groups
-        .iter()
-        .map(|group| format!("decisive_share_{}", snake_case(&group.name)))
-        .collect()
-}
-
-/// Converts a sample's first metrics, which are those of [`Criterion::EVERY`] in order, to the
-/// values that [`Criterion`] describes.
-fn convert_to_rows(sample: &mut Sample, wait: Option<&(String, String)>) {
-    let wait_index = wait.map_or(Criterion::Wait as usize, |(_, id)| sample.index(id));
-    let [recovered, audit_fees] = ["money_recovered", "control_cost"].map(|id| sample.index(id));
-    for (_, values) in &mut sample.runs {
-        let adjustment = values[audit_fees].unwrap_or(0.0) - values[recovered].unwrap_or(0.0);
-        values[Criterion::Taken as usize] =
-            values[Criterion::Taken as usize].map(|stolen| stolen + adjustment);
-        values[Criterion::Wait as usize] = values[wait_index];
-        values[Criterion::Failed as usize] =
-            values[Criterion::Failed as usize].map(|survived| 1.0 - survived);
     }
 }
 

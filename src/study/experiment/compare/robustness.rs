@@ -3,7 +3,7 @@
 use super::{CompareRequest, Comparison, LEVEL};
 use crate::error::Error;
 use crate::experiment::robustness::{
-    Batch, Checker, Finding, SampleSize, Threshold, with_late_value,
+    Batch, Checker, SampleSize, StatedDifference, Threshold, with_late_value,
 };
 use crate::runs::variants::{Evaluator, Halt, unless_interrupted};
 use folkmoot_base::stats::mean;
@@ -63,10 +63,10 @@ impl RangeCheck<'_> {
             for contrast in &pair.contrasts {
                 let Some(paired) = contrast.paired else { continue };
                 let metric = &comparison.standings[contrast.metric].metric;
-                let finding = Finding {
+                let finding = StatedDifference {
                     pair: pair.of,
                     metric: metric.id.clone(),
-                    threshold: Threshold::of(metric, paid_in),
+                    threshold: Threshold::of(&metric.id, metric.unit, paid_in),
                     paired,
                     is_significant: contrast.p_holm.is_some_and(|p| p <= 1.0 - LEVEL),
                 };

@@ -13,7 +13,8 @@ mod screening;
 
 use super::brief::{Criterion, LEVEL};
 use super::robustness::{
-    Batch, Checker, Coverage, Finding, Ranges, Robustness, SampleSize, Threshold, Verdict, is_below,
+    Batch, Checker, Coverage, Ranges, Robustness, SampleSize, StatedDifference, Threshold, Verdict,
+    is_below,
 };
 use crate::error::{Error, refusal};
 use crate::runs::variants::{Evaluator, Halt, Sample, Variant, unless_interrupted};
@@ -95,7 +96,7 @@ fn threshold_of(goal: &Column) -> Threshold {
     if goal.id == WAIT {
         Threshold::Absolute(Criterion::Long.threshold(0.0))
     } else {
-        Threshold::of(goal, 0.0)
+        Threshold::of(&goal.id, goal.unit, 0.0)
     }
 }
 
@@ -201,7 +202,16 @@ fn confirm(
     {
         let further = [
             PowerBalance::ids(&candidate.scenario),
-            [LONG_WAIT, HOURS, "delay_median_days"].map(str::to_owned).to_vec(),
+            [
+                LONG_WAIT,
+                HOURS,
+                "wait_by_money_days",
+                "ended_without_money",
+                "money_runs_out_month",
+                "missed_quorum_share",
+            ]
+            .map(str::to_owned)
+            .to_vec(),
         ]
         .concat();
         let fresh = request.replicates..request.replicates + FINAL_RUNS;
@@ -271,7 +281,7 @@ fn judge(
             .filter(|_| set > 0)?;
         let is_significant = paired.p.is_some_and(|p| p <= 1.0 - LEVEL);
         let (pair, metric, threshold) = ([0, set], goal.id.clone(), threshold_of(goal));
-        Some(Finding { pair, metric, threshold, paired, is_significant })
+        Some(StatedDifference { pair, metric, threshold, paired, is_significant })
     };
     // Each further set would run every finalist under its attacks, so close calls get none here.
     let worlds =

@@ -20,9 +20,11 @@ mod verdict;
 #[doc(hidden)]
 pub use assumptions::{ListedRange, Ranges};
 pub(crate) use overrides::is_below;
+#[doc(hidden)]
+pub use questions::question_about;
 pub use verdict::{Cause, FirstQuestion, Robustness, SecondHalf, Verdict};
 
-use crate::experiment::brief::{Criterion, LEVEL};
+use crate::experiment::brief::{COST_THRESHOLDS, Criterion, LEVEL};
 use crate::plan::cube::{Source, latin_hypercube};
 use crate::runs::variants::{Halt, Sample};
 use crate::runs::{Pool, in_order};
@@ -30,7 +32,7 @@ use folkmoot_base::format::distinct;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::sensitivity::{correlations, ranks};
 use folkmoot_base::stats::{Kind, Paired, paired};
-use folkmoot_model::metrics::{Column, LATE_VALUE_ID, Unit};
+use folkmoot_model::metrics::{LATE_VALUE_ID, Unit};
 use folkmoot_model::scenario::Scenario;
 use span::Position;
 use std::ops::Range;
@@ -72,15 +74,17 @@ pub(crate) enum Threshold {
 
 impl Threshold {
     /// Returns that of a metric. `paid_in` is the money of the organisation.
-    pub(crate) fn of(metric: &Column, paid_in: f64) -> Threshold {
-        let criterion = Criterion::EVERY.iter().find(|row| row.metric_id() == metric.id);
-        Threshold::Absolute(match (criterion, metric.id.as_str(), metric.unit) {
+    pub(crate) fn of(id: &str, unit: Unit, paid_in: f64) -> Threshold {
+        let criterion = Criterion::EVERY.iter().find(|row| row.metric_id() == id);
+        let of_cost = COST_THRESHOLDS.into_iter().find(|(own, _)| *own == id);
+        if let Some((_, threshold)) = of_cost {
+            return Threshold::Absolute(threshold);
+        }
+        Threshold::Absolute(match (criterion, id, unit) {
             (Some(Criterion::Value), ..) => return Threshold::Relative,
             (Some(row), ..) => row.threshold(paid_in),
             (_, "drained_share" | "net_loss_share", _) => Criterion::Taken.threshold(1.0),
-            (_, id, _) if id.starts_with("delay_median") || id == "wait_by_money_days" => {
-                Criterion::Wait.threshold(0.0)
-            }
+            (_, id, _) if id.starts_with("delay_median") => Criterion::Wait.threshold(0.0),
             (.., Unit::Share | Unit::YesNo) => 0.05,
             _ => return Threshold::Relative,
         })
@@ -96,7 +100,7 @@ impl Threshold {
 }
 
 /// A difference between two rule sets under the stated assumptions.
-pub(crate) struct Finding {
+pub(crate) struct StatedDifference {
     pub pair: [usize; 2],
     pub metric: String,
     pub threshold: Threshold,
@@ -104,7 +108,7 @@ pub(crate) struct Finding {
     pub is_significant: bool,
 }
 
-impl Finding {
+impl StatedDifference {
     fn stated(&self) -> Gap {
         Gap { is_clear: self.is_significant, ..self.gap_of(&self.paired) }
     }
@@ -187,7 +191,7 @@ impl Checker<'_> {
     pub(crate) fn run_worlds(
         &self,
         size: SampleSize,
-        findings: &[&Finding],
+        findings: &[&StatedDifference],
         done: &mut dyn FnMut(),
     ) -> Result<Worlds, Halt> {
         let ranges = Ranges::of(self.scenarios)?;
@@ -289,7 +293,7 @@ impl Worlds {
     }
 
     /// Returns the verdict on a finding; `None` if fewer than half of the worlds have a value.
-    pub(crate) fn judge(&self, finding: &Finding) -> Option<Robustness> {
+    pub(crate) fn judge(&self, finding: &StatedDifference) -> Option<Robustness> {
         let (draws, mut found) = self.judge_whole_run(finding)?;
         if found.verdict == Verdict::Holds && finding.metric == VALUE {
             let late = self.judge_second_half(finding);
@@ -307,7 +311,7 @@ impl Worlds {
     }
 
     /// Returns the draws of the worlds in which a finding has a value, and its verdict by those.
-    fn judge_whole_run(&self, finding: &Finding) -> Option<(Vec<&Vec<f64>>, Robustness)> {
+    fn judge_whole_run(&self, finding: &StatedDifference) -> Option<(Vec<&Vec<f64>>, Robustness)> {
         let [a, b] = finding.pair;
         let gap = |(draws, samples): &World| {
             let gap = finding.gap_between(&samples[a], &samples[b])?;
@@ -321,7 +325,7 @@ impl Worlds {
     }
 
     /// Returns the verdict on a lead in value by the second half of the runs alone.
-    fn judge_second_half(&self, finding: &Finding) -> Option<Robustness> {
+    fn judge_second_half(&self, finding: &StatedDifference) -> Option<Robustness> {
         let [a, b] = finding.pair;
         let gaps = match self.ranges.assumptions.is_empty() {
             // All runs are then of the same world.
@@ -334,7 +338,7 @@ impl Worlds {
     }
 
     /// Returns the difference in value in the second half of the runs, over all the first worlds.
-    fn late_difference(&self, finding: &Finding) -> Option<Paired> {
+    fn late_difference(&self, finding: &StatedDifference) -> Option<Paired> {
         let [first, second] = finding.pair.map(|set| {
             let values =
                 self.runs.iter().flat_map(|(_, samples)| samples[set].column(LATE_VALUE_ID));
@@ -345,7 +349,7 @@ impl Worlds {
         paired(&first, &second, LEVEL)
     }
 
-    fn change_in_second_half(&self, finding: &Finding) -> Option<f64> {
+    fn change_in_second_half(&self, finding: &StatedDifference) -> Option<f64> {
         let Paired { a, difference, .. } = self.late_difference(finding)?;
         Some(if a.abs() > 0.0 {
             difference / a.abs()
@@ -355,7 +359,7 @@ impl Worlds {
     }
 
     /// Returns whether further worlds could well move a finding into "holds", or out of it.
-    fn is_near_boundary(&self, finding: &Finding) -> bool {
+    fn is_near_boundary(&self, finding: &StatedDifference) -> bool {
         let Some((_, whole)) = self.judge_whole_run(finding) else { return false };
         if self.ranges.assumptions.is_empty()
             || !matches!(whole.verdict, Verdict::Holds | Verdict::MayVanish)

@@ -112,6 +112,29 @@ pub(super) fn question_of(key: &str) -> Option<&'static Question> {
     all.find(|question| question.paths.iter().any(|pattern| matches_pattern(pattern, key)))
 }
 
+/// Returns the question that the number at this path of a scenario answers; `None` for a rule or a fact.
+#[doc(hidden)]
+pub fn question_about(scenario: &Scenario, path: &str) -> Option<String> {
+    let key = key_of(path);
+    Some(with_owner(question_of(&key)?.ask, scenario, &key))
+}
+
+/// The assumptions that records, minutes or a survey can settle.
+#[rustfmt::skip]
+const OBSERVABLE: [&str; 22] = [
+    ".attendance", ".turnout", ".arrivals", ".joins", ".turnover", ".replaced_after", ".arrears", ".paid_up_after",
+    ".day_rate", ".optional", ".urgent.share", ".complaints.rate", ".insiders.seats", ".voices", "hours*",
+    "people.*.attention*", "cells.*.people.attention*",
+    "cells.*.work.size*", "proposals.*.size*", "people.*.pledge*", "people.*.dues.amount", "treasury.income.amount",
+];
+
+/// Returns whether somebody can find out the number at this path.
+pub(super) fn is_observable(path: &str) -> bool {
+    let key = key_of(path);
+    let is_spread = QUESTIONS[0].paths.iter().any(|pattern| matches_pattern(pattern, &key));
+    !is_spread && OBSERVABLE.iter().any(|pattern| matches_pattern(pattern, &key))
+}
+
 /// Returns whether the number with this key is a rule or a fact, unless a question claims it.
 pub(super) fn is_known(key: &str) -> bool {
     KNOWN_PATHS.iter().chain(&FURTHER_KNOWN_PATHS).any(|pattern| matches_pattern(pattern, key))
@@ -128,5 +151,10 @@ pub(super) fn with_owner(text: &str, scenario: &Scenario, key: &str) -> String {
         _ => scenario.called(name),
     };
     let [does, s] = if is_plural(&who) { ["do", ""] } else { ["does", "s"] };
+    let text = if who.ends_with("meeting") {
+        text.replace("a meeting of the", "the")
+    } else {
+        text.to_owned()
+    };
     text.replace("{does}", does).replace("{s}", s).replace("{who}", &who)
 }

@@ -4,7 +4,7 @@
 use super::assumptions::Assumption;
 use super::span::Position;
 use super::verdict::Gap;
-use super::{Batch, Cause, Checker, Finding, MAX_CAUSES, Robustness, Verdict, Worlds};
+use super::{Batch, Cause, Checker, MAX_CAUSES, Robustness, StatedDifference, Verdict, Worlds};
 use crate::runs::variants::{Halt, Variant};
 
 /// Runs of each rule set at each value that is tried.
@@ -24,7 +24,7 @@ impl Checker<'_> {
     pub(crate) fn add_tipping_points(
         &self,
         worlds: &Worlds,
-        findings: &mut [(&Finding, &mut Robustness)],
+        findings: &mut [(&StatedDifference, &mut Robustness)],
     ) -> Result<(), Halt> {
         let mut n_steps = 0;
         for rank in 0..MAX_CAUSES {
@@ -48,7 +48,7 @@ impl Checker<'_> {
     /// too small as stated is followed to where it begins.
     fn search(
         &self,
-        finding: &Finding,
+        finding: &StatedDifference,
         assumption: &Assumption,
         cause: &mut Cause,
     ) -> Result<usize, Halt> {
@@ -108,7 +108,7 @@ impl Checker<'_> {
     /// or the metric has no value.
     fn gap_at(
         &self,
-        finding: &Finding,
+        finding: &StatedDifference,
         assumption: &Assumption,
         way: f64,
     ) -> Result<Option<Gap>, Halt> {

@@ -1,5 +1,6 @@
 //! Gives a finding its verdict from its differences in the sets of assumptions.
 
+use super::questions::is_observable;
 use folkmoot_base::math::sqrt;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
@@ -246,13 +247,15 @@ pub struct FirstQuestion {
 
 impl FirstQuestion {
     /// Chooses the assumption that explains most of the variation of these named findings: that with
-    /// the largest sum of squared rank correlations. `None` if all are settled.
+    /// the largest sum of squared rank correlations. `None` if all are settled, or if nobody can find
+    /// out what they vary with.
     #[doc(hidden)]
     pub fn of(findings: &[(String, &Robustness)]) -> Option<FirstQuestion> {
         let causes = || {
             findings
                 .iter()
                 .flat_map(|(name, found)| found.depends_on.iter().map(move |it| (name, it)))
+                .filter(|(_, it)| it.paths.iter().any(|path| is_observable(path)))
         };
         let explained = |cause: &Cause| {
             let same = causes().filter(|(_, it)| it.question == cause.question);
@@ -272,25 +275,14 @@ impl FirstQuestion {
         })
     }
 
-    /// Returns the question, and what it would help to settle.
+    /// Returns the question, and what it would settle first; `None` if it does not stand out.
     #[doc(hidden)]
-    pub fn describe(&self) -> String {
-        const MAX_NAMED: usize = 3;
-        let mut names = self.findings.clone();
-        if names.len() > MAX_NAMED + 1 {
-            let n_more = names.split_off(MAX_NAMED).len();
-            names.push(format!("{n_more} more"));
-        }
-        let names = folkmoot_base::format::list(&names);
-        let question = &self.question;
-        match self.stands_out {
-            true => {
-                format!("{question} The answer would do most to settle the findings on {names}.")
-            }
-            false => {
-                format!("{question} It may bear on {names}, but no one assumption stands out.")
-            }
-        }
+    pub fn describe(&self) -> Option<String> {
+        let name = self.findings.first().filter(|_| self.stands_out)?;
+        Some(format!(
+            "{} The answer would do most to settle \u{201c}{name}\u{201d}.",
+            self.question
+        ))
     }
 }
 

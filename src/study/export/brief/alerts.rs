@@ -24,7 +24,17 @@ pub type MeanOf<'a> = &'a dyn Fn(usize, &str) -> Option<f64>;
 
 /// Returns the sentences that apply, the money first.
 pub fn describe_alerts(scenarios: &[&Scenario], names: &[String], mean: MeanOf) -> Vec<String> {
-    let money = describe_money_running_out(scenarios, names, mean);
+    describe_alerts_of(scenarios, names, true, mean)
+}
+
+/// As [`describe_alerts`], of runs that leave out any attack unless they `include_attack`.
+pub fn describe_alerts_of(
+    scenarios: &[&Scenario],
+    names: &[String],
+    include_attack: bool,
+    mean: MeanOf,
+) -> Vec<String> {
+    let money = describe_money_running_out(scenarios, names, include_attack, mean);
     money.into_iter().chain(describe_missed_quorums(scenarios.len(), names, mean)).collect()
 }
 
@@ -33,6 +43,7 @@ pub fn describe_alerts(scenarios: &[&Scenario], names: &[String], mean: MeanOf) 
 pub fn describe_money_running_out(
     scenarios: &[&Scenario],
     names: &[String],
+    include_attack: bool,
     mean: MeanOf,
 ) -> Option<String> {
     let is_early = |set: usize| {
@@ -51,7 +62,9 @@ pub fn describe_money_running_out(
     let verb =
         if sets.iter().any(|set| share(*set) >= Some(USUAL_SHARE)) { "runs" } else { "may run" };
     // Theft can be the whole cause, so the month must not be quoted without that condition.
-    let attack = if sets.iter().any(|set| scenarios[*set].organisation.adversary.is_some()) {
+    let attack = if include_attack
+        && sets.iter().any(|set| scenarios[*set].organisation.adversary.is_some())
+    {
         " with an attack"
     } else {
         ""
@@ -105,7 +118,10 @@ mod tests {
             (0.19, 3.0, None),
         ] {
             let mean = |_, id: &str| Some(if id == MONEY_RUNS_OUT_MONTH { month } else { share });
-            assert_eq!(describe_money_running_out(&[&scenario], &[], &mean).as_deref(), expected);
+            assert_eq!(
+                describe_money_running_out(&[&scenario], &[], true, &mean).as_deref(),
+                expected
+            );
         }
     }
 }

@@ -7,13 +7,14 @@ use super::{criteria, figures};
 use crate::experiment::brief::{AssumptionResult, Criterion, Trials, bounds};
 use crate::experiment::robustness::Coverage;
 use crate::folder::csv_table;
+use crate::quantity::Scale;
 
 /// Returns a criterion's name, the metrics from which it is computed and its unit.
 fn labels_in(context: &Context, row: Criterion) -> [String; 3] {
     let name = if row == Criterion::Dependence {
         context.balances[0].reserves_label()
     } else {
-        row.name()
+        context.quantity(row).label
     };
     let metric = match row {
         Criterion::Taken if !context.controls.is_empty() => {
@@ -21,7 +22,14 @@ fn labels_in(context: &Context, row: Criterion) -> [String; 3] {
         }
         _ => row.metric_id(),
     };
-    [name, metric.to_owned(), row.words().unit.to_owned()]
+    let unit = match context.quantity(row).scale {
+        Scale::Share => "%",
+        Scale::Time(_) => "days",
+        Scale::Money(_) => "money",
+        Scale::Index => "score a month",
+        Scale::Number => "groups",
+    };
+    [name, metric.to_owned(), unit.to_owned()]
 }
 
 /// Formats a value of a criterion: shares as percentages, with two decimals below 1 000.

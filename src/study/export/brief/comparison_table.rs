@@ -4,6 +4,7 @@ use super::context::Context;
 use super::{Aspect, Cell};
 use super::{control_costs, criteria, finding, power, robustness};
 use crate::experiment::brief::{Criterion, Priority};
+use crate::quantity::Scale;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
 use folkmoot_base::text::capital;
@@ -12,7 +13,7 @@ use folkmoot_base::text::capital;
 pub(crate) fn comparison_rows(context: &Context) -> Vec<Aspect> {
     let (title, drawbacks) = (finding::title_rows(context), finding::drawbacks(context));
     let build = |row: Criterion| Aspect {
-        label: row.label().to_owned(),
+        label: capital(&context.quantity(row).label),
         unit: criteria::note(context, row),
         leads: title.contains(&row),
         cells: cells(context, row),
@@ -41,14 +42,7 @@ pub(crate) fn cells(context: &Context, row: Criterion) -> Vec<Cell> {
         trials.typical(set, row).into_iter().chain(range(set).map(|(_, high)| high))
     });
     // All shares are drawn from 0 to 100 %, so that their bars can be compared.
-    let is_share = !matches!(
-        row,
-        Criterion::Taken
-            | Criterion::Wait
-            | Criterion::Long
-            | Criterion::Value
-            | Criterion::Blockers
-    );
+    let is_share = context.quantity(row).scale == Scale::Share;
     let scale = if is_share {
         1.0
     } else {
@@ -60,7 +54,7 @@ pub(crate) fn cells(context: &Context, row: Criterion) -> Vec<Cell> {
     let note = |set: usize| {
         let remark = match row {
             Criterion::Power => power::describe_strongest(context, set),
-            Criterion::Value => criteria::describe_harm(context, set),
+
             Criterion::RunsOut => criteria::describe_month(context, set),
             _ => String::new(),
         };
@@ -69,9 +63,7 @@ pub(crate) fn cells(context: &Context, row: Criterion) -> Vec<Cell> {
     };
     let cell = |set: usize| {
         let value = trials.typical(set, row);
-        let text = value.map(|value| {
-            criteria::format_value(context, row, value, context.stolen_half_width(set))
-        });
+        let text = criteria::level(context, row, set);
         Cell {
             text: text.unwrap_or_else(|| "\u{2013}".to_owned()),
             bar: on_scale(value.map_or(0.0, |value| {

@@ -1,11 +1,12 @@
 //! The results that every section of the brief reads, and the differences that several sections
 //! quote.
 
-use super::alerts::describe_alerts;
-use super::numbers::{money, round_to_interval};
+use super::alerts::describe_alerts_of;
+use super::numbers::money;
 use super::verdict::Verdict;
-use crate::experiment::brief::{Brief, Criterion, LEVEL, Trials, bounds};
-use folkmoot_base::stats::t_interval;
+use crate::experiment::brief::{Brief, Criterion, Trials};
+use crate::experiment::finding::{Finding, Findings};
+use crate::quantity::{Quantity, quoted};
 use folkmoot_model::metrics::PowerBalance;
 use folkmoot_model::scenario::Scenario;
 
@@ -68,7 +69,8 @@ impl<'a> Context<'a> {
     /// reach their quorum.
     pub(crate) fn alerts(&self) -> Vec<String> {
         let names = Vec::from_iter(self.sets().map(|set| self.name(set)));
-        describe_alerts(&Vec::from_iter(self.scenarios), &names, &|set, id| {
+        let is_attacked = self.trials.includes_attack(Criterion::RunsOut.id());
+        describe_alerts_of(&Vec::from_iter(self.scenarios), &names, is_attacked, &|set, id| {
             self.trials.mean_of(set, id)
         })
     }
@@ -86,7 +88,7 @@ impl<'a> Context<'a> {
 
     /// Returns the name of a rule set in quotation marks.
     pub(crate) fn name(&self, set: usize) -> String {
-        format!("\u{2018}{}\u{2019}", self.names[set])
+        quoted(&self.names[set])
     }
 
     /// Formats an amount in the scenarios' currency, rounded to what an interval of this half-width
@@ -95,34 +97,27 @@ impl<'a> Context<'a> {
         money(&self.scenarios[0].currency, amount, half_width)
     }
 
-    /// Returns the half-width of the interval of the mean amount stolen.
-    pub(crate) fn stolen_half_width(&self, set: usize) -> f64 {
-        t_interval(&self.trials.values(set, Criterion::Taken), LEVEL)
-            .map_or(0.0, |interval| interval.half_width())
+    /// Returns the two rule sets that the page is about, the earlier first. Every finding is worded from
+    /// the earlier to the later.
+    pub(crate) fn pair(&self) -> [usize; 2] {
+        [self.best.min(self.reference), self.best.max(self.reference)]
     }
 
-    /// Returns the mean amount stolen, rounded as in the comparison table.
-    fn rounded_stolen(&self, set: usize) -> f64 {
-        round_to_interval(
-            self.trials.typical(set, Criterion::Taken).unwrap_or(0.0),
-            self.stolen_half_width(set),
-        )
+    pub(crate) fn quantity(&self, row: Criterion) -> Quantity {
+        self.trials.quantity(row, &self.scenarios[0])
     }
 
-    /// Formats how much more is stolen under the second rule set than under the first.
-    ///
-    /// This is the difference of the rounded amounts in the table, so that a reader who subtracts
-    /// them gets the same result, unless rounding moves it outside the interval.
-    pub(crate) fn stolen_difference(&self, pair: [usize; 2]) -> String {
-        let shown = self.rounded_stolen(pair[1]) - self.rounded_stolen(pair[0]);
-        let paired = self.trials.apart(Criterion::Taken, pair);
-        if shown > 0.0
-            && paired.as_ref().map(bounds).is_none_or(|(low, high)| (low..=high).contains(&shown))
-        {
-            return self.money(shown, 0.0);
-        }
-        paired.map_or_else(String::new, |paired| {
-            self.money(paired.difference, paired.interval.map_or(0.0, |it| it.half_width()))
-        })
+    pub(crate) fn finding(&self, row: Criterion, pair: [usize; 2]) -> Option<Finding> {
+        self.trials.finding(row, pair, &Vec::from_iter(self.scenarios))
+    }
+
+    pub(crate) fn findings(&self, pair: [usize; 2]) -> Findings {
+        self.trials.findings(pair, &Vec::from_iter(self.scenarios)).into_iter().collect()
+    }
+
+    /// Words the difference in a criterion. An attack is named where only it shows the difference.
+    pub(crate) fn clause(&self, row: Criterion, pair: [usize; 2]) -> Option<String> {
+        let finding = self.finding(row, pair)?;
+        Some(if row == Criterion::Taken { finding.clause_with_attack() } else { finding.clause() })
     }
 }

@@ -1,17 +1,12 @@
-//! How the brief presents each criterion: whether it has a row, its small print, values and ticks,
-//! and the words for a lead or a lag.
+//! How the brief presents each criterion: whether it has a row, its small print, values and ticks.
 
 use super::Tick;
 use super::context::Context;
-use super::numbers::{describe_shortfall_period, format_wait};
+use super::numbers::describe_shortfall_period;
 use crate::experiment::brief::{Criterion, Priority, Trials};
+use crate::quantity::loss_metric;
 use folkmoot_base::format;
-use folkmoot_model::metrics::MONEY_RUNS_OUT_MONTH;
-use folkmoot_model::story::words::count;
-
-/// Harm outweighs the good work, and does not merely cancel it, beyond this share of the first rule
-/// set's value.
-const MIN_NET_HARM: f64 = 0.2;
+use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, NET_LOSS};
 
 /// Returns every criterion by priority: those that it applies in their order, then those that it
 /// only reports.
@@ -33,15 +28,19 @@ pub(crate) fn is_shown(context: &Context, row: Criterion) -> bool {
         })
     };
     match row {
-        Criterion::Power | Criterion::Value | Criterion::Wait | Criterion::Long => true,
+        _ if !trials.is_for_pages(row) => false,
+        Criterion::Power
+        | Criterion::Value
+        | Criterion::Wait
+        | Criterion::WaitByMoney
+        | Criterion::Quorum => true,
         // Without funders, nobody is counted among those who leave.
-        Criterion::Shortfall | Criterion::Left => reaches(Criterion::Left, 0.0),
-        Criterion::Autonomy => reaches(row, 0.0),
-        Criterion::Blockers | Criterion::Dependence | Criterion::Quorum => trials.is_for_pages(row),
+        Criterion::Shortfall => reaches(Criterion::Left, 0.0) && differs(),
+
         Criterion::Taken => differs() || context.has_attack() && reaches(row, 0.0),
         Criterion::Paid => reaches(row, 0.0) && !reaches(Criterion::Taken, 0.0),
         Criterion::Failed | Criterion::RunsOut => differs() || reaches(row, trials.matters(row)),
-        Criterion::Open | Criterion::Unpaid | Criterion::Stopped | Criterion::Harmful => differs(),
+        _ => differs(),
     }
 }
 
@@ -58,23 +57,24 @@ pub(crate) fn note(context: &Context, row: Criterion) -> String {
             )
         }
         Criterion::Value if value_base(context).is_some() => {
-            format!("useful work; {} = 100", context.name(0))
+            format!("{} = 100", context.name(0))
         }
         Criterion::Value => "monthly score; below 0 is harm".to_owned(),
         Criterion::Taken if !context.has_attack() => "spent on audits".to_owned(),
-        Criterion::Taken if !context.controls.is_empty() => {
-            "in the attack test, after recovery, with audit costs".to_owned()
+        Criterion::Taken => {
+            let recovers = loss_metric(&Vec::from_iter(context.scenarios)) == NET_LOSS;
+            let parts = [
+                (true, "in the attack test"),
+                (recovers, "after recovery"),
+                (context.controls.contains(&"control_cost"), "with the cost of audits"),
+            ];
+            Vec::from_iter(
+                parts.into_iter().filter(|(applies, _)| *applies).map(|(_, words)| words),
+            )
+            .join(", ")
         }
-        Criterion::Taken | Criterion::Paid => "in the attack test".to_owned(),
-        Criterion::Wait => context
-            .trials
-            .kind_of_wait()
-            .map_or_else(String::new, |kind| format!("{} decisions", first.called(kind))),
-        // The page has no room for small print that the label all but says.
-        Criterion::Autonomy | Criterion::Open | Criterion::Stopped | Criterion::Left => {
-            String::new()
-        }
-        _ => row.note().to_owned(),
+        Criterion::Paid => "in the attack test".to_owned(),
+        _ => context.quantity(row).note.to_owned(),
     }
 }
 
@@ -108,71 +108,17 @@ pub(crate) fn describe_missing_credit(
     Some(format!("no credit: it {}", reasons?.first()?.reason()))
 }
 
-/// Explains a value delivered that is shown as `none` because it is negative; empty for any other.
-pub(crate) fn describe_harm(context: &Context, set: usize) -> String {
-    match context.trials.typical(set, Criterion::Value).zip(value_base(context)) {
-        Some((value, base)) if value < -MIN_NET_HARM * base => {
-            "harm outweighs the good work".to_owned()
-        }
-        Some((value, _)) if value < 0.0 => "harm cancels the good work".to_owned(),
-        _ => String::new(),
-    }
+/// Formats a value of a criterion.
+pub(crate) fn format_value(context: &Context, row: Criterion, value: f64) -> String {
+    context.quantity(row).level(value, value_base(context))
 }
 
-/// Formats a value of a criterion. An amount of money is rounded to what an interval of
-/// `half_width` supports.
-pub(crate) fn format_value(
-    context: &Context,
-    row: Criterion,
-    value: f64,
-    half_width: f64,
-) -> String {
-    match row {
-        Criterion::Taken => context.money(value, half_width),
-        Criterion::Wait | Criterion::Long => format_wait(value),
-        Criterion::Value => match value_base(context) {
-            Some(_) if value <= 0.0 => "none".to_owned(),
-            Some(base) => format::fixed(100.0 * value / base, 0),
-            None => format::significant(value),
-        },
-        Criterion::Blockers if value < 0.5 => "none".to_owned(),
-        Criterion::Blockers => count(value.round() as u32),
-        _ => format::whole_percent(value),
-    }
-}
-
-/// Says what the first rule set does better or worse than the second, such as
-/// `decides 2 days sooner`. `than` may follow.
-pub(crate) fn describe_difference(context: &Context, row: Criterion, pair: [usize; 2]) -> String {
-    let [own, other] = pair.map(|set| context.trials.typical(set, row).unwrap_or(0.0));
-    let (words, is_lower) = (row.words(), own < other);
-    let degree = words.degrees[usize::from(!is_lower)];
-    let by = |size: String| words.comparison.replace("{}", &format!("{size}{degree}"));
-    let money = || context.stolen_difference(if is_lower { pair } else { [pair[1], pair[0]] });
-    // An attack can multiply the gap in value, so a reader must not quote it without that
-    // condition.
-    let test = if context.has_attack() { " in an attack test" } else { "" };
-    match row {
-        Criterion::Value if own.max(other) <= 0.0 => {
-            format!("does {} harm{test}", if is_lower { "more" } else { "less" })
-        }
-        Criterion::Value => {
-            let change = context
-                .trials
-                .apart(row, [pair[1], pair[0]])
-                .and_then(|paired| paired.relative_change());
-            by(change.map_or_else(String::new, |change| {
-                format!("{} % ", format::fixed(100.0 * change.abs(), 0))
-            })) + test
-        }
-        Criterion::Taken if context.has_attack() => by(money() + " "),
-        Criterion::Taken => format!("spends {} {degree} on audits", money()),
-        // The difference of the rounded waits in the table.
-        Criterion::Wait | Criterion::Long => {
-            by(format_wait((own.round() - other.round()).abs().max(1.0)) + " ")
-        }
-        _ => by(String::new()),
-    }
+/// Formats the level of a rule set as the sentences of the page give it; `None` if it has none.
+pub(crate) fn level(context: &Context, row: Criterion, set: usize) -> Option<String> {
+    let other = if set == 0 { context.pair()[1] } else { set };
+    let quoted =
+        context.finding(row, [0, other]).map(|it| it.levels()[usize::from(set > 0)].clone());
+    quoted.or_else(|| Some(format_value(context, row, context.trials.typical(set, row)?)))
 }
 
 /// Ticks each rule set that beats another in a metric by a lead that holds, and is clearly beaten

@@ -10,6 +10,7 @@ use crate::experiment::brief::{
 };
 use crate::experiment::robustness::{Coverage, FirstQuestion, Robustness};
 use folkmoot_base::stats::{Interval, proportion, t_interval};
+use folkmoot_base::text::capital;
 use serde::Serialize;
 
 /// Which rule set to choose, and why.
@@ -159,7 +160,7 @@ pub(crate) fn criterion_reports(context: &Context) -> Vec<CriterionReport> {
         };
         CriterionReport {
             id: row,
-            label: row.label().to_owned(),
+            label: capital(&context.quantity(row).label),
             priority: Priority::of(row),
             more_is_better: row.is_more_better(),
             threshold: trials.matters(row),

@@ -2,7 +2,9 @@
 //! priorities would choose.
 
 use super::context::Context;
-use super::criteria::{describe_difference, is_shown};
+use crate::experiment::finding::Finding;
+use std::cell::Cell;
+
 use super::verdict::Verdict;
 use super::{control_costs, power, robustness};
 use crate::experiment::brief::{Criterion, Priorities, Trials};
@@ -45,7 +47,7 @@ pub(crate) fn losses(context: &Context) -> Vec<(Criterion, usize)> {
     };
     let rival =
         |row: Criterion| [reference].into_iter().chain(context.sets()).find(|set| beats(row, *set));
-    let rows = trials.priorities().rows().filter(|_| verdict.is_clear());
+    let rows = trials.deciding_rows().filter(|_| verdict.is_clear());
     let mut found: Vec<(Criterion, usize)> =
         rows.filter_map(|row| Some((row, rival(row)?))).collect();
     // A standstill is never among those left out for lack of space.
@@ -60,62 +62,94 @@ pub(crate) fn drawbacks(context: &Context) -> Vec<(Criterion, usize)> {
 
 /// Returns the page's title, and the sentences that follow it.
 pub(crate) fn headline(context: &Context) -> (String, String) {
-    let Context { trials, best, reference, verdict, .. } = *context;
-    let [a, b] = [best, reference].map(|set| context.name(set));
-    let n = format::count(trials.n());
-    let (title, mut sentences) = match verdict {
+    let (title, sentences) = match context.verdict {
         Verdict::NoQuorum => (
-            "No rule set can be recommended".to_owned(),
+            "No option can be recommended".to_owned(),
             vec!["Lower the quorum or raise attendance, and compare again.".to_owned()],
         ),
         Verdict::Equivalent => (
-            "These rules make no difference here".to_owned(),
+            "These rules make hardly any difference here".to_owned(),
             vec!["No difference is large enough to count.".to_owned()],
         ),
-        Verdict::Inconclusive => {
-            let why = match trials.n() < Trials::FEWEST {
-                true => format!(
-                    "{n} runs of each are too few to tell; it takes at least {}.",
-                    Trials::FEWEST
-                ),
-                false => robustness::describe_close_call(context)
-                    .unwrap_or_else(|| format!("In {n} runs of each, neither is clearly better.")),
-            };
-            (
-                format!("{a} and {b} are too close to call"),
-                [why].into_iter().chain(describe_eliminated(context)).collect(),
-            )
+        Verdict::Inconclusive => describe_open_choice(context),
+        Verdict::Better(_) if context.best == 0 && context.sets().len() > 2 => {
+            describe_keeping(context)
         }
-        Verdict::Better(row) => {
-            let mut gains: Vec<String> = gains(context)
-                .iter()
-                .map(|row| describe_difference(context, *row, [best, reference]))
-                .collect();
-            let more = gains.split_off(gains.len().min(MAX_TITLE_GAINS));
-            let also = (!more.is_empty()).then(|| format!("It also {}.", list(&more)));
-            let vacancies =
-                control_costs::describe_vacancies(context).filter(|_| row == Criterion::Failed);
-            let sentences = [
-                also,
-                vacancies,
-                describe_drawbacks(context),
-                control_costs::describe_drawbacks(context),
-            ];
-            // Among three or more, the first rule set can be eliminated by one that is eliminated
-            // in turn.
-            let title = match gains.is_empty() {
-                true => format!("Choose {a}, although it has no clear gain over {b}"),
-                false => format!("Choose {a} over {b}: it {}", gains.join(" and ")),
-            };
-            (title, sentences.into_iter().flatten().collect())
-        }
+        Verdict::Better(row) => describe_choice(context, row),
     };
-    sentences.extend(
-        power::describe_majority_group(context).into_iter().chain(power::describe_veto(context)),
+    let of_power = [power::describe_majority_group(context), power::describe_veto(context)];
+    let lead = context.alerts().into_iter().chain(sentences).chain(of_power.into_iter().flatten());
+    (title, Vec::from_iter(lead).join(" "))
+}
+
+/// Words a recommendation that this criterion decides.
+fn describe_choice(context: &Context, deciding: Criterion) -> (String, Vec<String>) {
+    let [chosen, other] = [context.best, context.reference].map(|set| context.name(set));
+    let mut gains = Vec::from_iter(
+        gains(context).iter().filter_map(|row| context.clause(*row, context.pair())),
     );
-    sentences
-        .extend(describe_shared_gains(context).filter(|_| matches!(verdict, Verdict::Better(_))));
-    (Vec::from_iter(context.alerts().into_iter().chain([title])).join(" "), sentences.join(" "))
+    let more = gains.split_off(gains.len().min(MAX_TITLE_GAINS));
+    let (link, also) = if context.best == 0 {
+        (", under which", format!("Under {other}"))
+    } else {
+        (":", "Besides".to_owned())
+    };
+    // Among three or more, the first rule set can be eliminated by one that is eliminated in turn.
+    let title = match gains.is_empty() {
+        true => format!("Choose {chosen}, although it has no clear gain over {other}"),
+        false => format!("Choose {chosen} over {other}{link} {}", gains.join(", and ")),
+    };
+    let sentences = [
+        (!more.is_empty()).then(|| format!("{also}, {}.", list(&more))),
+        control_costs::describe_vacancies(context).filter(|_| deciding == Criterion::Failed),
+        Some(describe_price(context)),
+        describe_shared_gains(context).filter(|_| context.best > 0),
+    ];
+    (title, sentences.into_iter().flatten().collect())
+}
+
+/// Words a recommendation of the first of three or more rule sets: where each of the others loses.
+fn describe_keeping(context: &Context) -> (String, Vec<String>) {
+    let loss = |set: usize| {
+        let row = context
+            .trials
+            .deciding_rows()
+            .find(|row| context.trials.clearly_worse(*row, [set, 0]).is_some())?;
+        Some(format!("Under {}, {}.", context.name(set), context.clause(row, [0, set])?))
+    };
+    let losses = context.sets().skip(1).filter_map(loss);
+    (
+        format!("Choose {} over the other options", context.name(0)),
+        losses.chain([describe_price(context)]).collect(),
+    )
+}
+
+/// Words what each option that is left would change, where none is surely best.
+fn describe_open_choice(context: &Context) -> (String, Vec<String>) {
+    let trials = context.trials;
+    if trials.n() < Trials::FEWEST {
+        let why = format!(
+            "It takes at least {} runs of each, not {}.",
+            Trials::FEWEST,
+            format::count(trials.n())
+        );
+        return ("Too few runs to tell".to_owned(), vec![why]);
+    }
+    let left = trials.shortlist(trials.priorities()).sets;
+    let changes = |set: usize| {
+        let findings = context.findings([0, set]);
+        let largest = [true, false].into_iter().filter_map(|is_gain| findings.largest(is_gain));
+        let clauses = Vec::from_iter(largest.map(Finding::clause_with_attack));
+        (!clauses.is_empty())
+            .then(|| format!("With {}, {}.", context.name(set), clauses.join(", but ")))
+    };
+    let favourite = robustness::favourite(context)
+        .map(|set| format!("; {} is the choice most often", context.name(set)));
+    let sentences = left.iter().filter(|set| **set > 0).filter_map(|set| changes(*set));
+    (
+        format!("No option is surely best{}", favourite.unwrap_or_default()),
+        sentences.chain(describe_eliminated(context)).collect(),
+    )
 }
 
 /// Names another rule set that brings at least half of each gain in the title, so that the title
@@ -133,44 +167,27 @@ fn describe_shared_gains(context: &Context) -> Option<String> {
     let mut others =
         context.sets().filter(|set| ![best, reference].contains(set) && !rows.is_empty());
     let other = others.find(|set| rows.iter().all(|row| brings_half(*set, *row)))?;
-    let gains = Vec::from_iter(
-        rows.iter().map(|row| describe_difference(context, *row, [other, reference])),
-    );
-    Some(format!(
-        "Much of the gain comes with {} too, which {}.",
-        context.name(other),
-        gains.join(" and ")
-    ))
+    Some(format!("Much of the gain comes with {} too.", context.name(other)))
 }
 
-/// Says where the recommendation loses. If it loses nowhere by enough to count, a smaller
-/// significant lag is named as such.
-fn describe_drawbacks(context: &Context) -> Option<String> {
-    let Context { trials, best, reference, .. } = *context;
-    let mut found = drawbacks(context);
-    if found.is_empty() {
-        let lags = |row: &Criterion| {
-            trials
-                .surely_worse(*row, [best, reference])
-                .is_some_and(|gap| gap > trials.matters(*row) / 2.0)
-        };
-        let row = trials.priorities().rows().filter(|row| is_shown(context, *row)).find(lags)?;
-        return Some(format!(
-            "It {}, but by too little to count.",
-            describe_difference(context, row, [best, reference])
-        ));
-    }
-    found.truncate(MAX_DRAWBACKS);
-    let drawback = |(row, rival): (Criterion, usize)| {
-        let than = if rival == reference {
-            String::new()
-        } else {
-            format!(" than {}", context.name(rival))
-        };
-        let caveat = robustness::caveat(context, row.metric_id(), [best, rival]);
-        describe_difference(context, row, [best, rival]) + &than + caveat
+/// Says where the recommendation loses. If it is the first rule set, that is what another would gain.
+fn describe_price(context: &Context) -> String {
+    let Context { best, reference, .. } = *context;
+    let last_named = Cell::new(0);
+    let price = |rival: usize, clause: String| match best == 0 && last_named.replace(rival) != rival
+    {
+        true => format!("with {}, {clause}", context.name(rival)),
+        false => clause,
     };
-    Some(format!("But it {}.", list(&Vec::from_iter(found.into_iter().map(drawback)))))
+    let losses = drawbacks(context)
+        .into_iter()
+        .filter_map(|(row, rival)| Some(price(rival, context.clause(row, [0, best.max(rival)])?)));
+    let costs = control_costs::prices(context).into_iter().map(|clause| price(reference, clause));
+    match Vec::from_iter(losses.take(MAX_DRAWBACKS).chain(costs)).join("; ") {
+        none if none.is_empty() => "No price shows in these runs.".to_owned(),
+        prices if best == 0 => format!("What that gives up: {prices}."),
+        prices => format!("The price: {prices}."),
+    }
 }
 
 /// Names the rule sets that are out although the best ones tie.
@@ -216,13 +233,13 @@ pub(crate) fn describe_priorities(context: &Context) -> String {
         (true, false) => "Some other orders give a tie.".to_owned(),
     };
     format!(
-        "{} Our priorities, in order: {}. {outcome}",
+        "{}The priorities, in order: {}. {outcome}",
         describe_unworkable(context),
         own.join(", ")
     )
 }
 
-/// Names the rule sets that are out before any priority applies, or else says that none is.
+/// Names the rule sets that are out before any priority applies; empty if none is.
 fn describe_unworkable(context: &Context) -> String {
     let unworkable = context.trials.shortlist(context.trials.priorities()).unworkable;
     let sentence = |same: &[(usize, Criterion)]| {
@@ -230,21 +247,9 @@ fn describe_unworkable(context: &Context) -> String {
         let why = match same[0].1 {
             Criterion::Quorum => "hardly ever has a quorum",
             Criterion::Failed => "comes to a standstill too often",
-            _ => "delivers under half the best value",
+            _ => "gets under half as much useful work done as the best",
         };
-        format!("{names} {} {why}.", if same.len() == 1 { "is out: it" } else { "are out: each" })
+        format!("{names} {} {why}. ", if same.len() == 1 { "is out: it" } else { "are out: each" })
     };
-    let sentences = unworkable
-        .chunk_by(|one, other| one.1 == other.1)
-        .map(sentence)
-        .reduce(|one, other| format!("{one} {other}"));
-    sentences.unwrap_or_else(|| {
-        // "No option stalls" would contradict a title that says that the money runs out.
-        let none = if context.alerts().is_empty() {
-            "No option stalls or falls far behind in value."
-        } else {
-            "No option is ruled out."
-        };
-        none.to_owned()
-    })
+    unworkable.chunk_by(|one, other| one.1 == other.1).map(sentence).collect()
 }

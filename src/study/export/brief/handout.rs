@@ -56,6 +56,8 @@ pub struct Handout {
     pub timeline: Vec<TimelineRow>,
     /// The assumption to find out first; empty if every finding is settled, or none was checked.
     pub find_out_first: String,
+    /// What stands above the title; may be empty.
+    pub heading: String,
 }
 
 /// A change in the timeline.

@@ -1,7 +1,7 @@
 //! Formats the brief's numbers for lay readers, with only the digits that the runs support.
 
+pub use crate::quantity::duration_words;
 use folkmoot_base::format;
-use folkmoot_base::text::counted;
 use folkmoot_base::units::DAYS_PER_CALENDAR_MONTH;
 use folkmoot_model::scenario::Scenario;
 
@@ -38,27 +38,6 @@ pub fn format_wait(days: f64) -> String {
         if days <= 100.0 { (days, "day") } else { (days / DAYS_PER_CALENDAR_MONTH, "month") };
     let number = if number < 0.95 { "under 1".to_owned() } else { format::fixed(number, 0) };
     format::with_noun(number, what)
-}
-
-const DAYS_PER_YEAR: f64 = 12.0 * DAYS_PER_CALENDAR_MONTH;
-
-/// Whether a number of years is a whole one, as near as a calendar goes.
-fn is_whole_years(years: f64) -> bool {
-    years > 0.9 && (years - years.round()).abs() < 0.02
-}
-
-/// How much longer or faster, in words: `five weeks`, `one day`.
-pub fn duration_words(days: f64) -> String {
-    let days = days.abs();
-    // The nearer of so many weeks and so many months.
-    let off = |unit: f64| (days - unit * (days / unit).round()).abs();
-    let (number, what) = match days {
-        _ if days < 13.5 => (days, "day"),
-        _ if days <= 60.0 && off(7.0) <= off(DAYS_PER_CALENDAR_MONTH) => (days / 7.0, "week"),
-        _ if is_whole_years(days / DAYS_PER_YEAR) => (days / DAYS_PER_YEAR, "year"),
-        _ => (days / DAYS_PER_CALENDAR_MONTH, "month"),
-    };
-    counted(number.round().max(1.0) as u32, what)
 }
 
 /// Returns the small print of the shortfall if the largest funder leaves, which names its period.

@@ -34,6 +34,8 @@ pub struct PageOptions {
     pub for_researchers: bool,
     /// The command that reproduces the page, for its footer.
     pub command: String,
+    /// What stands above the title, such as the organisation's name and the date.
+    pub heading: String,
 }
 
 /// Builds the page.
@@ -57,12 +59,15 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
         options.for_researchers && context.recommended() == Some(brief.stated_choice.best);
     let switch = sensitivity::charted_switch(brief).filter(|_| shows_halving);
     let ticks = match brief.trials.coverage() {
-        Some(_) => {
-            "Ticks mark leads that hold under other plausible assumptions; one that \u{2018}depends\u{2019} can reverse."
-        }
+        Some(_) => "Ticks mark leads that hold under other plausible assumptions.",
         None => "Ticks mark leads large enough to count, under the stated assumptions only.",
     };
+    let (lines, unit) = match options.for_researchers {
+        true => (" Thin lines cover nine in ten runs.", scenarios[0].describe_value_unit()),
+        false => ("", String::new()),
+    };
     Handout {
+        heading: options.heading.clone(),
         finding,
         price: if is_same_attack {
             drawbacks
@@ -75,7 +80,7 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
         sets,
         lines: comparison_rows(context),
         legend: format!(
-            "{ticks} Averages of {} runs of {}; thin lines cover nine in ten runs.",
+            "{ticks} Averages of {} runs of {}.{lines}",
             format::count(brief.trials.n()),
             duration_words(days)
         ),
@@ -88,13 +93,15 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
             .as_ref()
             .filter(|_| shows_halving)
             .map_or_else(String::new, |change| describe_remedy(change, context)),
-        power: Some(power::power_chart(context)).filter(|chart| !chart.sets[0].is_empty()),
+        power: Some(power::power_chart(context))
+            .filter(|chart| chart.sets[0].len() > usize::from(chart.scope.is_empty())),
         timeline: timeline::timeline_rows(context),
         tables: if options.for_researchers { appendix::tables(context) } else { Vec::new() },
-        note: format!("A simulation, not a forecast. {}", scenarios[0].describe_value_unit()),
+        note: format!("A simulation, not a forecast. {unit}").trim_end().to_owned(),
         again: format!("Folkmoot {}: {}", env!("CARGO_PKG_VERSION"), options.command),
         find_out_first: robustness::first_question(context)
-            .map_or_else(String::new, |it| it.describe()),
+            .and_then(|it| it.describe())
+            .unwrap_or_default(),
     }
 }
 

@@ -17,19 +17,15 @@ use folkmoot_model::story::words::{count, joined, list};
 /// The most rows of the chart. If there are more groups, the last row holds the rest.
 const MAX_CHART_ROWS: usize = 7;
 
-/// A column of the chart: its label, a group's share, and whether the shares of groups can be
-/// added.
-type ChartColumn = (&'static str, fn(&GroupBalance) -> Option<f64>, bool);
+/// A column of the chart: its label, and a group's share.
+type ChartColumn = (&'static str, fn(&GroupBalance) -> Option<f64>);
 
-/// The shortfall is a row of the table.
-const COLUMNS: [ChartColumn; 5] = [
-    (PowerBalance::LABELS[0], |group| group.money_given, true),
-    (PowerBalance::LABELS[1], |group| group.formal_power, true),
-    (INDIRECT, |group| group.indirect_power, true),
-    (PowerBalance::INFLUENCE_LABEL, |group| group.influence, true),
-    (PowerBalance::LABELS[2], |group| group.decisions_swung, false),
+/// The last is shown only where it differs from the say.
+const COLUMNS: [ChartColumn; 3] = [
+    (PowerBalance::LABELS[0], |group| group.money_given),
+    (PowerBalance::LABELS[1], |group| group.formal_power),
+    ("indirect say", |group| group.indirect_power),
 ];
-const INDIRECT: &str = "indirect power";
 
 /// Vetoes over less of the money are not mentioned, and no more groups are named.
 const MIN_VETO_SHARE: f64 = 0.2;
@@ -40,12 +36,8 @@ const MAX_VETO_GROUPS: usize = 2;
 pub(crate) fn power_chart(context: &Context) -> Power {
     let has_indirect = context.balances.iter().any(PowerBalance::has_indirect_power);
     let all = || context.balances.iter().flat_map(|balance| &balance.groups);
-    let has_influence = all().any(|group| group.influence.is_some());
-    let columns = Vec::from_iter(COLUMNS.into_iter().filter(|(label, ..)| match *label {
-        INDIRECT => has_indirect,
-        PowerBalance::INFLUENCE_LABEL => has_influence,
-        _ => true,
-    }));
+    let has_givers = all().any(|group| group.money_given > Some(0.0));
+    let columns = &COLUMNS[usize::from(!has_givers)..2 + usize::from(has_indirect)];
     let largest = |name: &str, column: usize| {
         all()
             .filter(|group| group.name == name)
@@ -56,21 +48,23 @@ pub(crate) fn power_chart(context: &Context) -> Power {
     names.retain(|name| (0..columns.len()).any(|column| largest(name, column) > 0.0));
     let weight = |name: &str| (0..columns.len()).map(|column| largest(name, column)).sum::<f64>();
     names.stable_sort_by(|one, other| weight(other).total_cmp(&weight(one)));
-    // Groups that give no money are merged first, but never the most powerful one.
+    // Teams are merged first, then groups that give no money, but never the most powerful one.
     let is_strongest = |name: &str| {
         context.balances.iter().filter_map(PowerBalance::strongest).any(|group| group.name == name)
     };
-    let mut rest = names.clone();
-    rest.stable_sort_by_key(|name| (!is_strongest(name), largest(name, 0) <= 0.0));
-    let rest =
-        rest.split_off(if names.len() > MAX_CHART_ROWS { MAX_CHART_ROWS - 1 } else { names.len() });
-    names.retain(|name| !rest.contains(name));
     let is_team = |name: &&str| {
         context
             .scenarios
             .iter()
             .any(|it| it.cells.iter().any(|cell| it.people(cell.group.idx()) == *name))
     };
+    let mut rest = names.clone();
+    rest.stable_sort_by_key(|name| {
+        (!is_strongest(name), is_team(name), has_givers && largest(name, 0) <= 0.0)
+    });
+    let rest =
+        rest.split_off(if names.len() > MAX_CHART_ROWS { MAX_CHART_ROWS - 1 } else { names.len() });
+    names.retain(|name| !rest.contains(name));
     let kind = if rest.iter().all(is_team) { "teams" } else { "groups" };
     let label = |name: &str| match distinct(
         all().filter(|group| group.name == name).map(|group| group.members),
@@ -89,7 +83,7 @@ pub(crate) fn power_chart(context: &Context) -> Power {
         let sum = |column: usize| {
             rest.iter().filter_map(|name| share(name, column)).reduce(|sum, share| sum + share)
         };
-        let sums = (0..columns.len()).map(|column| sum(column).filter(|_| columns[column].2));
+        let sums = (0..columns.len()).map(sum);
         let others =
             (capital(&format!("{} other {kind}", count(rest.len() as u32))), sums.collect());
         named.chain((!rest.is_empty()).then_some(others)).collect()
@@ -99,14 +93,14 @@ pub(crate) fn power_chart(context: &Context) -> Power {
         columns: columns.iter().map(|(label, ..)| (*label).to_owned()).collect(),
         sets: context.balances.iter().map(rows).collect(),
         note: format!(
-            "{}{}Decisions swung would go differently without the group. When others stay away, even a small vote can swing one.",
-            if has_indirect {
-                "Indirect power counts electors in place of those whom they elect, and no delegation. "
+            "The say is a group\u{2019}s share in deciding on {}, as the rules allow.{}",
+            if context.balances[0].is_about_spending {
+                "the money that is asked for"
             } else {
-                ""
+                "the requests"
             },
-            if has_influence {
-                "Say over direction rests on how far proposers adapt, which is assumed. "
+            if has_indirect {
+                " The indirect say counts electors in place of those whom they elect."
             } else {
                 ""
             }
@@ -163,10 +157,18 @@ fn strongest<'c>(context: &'c Context, set: usize) -> Option<(&'c GroupBalance, 
     context.balances[set].strongest().and_then(|group| Some((group, group.formal_power?)))
 }
 
-/// Names the most powerful group under a rule set, with its share; empty if formal power has no
-/// value.
+/// Names the top member under a rule set, or else the most powerful group with its share; empty if
+/// formal power has no value.
 pub(crate) fn describe_strongest(context: &Context, set: usize) -> String {
-    let indirect = indirect_leader(&context.balances[set]);
+    let balance = &context.balances[set];
+    let is_top = |group: &&GroupBalance| {
+        group.members == 1
+            && group.formal_power.zip(balance.top_member).is_some_and(|(own, top)| own > 0.95 * top)
+    };
+    if let Some(group) = balance.groups.iter().find(is_top) {
+        return format!("the {}", group.name);
+    }
+    let indirect = indirect_leader(balance);
     let how = if indirect.is_some() { "indirectly, " } else { "" };
     indirect.or_else(|| strongest(context, set)).map_or_else(String::new, |(group, share)| {
         match group.members {
@@ -180,26 +182,28 @@ pub(crate) fn describe_strongest(context: &Context, set: usize) -> String {
 /// member's share hides.
 pub(crate) fn describe_majority_group(context: &Context) -> Option<String> {
     let set = context.recommended()?;
+    // Where it has the same majority anyway, the chart says enough.
+    let own = |set| strongest(context, set).map(|(group, share)| (&group.name, share > 0.5));
+    if own(set) == own(context.reference) {
+        return None;
+    }
     if let Some((group, share)) =
         indirect_leader(&context.balances[set]).filter(|(_, share)| *share > 0.5)
     {
         let s = verb_ending_after(&group.name);
         return Some(format!(
-            "Indirectly, the {} hold{s} {} of the formal power.",
+            "Indirectly, the {} hold{s} {} of the say.",
             group.name,
             whole_percent(share)
         ));
     }
     let (group, share) =
         strongest(context, set).filter(|(group, share)| group.members > 1 && *share > 0.5)?;
-    let holds = format!(
-        "hold{} {} of the formal power",
-        verb_ending_after(&group.name),
-        whole_percent(share)
-    );
+    let holds =
+        format!("hold{} {} of the say", verb_ending_after(&group.name), whole_percent(share));
     // A body of everybody is no concentration of power.
     let n_members: u32 = context.balances[set].groups.iter().map(|group| group.members).sum();
-    (2 * group.members < n_members).then(|| format!("Its {} {holds}.", group.name))
+    (2 * group.members < n_members).then(|| format!("Together, the {} {holds}.", group.name))
 }
 
 /// Says who can stop most of the spending alone under the recommendation, and who no longer can.
@@ -223,7 +227,8 @@ pub(crate) fn describe_veto(context: &Context) -> Option<String> {
     } else {
         joined(&own, "or")
     };
-    let kept = (!own.is_empty()).then(|| format!("Under {under}, {who} can stop most spending."));
+    let kept = (!own.is_empty() && own != before)
+        .then(|| format!("Under {under}, {who} can stop most spending."));
     lost.into_iter().chain(kept).reduce(|lost, kept| format!("{lost} {kept}"))
 }
 

@@ -2,16 +2,14 @@
 //! out first.
 
 use super::context::Context;
-use super::criteria::describe_difference;
-use super::verdict::Verdict;
-use crate::experiment::brief::{Criterion, Trials};
-use crate::experiment::robustness::{self, FirstQuestion, Robustness};
-use folkmoot_model::story::words::list;
+use crate::quantity::Role;
+use folkmoot_base::sort::StableSort;
+use std::cmp::Reverse;
 
-/// The most leads that a close call names.
-const MAX_UNSETTLED_LEADS: usize = 3;
-/// The share of the sets of assumptions from which the choice in them is named in a close call.
-const MIN_FAVOURITE_SHARE: f64 = 0.75;
+use super::verdict::Verdict;
+use crate::experiment::brief::Trials;
+use crate::experiment::robustness::FirstQuestion;
+use folkmoot_model::story::words::list;
 
 /// Returns the small print of a rule set that leads in a metric without a lead that holds; empty for
 /// any other. `is_worse` compares the first of a pair with the second.
@@ -32,107 +30,63 @@ pub(crate) fn describe_lead(
     }
 }
 
-/// Returns what follows a difference that does not hold; empty for any other.
-pub(crate) fn caveat(context: &Context, id: &str, pair: [usize; 2]) -> &'static str {
-    match context.trials.robustness_of(id, pair).map(|found| found.verdict) {
-        Some(robustness::Verdict::MayVanish) => " (may vanish)",
-        Some(robustness::Verdict::Depends) => " (depends)",
-        _ => "",
-    }
+/// Returns each rule set with the number of sets of assumptions that choose it, the largest first.
+fn choices(context: &Context) -> Vec<(usize, usize)> {
+    let n_choosing = |set| context.trials.n_sets_choosing(set, context.trials.priorities());
+    let mut all = Vec::from_iter(context.sets().map(|set| (set, n_choosing(set))));
+    all.stable_sort_by_key(|(_, n)| Reverse(*n));
+    all
 }
 
-/// Returns the unsettled differences between the two rule sets that the page is about, by priority.
-fn unsettled<'c>(context: &Context<'c>) -> Vec<(Criterion, &'c Robustness)> {
-    let Context { trials, best, reference, .. } = *context;
-    let rows = trials.priorities().rows();
-    let found = rows.filter_map(|row| Some((row, trials.robustness(row, [best, reference])?)));
-    found.filter(|(_, found)| found.verdict.is_unsettled()).collect()
-}
-
-/// Returns the rule set that is ahead in a row as stated, and the other.
-fn leader(context: &Context, row: Criterion) -> [usize; 2] {
-    let Context { trials, best, reference, .. } = *context;
-    let is_higher = trials.typical(best, row) > trials.typical(reference, row);
-    if is_higher == row.is_more_better() { [best, reference] } else { [reference, best] }
-}
-
-/// Says why no lead decides, and names the leads; `None` if none is unsettled.
-pub(crate) fn describe_close_call(context: &Context) -> Option<String> {
-    let Context { trials, best, reference, .. } = *context;
-    let rows = Vec::from_iter(unsettled(context).into_iter().map(|(row, _)| row));
-    let is_lead = |row: &Criterion| trials.is_apart(*row, [best, reference]);
-    let holding = trials.priorities().rows().find(|row| {
-        is_lead(row)
-            && trials.is_for_pages(*row)
-            && trials.may_claim(row.metric_id(), [best, reference])
-    });
-    let leads = rows.iter().copied().filter(is_lead).take(MAX_UNSETTLED_LEADS);
-    let leads = Vec::from_iter(leads.chain(holding));
-    let sentence = |pair: [usize; 2]| {
-        let own = leads.iter().filter(|row| leader(context, **row) == pair).map(|row| {
-            describe_difference(context, *row, pair) + caveat(context, row.metric_id(), pair)
-        });
-        let own = Vec::from_iter(own);
-        (!own.is_empty()).then(|| format!(" {} {}.", context.name(pair[0]), list(&own)))
-    };
-    let sentences: String =
-        [[best, reference], [reference, best]].into_iter().filter_map(sentence).collect();
-    let which =
-        if holding.is_some() { "Only a lead of lower priority" } else { "No lead between them" };
-    let n_sets = trials.coverage()?.n_sets as f64;
-    let is_favourite = |set: &usize| {
-        trials.n_sets_choosing(*set, trials.priorities()) as f64 >= MIN_FAVOURITE_SHARE * n_sets
-    };
-    let favourite = [best, reference].into_iter().find(is_favourite);
-    let bet = favourite.map(|set| format!(" {} is the safer bet.", context.name(set)));
-    (!rows.is_empty()).then(|| {
-        let bet = bet.unwrap_or_default();
-        format!("{which} holds under other plausible assumptions.{sentences}{bet}")
-    })
+/// Returns the rule set that is the choice in more sets of assumptions than any other.
+pub(crate) fn favourite(context: &Context) -> Option<usize> {
+    let all = choices(context);
+    (all[0].1 > all[1].1).then_some(all[0].0)
 }
 
 /// Says how far the recommendation depends on simulation noise and on assumptions.
 pub(crate) fn describe_certainty(context: &Context) -> String {
-    let Context { brief, trials, best, reference, verdict, .. } = *context;
-    let unsettled = unsettled(context);
-    let [own, other] =
-        [best, reference].map(|set| trials.n_sets_choosing(set, trials.priorities()));
-    let is_power_first = trials.priorities().rows().next() == Some(Criterion::Power);
+    let Context { brief, trials, verdict, .. } = *context;
+    let findings = context.findings(context.pair());
+    let judged = findings.iter().filter_map(|it| Some((it, it.robustness.as_ref()?)));
+    let unsettled =
+        Vec::from_iter(judged.filter(|(it, found)| {
+            it.quantity.role == Role::Headline && found.verdict.is_unsettled()
+        }));
+
     let noise = match verdict {
         Verdict::Equivalent | Verdict::NoQuorum => "More runs would hardly change the answer.",
         Verdict::Inconclusive if unsettled.is_empty() => "More runs might show a winner.",
         Verdict::Inconclusive => "It takes better knowledge, not more runs.",
-        Verdict::Better(Criterion::Power)
-            if brief.choice.is_sure && trials.coverage().is_some() && is_power_first =>
-        {
-            "This choice follows from the rules alone."
-        }
+
         Verdict::Better(_) if brief.choice.is_sure => "More runs would not change the answer.",
-        Verdict::Better(_) => "It is close: more runs might change the answer.",
+        Verdict::Better(_) => "More runs might change the answer.",
     };
     let Some(coverage) = trials.coverage() else {
         return format!("{noise} We did not test other assumptions.");
     };
-    let (n, name) = (coverage.n_sets, context.name(best));
-    let rival = (other > 0).then(|| format!(", and {} in {other}", context.name(reference)));
+    let n = coverage.n_sets;
+    let counts =
+        choices(context).into_iter().map(|(set, n)| format!("{} in {n}", context.name(set)));
     let choices = format!(
-        "{name} is the choice in {own} of {n} plausible sets of assumptions{}.",
-        rival.unwrap_or_default()
+        "Of {n} plausible sets of assumptions, the choice is {}.",
+        list(&Vec::from_iter(counts))
     );
-    let tipping = unsettled.iter().find_map(|(row, found)| {
-        let text = found.depends_on.iter().find_map(|cause| cause.text.as_ref())?;
-        let (leader, [kept, _]) = (context.name(leader(context, *row)[0]), found.counts());
-        Some(format!(
-            "{leader} leads on \u{201c}{}\u{201d} in {kept} of the {n}. {text}",
-            row.name()
-        ))
+    let tipping = unsettled.iter().find_map(|(finding, found)| {
+        let text = found
+            .depends_on
+            .iter()
+            .find_map(|cause| cause.tipping_point.as_ref().and(cause.text.as_ref()))?;
+        Some(format!("On \u{201c}{}\u{201d}: {text}", finding.quantity.label))
     });
     let warning = coverage.warning.as_ref().map(|warning| format!("{warning}."));
     Vec::from_iter([noise.to_owned(), choices].into_iter().chain(tipping).chain(warning)).join(" ")
 }
 
-/// Returns the assumption that would settle most of what the page leaves unsettled.
+/// Returns the assumption that would settle most of what the page leaves unsettled; `None` if nine sets
+/// of assumptions in ten agree on the choice anyway.
 pub(crate) fn first_question(context: &Context) -> Option<FirstQuestion> {
-    let rows = Vec::from_iter(unsettled(context).into_iter().map(|(row, _)| row));
-    context.trials.first_question([context.best, context.reference], &rows)
+    let (n_sets, (favourite, n)) = (context.trials.coverage()?.n_sets, choices(context)[0]);
+    let is_settled = context.recommended() == Some(favourite) && 10 * n >= 9 * n_sets;
+    context.findings(context.pair()).first_question().filter(|_| !is_settled)
 }

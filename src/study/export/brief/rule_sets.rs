@@ -2,13 +2,18 @@
 
 use super::RuleSet;
 use super::context::Context;
-use super::numbers::money;
-use folkmoot_base::format::{self, distinct, verb_ending};
+use super::numbers::{duration_words, money};
+use crate::experiment::brief::Criterion;
+use folkmoot_base::format::{self, distinct};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::BodyId;
 use folkmoot_model::attack::Move;
 use folkmoot_model::scenario::{Body, Pays, Scenario, Source};
+use folkmoot_model::story::constitution::{Redline, amendments};
 use folkmoot_model::story::{admission, members, rules, words};
+
+/// An option is given in the words of the rules if that takes no more than these.
+const MAX_QUOTED_WORDS: usize = 80;
 
 /// Returns the facts common to all rule sets, whether all face the same attack, and a description
 /// of each rule set.
@@ -19,10 +24,16 @@ pub(crate) fn describe_rule_sets(
     let Context { scenarios, names, .. } = *context;
     let facts = |scenario: &Scenario| {
         [
-            format!("{} {}", describe_funders(scenario), describe_revenue(scenario))
-                .trim()
-                .to_owned(),
-            describe_attack(scenario),
+            format!(
+                "{} {} {}",
+                describe_funders(scenario),
+                describe_revenue(scenario),
+                describe_requests(scenario)
+            )
+            .replace("  ", " ")
+            .trim()
+            .to_owned(),
+            describe_attack(scenario, context.trials.includes_attack(Criterion::Value.id())),
         ]
     };
     let facts: Vec<[String; 2]> = scenarios.iter().map(facts).collect();
@@ -42,17 +53,22 @@ pub(crate) fn describe_rule_sets(
     };
     let first = rules(&scenarios[0]);
     let set = |(at, scenario): (usize, &Scenario)| {
-        let rules = if at == 0 {
-            first.join(" ")
-        } else {
-            describe_changes(&first, &rules(scenario), &changes[at])
+        let quoted = (at > 0).then(|| amendments([&scenarios[0], scenario])).unwrap_or_default();
+        let quoted = Vec::from_iter(quoted.iter().map(quote_amendment));
+        let summary = rules(scenario);
+        let is_short =
+            quoted.iter().map(|text| format::words(text).len()).sum::<usize>() <= MAX_QUOTED_WORDS;
+        let (rules, other_kinds) = match at {
+            0 => (first.join(" "), describe_other_kinds(scenario)),
+            _ if !quoted.is_empty() && (is_short || summary == first) => {
+                (list_amendments(&quoted), String::new())
+            }
+            _ => (describe_changes(&first, &summary, &changes[at]), describe_other_kinds(scenario)),
         };
         RuleSet {
             name: names[at].clone(),
             rules,
-            own: format!("{} {}", describe_other_kinds(scenario), sentences(at, false))
-                .trim()
-                .to_owned(),
+            own: format!("{other_kinds} {}", sentences(at, false)).trim().to_owned(),
         }
     };
     let mut common = sentences(0, true).trim().to_owned();
@@ -64,6 +80,31 @@ pub(crate) fn describe_rule_sets(
         common = format!("{common} The rules are those of the first day.").trim_start().to_owned();
     }
     (common, is_common(1), scenarios.iter().enumerate().map(set).collect())
+}
+
+/// Quotes what a paragraph of the rules would say, and what it says now.
+fn quote_amendment(redline: &Redline) -> String {
+    let [now, then] = [&redline.removed, &redline.added].map(|prose| prose.0.join(" "));
+    let text = match (now.is_empty(), then.is_empty()) {
+        (true, _) => then,
+        (_, true) => format!("This no longer applies: \u{201c}{now}\u{201d}"),
+        _ => format!("{then} (Now: {now})"),
+    };
+    let is_of_body = !redline.subject.is_empty() && !redline.chapter.ends_with("decisions");
+    format!("{}: {text}", if is_of_body { capital(&redline.subject) } else { redline.place() })
+}
+
+/// Lists the first amendment and those that still fit, and counts the rest.
+fn list_amendments(quoted: &[String]) -> String {
+    let fits = |n: &usize| format::words(&quoted[..*n].join(" ")).len() <= MAX_QUOTED_WORDS;
+    let n = (2..=quoted.len()).take_while(fits).last().unwrap_or(1);
+    let rest = (n < quoted.len()).then(|| {
+        format!(
+            " It also changes {}.",
+            words::counted((quoted.len() - n) as u32, "other paragraph")
+        )
+    });
+    format!("The same but for this. {}{}", quoted[..n].join(" "), rest.unwrap_or_default())
 }
 
 /// Describes a rule set by its differences from the first, or in full if they share too little.
@@ -151,11 +192,35 @@ fn describe_revenue(scenario: &Scenario) -> String {
         (false, true) => "Dues bring",
         (true, true) => "Dues and other income bring",
     };
-    format!("{source} {} in all.", money(&scenario.currency, all.major(), 0.0))
+    format!(
+        "{source} {} in {}.",
+        money(&scenario.currency, all.major(), 0.0),
+        duration_words(scenario.clock.days(scenario.horizon))
+    )
+}
+
+/// States how much honest members are assumed to ask for; empty if nothing.
+fn describe_requests(scenario: &Scenario) -> String {
+    let hostile = scenario.organisation.adversary.as_ref().map(|it| it.source.idx());
+    let streams = scenario
+        .sources
+        .iter()
+        .enumerate()
+        .filter(|(at, it)| Some(*at) != hostile && it.pays != Pays::Nothing);
+    let yearly = streams.map(|(_, it)| (365.0 * it.per_day, it.cost.moments().0));
+    let (n, sum) = yearly.fold((0.0, 0.0), |(n, sum), (rate, cost)| (n + rate, sum + rate * cost));
+    if sum <= 0.0 {
+        return String::new();
+    }
+    format!(
+        "We assume up to {} a year, for {} in all.",
+        format::with_noun(format::fixed(n.ceil(), 0), "request"),
+        money(&scenario.currency, sum, sum / 50.0)
+    )
 }
 
 /// States the attack as the assumption of a test, or that there is none.
-fn describe_attack(scenario: &Scenario) -> String {
+fn describe_attack(scenario: &Scenario, is_in_all_figures: bool) -> String {
     let Some(adversary) = &scenario.organisation.adversary else {
         return "We assume that nobody is dishonest.".to_owned();
     };
@@ -166,20 +231,21 @@ fn describe_attack(scenario: &Scenario) -> String {
         name
     };
     let who = match (seats, size) {
-        (0, _) => "dishonest outsiders join".to_owned(),
-        (1, 1) => format!("the {name} is dishonest"),
-        (1, _) => format!("one of the {name} is dishonest"),
+        (0, _) => "dishonest outsiders joined".to_owned(),
+        (1, 1) => format!("the {name} were dishonest"),
+        (1, _) => format!("one of the {name} were dishonest"),
         (seats, all) => format!(
-            "{}{} of the {name} are dishonest",
+            "{}{} of the {name} were dishonest",
             if seats == all { "all " } else { "" },
             words::count(seats)
         ),
     };
     let deed = describe_overcharging(&adversary.plan).filter(|_| seats > 0);
-    let deed = deed
-        .map_or_else(String::new, |when| format!(" and overcharge{} {when}", verb_ending(seats)));
+    let deed = deed.map_or_else(String::new, |when| format!(" and overcharged {when}"));
+    let scope =
+        if is_in_all_figures { "All figures come" } else { "Only the rows that say so come" };
     format!(
-        "All figures include an attack test, which accuses nobody: we suppose that {who}{deed}."
+        "{scope} from an attack test. It accuses nobody, and asks what would happen if {who}{deed}."
     )
 }
 

@@ -4,7 +4,7 @@ use super::context::Context;
 use super::criteria;
 use super::verdict::Verdict;
 use super::{Alternative, Doubt};
-use crate::experiment::brief::{AssumptionResult, Brief, Criterion, DecisiveAssumption};
+use crate::experiment::brief::{AssumptionResult, Brief, DecisiveAssumption};
 
 /// Fills `answers` into the condition `when`, and adds the assumed value if `steps` has it as a
 /// percentage.
@@ -81,7 +81,7 @@ pub(crate) fn summarise_assumptions(context: &Context) -> String {
     let choice = match context.verdict {
         Verdict::Equivalent => "no rule set is better by what matters".to_owned(),
         Verdict::NoQuorum => "no rule set can be recommended".to_owned(),
-        Verdict::Inconclusive => format!("{best} and {next} are too close to call"),
+        Verdict::Inconclusive => format!("neither {best} nor {next} is surely better"),
         Verdict::Better(_) => format!("{best} is the best choice"),
     };
     match context.brief.switches.as_slice() {
@@ -116,12 +116,8 @@ pub(crate) fn assumption_chart(switch: &DecisiveAssumption, context: &Context) -
 /// Says on which criterion another rule set beats the recommendation at one value of an assumption.
 fn describe_advantage(context: &Context, step: &AssumptionResult) -> String {
     let Some(row) = step.decided_by else { return String::new() };
-    let half_width =
-        |value: f64| (0.05 * value).max(0.1 * context.trials.matters(Criterion::Taken));
-    let shown = |set: usize| {
-        step.value(set, row)
-            .map(|value| criteria::format_value(context, row, value, half_width(value)))
-    };
+    let shown =
+        |set: usize| step.value(set, row).map(|value| criteria::format_value(context, row, value));
     let values = shown(step.best).zip(shown(context.best));
     values.map_or_else(String::new, |(own, other)| format!("{}: {own}, not {other}.", row.label()))
 }

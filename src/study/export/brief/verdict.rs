@@ -46,5 +46,5 @@ fn are_equivalent(trials: &Trials) -> bool {
             })
             || never_counts()
     };
-    (1..trials.sets()).all(|set| trials.priorities().rows().all(|row| is_tie(set, row)))
+    (1..trials.sets()).all(|set| trials.deciding_rows().all(|row| is_tie(set, row)))
 }

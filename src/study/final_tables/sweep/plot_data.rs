@@ -5,6 +5,7 @@ use crate::folder::Counts;
 use crate::plan::Plan;
 use crate::plots::survey::{Lever, Response, Survey, shown_settings};
 use crate::plots::{Head, RuleSetSummary};
+use crate::quantity::attack_clause;
 use crate::tables::Measure;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::RankedSetting;
@@ -25,6 +26,9 @@ impl Survey {
         } else {
             String::new()
         };
+        let attack = attack_clause(&[&plan.base]).map(|it| {
+            format!(" With an attack, unless a setting changes that: we suppose that {it}.")
+        });
         let levers: Vec<Lever> = plan.levers().into_iter().enumerate().map(lever).collect();
         let mut metrics: Vec<Response> = plan.reported.iter().zip(&told.sights).map(seen).collect();
         // The front of named rule sets shows its two metrics in full, so the others have first
@@ -41,7 +45,12 @@ impl Survey {
             head: Head {
                 name: plan.name.clone(),
                 question: plan.question.clone(),
-                basis: format!("{} runs of {days} days{failed}, seed {}.", runs.ok, plan.base.seed),
+                basis: format!(
+                    "{} runs of {days} days{failed}, seed {}.{}",
+                    runs.ok,
+                    plan.base.seed,
+                    attack.unwrap_or_default()
+                ),
                 command: command.to_owned(),
             },
             over: told.settings.over,

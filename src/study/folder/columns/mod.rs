@@ -9,7 +9,7 @@ pub(crate) use fixed::{
     OF_CONTRASTS, OF_RUNS, OF_SERIES, OF_STAGES, OF_SUMMARY, OF_WITHOUT, OF_WORST,
 };
 
-use super::file_names::{RAW, RECOVERY, RUNS, SERIES, TIMING, WITHOUT_HONEST};
+use super::file_names::{RAW, RECOVERY, RUNS, SERIES, TIMING, WITHOUT_ATTACK, WITHOUT_HONEST};
 use super::{CONTRASTS, POINTS, SEED, SETTINGS, STAGES, SUMMARY, WITHOUT, table};
 use crate::plan::{AxisHead, Plan, Role};
 use fixed::{COUNT, Definition, OF_RAW, OF_TIMING};
@@ -97,6 +97,9 @@ pub(crate) fn run_columns_csv(scenario: &Scenario, columns: &[Column], raw: bool
     rows.extend(fixed_column_rows(STAGES, OF_STAGES).chain(StageCounts::COLUMNS.iter().map(count)));
     if !scenario.without.is_empty() {
         rows.extend(fixed_column_rows(WITHOUT, OF_WITHOUT));
+    }
+    if scenario.organisation.adversary.is_some() {
+        rows.extend(fixed_column_rows(WITHOUT_ATTACK, OF_WITHOUT));
     }
     if scenario.studies_rule_under_attack() {
         rows.extend(fixed_column_rows(WITHOUT_HONEST, OF_WITHOUT));

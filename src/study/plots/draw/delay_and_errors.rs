@@ -8,54 +8,81 @@
 //! ```
 
 use super::frame::Frame;
+use super::interval_rows::{self, Span, ValueAxis};
 use super::legend::{self, LegendEntry, LegendSymbol};
+use super::number::Notation;
 use super::panel::{self, Y_MARGIN, add_heading};
 use super::scenario_page::Page;
+use super::style::{BLUE, RED};
 use super::titles;
-use super::{Story, delays, error_rates, ribbon};
+use super::{Story, error_rates, ribbon};
+use folkmoot_base::text::{capital, snake_case};
+use folkmoot_model::metrics::WAIT_OF_KIND;
 
 const BACKLOG_METRIC: &str = "backlog";
 
-/// Heights of the panels.
-const PANEL_HEIGHTS: [f64; 3] = [180.0, 190.0, 90.0];
+/// Heights of the two lower panels.
+const PANEL_HEIGHTS: [f64; 2] = [190.0, 90.0];
 
 /// The picture of a story.
 pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     let is_capped = story.runs.ok > error_rates::DOTS as u64;
     let dots =
         if is_capped { format!("the first {} runs", error_rates::DOTS) } else { "runs".to_owned() };
-    let attack = if story.scenario.organisation.adversary.is_some() {
-        " Harmful proposals include any by the adversary."
-    } else {
-        ""
-    };
+    let waits = waits_by_kind(story);
     Page {
         finding: titles::errors(story),
         subject: "waits and wrong decisions",
         signs: Vec::new(),
         notes: format!(
             "Dots are {dots}. Red: mean over runs with its 95 % interval, also in brackets. Shares leave out what was submitted \
-             too late to be decided.{attack}"
+             too late to be decided."
         ),
-        rows: PANEL_HEIGHTS.map(panel::row).to_vec(),
+        rows: [interval_rows::height(waits.len())]
+            .into_iter()
+            .chain(PANEL_HEIGHTS)
+            .map(panel::row)
+            .collect(),
         draw: Box::new(move |canvas, rows| {
             let room = add_heading(
                 canvas,
                 rows[0],
                 "How long do decisions take?",
-                "each run has one value; bars count runs",
+                "half of the requests of each kind wait longer; bands show how runs differ",
             );
-            delays::draw(canvas, room, story);
-            let note = "good proposals that were blocked, share of those submitted";
+            let across = ValueAxis {
+                measure: Notation::DAYS,
+                unit: "",
+                what: "days from request to decision",
+                why: "no decision in any run",
+            };
+            interval_rows::draw(canvas, room, &waits, &across);
+            let note = "good requests rejected, by their money";
             let room = add_heading(canvas, rows[1], "What goes wrong?", note);
             error_rates::draw(canvas, Frame { left: room.left + Y_MARGIN, ..room }, story);
-            let room = add_heading(canvas, rows[2], "How much is waiting?", "proposals open");
+            let room = add_heading(canvas, rows[2], "How much is waiting?", "requests open");
             let frame = Frame { left: room.left + Y_MARGIN, ..room };
             // No median: where few things wait it jumps between whole numbers.
             let entries =
                 [LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most].map(LegendEntry::new);
             legend::draw_right_aligned(canvas, (frame.right, frame.top - 25.0), &entries);
-            ribbon::draw(canvas, frame, story.series(BACKLOG_METRIC), None, "no reporting date");
+            ribbon::draw(canvas, frame, story.series(BACKLOG_METRIC), "no reporting date", &[]);
         }),
     }
+}
+
+/// Returns the median wait for each kind of decision that has one.
+fn waits_by_kind(story: &Story) -> Vec<Span> {
+    let kinds = &story.scenario.kinds;
+    let span = |name: &str| {
+        let own = story.summary(&format!("{WAIT_OF_KIND}{}", snake_case(name)));
+        let summary =
+            own.or_else(|| story.summary("delay_median_days").filter(|_| kinds.len() == 1))?;
+        Some(Span {
+            label: capital(&story.scenario.called(name)),
+            summary: Some(*summary),
+            inks: [RED, BLUE],
+        })
+    };
+    kinds.iter().filter_map(|kind| span(&kind.name)).collect()
 }

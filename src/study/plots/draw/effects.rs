@@ -14,56 +14,63 @@
 //! # Source
 //! Cohen, "Statistical Power Analysis for the Behavioral Sciences" (1988), 2.2.
 
-use super::canvas::{Anchor, Canvas, height_of, render_svg, svg_description, width_of, wrap_text};
+use super::canvas::{Anchor, Canvas, wrap_text};
+use super::frame::Frame;
+use super::multi_scenario_page;
 use super::style::{
-    BLUE, GREY, GRID, HEAD, Ink, MARGIN, NAME, NOTE, PALE, RED, STRONG, TEXT, THICK, THIN, WHITE,
-    WIDTH,
+    BLUE, Font, GREY, GRID, Ink, NAME, PALE, RED, STRONG, TEXT, THICK, THIN, WHITE,
 };
 use crate::error::Error;
 use crate::plots::{Effect, Picture};
 
-/// Height of a row.
-const ROW_HEIGHT: f64 = 19.0;
+/// A row has room for two lines.
+const ROW_HEIGHT: f64 = 30.0;
+/// The width of the names, and that of the words.
+const TEXT_WIDTH: f64 = 175.0;
 
 /// Standard deviations that the scale reaches to on either side; what goes further ends there.
 const MAX_STD_DEVS: f64 = 3.0;
 
-const CAPTION: &str = "Between two upright lines lies as much as runs of one rule set differ (a standard deviation); arrows point \
-    to what goes further. Lines are 95 % intervals of the paired difference. Blue: the change is for the better; red and hollow: for the worse; grey: neither, or not told from chance. Bold \
-    rows stay different after Holm's adjustment for all metrics.";
+const CAPTION: &str = "To the right of the dark line a figure rises, to its left it falls. One step is as much as \
+    runs differ from each other (a standard deviation); arrows point to what goes further. Blue: \
+    for the better; red and hollow: for the worse; grey: neither, or too small to count.";
 
 /// Draws it as SVG.
 ///
 /// # Errors
 /// When it cannot be drawn.
 pub(crate) fn draw(picture: &Picture, effects: &[Effect]) -> Result<String, Error> {
-    let width = WIDTH - 2.0 * MARGIN;
-    let caption = wrap_text(&format!("{} {CAPTION}", picture.note), width, NOTE);
-    let title = wrap_text(&picture.title, width, HEAD);
-    let top = MARGIN + height_of(&title, HEAD) + 14.0;
-    let foot = top + ROW_HEIGHT * effects.len().max(1) as f64 + 18.0;
-    let height = foot + height_of(&caption, NOTE) + MARGIN - 6.0;
-    render_svg(
-        (WIDTH, height.ceil()),
-        &picture.title,
-        &svg_description(&caption, picture.command),
-        |canvas| {
-            canvas.lines(&title, MARGIN - 8.0, HEAD);
-            draw_rows(canvas, effects, top, foot - 18.0);
-            canvas.lines(&caption, foot, NOTE);
-        },
-    )
+    let height = ROW_HEIGHT * effects.len().max(1) as f64;
+    multi_scenario_page::draw(picture, CAPTION, std::iter::once(height), |canvas, rooms| {
+        draw_rows(canvas, effects, rooms[0])
+    })
 }
 
-fn draw_rows(canvas: &mut Canvas, rows: &[Effect], top: f64, bottom: f64) {
-    if rows.is_empty() {
-        return canvas.text("no metric differs in any run", (MARGIN, top), Anchor::Left, NAME);
+/// Writes a text in up to two lines, centred on a height.
+pub(super) fn draw_wrapped(
+    canvas: &mut Canvas,
+    text: &str,
+    (x, y): (f64, f64),
+    side: Anchor,
+    font: Font,
+) {
+    let mut lines = wrap_text(text, TEXT_WIDTH, font);
+    if lines.len() > 2 {
+        lines.truncate(2);
+        lines[1].push('\u{2026}');
     }
-    let widest = |of: fn(&Effect) -> &str| {
-        rows.iter().map(|row| width_of(of(row), STRONG)).fold(0.0, f64::max)
-    };
-    let (left, right) =
-        (MARGIN + widest(|row| &row.name) + 18.0, WIDTH - MARGIN - widest(|row| &row.words) - 18.0);
+    let pitch = 1.25 * TEXT;
+    for (at, line) in lines.iter().enumerate() {
+        canvas.text(line, (x, y + pitch * (at as f64 - lines.len() as f64 / 2.0)), side, font);
+    }
+}
+
+fn draw_rows(canvas: &mut Canvas, rows: &[Effect], room: Frame) {
+    let Frame { top, bottom, .. } = room;
+    if rows.is_empty() {
+        return canvas.text("no metric differs in any run", (room.left, top), Anchor::Left, NAME);
+    }
+    let (left, right) = (room.left + TEXT_WIDTH + 18.0, room.right - TEXT_WIDTH - 18.0);
     let middle = (left + right) / 2.0;
     let at = |deviations: f64| {
         middle + deviations.clamp(-MAX_STD_DEVS, MAX_STD_DEVS) / MAX_STD_DEVS * (right - left) / 2.0
@@ -78,8 +85,8 @@ fn draw_rows(canvas: &mut Canvas, rows: &[Effect], top: f64, bottom: f64) {
         let y = top + (idx as f64 + 0.5) * ROW_HEIGHT;
         let look = if row.sure { STRONG } else { NAME };
         canvas.line(&[(left, y), (right, y)], THIN, GRID);
-        canvas.text(&row.name, (left - 12.0, y - TEXT * 0.55), Anchor::Right, look);
-        canvas.text(&row.words, (right + 12.0, y - TEXT * 0.55), Anchor::Left, look);
+        draw_wrapped(canvas, &row.name, (left - 16.0, y), Anchor::Right, look);
+        draw_wrapped(canvas, &row.words, (right + 16.0, y), Anchor::Left, look);
         let x = |value: f64| at(value / row.spread.max(f64::MIN_POSITIVE));
         let (ink, hollow) = marker_style(row);
         canvas.line(&[(x(row.low), y), (x(row.high), y)], THICK, ink);

@@ -7,11 +7,12 @@ use super::frame::Frame;
 use super::interval_rows::ends;
 use super::number::Notation;
 use super::panel;
+use super::run_data::ERROR_METRICS;
 use super::style::{BLUE, RED, THICK, VALUE, WHITE};
 use folkmoot_base::stats::Summary;
 
-const HARM_PASSED_METRIC: &str = "harm_passed_share";
-const GOOD_BLOCKED_METRIC: &str = "good_blocked_share";
+const HARM_PASSED_METRIC: &str = ERROR_METRICS[0];
+const GOOD_BLOCKED_METRIC: &str = ERROR_METRICS[1];
 
 /// Runs drawn as dots: the first ones. More would hide each other and swell the file.
 pub(crate) const DOTS: usize = 1000;
@@ -23,11 +24,7 @@ pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
     let (Some(harm), Some(good)) =
         (story.summary(HARM_PASSED_METRIC), story.summary(GOOD_BLOCKED_METRIC))
     else {
-        return panel::draw_placeholder(
-            canvas,
-            frame,
-            "nothing harmful, or nothing good, was proposed in any run",
-        );
+        return panel::draw_placeholder(canvas, frame, "no run had both bad and good requests");
     };
     let reach = |end: f64, of: fn(&(f64, f64)) -> f64| {
         let largest = pairs.iter().map(of).fold(end.max(0.05), f64::max);
@@ -36,7 +33,13 @@ pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
     let across = reach(ends(harm).1, |pair| pair.0);
     let up = reach(ends(good).1, |pair| pair.1);
     draw_y_axis(canvas, frame, &up, " %");
-    along(canvas, frame, &across, " %", "harmful proposals that passed, share of those submitted");
+    along(
+        canvas,
+        frame,
+        &across,
+        " %",
+        "bad requests passed, of all honest requests that would do harm",
+    );
     let at = |harm: f64, good: f64| {
         (
             across.at(100.0 * harm, frame.left, frame.right),
@@ -49,8 +52,8 @@ pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
     }
     draw_mean_cross(canvas, harm, good, at);
     let lines = [
-        format!("{} of harm passed", Notation::PERCENT.words(harm)),
-        format!("{} of good blocked", Notation::PERCENT.words(good)),
+        format!("{} of bad requests passed", Notation::PERCENT.words(harm)),
+        format!("{} of good requests rejected", Notation::PERCENT.words(good)),
     ];
     let dots: Vec<(f64, f64)> = pairs.iter().map(|&(harm, good)| at(harm, good)).collect();
     draw_corner_label(canvas, frame, &lines, &dots);

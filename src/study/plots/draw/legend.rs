@@ -35,14 +35,6 @@ pub(crate) struct LegendEntry {
     pub inks: [Ink; 2],
 }
 
-/// What pictures over runs show most often.
-pub(crate) const ALL: [LegendEntry; 4] = [
-    LegendEntry::new(LegendSymbol::Mean),
-    LegendEntry::new(LegendSymbol::Interval),
-    LegendEntry::new(LegendSymbol::Half),
-    LegendEntry::new(LegendSymbol::Most),
-];
-
 impl LegendEntry {
     /// That of something over runs.
     pub(crate) const fn new(what: LegendSymbol) -> LegendEntry {

@@ -21,7 +21,7 @@ mod canvas;
 mod chart;
 mod dashes;
 mod delay_and_errors;
-mod delays;
+
 mod effects;
 mod error_rates;
 mod frame;
@@ -194,7 +194,9 @@ mod tests {
                 let svg = scenario_page::draw(&story.head(), of(&story))
                     .unwrap_or_else(|error| panic!("{name}: {error}"));
                 assert!(
-                    svg.contains("invented: ") && svg.contains("--seed 7") && !svg.contains("NaN"),
+                    svg.contains(&(scenario.display_name() + ": "))
+                        && svg.contains("--seed 7")
+                        && !svg.contains("NaN"),
                     "{name}"
                 );
                 assert!(canvas::fits_page(&svg), "{name} of {groups} groups");

@@ -1,4 +1,4 @@
-//! The money plot: where the money is, and how long it lasts.
+//! The money plot: where the money is.
 //!
 //! Amounts that add up are stacked, most important at the bottom, each labelled with its name and
 //! final value.
@@ -7,7 +7,7 @@ use super::axis::Scale;
 use super::canvas::Canvas;
 use super::frame::Frame;
 use super::labels::{self, Label};
-use super::legend::{self, LegendEntry, LegendSymbol};
+
 use super::number::amount;
 use super::over_time::{TimeAxes, empty_reason, last_day};
 use super::panel::{self, add_heading};
@@ -15,22 +15,14 @@ use super::scenario_page::Page;
 use super::style::{
     BLACK, BLUE, GREEN, LineStyle, ORANGE, PALE, PURPLE, RED, SKY, THICK, THIN, WHITE,
 };
-use super::{Story, ribbon, titles};
+use super::{Story, titles};
 use crate::folder::Date;
-
-const LEGEND_ENTRIES: [LegendEntry; 3] = [
-    LegendEntry::new(LegendSymbol::Mean),
-    LegendEntry::new(LegendSymbol::Half),
-    LegendEntry::new(LegendSymbol::Most),
-];
 
 /// Space for amounts left of an axis.
 const Y_LABEL_WIDTH: f64 = 62.0;
 /// Most space for names beside the panel.
 const MAX_LABEL_WIDTH: f64 = 230.0;
-/// Heights of the two panels.
-const STACKED_PANEL_HEIGHT: f64 = 230.0;
-const RUNWAY_PANEL_HEIGHT: f64 = 130.0;
+const PANEL_HEIGHT: f64 = 260.0;
 
 /// What can still be decided on lies at the bottom; what is gone lies on top.
 const STACKED_AREAS: [(&str, &str, LineStyle); 5] = [
@@ -47,7 +39,6 @@ const LOST_AREA: (&str, &str, LineStyle) =
 const RECOVERED_METRIC: &str = "money_recovered";
 const PAID_IN_METRIC: &str = "money_paid_in";
 const PLEDGED_METRIC: &str = "money_pledged";
-const RUNWAY_METRIC: &str = "runway_days";
 
 /// An amount over time: an area, or the line of a sum.
 struct MoneySeries {
@@ -68,12 +59,8 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
         finding: titles::money(story),
         subject: "where the money is",
         signs: Vec::new(),
-        notes: format!(
-            "Runway: free money over mean daily spending so far, in the runs that have spent; longer than the run ({} days) is \
-             off the scale.",
-            story.days()
-        ),
-        rows: vec![panel::row(STACKED_PANEL_HEIGHT), panel::row(RUNWAY_PANEL_HEIGHT)],
+        notes: String::new(),
+        rows: vec![panel::row(PANEL_HEIGHT)],
         draw: Box::new(move |canvas, rows| {
             let note = "means over runs; the areas add up to what was paid in";
             let room = add_heading(canvas, rows[0], "Where is the money?", note);
@@ -82,17 +69,6 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
             let frame =
                 Frame { left: room.left + Y_LABEL_WIDTH, right: room.right - beside, ..room };
             draw_stacked_areas(canvas, frame, (&areas, &totals), texts);
-            let room = add_heading(canvas, rows[1], "How long would it last?", "runway, days");
-            legend::draw_right_aligned(canvas, (room.right, room.top - 25.0), &LEGEND_ENTRIES);
-            // Both have the same days at the same places.
-            let frame = Frame { top: room.top, bottom: room.bottom, ..frame };
-            ribbon::draw(
-                canvas,
-                frame,
-                story.series(RUNWAY_METRIC),
-                Some(story.days()),
-                "no money was spent in any run",
-            );
         }),
     }
 }

@@ -64,7 +64,7 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
             canvas.lines(&facts, frames[1].top - 6.0, NAME);
             if let Some(lines) = &lines {
                 let note = "mean share under the rules and seats of each date; bands hold the middle half of the runs";
-                let room = add_heading(canvas, frames[2], "How does formal power shift?", note);
+                let room = add_heading(canvas, frames[2], "How does the say shift?", note);
                 lines::draw(canvas, room, lines, lines::label_width(lines), &marks);
             }
         }),
@@ -78,8 +78,11 @@ pub(crate) fn side_by_side(sets: &[RuleSetSummary]) -> Page<'static> {
     let most = (MAX_ROWS / sets.len().max(1)).max(2) - 1;
     let block = |set: &RuleSetSummary| {
         let facts = [
-            ("most powerful member".to_owned(), set.power.top_member),
-            (metrics::name(SHORTFALL), set.mean(SHORTFALL)),
+            ("top member".to_owned(), set.power.top_member),
+            (
+                metrics::name(SHORTFALL),
+                set.mean(SHORTFALL).filter(|_| MONEY.largest(set).is_some()),
+            ),
         ];
         let facts: Vec<String> = facts
             .iter()
@@ -129,9 +132,10 @@ fn shifting_power(story: &Story) -> Option<Vec<Line>> {
 }
 
 fn key_facts(set: &RuleSetSummary) -> impl Iterator<Item = String> {
-    let top = set.power.top_member.map(|share| {
-        format!("The most powerful single member holds {} of formal power.", percent(share))
-    });
+    let top = set
+        .power
+        .top_member
+        .map(|share| format!("The top member has {} of the say.", percent(share)));
     let shortfall = set.mean(SHORTFALL).map(|share| {
         format!(
             "{}: {} of the spending planned until the end of the run.",
@@ -203,7 +207,7 @@ fn title(set: &RuleSetSummary, measures: &[Measure]) -> Option<String> {
         .filter(|behind| set.power.has_indirect_power() && behind.name != name)
     {
         let text = format!(
-            "{name} hold{s} the most formal power{over} ({share}); indirectly, {} ({})",
+            "{name} hold{s} the most say{over} ({share}); indirectly, {} ({})",
             behind.name, behind.share
         );
         return Some(capital(&text));
@@ -215,7 +219,7 @@ fn title(set: &RuleSetSummary, measures: &[Measure]) -> Option<String> {
         Some(giver) => format!("; {} give{} the most money ({})", giver.name, giver.s, giver.share),
         None => String::new(),
     };
-    Some(capital(&format!("{name} hold{s} the most formal power{over} ({share}){money}")))
+    Some(capital(&format!("{name} hold{s} the most say{over} ({share}){money}")))
 }
 
 fn comparison_title(sets: &[RuleSetSummary], measures: &[Measure]) -> String {
@@ -236,12 +240,12 @@ fn comparison_title(sets: &[RuleSetSummary], measures: &[Measure]) -> String {
     if let ([(_, first), _, .., (_, last)], true) =
         (&tops[..], has_formal && name(sets.first()) != name(sets.last()))
     {
-        return format!("{} moves from {first} to {last}", capital(measure.label));
+        return format!("The say moves from {first} to {last}");
     }
     tops.stable_sort_by(|a, b| a.0.total_cmp(&b.0));
     match tops.as_slice() {
         [(_, one), (_, other)] if has_formal => {
-            format!("Formal power is greatest for {one}, and for {other}")
+            format!("The say is greatest for {one}, and for {other}")
         }
         [(_, low), .., (_, high)] => {
             format!("{}, largest share: from {low} to {high}", capital(measure.label))

@@ -42,7 +42,7 @@ pub(crate) fn page(sets: &[RuleSetSummary]) -> Page<'_> {
     let n_with = |id: &str| sets.iter().filter(|set| set.metrics.contains_key(id)).count();
     let is_formal = n_with(RuleSetSummary::BALANCE) >= n_with(DECISIVE).min(2);
     let (id, up) = if is_formal {
-        (RuleSetSummary::BALANCE, "Formal power of the most powerful member")
+        (RuleSetSummary::BALANCE, "Say of the top member")
     } else {
         (DECISIVE, "Decisive role of the most decisive group")
     };
@@ -65,13 +65,9 @@ pub(crate) fn page(sets: &[RuleSetSummary]) -> Page<'_> {
         subject: "",
         signs: Vec::new(),
         notes: format!(
-            "Dots are means over runs; lines through them are 95 % intervals. Labels give the median wait for a decision{}. Value \
-             is the merit of completed work times its size.{missing}",
-            if is_formal {
-                ", and the most powerful group with its share of formal power"
-            } else {
-                ""
-            }
+            "Dots are means over runs; lines through them are 95 % intervals. Labels give the wait for a \
+             decision{}. Useful work is the merit of completed work times its size.{missing}",
+            if is_formal { ", and the group with the most say" } else { "" }
         ),
         rows: vec![panel::row((220.0 + 22.0 * points.len() as f64).min(520.0))],
         draw: Box::new(move |canvas, rows| {
@@ -95,7 +91,7 @@ pub(crate) fn page(sets: &[RuleSetSummary]) -> Page<'_> {
             );
             let cut =
                 if value_range(&points).low > 0.0 { "; the axis does not start at 0" } else { "" };
-            let across = &format!("Value delivered a month (more is better{cut})");
+            let across = &format!("Useful work a month (more is better{cut})");
             canvas.text(
                 across,
                 (f64::midpoint(frame.left, frame.right), frame.bottom + 24.0),
@@ -125,24 +121,19 @@ fn title(points: &[Point]) -> String {
         let is_clear = points.iter().enumerate().all(|(idx, other)| idx == at || !overlaps(other));
         is_clear.then(|| format!("\u{2018}{}\u{2019}", best.set.name))
     };
-    match (best(0, 1.0), best(1, -1.0)) {
-        _ if points.len() < 2 => "Power balance against value delivered".to_owned(),
-        (Some(value), Some(power)) if value == power => {
-            format!("{value} delivers the most value and has the best power balance")
+    let finding = match (best(0, 1.0), best(1, -1.0)) {
+        _ if points.len() < 2 => return "The say of the top member against useful work".to_owned(),
+        (Some(work), Some(say)) if work == say => {
+            format!("{work} gets the most done and shares the say most evenly")
         }
-        (Some(value), Some(power)) => {
-            format!("{value} delivers the most value; {power} has the best power balance")
+        (Some(work), Some(say)) => {
+            format!("{work} gets the most done; {say} shares the say most evenly")
         }
-        (Some(value), None) => {
-            format!("{value} delivers the most value; several are close in power balance")
-        }
-        (None, Some(power)) => {
-            format!("{power} has the best power balance; several are close in value delivered")
-        }
-        (None, None) => {
-            "The best rule sets are close in both power balance and value delivered".to_owned()
-        }
-    }
+        (Some(work), None) => format!("{work} gets the most done"),
+        (None, Some(say)) => format!("{say} shares the say most evenly"),
+        (None, None) => "no rule set alone leads in useful work or the say".to_owned(),
+    };
+    format!("If our assumptions are right, {finding}")
 }
 
 /// Returns the range of the value axis. It includes 0, so that a small difference looks small,
@@ -226,7 +217,8 @@ fn label_lines(points: &[Point]) -> Vec<Vec<(String, Font)>> {
         STRONG,
     );
     let lines = |(point, name): (&Point, String)| {
-        let wait = point.set.mean(RuleSetSummary::WAIT).map(days);
+        let wait =
+            point.set.mean("wait_by_money_days").or(point.set.mean(RuleSetSummary::WAIT)).map(days);
         let group = point.set.power.strongest().and_then(|group| {
             Some(format!(
                 "top group: {} {}",

@@ -1,4 +1,4 @@
-//! Panel: money given, formal power, say over direction and decisions swung, with a row for each
+//! Panel: money given, formal power, influence on direction and decisions swung, with a row for each
 //! group and a column of bars for each measure.
 
 use super::canvas::{Anchor, Canvas, width_of, wrap_text};
@@ -54,7 +54,7 @@ pub(crate) const MONEY: Measure = Measure {
 /// Formal power.
 pub(crate) const FORMAL: Measure = Measure {
     label: PowerBalance::LABELS[1],
-    definition: "Formal power: how often the rules make a group's support the deciding one (Shapley-Shubik index), weighted by the \
+    definition: "Say: how often the rules make a group's support the deciding one (Shapley-Shubik index), weighted by the \
                  money requested.",
     note: "what the rules allow",
     family: "formal_power",
@@ -74,9 +74,9 @@ pub(crate) const INDIRECT: Measure = Measure {
 };
 
 const INFLUENCE: Measure = Measure {
-    label: PowerBalance::INFLUENCE_LABEL,
-    definition: "Say over direction: a group's share in what the work aims at; its level rests on an assumption.",
-    note: "whose wishes count",
+    label: "influence",
+    definition: "Influence on direction: a group's share in what the work aims at; its level rests on an assumption.",
+    note: "on direction",
     family: "influence",
     field: Some(|group| group.influence),
     ink: GREEN,

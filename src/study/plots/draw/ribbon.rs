@@ -9,52 +9,25 @@ use super::phases::{self, Mark};
 use super::style::{BAND_OPACITIES, BLUE, RED, THICK};
 use crate::folder::Date;
 
-/// Draws a ribbon with its axes, or why there is none. Values above `most`, if any is given, are
-/// cut off.
-pub(crate) fn draw(
-    canvas: &mut Canvas,
-    frame: Frame,
-    dates: &[Date],
-    most: Option<f64>,
-    why: &str,
-) {
-    draw_with_marks(canvas, frame, dates, most, why, &[]);
-}
-
-/// Draws a ribbon, and marks changes in it.
-pub(crate) fn draw_with_marks(
-    canvas: &mut Canvas,
-    frame: Frame,
-    dates: &[Date],
-    most: Option<f64>,
-    why: &str,
-    marks: &[Mark],
-) {
+/// Draws a ribbon with its axes and marks changes in it, or says why there is none.
+pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, dates: &[Date], why: &str, marks: &[Mark]) {
     let all = [dates].into_iter();
     let Some(last) = last_day(all.clone()) else {
         return panel::draw_placeholder(canvas, frame, empty_reason(all, why));
     };
-    let ground =
-        TimeAxes::new(phases::below_numbers(frame, marks), last, scale(dates.iter(), most, 4));
+    let ground = TimeAxes::new(phases::below_numbers(frame, marks), last, scale(dates.iter(), 4));
     ground.draw(canvas, "");
     phases::draw(canvas, &ground, marks);
     draw_bands(canvas, &ground, dates);
 }
 
 /// A scale that holds means and bands.
-pub(crate) fn scale<'d>(
-    dates: impl Iterator<Item = &'d Date> + Clone,
-    most: Option<f64>,
-    steps: u32,
-) -> Scale {
+pub(crate) fn scale<'d>(dates: impl Iterator<Item = &'d Date> + Clone, steps: u32) -> Scale {
     let of = |date: &Date| [date.mean, date.quantiles.map(|q| q[0]), date.quantiles.map(|q| q[4])];
     let ends = dates.flat_map(of).flatten();
     let (low, high) =
         ends.fold((0.0, 0.0), |(low, high): (f64, f64), end| (low.min(end), high.max(end)));
-    match most.filter(|most| high > *most) {
-        Some(most) => Scale::ending_at(most, steps),
-        None => Scale::between(low, high, steps),
-    }
+    Scale::between(low, high, steps)
 }
 
 /// Draws a ribbon on a ground.

@@ -3,6 +3,7 @@
 use super::super::{Head, RuleSetSummary};
 use crate::folder::series::Spread;
 use crate::folder::{Counts, Date, Finding};
+use crate::quantity::attack_notice;
 use folkmoot_base::format::with_noun;
 use folkmoot_base::stats::Summary;
 use folkmoot_base::text::snake_case;
@@ -95,8 +96,8 @@ impl<'a> Story<'a> {
         };
 
         Head {
-            name: self.scenario.name.clone(),
-            question: self.scenario.question.clone(),
+            name: self.scenario.display_name(),
+            question: attack_notice(&[self.scenario]),
             basis: format!(
                 "{} of {} days{failed}, seed {}.",
                 with_noun(runs.ok, "run"),
@@ -118,9 +119,9 @@ fn metric_id(family: &str, name: &str) -> String {
     format!("{family}_{}", snake_case(name))
 }
 
-/// Metrics that are drawn run by run.
-const PER_RUN_METRICS: [&str; 4] =
-    ["delay_median_days", "delay_p90_days", "harm_passed_share", "good_blocked_share"];
+/// Bad requests passed and good ones rejected, which are drawn run by run.
+pub(super) const ERROR_METRICS: [&str; 2] =
+    ["harm_passed_share_honest", "good_blocked_by_money_share"];
 
 /// One value per replicate of the metrics that are drawn run by run.
 #[derive(Default)]
@@ -129,7 +130,7 @@ pub(crate) struct RunValues(BTreeMap<&'static str, Vec<Option<f64>>>);
 impl RunValues {
     /// Keeps the values if they are drawn; NaN where a run has none.
     pub(crate) fn keep(&mut self, id: &str, values: &[f64]) {
-        if let Some(id) = PER_RUN_METRICS.into_iter().find(|kept| *kept == id) {
+        if let Some(id) = ERROR_METRICS.into_iter().find(|kept| *kept == id) {
             self.0.insert(
                 id,
                 values.iter().map(|value| Some(*value).filter(|value| !value.is_nan())).collect(),

@@ -57,7 +57,7 @@ pub(crate) fn draw(canvas: &mut Canvas, room: Frame, all: &[Multiple], why: &str
     let Some(last) = last_day(dates.clone()) else {
         return panel::draw_placeholder(canvas, room, empty_reason(dates, why));
     };
-    let up = ribbon::scale(shown.iter().flat_map(|one| one.dates), None, 3);
+    let up = ribbon::scale(shown.iter().flat_map(|one| one.dates), 3);
     let columns = columns(shown.len(), MAX_COLUMNS);
     let wide = (room.right - room.left - Y_MARGIN + COLUMN_GAP) / columns as f64 - COLUMN_GAP;
     let labels: Vec<&str> = shown.iter().map(|one| one.label.as_str()).collect();

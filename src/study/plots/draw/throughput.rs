@@ -1,15 +1,16 @@
-//! The throughput plot: where requests go and wait, and the value delivered.
+//! The throughput plot: the money spent on work, and where requests go and wait.
 
 use super::frame::Frame;
 use super::legend::{self, LegendEntry, LegendSymbol};
-use super::number::Notation;
-use super::panel::{self, Y_MARGIN, add_heading};
+
+use super::panel::{self, add_heading};
 use super::scenario_page::Page;
 use super::{Story, phases, ribbon, stage_flow, titles};
-use crate::plots::RuleSetSummary;
 
 /// Height of the panel over time.
-const PLOT_HEIGHT: f64 = 120.0;
+const PLOT_HEIGHT: f64 = 190.0;
+/// Space for amounts left of its axis.
+const Y_LABEL_WIDTH: f64 = 62.0;
 
 /// Returns the page of one scenario.
 pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
@@ -19,21 +20,13 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     } else {
         String::new()
     };
-    // Where nobody works, as in a foundation that only gives, the value delivered would be a line
-    // at 0.
     let (id, heading, note) =
-        if story.summary(RuleSetSummary::THROUGHPUT).is_some_and(|value| value.mean.abs() > 0.0) {
-            (
-                RuleSetSummary::THROUGHPUT,
-                "Value delivered a month",
-                "merit times size of completed work",
-            )
-        } else {
-            ("decisions_per_month", "Decisions a month", "in the previous 30 days")
+        match story.summary("money_spent").is_some_and(|spent| spent.mean > 0.0) {
+            true => ("money_spent", "How much is spent on work?", "in all, since the start"),
+            false => {
+                ("decisions_per_month", "How much is decided?", "decisions in the previous 30 days")
+            }
         };
-    let mean =
-        story.summary(id).map(|summary| Notation { places: 1, ..Notation::COUNT }.words(summary));
-    let heading = mean.map_or_else(|| heading.to_owned(), |mean| format!("{heading}: {mean}"));
     let timeline = story.timeline();
     let marks = phases::marks(&timeline);
     let page = Page {
@@ -41,34 +34,27 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
         subject: "throughput",
         signs: Vec::new(),
         notes: format!(
-            "Means over runs; in brackets, the 95 % interval. A request counts each time that it enters a stage, and may skip \
+            "Means over runs. A request counts each time that it enters a stage, and may skip \
              stages. Lapsed: neither passed nor stopped. The rest were still open at the end.{left_out}"
         ),
         rows: vec![
-            24.0 + stage_flow::height(stages.len()),
             panel::row(PLOT_HEIGHT + phases::height(&marks)),
+            24.0 + stage_flow::height(stages.len()),
         ],
         draw: Box::new(move |canvas, rows| {
-            add_heading(canvas, rows[0], "Where do requests go, and how long do they wait?", "");
-            let room = Frame { top: rows[0].top + 24.0, ..rows[0] };
+            add_heading(canvas, rows[1], "Where do requests go, and how long do they wait?", "");
+            let room = Frame { top: rows[1].top + 24.0, ..rows[1] };
             if stages.is_empty() {
                 panel::draw_placeholder(canvas, room, "no request entered a stage");
             } else {
                 stage_flow::draw(canvas, room, story, &stages);
             }
-            let room = add_heading(canvas, rows[1], &heading, note);
+            let room = add_heading(canvas, rows[0], heading, note);
             let entries =
                 [LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most].map(LegendEntry::new);
             legend::draw_right_aligned(canvas, (room.right, room.top - 22.0), &entries);
-            let frame = Frame { left: room.left + Y_MARGIN, ..room };
-            ribbon::draw_with_marks(
-                canvas,
-                frame,
-                story.series(id),
-                None,
-                "shorter than 30 days",
-                &marks,
-            );
+            let frame = Frame { left: room.left + Y_LABEL_WIDTH, ..room };
+            ribbon::draw(canvas, frame, story.series(id), "shorter than 30 days", &marks);
         }),
     };
     phases::with_key(page, &timeline)

@@ -1,8 +1,12 @@
 //! Titles for the plots of `run`, each stating only a finding that the runs support.
 
 use super::Story;
-use super::number::{days, with_places};
-use folkmoot_base::format::short;
+use super::number::with_places;
+use super::run_data::ERROR_METRICS;
+use crate::quantity::Quantity;
+use crate::quantity::duration_words;
+use folkmoot_base::format::{short, with_currency};
+use folkmoot_base::text::verb_ending_after;
 
 /// The last mean of a metric that has dates.
 pub(crate) fn last_mean(story: &Story, id: &str) -> Option<f64> {
@@ -15,33 +19,28 @@ fn format_per_hundred(share: f64) -> String {
     if number > 0.0 && number < 0.5 { "under 1".to_owned() } else { with_places(number, 0) }
 }
 
-/// How much is decided, how fast, and at which stage requests wait longest.
+/// Formats the mean of a metric as the screen does.
+fn level(story: &Story, id: &str) -> Option<String> {
+    Some(Quantity::of(id, story.scenario).level(story.summary(id)?.mean, None))
+}
+
+/// How much gets done, and how long a request waits.
 pub(crate) fn throughput(story: &Story) -> Option<String> {
-    let (decided, delay) =
-        (story.summary("decisions_per_month")?, story.summary("delay_median_days")?);
-    // A stage that hardly any request reaches is no bottleneck.
-    let used = story.stages.iter().filter(|stage| stage.counts.came_in >= stage.runs);
-    let waits: Vec<_> = used.filter_map(|stage| Some((stage, stage.days_mean?))).collect();
-    let longest = waits.iter().max_by(|a, b| a.1.total_cmp(&b.1)).filter(|_| waits.len() > 1);
-    let longest = longest.map_or_else(String::new, |(stage, wait)| {
-        format!(
-            "; the slowest stage, \u{2018}{}\u{2019}, takes {}",
-            story.scenario.called(&stage.stage),
-            days(*wait)
-        )
-    });
-    Some(format!(
-        "{} decisions a month, half of them within {}{longest}",
-        short(decided.mean),
-        days(delay.mean)
-    ))
+    let (time, wait) = (duration_words(story.days()), level(story, "wait_by_money_days")?);
+    let done = match story.summary("money_spent").is_some_and(|spent| spent.mean > 0.0) {
+        true => format!("{} is spent on work in {time}", level(story, "money_spent")?),
+        false => format!(
+            "{} decisions are taken a month",
+            short(story.summary("decisions_per_month")?.mean)
+        ),
+    };
+    Some(format!("{done}, and the wait for a decision is {wait}"))
 }
 
 /// Both errors.
 pub(crate) fn errors(story: &Story) -> Option<String> {
-    let (harm, good) = (story.summary("harm_passed_share")?, story.summary("good_blocked_share")?);
-    let (passed, stopped) = (format_per_hundred(harm.mean), format_per_hundred(good.mean));
-    Some(format!("Of 100 harmful proposals {passed} pass, of 100 good ones {stopped} are stopped"))
+    let [passed, rejected] = ERROR_METRICS.map(|id| level(story, id));
+    Some(format!("{} of bad requests pass, and {} of good ones are rejected", passed?, rejected?))
 }
 
 /// What became of the money.
@@ -51,17 +50,20 @@ pub(crate) fn money(story: &Story) -> Option<String> {
     let [spent, taken] = ["money_spent", "money_diverted"]
         .map(|id| last_mean(story, id).map(|money| money / paid_in));
     let part = |share: f64| match format_per_hundred(share).strip_prefix("under ") {
-        Some(number) => format!("under {sign}{number}"),
-        None => format!("{sign}{}", format_per_hundred(share)),
+        Some(number) => format!("under {}", with_currency(sign, number)),
+        None => with_currency(sign, &format_per_hundred(share)),
     };
     let recovered = last_mean(story, "money_recovered").unwrap_or(0.0) / paid_in;
     let for_good = if recovered > 0.0 { " for good" } else { "" };
     let taken = taken.filter(|taken| *taken > 0.0).map(|taken| part((taken - recovered).max(0.0)));
-    let taken = taken.map_or_else(
-        || "none was stolen".to_owned(),
-        |taken| format!("{taken} were stolen{for_good}"),
-    );
-    Some(format!("Of every {sign}100 paid in, {} were spent on work and {taken}", part(spent?)))
+    let taken = taken.map_or_else(String::new, |taken| {
+        format!("; in the supposed attack, {taken} is stolen{for_good}")
+    });
+    Some(format!(
+        "Of every {} paid in, {} is spent on work{taken}",
+        with_currency(sign, "100"),
+        part(spent?)
+    ))
 }
 
 /// How many leave.
@@ -73,12 +75,25 @@ pub(crate) fn people(story: &Story) -> Option<String> {
     if let Some(joined) = story.summary("joined") {
         let [joined, exits] = [joined.mean, exits].map(short);
         return Some(format!(
-            "On average {joined} people and organisations join, and {exits} leave other than by turnover"
+            "Members who join, on average: {joined}; who leave other than by turnover: {exits}"
         ));
     }
-    Some(if exits > 0.0 {
-        format!("Of {all} people and organisations {} leave, on average", short(exits))
-    } else {
-        format!("None of {all} people and organisations leaves")
+    let groups = story.groups("exits").into_iter().zip(&story.scenario.groups);
+    let groups = groups
+        .filter_map(|((name, id), group)| Some((name, group.count, story.summary(&id)?.mean)));
+    Some(match groups.max_by(|one, other| one.2.total_cmp(&other.2)) {
+        _ if exits <= 0.0 => format!("None of {all} people and organisations leaves"),
+        Some((name, 1, mean)) => format!(
+            "The {name} leave{} in {} of 100 runs",
+            verb_ending_after(&name),
+            format_per_hundred(mean)
+        ),
+        Some((name, _, mean)) if mean < 1.0 => {
+            format!("Most who leave are of the {name}: {} in 100 runs", format_per_hundred(mean))
+        }
+        Some((name, count, mean)) => {
+            format!("About {} of {count} leave among the {name}", with_places(mean, 0))
+        }
+        None => format!("About {} of {all} people and organisations leave", short(exits)),
     })
 }

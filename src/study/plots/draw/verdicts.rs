@@ -5,24 +5,24 @@
 //!   finding      . . ..:.O.. .                depends
 //! ```
 
-use super::canvas::{Anchor, Canvas, width_of};
+use super::canvas::{Anchor, Canvas};
+use super::effects::draw_wrapped;
 use super::frame::Frame;
-use super::labels::shortened;
 use super::multi_scenario_page;
 use super::style::{BLACK, BLUE, GREY, GRID, NAME, NOTE, PALE, RED, STRONG, THIN, WHITE};
 use crate::error::Error;
 use crate::plots::{FindingSpread, Picture};
 
-const ROW_HEIGHT: f64 = 32.0;
+const ROW_HEIGHT: f64 = 34.0;
 /// The widths of the names and of the verdicts.
-const NAME_WIDTH: f64 = 200.0;
-const VERDICT_WIDTH: f64 = 140.0;
+const NAME_WIDTH: f64 = 190.0;
+const VERDICT_WIDTH: f64 = 190.0;
 /// Dots lie on this many levels, so that they hide each other less.
 const N_LEVELS: usize = 7;
 
-const SIGNS: &str = "Each dot is the difference under one set of assumptions, and the ring that under the stated ones. The upright \
-    line is no difference. To its right and blue, the change is for the better; to its left and orange, for the worse. Grey dots are too \
-    small to count; grey rows have no better side or earn no credit, and are higher to the right. Each row has its own scale.";
+const SIGNS: &str = "Each dot is the difference under one set of assumptions, and the ring that under the stated \
+    ones. To the right of the line a figure rises, to its left it falls. Blue: for the better; \
+    orange: for the worse; grey: neither, or too small to count. Each row has its own scale.";
 
 /// Draws it as SVG.
 ///
@@ -40,17 +40,17 @@ pub(crate) fn draw(picture: &Picture, rows: &[FindingSpread]) -> Result<String, 
                 NAME,
             );
         }
-        let names =
-            shortened(&Vec::from_iter(rows.iter().map(|row| row.name.as_str())), NAME_WIDTH, NAME);
-        let widest =
-            names.iter().map(String::as_str).chain(rows.iter().map(|row| row.size.as_str()));
-        let left = room.left + widest.map(|text| width_of(text, NAME)).fold(0.0, f64::max) + 14.0;
+        let left = room.left + NAME_WIDTH;
         let frame = Frame { left, right: room.right - VERDICT_WIDTH, ..room };
-        for (at, (row, name)) in rows.iter().zip(&names).enumerate() {
+        for (at, row) in rows.iter().enumerate() {
             let y = frame.top + (at as f64 + 0.5) * ROW_HEIGHT;
-            canvas.text(name, (frame.left - 14.0, y - 13.0), Anchor::Right, NAME);
-            canvas.text(&row.size, (frame.left - 14.0, y), Anchor::Right, NOTE);
-            canvas.text(&row.verdict, (frame.right + 12.0, y - 13.0), Anchor::Left, STRONG);
+            draw_wrapped(canvas, &row.name, (frame.left - 14.0, y), Anchor::Right, NAME);
+            canvas.text(
+                &format!("{}, {}", row.size, row.verdict),
+                (frame.right + 12.0, y - 13.0),
+                Anchor::Left,
+                STRONG,
+            );
             canvas.text(&row.counts, (frame.right + 12.0, y), Anchor::Left, NOTE);
             draw_dots(canvas, row, frame, y);
         }
@@ -63,7 +63,7 @@ fn draw_dots(canvas: &mut Canvas, row: &FindingSpread, frame: Frame, y: f64) {
     let reach = row.differences.iter().fold(row.stated.abs(), |most, (it, _)| most.max(it.abs()));
     let sign = if row.is_more_better == Some(false) { -1.0 } else { 1.0 };
     let (middle, half) = (f64::midpoint(frame.left, frame.right), (frame.right - frame.left) / 2.0);
-    let x = |difference: f64| middle + half * sign * difference / reach.max(f64::MIN_POSITIVE);
+    let x = |difference: f64| middle + half * difference / reach.max(f64::MIN_POSITIVE);
     canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
     for (at, (difference, counts)) in row.differences.iter().enumerate() {
         let ink = match row.is_more_better.filter(|_| *counts) {

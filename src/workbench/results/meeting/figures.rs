@@ -1,7 +1,8 @@
 //! The four figures below the headline.
 
-use super::{Look, is_notable};
+use super::Look;
 use crate::results::course::Course;
+use crate::results::findings::row_of;
 use folkmoot_base::format;
 use folkmoot_study::experiment::brief::Criterion;
 use serde::Serialize;
@@ -21,7 +22,7 @@ pub struct Figure {
 }
 
 /// The criteria that have a figure wherever they have a value.
-const USUAL_FIGURES: [Criterion; 2] = [Criterion::Autonomy, Criterion::Wait];
+const USUAL_FIGURES: [Criterion; 2] = [Criterion::Autonomy, Criterion::WaitByMoney];
 
 impl Figure {
     fn new(
@@ -41,14 +42,15 @@ impl Look<'_> {
     /// Others take the place of those that these rules do not have.
     pub(super) fn figures(&self) -> Vec<Figure> {
         let found = &self.proposal;
-        let price = found
-            .findings
-            .largest_where(true, &|it| is_notable(it) && !USUAL_FIGURES.contains(&it.row));
+        let prices = found.findings.quotable().filter(|it| it.is_gain() == Some(false));
+        let price = prices.filter_map(row_of).find(|row| !USUAL_FIGURES.contains(row));
         let theft = found.scenarios[1].organisation.adversary.is_some().then_some(Criterion::Taken);
-        let spare =
-            theft.into_iter().chain([Criterion::Stopped, Criterion::Harmful, Criterion::Long]);
-        let rows =
-            format::distinct(USUAL_FIGURES.into_iter().chain(price.map(|it| it.row)).chain(spare));
+        let spare = theft.into_iter().chain([
+            Criterion::StoppedByMoney,
+            Criterion::Harmful,
+            Criterion::Power,
+        ]);
+        let rows = format::distinct(USUAL_FIGURES.into_iter().chain(price).chain(spare));
         let rows = rows.into_iter().filter(|row| found.trials.typical(1, *row).is_some());
         let first = if found.is_about_spending() { self.spending() } else { self.accepted() };
         [first].into_iter().chain(rows.take(3).map(|row| self.figure(row))).collect()
@@ -78,24 +80,28 @@ impl Look<'_> {
 
     fn figure(&self, row: Criterion) -> Figure {
         let found = &self.proposal;
-        let label = match row {
-            Criterion::Autonomy => "Teams decide alone",
-            Criterion::Wait => "Typical wait",
-            Criterion::Power => "Top member\u{2019}s say",
-            Criterion::Value => "Useful work",
-            _ => row.label(),
-        };
+
         // What an event makes better is no gain, and is not pointed out.
         let worsened = self.event.as_ref().filter(|event| {
             row != Criterion::Value
-                && event.findings.get(row).is_some_and(|it| it.is_significant && it.size() >= 1.0)
+                && event
+                    .findings
+                    .get(row.id())
+                    .is_some_and(|it| it.counts() && it.is_gain() == Some(false))
         });
         let before =
             worsened.map(|it| format!("; {} without the {}", it.level(0, row), self.event_noun()));
         let sides = (0..self.n_sides())
             .map(|side| (found.trials.typical(side, row), found.level(side, row)));
-        let note = found.unit(row) + &before.unwrap_or_default();
-        let verdict = found.differs.then(|| found.verdict(row));
-        Figure { verdict, ..Figure::new(row.id(), label, sides.collect(), note) }
+        let unit = if row == Criterion::Value {
+            "the present rules = 100"
+        } else {
+            found.trials.quantity(row, found.scenarios[1]).note
+        };
+        let note = unit.to_owned() + &before.unwrap_or_default();
+        let verdict = found
+            .differs
+            .then(|| found.findings.get(row.id()).map_or_else(String::new, |it| found.verdict(it)));
+        Figure { verdict, ..Figure::new(row.id(), row.label(), sides.collect(), note) }
     }
 }

@@ -2,17 +2,16 @@
 //! loss from an event, the proposal's finding, and who has the most say. An event never gets a gain.
 
 use super::comparison::{Comparison, RunOut};
-use super::{Look, is_notable, say};
+use super::{Look, say};
 use crate::results::TRIALS_BEFORE_CHECK;
-use crate::results::findings::Contrast;
+use crate::results::findings::{answer, row_of};
 use crate::roles::is_plural;
 use folkmoot_base::format::{fixed, whole_percent};
 use folkmoot_base::text::capital;
 use folkmoot_model::story::indirect_leader;
-use folkmoot_study::experiment::brief::{Criterion, bounds};
+use folkmoot_study::experiment::brief::Criterion;
+use folkmoot_study::experiment::finding::Finding;
 use folkmoot_study::export::brief::alerts::describe_alerts;
-
-const NO_CHANGE: &str = "The proposal does not change that.";
 
 pub(crate) fn headline(look: &Look, say: &[say::Row]) -> [String; 3] {
     let proposal = &look.proposal;
@@ -74,39 +73,35 @@ fn of_event(look: &Look, event: &Comparison) -> [String; 3] {
     // The requests of a thief change the waits too, but the question is what it takes.
     let is_theft = look.task.is_only_an_attack();
     if is_theft && event.trials.typical(1, Criterion::Paid) == Some(0.0) {
-        let lead = "None of the dishonest requests is paid.".to_owned();
-        return [format!("{condition}, the rules stop it"), lead, rest];
+        let lead =
+            "None of these dishonest requests is paid. Another plan may do better.".to_owned();
+        return [format!("{condition}, this attempt takes nothing"), lead, rest];
     }
     // That a funder who gives notice leaves is no finding.
-    let follows = |it: &Contrast| !matches!(it.row, Criterion::Left | Criterion::Shortfall);
-    let lost = event.findings.get(Criterion::Taken).filter(|it| is_theft && it.size() > 0.0);
-    let Some(loss) = lost.or_else(|| event.findings.largest_where(true, &follows)) else {
+    let follows =
+        |it: &&Finding| !matches!(row_of(it), Some(Criterion::Left | Criterion::Shortfall));
+    let is_loss = |it: &&Finding| it.paired.difference.abs() > 0.0 && it.is_gain() == Some(false);
+    let lost = event.findings.get(Criterion::Taken.id()).filter(|it| is_theft && is_loss(it));
+    let Some(loss) = lost.or_else(|| event.findings.quotable().filter(is_loss).find(follows))
+    else {
         let so_far = if event.trials.n() < TRIALS_BEFORE_CHECK { " so far" } else { "" };
         return [format!("{condition}, no clear loss shows{so_far}"), alerts(&look.proposal), rest];
     };
-    let (title, assurance) =
-        (format!("{condition}, {}", event.sentence(loss.row)), event.assurance(loss.row));
+    let (title, assurance) = (format!("{condition}, {}", loss.clause()), loss.assurance());
     let Some(proposal) = proposal else { return [title, assurance.to_owned(), rest] };
-    let lead = match proposal
-        .findings
-        .get(loss.row)
-        .filter(|it| it.is_significant && it.size().abs() >= 1.0)
-    {
-        Some(it) => format!(
-            "With the proposal, {} ({}).",
-            proposal.sentence(it.row),
-            proposal.verdict(it.row)
-        ),
-        None => NO_CHANGE.to_owned(),
+    let lead = match proposal.findings.get(&loss.quantity.id).filter(|it| it.counts()) {
+        Some(it) => with_proposal(proposal, it),
+        None => format!("The proposal hardly changes \u{201c}{}\u{201d}.", loss.quantity.label),
     };
-    let is_told = proposal.findings.main() == Some(loss.row);
+    let is_told =
+        proposal.findings.quotable().next().is_some_and(|it| it.quantity.id == loss.quantity.id);
     [title, format!("{assurance} {lead}"), if is_told { String::new() } else { rest }]
 }
 
 fn effect_on_run_out(proposal: &Comparison) -> String {
     let is_changed = (0..2).any(|side| proposal.sooner_run_out(side).is_some());
     match proposal.run_out(1) {
-        _ if !is_changed => NO_CHANGE.to_owned(),
+        _ if !is_changed => "The proposal does not make it last longer.".to_owned(),
         Some(run_out) => {
             let runs = fixed(100.0 * run_out.share_of_runs, 0);
             format!("With the proposal, {}, in {runs} of 100 runs.", describe(run_out))
@@ -117,66 +112,27 @@ fn effect_on_run_out(proposal: &Comparison) -> String {
 
 /// Returns the proposal's finding as one sentence; empty if it has none.
 fn in_brief(proposal: &Comparison) -> String {
-    let row = proposal.findings.main().filter(|row| *row != Criterion::RunsOut);
-    row.map_or_else(String::new, |row| {
-        format!("With the proposal, {} ({}).", proposal.sentence(row), proposal.verdict(row))
-    })
+    let main =
+        proposal.findings.quotable().next().filter(|it| row_of(it) != Some(Criterion::RunsOut));
+    main.map_or_else(String::new, |it| with_proposal(proposal, it))
+}
+
+fn with_proposal(proposal: &Comparison, finding: &Finding) -> String {
+    format!("With the proposal, {} ({}).", finding.clause(), proposal.verdict(finding))
 }
 
 /// `shift` is the largest change in who has the say. It follows from the rules, and is neither a gain
 /// nor a price.
 fn of_proposal(proposal: &Comparison, shift: Option<String>) -> [String; 3] {
-    let counts = |it: &Contrast| it.size().abs() >= 1.0;
-    let has_finding =
-        [false, true].iter().any(|it| proposal.findings.largest_where(*it, &counts).is_some());
-    let [title, lead, rest] = of_findings(proposal);
+    let has_finding = proposal.findings.quotable().next().is_some();
+    let [title, lead, rest] =
+        answer(&proposal.findings, proposal.trials.n() >= TRIALS_BEFORE_CHECK);
     match shift.map(|shift| capital(&shift)) {
         Some(shift) if has_finding => [title, lead, format!("{rest} {shift}.")],
         Some(shift) => {
             [shift, "Nothing else differs by enough to count.".to_owned(), String::new()]
         }
         None => [title, lead, rest],
-    }
-}
-
-fn of_findings(proposal: &Comparison) -> [String; 3] {
-    let findings = &proposal.findings;
-    let main = findings.main().and_then(|row| findings.get(row));
-    let Some(first) =
-        main.or_else(|| findings.largest_unsettled()).or_else(|| findings.largest_minor())
-    else {
-        let is_identical = findings.0.iter().all(|it| bounds(&it.paired) == (0.0, 0.0));
-        let [title, lead] = match proposal.trials.n() < TRIALS_BEFORE_CHECK {
-            true => ["No clear difference so far", "More runs are on their way."],
-            false if is_identical => {
-                ["The proposal changes none of these results", "Every run gives the same numbers."]
-            }
-            false => ["The proposal makes no clear difference", "What differs could be chance."],
-        };
-        return [title.to_owned(), lead.to_owned(), String::new()];
-    };
-    let is_gain = first.size() < 0.0;
-    let noun = if is_gain { "price" } else { "gain" };
-    let other = findings.largest_where(is_gain, &is_notable).map_or(
-        format!("No {noun} worth naming shows."),
-        |it| {
-            let verdict = proposal.verdict(it.row).replace(&format!("a {noun} that"), "this");
-            format!(
-                "The {noun}: {} ({}).",
-                proposal.sentence(it.row),
-                verdict.replace(&format!("a {noun}, "), "")
-            )
-        },
-    );
-    let (sentence, assurance) = (proposal.sentence(first.row), proposal.assurance(first.row));
-    match (main, first.size().abs() < 1.0) {
-        (_, true) => [
-            "The proposal makes hardly any difference".to_owned(),
-            "Every clear difference is too small to count.".to_owned(),
-            format!("The largest: {sentence}."),
-        ],
-        (Some(_), false) => [capital(&sentence), assurance.to_owned(), other],
-        (None, false) => [format!("A close call: {sentence}"), assurance.to_owned(), other],
     }
 }
 
@@ -210,7 +166,10 @@ fn of_say(found: &Comparison, rows: &[say::Row]) -> [String; 3] {
     let rest = [
         Some(indirect),
         is_attacked.then_some(theft),
-        found.describe_withdrawals().map(|it| format!("Some {it}")),
+        found
+            .describe_withdrawals()
+            .map(|it| format!("Some {it}"))
+            .or_else(|| found.describe_leavers()),
     ];
     let rest = Vec::from_iter(rest.into_iter().flatten()).join(" ");
     [capital(&format!("{} {}", strongest.subject, holds(strongest))), lead, rest]

@@ -10,7 +10,6 @@ mod year;
 pub(crate) use comparison::Comparison;
 pub(crate) use year::years;
 
-use super::findings::Contrast;
 use super::frame::assumption;
 use crate::session::Staged;
 use folkmoot_base::format;
@@ -45,11 +44,6 @@ pub struct Summary {
     pub method: String,
 }
 
-/// Returns whether a difference is large enough to be named beside the main one.
-fn is_notable(contrast: &Contrast) -> bool {
-    contrast.size().abs() >= 0.5
-}
-
 impl Look<'_> {
     fn n_sides(&self) -> usize {
         1 + usize::from(self.proposal.differs)
@@ -82,13 +76,12 @@ impl Look<'_> {
             Vec::from_iter([label.to_owned(), cell(first, 0)].into_iter().chain(named))
         };
         let levels = [
-            ("Teams decide alone, of 100", Criterion::Autonomy),
-            ("Typical wait", Criterion::Wait),
-            ("Good requests rejected, of 100", Criterion::Stopped),
-            ("Top member\u{2019}s say", Criterion::Power),
+            Criterion::Autonomy,
+            Criterion::WaitByMoney,
+            Criterion::StoppedByMoney,
+            Criterion::Power,
         ];
-        let levels =
-            levels.map(|(label, of)| row(label, &|found, side| found.whole_level(side, of)));
+        let levels = levels.map(|of| row(of.label(), &|found, side| found.level(side, of)));
         let names = self.task.named.iter().map(|(name, _)| name.as_str());
         let head = ["Kept proposals", "Now"].into_iter().chain(names).map(str::to_owned).collect();
         let currency = first.scenarios[0].currency.as_str();

@@ -37,6 +37,9 @@ enum Role {
     Other,
 }
 
+/// So many groups that neither pay, sit on the committee nor are teams keep a row each.
+const MAX_NAMED_OTHERS: usize = 3;
+
 pub(crate) fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
     let [baseline, draft] = found.scenarios;
     let balances = [0, 1].map(|side| found.trials.power_balance(side, found.scenarios[side]));
@@ -76,18 +79,19 @@ pub(crate) fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
             all.iter().copied().filter(|it| role(it) == wanted && counts(&single(it))),
         );
         let label = match (wanted, groups.len()) {
-            (_, 0) => return None,
-            (_, 1) => return Some(single(groups[0])),
+            (_, 0..=1) | (Role::Other, ..=MAX_NAMED_OTHERS) => {
+                return groups.into_iter().map(single).collect();
+            }
             (Role::Funder, _) if groups.iter().any(|it| pledged(it) > 0.0) => "funders".to_owned(),
             (Role::Funder, _) => "paying members".to_owned(),
-            (Role::Committee, _) => draft.called(&committee?.name),
+            (Role::Committee, _) => committee.map_or_else(String::new, |it| draft.called(&it.name)),
             (Role::Team, _) => "teams".to_owned(),
             (Role::Other, _) => "others".to_owned(),
         };
         let parts = groups.iter().map(|group| single(group)).collect();
-        Some(Row { groups: parts, ..sum(label.clone(), with_article(&label), &groups) })
+        vec![Row { groups: parts, ..sum(label.clone(), with_article(&label), &groups) }]
     };
-    [Role::Funder, Role::Committee, Role::Team, Role::Other].into_iter().filter_map(row).collect()
+    [Role::Funder, Role::Committee, Role::Team, Role::Other].into_iter().flat_map(row).collect()
 }
 
 /// Returns `the say of the funders rises from 3 % to 14 %` for the row that a proposal raises most, or

@@ -2,7 +2,7 @@
 //!
 //! A code block with `file=NAME` after its language is saved as that file. In a `console` block,
 //! each line that starts with `$ ` is run by the shell, with the lines that a final backslash joins
-//! to it, and is followed by what it prints.
+//! to it, and is followed by what it prints. A block that ends in the line `…` shows only the start.
 #![cfg(all(unix, feature = "plots", feature = "parquet"))]
 
 use super::{files, read};
@@ -42,10 +42,14 @@ fn check(page: &Path) -> usize {
         } else if info == "console" {
             let commands = commands(&block);
             n_commands += commands.len();
+            let n_shown = block.ends_with("\n…\n").then(|| block.lines().count() - 1);
             block = commands
                 .iter()
                 .flat_map(|command| [format!("$ {command}\n"), run(command, folder.path())])
                 .collect();
+            if let Some(n) = n_shown {
+                block = block.split_inclusive('\n').take(n).chain(["…\n"]).collect();
+            }
         }
         expected += &format!("{block}```\n");
     }

@@ -35,6 +35,8 @@ fn read(path: impl AsRef<Path>) -> String {
 fn the_readme_is_short_and_gives_the_two_commands_exactly() {
     let readme = read("README.md");
     assert!(readme.lines().count() <= 110, "details belong in `docs`");
+    let example = readme.split("```toml\n").nth(1).and_then(|rest| rest.split("```").next());
+    crate::support::parse(example.expect("it shows a scenario"));
     for command in [RUN, TEST] {
         assert!(
             readme.contains(&format!("```sh\n{command}\n```")),

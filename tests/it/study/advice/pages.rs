@@ -55,12 +55,13 @@ fn gains_are_measured_against_the_first_rule_set_and_not_the_runner_up() {
         higher > 1.1 * checked && higher < 1.05 * present,
         "it gains value over the runner-up only"
     );
-    let sooner = value(&brief, "delay_median_days", 0).round()
-        - value(&brief, "delay_median_days", 1).round();
-    let title = format!(
-        "Choose ‘Higher’ over ‘Present rules’: it lets teams decide more and decides {sooner} days sooner"
+    let [before, after] = [0, 1].map(|set| value(&brief, "wait_by_money_days", set).round());
+    let title = text(&brief["page"]["finding"]);
+    assert!(
+        title.starts_with("Choose ‘Higher’ over ‘Present rules’: the share of requests that teams")
+            && title.ends_with(&format!("falls from {before} days to {after}")),
+        "{title}"
     );
-    assert_eq!(brief["page"]["finding"], title);
     assert!(!text(&brief["page"]["price"]).contains("Checked"), "{}", brief["page"]["price"]);
     assert_eq!(row(&brief, "delivered_value_per_month")["values"][0]["text"], "100");
 }
@@ -80,12 +81,9 @@ fn spending_less_of_the_same_money_is_no_better_balance_of_power() {
         "compare",
         &[&FUNDERS_APPROVE[..], &["--metrics", "funder_shortfall,funder_dependence"]].concat(),
     );
-    assert_eq!(
-        compared.matches("points lower (no credit: Strict only spends less)").count(),
-        2,
-        "{compared}"
-    );
-    assert!(compared.contains("reserves short within the horizon (180 days), "), "{compared}");
+    for part in ["Neither side is better.", "No credit: ‘Strict’ only spends less."] {
+        assert!(compared.contains(part), "{compared}");
+    }
 }
 
 #[test]
@@ -96,7 +94,7 @@ fn better_exit_terms_earn_credit_for_a_lower_shortfall() {
 }
 
 #[test]
-fn the_page_shows_the_shortfall_over_the_rest_of_the_run_with_its_period() {
+fn the_shortfall_is_over_the_rest_of_the_run_with_its_period() {
     let pledges =
         ["--set", "people.foundation.pledge=320000", "--set", "people.other_funders.pledge=60000"];
     let found = brief(&[&pledges[..], &["--with", "Twin:title=\"Twin\""]].concat());
@@ -110,7 +108,7 @@ fn the_page_shows_the_shortfall_over_the_rest_of_the_run_with_its_period() {
     assert_eq!(row(&found, "funder_shortfall")["note"], "of plans for the rest of the two years");
     let shown = ["funder_shortfall", "funder_dependence", "blocking_groups"]
         .map(|id| row(&found, id)["is_shown"] == true);
-    assert_eq!(shown, [true, false, false]);
+    assert_eq!(shown, [false; 3], "nothing differs");
 }
 
 #[test]
@@ -128,20 +126,14 @@ fn a_page_says_first_that_the_money_runs_out_and_counts_no_side_effect_as_a_gain
     assert_eq!(found["recommendation"]["loses_on"], json!([]));
     assert_eq!(metrics["harm_passed_share_honest"]["no_credit"], "runs_out_of_money");
     assert_eq!(metrics["delivered_value_per_month"]["no_credit"], Value::Null);
-    let title = text(&found["page"]["finding"]);
+    let title = text(&found["page"]["price"]);
     let (month, rest) =
         title.strip_prefix("Under ‘Leaves’ the money runs out in month ").expect(title).split_at(2);
     assert!(("14".."24").contains(&month), "{title}");
-    assert!(
-        rest.starts_with(&format!(
-            " of 24 ({:.0} % of runs). Choose ‘Present rules’ over ‘Leaves’",
-            100.0 * share
-        )),
-        "{title}"
-    );
+    assert!(rest.starts_with(&format!(" of 24 ({:.0} % of runs).", 100.0 * share)), "{title}");
     let compared = said("compare", &["leaves.toml", "--metrics", "delay_median_days"]);
     assert!(
-        compared.starts_with(&format!("Under leaves the money runs out in month {month} of 24")),
+        compared.contains(&format!("Under ‘Leaves’ the money runs out in month {month} of 24")),
         "{compared}"
     );
 }
@@ -170,7 +162,7 @@ fn a_rule_set_whose_meetings_hardly_ever_reach_their_quorum_is_not_called_better
     );
     assert_eq!(found["recommendation"]["unworkable"], json!(["Empty"]));
     assert!(
-        text(&found["page"]["finding"])
+        text(&found["page"]["price"])
             .starts_with("Under ‘Empty’ one body’s meetings hardly ever reach their quorum")
     );
     assert!(
@@ -182,19 +174,14 @@ fn a_rule_set_whose_meetings_hardly_ever_reach_their_quorum_is_not_called_better
     );
     let compared = said("compare", &edits);
     assert!(
-        compared.contains("(no credit: Empty hardly ever has a quorum)")
-            && !compared.contains("(better)"),
+        compared.contains(" hardly ever has a quorum.") && !compared.contains("The gain"),
         "{compared}"
     );
     let both = said(
         "brief",
         &[&["--set", "bodies.funders.meets.attendance=\"10%\""], &edits[1..]].concat(),
     );
-    assert!(
-        both.starts_with("Under both rule sets ")
-            && both.contains("No rule set can be recommended"),
-        "{both}"
-    );
+    assert!(both.starts_with("No option can be recommended\nUnder both rule sets "), "{both}");
 }
 
 #[test]
@@ -208,12 +195,12 @@ fn no_percentage_of_value_is_given_against_a_first_rule_set_that_delivers_next_t
     let found = brief(&edits);
     assert!(value(&found, "delivered_value_per_month", 0) > 0.0);
     assert!(
-        text(&found["page"]["finding"]).contains(": it delivers more value"),
+        text(&found["page"]["finding"]).ends_with(": useful work rises"),
         "{}",
         found["page"]["finding"]
     );
     assert_eq!(row(&found, "delivered_value_per_month")["note"], "monthly score; below 0 is harm");
     let compared =
         said("compare", &[&edits[..], &["--metrics", "delivered_value_per_month"]].concat());
-    assert!(compared.contains(" per 30 days higher (better)"), "{compared}");
+    assert!(compared.contains("Useful work rises. "), "{compared}");
 }

@@ -77,7 +77,7 @@ fn a_file_compared_with_its_copy_has_no_finding() {
     let found = verdicts(&report);
     assert!(found.len() > 40 && found.iter().all(|it| *it == "too_small"), "{found:?}");
     let text = place.printed(&args);
-    assert!(text.contains("copy has no difference that counts."), "{text}");
+    assert!(text.contains("None of these results changes."), "{text}");
     assert!(!text.contains("Find out first"), "{text}");
 }
 
@@ -115,7 +115,7 @@ fn a_skipped_check_is_said() {
     ] {
         let text =
             place.printed(&[&["compare", "board.toml", "--with", SLOW], &options[..]].concat());
-        let expected = format!("No verdicts: other assumptions were not checked; {why}.");
+        let expected = format!("Other assumptions were not tried: {why}.");
         assert!(unwrapped(&text).contains(&expected), "{text}");
     }
 }
@@ -129,7 +129,7 @@ fn verdicts_are_the_same_bytes_on_any_number_of_threads() {
         (text, place.results(threads))
     });
     assert_eq!(one.0, three.0);
-    assert!(one.0.starts_with("Compared with board, in 64 plausible sets"), "{}", one.0);
+    assert!(one.0.contains("This holds under other assumptions.\nThe price: "), "{}", one.0);
     assert_same(&one.1, &three.1);
     let table = String::from_utf8_lossy(&one.1["contrasts.csv"]);
     assert!(table.lines().next().unwrap().ends_with(",verdict,kept,reversed"), "{table}");

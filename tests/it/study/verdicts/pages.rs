@@ -3,21 +3,21 @@
 use super::{ONE_UNKNOWN, PANEL, SLOW, board_with, unwrapped};
 
 #[test]
-fn a_lead_that_depends_is_a_close_call_and_names_what_to_find_out() {
+fn a_lead_that_depends_decides_nothing_and_has_a_tipping_point() {
     let place = board_with(ONE_UNKNOWN);
     let args = ["brief", "board.toml", "--with", PANEL, "--replicates", "200"];
     let text = unwrapped(&place.printed(&args));
     for part in [
-        "are too close to call",
-        "(depends)",
+        "No option is surely best; ‘Panel’ is the choice most often",
+        "bad requests passed may rise from",
         "The difference is gone if the experts understand at least",
-        "Find out first: How much of a request do the experts understand?",
     ] {
         assert!(text.contains(part), "`{part}` in {text}");
     }
+    assert!(!text.contains("Find out first"), "no record says how much they understand: {text}");
     let quick = unwrapped(&place.printed(&[&args[..], &["--quick"]].concat()));
     assert!(quick.contains("We did not test other assumptions."), "{quick}");
-    assert!(!quick.contains("too close to call") && !quick.contains("Find out first"), "{quick}");
+    assert!(quick.starts_with("Choose "), "{quick}");
 }
 
 #[test]
@@ -25,7 +25,7 @@ fn a_lead_that_holds_enters_the_title_in_json_too() {
     let place = board_with("");
     let report = place.json(&["brief", "board.toml", "--with", SLOW, "--replicates", "100"]);
     let title = report["page"]["finding"].as_str().unwrap_or_else(|| panic!("{report:#}"));
-    assert!(title.contains("oard") && title.contains("sooner"), "{title}");
+    assert!(title.contains("oard") && title.contains("the wait for a decision rises"), "{title}");
 }
 
 #[test]
@@ -41,8 +41,9 @@ fn a_minor_lead_that_holds_does_not_win_against_the_choice_in_most_sets() {
     let args = ["brief", "decides.toml", "objects.toml", "--replicates", "200", "--priority"];
     let text = unwrapped(&place.printed(&[&args[..], &["safety"]].concat()));
     for part in [
-        "are too close to call",
-        "Only a lead of lower priority holds",
+        "No option is surely best; ‘Board decides’ is the choice most often",
+        "the wait for a decision falls",
+        "Find out first: How many come to a meeting of the board?",
         "speed comes first, choose ‘Board may object’.",
     ] {
         assert!(text.contains(part), "`{part}` in {text}");

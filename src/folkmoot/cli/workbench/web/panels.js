@@ -31,7 +31,7 @@ export function timelineView({ timeline }) {
 
 /** @param {Frame} frame */
 export function powerView({ power }) {
-  const head = ['Group', 'Money given', 'Formal power', 'Decisions swung', 'Say over direction']
+  const head = ['Group', 'Money given', 'Formal power', 'Decisions swung', 'Influence on direction']
   return h('div.power', {},
     h('h2', {}, 'Who holds power?'),
     h('p', {}, power.headline),

@@ -1,4 +1,4 @@
-//! Formal power is about spending, and the output says who holds the rest.
+//! The say is about spending, and the output says who holds the rest.
 
 use super::{parse, text};
 use crate::support::{Place, code, stderr, stdout};
@@ -35,9 +35,9 @@ fn an_assembly_with_a_treasurer_does_not_read_as_ruled_by_it() {
             .join(" ")
             .replace('\u{a0}', " ");
         for claim in [
-            "Formal power is about spending.",
-            "In policy decisions, the members hold 89 %.",
-            "In changing the rules, the members hold 89 %.",
+            "The say is about spending.",
+            "In policy decisions, the members have 89 %.",
+            "In changing the rules, the members have 89 %.",
         ] {
             assert!(said.contains(claim), "{args:?} lacks `{claim}`: {said}");
         }
@@ -56,7 +56,7 @@ fn unpaid_decisions_are_named_even_if_they_share_their_kind_with_payments() {
         &route,
         rest,
     )));
-    assert_eq!(notes[1], "In unpaid spending decisions, the members hold 89 %.");
+    assert_eq!(notes[1], "In unpaid spending decisions, the members have 89 %.");
 }
 
 #[test]
@@ -86,8 +86,8 @@ fn a_board_that_one_funder_fills_earns_no_credit_for_power() {
     let brief: serde_json::Value =
         serde_json::from_slice(&done.stdout).unwrap_or_else(|_| panic!("{}", stderr(&done)));
     let title = brief["page"]["finding"].as_str().expect("a title");
-    assert!(!title.contains("evenly") && !title.contains("teams"), "{title}");
-    assert_eq!(brief["page"]["power"]["columns"][2], "indirect power");
+    assert!(!title.contains("the say") && !title.contains("teams"), "{title}");
+    assert_eq!(brief["page"]["power"]["columns"][2], "indirect say");
 }
 
 #[test]

@@ -1,0 +1,95 @@
+//! The first screen of `compare`: for each rule set against the first, the answer and the levels behind it.
+
+use super::robustness;
+use crate::cli::number_format::aligned_table;
+use crate::cli::trace_text::wrapped;
+use crate::export::brief::numbers::duration_words;
+use crate::report::CompareReport;
+use crate::report::compare_findings::View;
+use crate::text::message_line;
+use folkmoot_base::format::{count_of, distinct};
+use folkmoot_study::experiment::finding::Finding;
+
+/// What fits three lines.
+const MAX_ANSWER_LENGTH: usize = 280;
+/// The rows of all tables together, and the fewest of one.
+const MAX_ROWS: usize = 10;
+const MIN_ROWS: usize = 4;
+
+const LEGEND: [(&str, &str); 3] = [
+    ("holds", "true in nine of ten plausible sets of assumptions"),
+    ("may vanish", "true in fewer"),
+    ("depends", "each side is ahead in some"),
+];
+
+/// Renders the screen; with `all` findings, it may be longer.
+pub(super) fn render(report: &CompareReport, all: bool) -> String {
+    let views = Vec::from_iter((1..report.variants.len()).map(|other| report.view([0, other])));
+    let most = if all { usize::MAX } else { (MAX_ROWS / views.len().max(1)).max(MIN_ROWS) };
+    let mut text: String = views.iter().map(|view| section(view, most) + "\n").collect();
+    let mut blocks = views.iter().flat_map(|view| &view.blocks);
+    let question = blocks.find_map(|block| block.findings.first_question()?.describe());
+    text.extend(question.map(|it| wrapped(&message_line(&format!("Find out first: {it}")), "")));
+
+    let remarks = Vec::from_iter(
+        views.iter().flat_map(|view| view.shown(most).concat()).map(Finding::remark),
+    );
+    let used = LEGEND.iter().filter(|(word, _)| remarks.iter().any(|remark| remark == word));
+    let first = &report.variants[0].scenario;
+    let method = format!(
+        "{} of {} each; not a forecast.",
+        count_of(report.replicates, "run"),
+        duration_words(first.clock.days(first.horizon))
+    );
+    let failed = report.variants.iter().zip(&report.comparison.failed).filter(|(_, n)| **n > 0);
+    let failed = failed
+        .map(|(variant, n)| format!("{n} runs of {} failed and are not counted.", variant.label));
+    let notes = used
+        .map(|(word, meaning)| format!("{word}: {meaning}."))
+        .chain([method])
+        .chain(failed)
+        .chain(robustness::describe_gaps(report));
+    text += &wrapped(&Vec::from_iter(notes).join(" "), "");
+    if all {
+        text
+    } else {
+        text + "More: --all (every metric, with intervals, and the requests that ended differently)\n"
+    }
+}
+
+fn section(view: &View, most: usize) -> String {
+    let ([from, to], shown) = (&view.names, view.shown(most));
+    let answer = view.sentences(if most < usize::MAX { MAX_ANSWER_LENGTH } else { usize::MAX });
+    let paragraph = |sentences: &[String], margin| {
+        wrapped(&Vec::from_iter(sentences.iter().map(|it| message_line(it))).join(" "), margin)
+    };
+    let row = |it: &Finding| {
+        let [before, after] = it.levels();
+        [format!("  {}", message_line(&it.quantity.label)), before, after, it.remark()]
+    };
+    let head = ["", "from", "to", ""].map(str::to_owned);
+    let table = aligned_table([head].into_iter().chain(shown.concat().into_iter().map(row)));
+    let mut lines = table.split_inclusive('\n');
+
+    let mut text = format!(
+        "{}\n{}\n",
+        paragraph(&[format!("From {from} to {to}")], ""),
+        paragraph(&answer, "")
+    );
+    text.extend(lines.next());
+    for (block, rows) in view.blocks.iter().zip(&shown) {
+        text += &paragraph(
+            &[format!("If {}", block.attack.as_deref().unwrap_or("everybody is honest"))],
+            "",
+        );
+        text.extend(lines.by_ref().take(rows.len()));
+        let reasons = rows
+            .iter()
+            .filter(|it| it.counts())
+            .filter_map(|it| it.describe_missing_credit([from, to]));
+        let reasons = distinct(reasons).into_iter().map(|why| format!("No credit: {why}."));
+        let notes = Vec::from_iter(block.alerts.iter().cloned().chain(reasons));
+        text.extend((!notes.is_empty()).then(|| paragraph(&notes, "  ")));
+    }
+    text
+}

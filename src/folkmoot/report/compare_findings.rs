@@ -1,0 +1,181 @@
+//! The findings of `folkmoot compare` on two rule sets: with nobody dishonest, and under attack.
+
+use super::CompareReport;
+use crate::experiment::compare::{Comparison, Contrast, LEVEL};
+use crate::export::brief::alerts::describe_alerts_of;
+use crate::scenario::Scenario;
+use crate::text::capital;
+use folkmoot_study::experiment::finding::{
+    Finding, Findings, Role, Theme, attack_clause, loss_metric, quoted,
+};
+
+/// What a table shows even if it does not differ.
+const ALWAYS_SHOWN: [&str; 2] = ["wait_by_money_days", USEFUL_WORK];
+const USEFUL_WORK: &str = "delivered_value_per_month";
+/// Of a limited table, so many rows may be about power, and at least so many about the attack.
+const MAX_POWER_ROWS: usize = 3;
+const MIN_ATTACK_ROWS: usize = 3;
+
+/// The findings from one comparison.
+pub(crate) struct Block {
+    /// Who does what in its runs, to follow "if"; `None` if everybody is honest.
+    pub attack: Option<String>,
+    pub findings: Findings,
+    pub alerts: Vec<String>,
+}
+
+/// Two rule sets as readers see them.
+pub(crate) struct View {
+    /// In quotation marks.
+    pub names: [String; 2],
+    /// The answer is about the first. A second is under attack.
+    pub blocks: Vec<Block>,
+    has_chosen_metrics: bool,
+}
+
+impl CompareReport<'_> {
+    pub(crate) fn view(&self, pair: [usize; 2]) -> View {
+        let honest = self.honest.as_ref().map(|honest| self.block(honest, pair, false));
+        let mut blocks =
+            Vec::from_iter(honest.into_iter().chain([self.block(&self.comparison, pair, true)]));
+        if let [honest, attacked] = &mut blocks[..] {
+            // Useful work has one index in both.
+            let base = honest.findings.get(USEFUL_WORK).and_then(|it| it.base);
+            attacked.findings =
+                attacked.findings.iter().map(|it| Finding { base, ..it.clone() }).collect();
+            // Rules that only an attack brings into play are judged under it.
+            if honest.findings.iter().all(Finding::is_identical) {
+                blocks.remove(0);
+            }
+        }
+        let names = pair.map(|which| quoted(&self.variants[which].title()));
+        View { names, blocks, has_chosen_metrics: self.has_chosen_metrics }
+    }
+
+    /// Returns the findings of one of the two comparisons.
+    pub(crate) fn block(
+        &self,
+        comparison: &Comparison,
+        pair: [usize; 2],
+        includes_attack: bool,
+    ) -> Block {
+        let scenarios: [&Scenario; 2] = pair.map(|which| &self.variants[which].scenario);
+        let attack = attack_clause(&scenarios).filter(|_| includes_attack);
+        let mean =
+            |side: usize, id: &str| Some(comparison.summaries.get(pair[side])?.get(id)?.mean);
+        let paid_in = (0..2).filter_map(|side| mean(side, "money_paid_in")).fold(0.0, f64::max);
+        let finding = |contrast: &Contrast| {
+            let id = &comparison.standings[contrast.metric].metric.id;
+            let mut finding = Finding {
+                is_significant: contrast.p_holm.is_some_and(|p| p <= 1.0 - LEVEL),
+                no_credit: contrast.no_credit,
+                is_checked: comparison.coverage.is_some(),
+                robustness: contrast.robustness.clone(),
+                attack: attack.clone(),
+                ..Finding::new(id, &scenarios, contrast.paired?, paid_in)
+            }
+            .for_readers(scenarios[0]);
+            if self.has_chosen_metrics {
+                finding.quantity.role = Role::Headline;
+            } else if finding.quantity.is_theft() && id != loss_metric(&scenarios) {
+                finding.quantity.role = Role::Other;
+            }
+            Some(finding)
+        };
+        let contrasts =
+            comparison.pairs.iter().filter(|it| it.of == pair).flat_map(|it| &it.contrasts);
+        let names = pair.map(|which| quoted(&self.variants[which].title()));
+        Block {
+            findings: contrasts.filter_map(finding).collect(),
+            alerts: describe_alerts_of(&scenarios, &names, false, &mean),
+            attack,
+        }
+    }
+}
+
+impl Block {
+    /// Returns the finding on the money stolen, if any is.
+    fn theft(&self) -> Option<&Finding> {
+        self.findings.iter().find(|it| {
+            it.quantity.is_theft()
+                && it.quantity.role == Role::Headline
+                && it.paired.a.max(it.paired.b) > 0.0
+        })
+    }
+}
+
+impl View {
+    /// Returns the answer: the main findings, whether they hold, their price, and what changes under
+    /// attack. It leaves out the second finding and then the last sentence if it takes more than so many characters.
+    pub(crate) fn sentences(&self, max_length: usize) -> Vec<String> {
+        let (main, attacked) = (&self.blocks[0], self.blocks.get(1));
+        let risk = attacked.and_then(|it| {
+            it.theft().filter(|it| it.counts()).or_else(|| {
+                it.findings
+                    .largest(false)
+                    .filter(|own| !main.findings.get(&own.quantity.id).is_some_and(Finding::counts))
+            })
+        });
+        let risk = risk.map(|it| format!("{}.", capital(&it.clause_with_attack())));
+        let with = |is_long: bool| {
+            let answer = main.findings.answer(is_long);
+            let title = main
+                .attack
+                .iter()
+                .fold(answer.title, |title, attack| format!("{title} if {attack}"));
+            // An attack that takes more is a price too.
+            let is_blank = answer.counterpart.starts_with("No ") && risk.is_some();
+            let counterpart = Some(answer.counterpart).filter(|it| !it.is_empty() && !is_blank);
+            Vec::from_iter(
+                [title + ".", answer.assurance].into_iter().chain(counterpart).chain(risk.clone()),
+            )
+        };
+        let fits = |all: &Vec<String>| all.join(" ").chars().count() <= max_length;
+        [with(true), with(false)]
+            .into_iter()
+            .find(fits)
+            .unwrap_or_else(|| with(false).into_iter().take(3).collect())
+    }
+
+    /// Returns, by block, the rows of a table with up to so many in the first.
+    pub(crate) fn shown(&self, most: usize) -> Vec<Vec<&Finding>> {
+        let is_limited = most < usize::MAX;
+        let rows = |at: usize| {
+            let block = &self.blocks[at];
+            let is_fixed = |it: &Finding| {
+                let id = it.quantity.id.as_str();
+                it.quantity.role == Role::Headline
+                    && (self.has_chosen_metrics
+                        || id == USEFUL_WORK
+                        || at == 0 && ALWAYS_SHOWN.contains(&id))
+                    || block.theft().is_some_and(|theft| theft.quantity.id == id)
+            };
+            // Under attack, only what the honest runs do not show.
+            let is_news = |it: &Finding| {
+                at == 0
+                    || !is_limited
+                    || !self.blocks[0]
+                        .findings
+                        .get(&it.quantity.id)
+                        .is_some_and(|own| own.counts() && own.is_gain() == it.is_gain())
+            };
+            let mut n_power = 0;
+            let mut is_wanted = |it: &Finding| {
+                let is_power = it.quantity.theme == Theme::Power;
+                let is_wanted = it.counts() && it.quantity.role != Role::Other && is_news(it);
+                n_power += usize::from(is_wanted && is_power);
+                is_wanted && !(is_limited && is_power && n_power > MAX_POWER_ROWS)
+            };
+            let (mut rows, others): (Vec<_>, Vec<_>) =
+                block.findings.iter().partition(|it| is_fixed(it));
+            let room = if at > 0 && is_limited { MIN_ATTACK_ROWS.max(most / 2) } else { most }
+                .saturating_sub(rows.len());
+            rows.extend(others.into_iter().filter(|it| is_wanted(it)).take(room));
+            rows.sort_by_key(|it| {
+                (at == 0 || !it.quantity.is_theft(), it.quantity.theme, it.quantity.role)
+            });
+            rows
+        };
+        (0..self.blocks.len()).map(rows).collect()
+    }
+}

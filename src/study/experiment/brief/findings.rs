@@ -1,0 +1,89 @@
+//! The differences between trials, as findings.
+
+use super::{Criterion, LEVEL, Trials};
+use crate::experiment::finding::Finding;
+use crate::quantity::{Quantity, Role};
+use folkmoot_base::stats::Kind;
+use folkmoot_model::metrics::WAIT_OF_KIND;
+use folkmoot_model::scenario::Scenario;
+
+impl Trials {
+    /// Returns the finding on a criterion from the first of two rule sets to the second; `None` if no
+    /// trial has a value under both. `scenarios` are those of all rule sets.
+    #[doc(hidden)]
+    pub fn finding(
+        &self,
+        row: Criterion,
+        pair: [usize; 2],
+        scenarios: &[&Scenario],
+    ) -> Option<Finding> {
+        let finding = self.finding_in(row.metric_id(), pair, scenarios)?;
+        let leader = match (finding.paired.difference > 0.0) == row.is_more_better() {
+            true => [pair[1], pair[0]],
+            false => pair,
+        };
+        Some(Finding {
+            quantity: self.quantity(row, scenarios[0]),
+            threshold: self.matters(row),
+            no_credit: self.no_credit(row, leader),
+            ..finding
+        })
+    }
+
+    /// As [`Trials::finding`], for a cost of controls or the wait for one kind of decision.
+    pub(crate) fn finding_in(
+        &self,
+        id: &str,
+        pair @ [a, b]: [usize; 2],
+        scenarios: &[&Scenario],
+    ) -> Option<Finding> {
+        let paired = self.samples[a].difference(&self.samples[b], id, Kind::Mean, LEVEL)?;
+        let finding = Finding::new(id, &[scenarios[a], scenarios[b]], paired, self.paid_in(a));
+        Some(Finding {
+            is_significant: finding.is_significant && self.n() >= Trials::FEWEST,
+            base: self.value_base(0),
+            is_checked: self.coverage().is_some(),
+            robustness: self.robustness_of(id, pair).cloned(),
+            attack: finding.attack.clone().filter(|_| self.includes_attack(id)),
+            ..finding
+        })
+    }
+
+    /// Returns the findings of which pages may speak, from the first of two rule sets to the second.
+    #[doc(hidden)]
+    pub fn findings(&self, pair: [usize; 2], scenarios: &[&Scenario]) -> Vec<Finding> {
+        let rows = Criterion::EVERY.iter().filter(|row| self.is_for_pages(**row));
+        let is_a_row = |id: &str| {
+            self.measures.is_wait_named && self.wait.as_ref().is_some_and(|(_, own)| own == id)
+        };
+        let waits = self
+            .waits_by_kind()
+            .filter(|id| !is_a_row(id))
+            .filter_map(|id| self.finding_in(id, pair, scenarios));
+        rows.filter_map(|row| self.finding(*row, pair, scenarios)).chain(waits).collect()
+    }
+
+    /// Returns what a criterion measures in these trials.
+    #[doc(hidden)]
+    pub fn quantity(&self, row: Criterion, scenario: &Scenario) -> Quantity {
+        let id = row.id().to_owned();
+        match (row, &self.wait) {
+            (Criterion::Wait, Some((_, own))) => Quantity { id, ..Quantity::of(own, scenario) },
+            (Criterion::Taken, _) => Quantity {
+                id,
+                label: row.name(),
+                note: row.note(),
+                role: Role::Headline,
+                ..Quantity::of(row.metric_id(), scenario)
+            },
+            _ => Quantity::of(&id, scenario),
+        }
+    }
+
+    /// Returns the ids of the waits by kind of decision that every rule set has.
+    pub(super) fn waits_by_kind(&self) -> impl Iterator<Item = &str> {
+        let all = self.samples.iter().take(1).flat_map(|sample| &sample.metrics);
+        let is_shared = |id: &&String| self.samples.iter().all(|it| it.metrics.contains(id));
+        all.filter(|id| id.starts_with(WAIT_OF_KIND)).filter(is_shared).map(String::as_str)
+    }
+}

@@ -1,0 +1,201 @@
+//! Ranks findings by what is at stake, and makes an answer of the first.
+
+use super::{Finding, Role, STANDSTILL, Theme};
+use crate::experiment::robustness::{FirstQuestion, Verdict};
+use folkmoot_base::sort::StableSort;
+use folkmoot_base::text::capital;
+
+/// A loss of so many thresholds of useful work, which is a fifth of it, comes before any gain.
+const COLLAPSE_OF_WORK: f64 = 4.0;
+
+/// The findings on two rule sets, the most important first.
+#[derive(Clone, Debug, Default)]
+pub struct Findings(Vec<Finding>);
+
+/// What a change of the rules does, in sentences.
+#[derive(Clone, Debug, Default)]
+pub struct Answer {
+    /// The main findings, without a full stop.
+    pub title: String,
+    /// Whether they hold.
+    pub assurance: String,
+    /// The largest finding that goes the other way; empty if no side is the better one.
+    pub counterpart: String,
+}
+
+impl Finding {
+    /// Returns whether it may be quoted as a reason for or against a rule set.
+    fn is_quotable(&self) -> bool {
+        self.quantity.role == Role::Headline && self.counts() && self.no_credit.is_none()
+    }
+
+    /// Returns whether the second rule set works so much worse that nothing makes up for it.
+    fn is_collapse(&self) -> bool {
+        let is_grave = match self.quantity.id.as_str() {
+            "delivered_value_per_month" => self.size() > COLLAPSE_OF_WORK,
+            id => [STANDSTILL, "missed_quorum_share"].contains(&id),
+        };
+        is_grave && self.is_gain() == Some(false)
+    }
+}
+
+impl FromIterator<Finding> for Findings {
+    fn from_iter<I: IntoIterator<Item = Finding>>(all: I) -> Findings {
+        let rank = |it: &Finding| {
+            let doubts = [!it.counts(), it.no_credit.is_some(), !it.may_hold()];
+            (!it.is_significant, it.quantity.role, doubts, !it.is_collapse())
+        };
+        let mut all = Vec::from_iter(all);
+        all.stable_sort_by(|a, b| rank(a).cmp(&rank(b)).then(b.stake().total_cmp(&a.stake())));
+        Findings(all)
+    }
+}
+
+impl Findings {
+    pub fn iter(&self) -> std::slice::Iter<'_, Finding> {
+        self.0.iter()
+    }
+
+    pub fn get(&self, id: &str) -> Option<&Finding> {
+        self.iter().find(|it| it.quantity.id == id)
+    }
+
+    /// Returns those that may be quoted as a reason for or against a rule set.
+    pub fn quotable(&self) -> impl Iterator<Item = &Finding> {
+        self.iter().filter(|it| it.is_quotable())
+    }
+
+    /// Returns the largest gain of the second rule set, or its largest price.
+    pub fn largest(&self, is_gain: bool) -> Option<&Finding> {
+        self.quotable().find(|it| it.is_gain() == Some(is_gain))
+    }
+
+    /// Returns the assumption that would settle most of them, if somebody can find it out.
+    pub fn first_question(&self) -> Option<FirstQuestion> {
+        let shown = self.iter().filter(|it| it.quantity.role == Role::Headline);
+        let named =
+            shown.filter_map(|it| Some((it.quantity.label.clone(), it.robustness.as_ref()?)));
+        FirstQuestion::of(&Vec::from_iter(named))
+    }
+
+    /// Returns the answer, with up to two findings of different themes in its title if it `is_long`.
+    pub fn answer(&self, is_long: bool) -> Answer {
+        let Some(first) = self.quotable().next() else { return self.lack_of_answer() };
+        let is_second = |it: &&Finding| {
+            let is_opposed = it.is_gain().zip(first.is_gain()).is_some_and(|(a, b)| a != b);
+            it.quantity.theme != first.quantity.theme && it.may_hold() && !is_opposed
+        };
+        let second = self.quotable().find(is_second).filter(|_| is_long);
+        let mut leading = Vec::from_iter([first].into_iter().chain(second));
+        leading.stable_sort_by_key(|it| it.quantity.theme != Theme::Power);
+
+        let side = leading.iter().find_map(|it| it.is_gain());
+        // A shift of the say is neither a gain nor a price, so either can follow it.
+        let other = side.map_or_else(
+            || self.largest(false).or(self.largest(true)),
+            |is_gain| self.largest(!is_gain),
+        );
+        let is_price = other.map_or(side == Some(true), |it| it.is_gain() == Some(false));
+        let noun = if is_price { "price" } else { "gain" };
+        let both_hold =
+            leading.iter().filter(|it| it.verdict() == Some(Verdict::Holds)).count() > 1;
+        Answer {
+            title: capital(
+                &Vec::from_iter(leading.iter().map(|it| self.clause(it))).join(", and "),
+            ),
+            assurance: if both_hold {
+                "Both hold under other assumptions."
+            } else {
+                leading
+                    .iter()
+                    .find(|it| it.verdict() != Some(Verdict::Holds))
+                    .unwrap_or(&first)
+                    .assurance()
+            }
+            .to_owned(),
+            counterpart: match other {
+                Some(it) => format!("The {noun}: {}.", it.clause()),
+                None => side.map_or_else(String::new, |_| format!("No {noun} shows.")),
+            },
+        }
+    }
+
+    /// Words a finding; that on the say of a group together with the group on the other side.
+    fn clause(&self, finding: &Finding) -> String {
+        let mover = |is_up: bool| {
+            let mut groups = self.quotable().filter(|it| (it.paired.difference > 0.0) == is_up);
+            groups.find_map(|it| Some((it.quantity.group.as_ref()?, it)))
+        };
+        match mover(false).zip(mover(true)).filter(|_| finding.quantity.group.is_some()) {
+            Some(((from, loss), (to, gain))) => {
+                let is_shared = 3.0 * gain.paired.difference < -2.0 * loss.paired.difference;
+                let others = if is_shared { " and others" } else { "" };
+                let verb = if finding.may_hold() { "moves" } else { "may move" };
+                format!("the say {verb} from the {from} ({}) to the {to}{others}", loss.span())
+            }
+            None => finding.clause(),
+        }
+    }
+
+    fn lack_of_answer(&self) -> Answer {
+        let any = |is_so: fn(&Finding) -> bool| {
+            self.iter().any(|it| it.quantity.role == Role::Headline && is_so(it))
+        };
+        let (title, why) = if self.iter().all(Finding::is_identical) {
+            ("None of these results changes", "Every run gives the same numbers.")
+        } else if any(Finding::counts) {
+            ("Neither side is better", "What looks like a gain comes from doing less.")
+        } else if any(|it| it.verdict() == Some(Verdict::Depends)) {
+            ("No difference is sure", "Each side is ahead under some assumptions.")
+        } else if any(|it| it.size() > 1.0 && !it.is_significant) {
+            ("No clear difference shows", "What differs could be chance.")
+        } else {
+            ("It makes hardly any difference", "Every difference is too small to count.")
+        };
+        Answer { title: title.to_owned(), assurance: why.to_owned(), counterpart: String::new() }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use folkmoot_base::stats::paired;
+    use folkmoot_model::scenario::{PRESETS, Scenario};
+
+    const WAIT: &str = "wait_by_money_days";
+    const WORK: &str = "delivered_value_per_month";
+
+    fn answer(levels: &[(&str, f64, f64)]) -> String {
+        let scenario = Scenario::parse("test", PRESETS[0].text).expect("it is shipped");
+        let finding = |&(id, before, after): &(&str, f64, f64)| {
+            let paired = paired(&[before; 30], &[after; 30], 0.95).expect("there are pairs");
+            Finding::new(id, &[&scenario], paired, 1e6).for_readers(&scenario)
+        };
+        let Answer { title, counterpart, .. } =
+            levels.iter().map(finding).collect::<Findings>().answer(false);
+        format!("{title}. {counterpart}")
+    }
+
+    #[test]
+    fn the_largest_stake_leads_unless_something_collapses() {
+        let faster = "The wait for a decision falls from 29 days to 4.";
+        assert_eq!(
+            answer(&[(WORK, 1.0, 0.9), (WAIT, 29.0, 4.0)]),
+            format!("{faster} The price: useful work falls by 10 %.")
+        );
+        assert_eq!(
+            answer(&[(WORK, 1.0, 0.99), (WAIT, 29.0, 4.0)]),
+            format!("{faster} No price shows.")
+        );
+        assert!(
+            answer(&[(WORK, 1.0, 0.7), (WAIT, 29.0, 4.0)])
+                .starts_with("Useful work falls by 30 %. The gain:")
+        );
+        assert!(
+            answer(&[("survived", 1.0, 0.0), (WAIT, 29.0, 4.0)])
+                .starts_with("The chance of a standstill rises from 0 % to 100 %.")
+        );
+        assert_eq!(answer(&[(WAIT, 29.0, 29.5)]), "It makes hardly any difference. ");
+        assert_eq!(answer(&[(WAIT, 29.0, 29.0)]), "None of these results changes. ");
+    }
+}

@@ -1,0 +1,144 @@
+//! A difference between two rule sets, ranked and worded once for every reader.
+//!
+//! ```text
+//!   runs --> Paired --> Finding --> Findings, ranked --> terminal | brief | meeting view | plots | Python
+//! ```
+//!
+//! Front ends choose how many findings to show, and lay them out. They compute nothing.
+
+mod answer;
+
+mod words;
+
+use crate::quantity::STANDSTILL;
+pub use crate::quantity::{
+    Quantity, Role, Scale, Theme, attack_clause, attack_notice, headline_metrics, loss_metric,
+    quoted,
+};
+pub use answer::{Answer, Findings};
+
+use crate::experiment::brief::{LEVEL, NoCredit, bounds};
+use crate::experiment::robustness::{Robustness, Threshold, Verdict};
+use folkmoot_base::stats::{Interval, Paired};
+use folkmoot_model::scenario::Scenario;
+
+/// A quantity under two rule sets, and what the difference is worth.
+#[derive(Clone, Debug)]
+pub struct Finding {
+    pub quantity: Quantity,
+    /// Both levels, and the second less the first.
+    pub paired: Paired,
+    /// The useful work that is shown as 100; `None` where an index would mislead.
+    pub base: Option<f64>,
+    /// The largest difference that is too small to count.
+    pub threshold: f64,
+    pub is_significant: bool,
+    /// Why the rule set that leads is not called better.
+    pub no_credit: Option<NoCredit>,
+    /// Whether other assumptions were tried.
+    pub is_checked: bool,
+    /// `None` if they were not, or if too few of them give a value.
+    pub robustness: Option<Robustness>,
+    /// Who does what in these runs, to follow "if"; `None` if everybody is honest.
+    pub attack: Option<String>,
+}
+
+impl Finding {
+    /// Returns the finding on a metric of these scenarios under the stated assumptions alone.
+    ///
+    /// * `paid_in`: the money of the organisation, by which a sum counts.
+    pub fn new(id: &str, scenarios: &[&Scenario], paired: Paired, paid_in: f64) -> Finding {
+        let quantity = Quantity::of(id, scenarios[0]);
+        let (low, high) = bounds(&paired);
+        // Runs that all differ by the same have no interval, and a few of them prove nothing.
+        let is_proven = paired.interval.is_some() || paired.p.is_some_and(|p| p <= 1.0 - LEVEL);
+        Finding {
+            threshold: Threshold::of(id, quantity.unit, paid_in).at([paired.a, paired.b]),
+            quantity,
+            paired,
+            base: paired.percentage_base(),
+            is_significant: is_proven && (low > 0.0 || high < 0.0),
+            no_credit: None,
+            is_checked: false,
+            robustness: None,
+            attack: attack_clause(scenarios),
+        }
+    }
+
+    /// Returns the same from the second rule set to the first.
+    #[must_use]
+    pub fn reversed(self) -> Finding {
+        let Paired { a, b, .. } = self.paired;
+        let reversed = self.negated([b, a]);
+        Finding { base: reversed.paired.percentage_base(), ..reversed }
+    }
+
+    /// Turns a finding on `survived` into one on standstills, as which readers know it.
+    #[must_use]
+    pub fn for_readers(self, scenario: &Scenario) -> Finding {
+        let Paired { a, b, .. } = self.paired;
+        match self.quantity.id.as_str() {
+            "survived" => Finding {
+                quantity: Quantity::of(STANDSTILL, scenario),
+                ..self.negated([1.0 - a, 1.0 - b])
+            },
+            _ => self,
+        }
+    }
+
+    fn negated(mut self, [a, b]: [f64; 2]) -> Finding {
+        let interval =
+            self.paired.interval.map(|it| Interval { low: -it.high, high: -it.low, ..it });
+        self.paired = Paired { a, b, difference: -self.paired.difference, interval, ..self.paired };
+        if let Some(found) = &mut self.robustness {
+            (found.low, found.high) = (-found.high, -found.low);
+            found.differences.iter_mut().for_each(|difference| *difference = -*difference);
+        }
+        self
+    }
+
+    pub fn verdict(&self) -> Option<Verdict> {
+        self.robustness.as_ref().map(|found| found.verdict)
+    }
+
+    /// Returns the size of the difference, in thresholds.
+    pub fn size(&self) -> f64 {
+        self.paired.difference.abs() / self.threshold.max(f64::MIN_POSITIVE)
+    }
+
+    /// Returns whether the difference is significant, and above its threshold.
+    pub fn counts(&self) -> bool {
+        self.is_significant && self.size() > 1.0 && self.verdict() != Some(Verdict::TooSmall)
+    }
+
+    /// Returns whether the second rule set is ahead; `None` if no side is the better one.
+    pub fn is_gain(&self) -> Option<bool> {
+        self.quantity.is_more_better.map(|more| more == (self.paired.difference > 0.0))
+    }
+
+    /// Returns whether every run gives the same on both sides.
+    pub fn is_identical(&self) -> bool {
+        self.paired.difference.abs() <= 0.0 && self.paired.p.is_none_or(|p| p >= 1.0)
+    }
+
+    /// Returns whether it holds, or has not been checked.
+    pub fn may_hold(&self) -> bool {
+        !self.is_checked || self.verdict() == Some(Verdict::Holds) || self.is_by_rule()
+    }
+
+    /// Returns whether one side gives a power that the other gives not at all. Other assumptions then
+    /// change only how much.
+    fn is_by_rule(&self) -> bool {
+        self.quantity.id == "team_autonomy_share"
+            && self.paired.a.min(self.paired.b) <= 0.0
+            && self.verdict() == Some(Verdict::MayVanish)
+    }
+
+    /// Returns what is at stake, from 0 to about 20, so that quantities of any unit can be ranked: the
+    /// difference in thresholds, of which none is less than a twentieth of the level.
+    fn stake(&self) -> f64 {
+        let level = self.paired.a.abs().max(self.paired.b.abs());
+        let unit = self.threshold.max(level / 20.0).max(f64::MIN_POSITIVE);
+        self.quantity.weight * self.paired.difference.abs() / unit
+    }
+}

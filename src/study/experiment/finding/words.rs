@@ -1,0 +1,118 @@
+//! Findings in words.
+
+use super::{Finding, Scale};
+use crate::experiment::brief::bounds;
+use crate::experiment::robustness::Verdict;
+use folkmoot_base::format;
+
+/// The most digits that are added so that two levels read differently.
+const MAX_FURTHER_DIGITS: i32 = 2;
+
+impl Finding {
+    /// Formats both levels, with the digits that it takes to show a difference that counts.
+    pub fn levels(&self) -> [String; 2] {
+        let with = |further| {
+            [self.paired.a, self.paired.b]
+                .map(|it| self.quantity.level_with(it, self.base, further))
+        };
+        let mut finer = (0..=MAX_FURTHER_DIGITS).map(with).filter(|_| self.counts());
+        finer.find(|[one, other]| one != other).unwrap_or_else(|| with(0))
+    }
+
+    /// Returns the short form: `29 days to 4`.
+    pub fn span(&self) -> String {
+        let [from, to] = self.levels();
+        let unit = matches!(self.quantity.scale, Scale::Time(_)).then(|| to.rsplit_once(' '));
+        format!("{from} to {}", unit.flatten().map_or(to.as_str(), |(number, _)| number))
+    }
+
+    /// Returns the long form: `the wait for a decision falls from 29 days to 4`. What does not hold only
+    /// `may fall`.
+    pub fn clause(&self) -> String {
+        let verb = if self.paired.difference > 0.0 { "rise" } else { "fall" };
+        let verb = if self.may_hold() { format!("{verb}s") } else { format!("may {verb}") };
+        let change = match (&self.quantity.scale, self.paired.relative_change()) {
+            (Scale::Index, Some(change)) => format!(" by {}", format::whole_percent(change.abs())),
+            (Scale::Index, None) => String::new(),
+            _ => format!(" from {}", self.span()),
+        };
+        format!("{}{} {verb}{change}", self.quantity.article, self.quantity.label)
+    }
+
+    /// Returns the clause with the attack on which it rests, if any.
+    pub fn clause_with_attack(&self) -> String {
+        self.attack.iter().fold(self.clause(), |clause, attack| format!("{clause} if {attack}"))
+    }
+
+    /// Returns what stands beside the levels in a table: the verdict, or why there is no finding.
+    pub fn remark(&self) -> String {
+        match (self.verdict(), self.no_credit) {
+            _ if self.is_identical() => "the same".to_owned(),
+            (Some(Verdict::Depends), _) => Verdict::Depends.words(),
+            _ if !self.counts() && self.size() > 1.0 => "could be chance".to_owned(),
+            _ if !self.counts() => "about the same".to_owned(),
+            (_, Some(_)) => "no credit".to_owned(),
+            _ if self.is_by_rule() => "by the rules".to_owned(),
+            (Some(verdict), _) => verdict.words(),
+            (None, _) if self.is_checked => "no verdict".to_owned(),
+            (None, _) => String::new(),
+        }
+    }
+
+    /// Says why a lead is not counted as a gain; `None` if it is. `names` are those of both rule sets.
+    pub fn describe_missing_credit(&self, names: [&str; 2]) -> Option<String> {
+        let (why, is_gain) = self.no_credit.zip(self.is_gain())?;
+        Some(format!("{} {}", names[usize::from(is_gain)], why.reason()))
+    }
+
+    /// Says in a sentence whether it stays under other assumptions.
+    pub fn assurance(&self) -> &'static str {
+        match self.verdict() {
+            _ if self.is_by_rule() => "How much depends on our assumptions.",
+            Some(Verdict::Holds) => "This holds under other assumptions.",
+            Some(Verdict::Depends) => "That depends on our assumptions.",
+            Some(Verdict::MayVanish) => "This may vanish under other assumptions.",
+            Some(Verdict::TooSmall) => "This is too small to count.",
+            None => "This is not checked under other assumptions.",
+        }
+    }
+
+    /// Formats a difference without its unit, with the digits that its interval needs.
+    fn number(&self, difference: f64) -> String {
+        let factor = match (&self.quantity.scale, self.base) {
+            (Scale::Money(_), _) => return self.quantity.level(difference, None),
+            (Scale::Index, Some(base)) => 100.0 / base,
+            (Scale::Share, _) => 100.0,
+            (Scale::Index | Scale::Time(_) | Scale::Number, _) => 1.0,
+        };
+        let (low, high) = bounds(&self.paired);
+        let size = factor * low.abs().max(high.abs());
+        format::fixed(factor * difference, format::places(size, &[9.95, 0.195]))
+    }
+
+    /// Formats the difference alone: `€11 000 less`, `3.4 days shorter`.
+    pub fn difference(&self) -> String {
+        let is_up = self.paired.difference > 0.0;
+        let way = |down: &'static str, up: &'static str| if is_up { up } else { down };
+        let number = self.number(self.paired.difference.abs());
+        match (&self.quantity.scale, self.base) {
+            (Scale::Index, Some(_)) => format!("{number} % {}", way("less", "more")),
+            (Scale::Time(unit), _) => format!("{number} {unit}s {}", way("shorter", "longer")),
+            (Scale::Share, _) => format!("{number} points {}", way("lower", "higher")),
+            _ => format!("{number} {}", way("less", "more")),
+        }
+    }
+
+    /// Formats the 95 % interval: of the size of a significant difference, and otherwise with signs.
+    /// Empty if its ends read the same.
+    pub fn interval(&self) -> String {
+        let (low, high) = bounds(&self.paired);
+        let ends = match self.is_significant {
+            true => {
+                [low.abs().min(high.abs()), low.abs().max(high.abs())].map(|it| self.number(it))
+            }
+            false => [low, high].map(|end| format::signed(&self.number(end))),
+        };
+        if ends[0] == ends[1] { String::new() } else { ends.join(" to ") }
+    }
+}

@@ -1,0 +1,240 @@
+//! A metric as readers know it: its label, unit and denominator, and its levels in words.
+
+mod words;
+
+pub use words::{attack_clause, attack_notice, duration_words, quoted};
+
+use folkmoot_base::text::snake_case;
+use folkmoot_model::control::flows::asks_for_money;
+use folkmoot_model::metrics::{self, Columns, NET_LOSS, Unit, WAIT_OF_KIND, waits_by_kind};
+use folkmoot_model::scenario::{Pays, Scenario, Source};
+use folkmoot_model::story::words::decisions;
+
+/// The id of the complement of `survived`.
+pub(crate) const STANDSTILL: &str = "standstill_share";
+pub(crate) const HOURS: &str = "governance_hours_per_decision";
+const POOLED_WAIT: &str = "wait_by_money_days";
+const SAY_OF: &str = "formal_power_";
+
+/// The question that a quantity answers, in the order of a table.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Theme {
+    Power,
+    Speed,
+    Delivery,
+    Safety,
+}
+
+/// Where a quantity may appear.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Role {
+    /// In the answer.
+    Headline,
+    /// In the table below it, where it explains a headline.
+    Detail,
+    /// Only on request.
+    Other,
+}
+
+/// How levels are written.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Scale {
+    Share,
+    /// A time in this unit, such as `day`.
+    Time(&'static str),
+    /// A sum in this currency.
+    Money(String),
+    /// Useful work, whose own unit no reader knows.
+    Index,
+    Number,
+}
+
+/// A metric as readers know it.
+#[derive(Clone, Debug)]
+pub struct Quantity {
+    pub id: String,
+    /// Its name in a table: `good requests rejected`.
+    pub label: String,
+    /// What it is a part or a mean of; may be empty.
+    pub note: &'static str,
+    pub scale: Scale,
+    /// `None` if neither side is better.
+    pub is_more_better: Option<bool>,
+    pub theme: Theme,
+    pub role: Role,
+    /// The group whose say it is, as people call it.
+    pub group: Option<String>,
+    /// What goes before the label in a sentence.
+    pub(crate) article: &'static str,
+    pub(crate) unit: Unit,
+    /// How much of its size is at stake.
+    pub(crate) weight: f64,
+}
+
+const THE: &str = "the ";
+const SHARE_OF: &str = "the share of ";
+const NUMBER_OF: &str = "the number of ";
+
+/// The metrics that screens and pages show: id, article, note, theme and role. Their labels are those of
+/// [`metrics::name`].
+#[rustfmt::skip]
+const SHOWN: [(&str, &str, &str, Theme, Role); 24] = [
+    ("formal_power_top", THE, "one member\u{2019}s share", Theme::Power, Role::Headline),
+    ("team_autonomy_share", SHARE_OF, "of their own requests", Theme::Power, Role::Headline),
+    ("funder_shortfall", THE, "of the plans to the end of the run", Theme::Power, Role::Headline),
+    (POOLED_WAIT, THE, "on average, by the money asked for", Theme::Speed, Role::Headline),
+    ("delivered_value_per_month", "", "what the money achieves", Theme::Delivery, Role::Headline),
+    ("good_blocked_by_money_share", SHARE_OF, "of all good requests, by their money", Theme::Delivery, Role::Headline),
+    ("harm_passed_share_honest", SHARE_OF, "of all honest requests that would do harm", Theme::Delivery, Role::Headline),
+    ("open_at_horizon_share", SHARE_OF, "of all requests, at the end", Theme::Delivery, Role::Headline),
+    ("unfunded_share", SHARE_OF, "of all approved requests", Theme::Delivery, Role::Headline),
+    ("missed_quorum_share", SHARE_OF, "of the body that misses it most", Theme::Delivery, Role::Headline),
+    (STANDSTILL, THE, "no money, members or decisions", Theme::Safety, Role::Headline),
+    ("ended_without_money", THE, "too little for a typical request", Theme::Safety, Role::Headline),
+    ("funders_left_share", SHARE_OF, "of all who give money", Theme::Safety, Role::Headline),
+    ("drained_share", THE, "of all money", Theme::Safety, Role::Headline),
+    (NET_LOSS, THE, "of all money", Theme::Safety, Role::Headline),
+    ("money_diverted", THE, "", Theme::Safety, Role::Other),
+    ("harm_passed_share_adversary", SHARE_OF, "of those made", Theme::Safety, Role::Other),
+    ("control_cost", THE, "", Theme::Safety, Role::Detail),
+    ("dismissed_innocent", NUMBER_OF, "in a run", Theme::Safety, Role::Detail),
+    ("suspended_days_innocent", THE, "in all", Theme::Safety, Role::Detail),
+    ("exits", NUMBER_OF, "in a run", Theme::Safety, Role::Detail),
+    (HOURS, NUMBER_OF, "of all members together", Theme::Speed, Role::Detail),
+    ("money_spent", THE, "", Theme::Delivery, Role::Other),
+    ("money_paid_in", THE, "", Theme::Delivery, Role::Other),
+];
+
+/// A kind of decision that moves no money is at stake beside those that do, but less so.
+const WEIGHT_WITHOUT_MONEY: f64 = 0.5;
+
+/// Returns the denominator of a metric; empty if it needs none.
+pub(crate) fn note_of(id: &str) -> &'static str {
+    SHOWN.iter().find(|row| row.0 == id).map_or("", |row| row.2)
+}
+
+/// Returns the ids of the metrics that a first screen can show for all of these scenarios.
+pub fn headline_metrics(scenarios: &[&Scenario]) -> Vec<String> {
+    let plain = SHOWN.iter().map(|row| if row.0 == STANDSTILL { "survived" } else { row.0 });
+    let is_shared = |name: &&String| {
+        scenarios.iter().all(|it| it.groups.iter().any(|group| group.name == **name))
+    };
+    let groups = scenarios[0].groups.iter().map(|group| &group.name).filter(is_shared);
+    let says = groups.map(|name| format!("{SAY_OF}{}", snake_case(name)));
+    let waits = waits_by_kind(scenarios).into_iter().map(|(_, id)| id);
+    plain.map(str::to_owned).chain(says).chain(waits).collect()
+}
+
+/// Returns the id of the metric of theft: net of recovery if any of these scenarios recovers money.
+pub fn loss_metric(scenarios: &[&Scenario]) -> &'static str {
+    let mut sanctions = scenarios.iter().filter_map(|it| it.organisation.sanctions.as_ref());
+    if sanctions.any(|it| it.recover.is_some()) { NET_LOSS } else { "drained_share" }
+}
+
+fn streams_of(scenario: &Scenario, kind: usize) -> impl Iterator<Item = &Source> {
+    let hostile = scenario.organisation.adversary.as_ref().map(|it| it.source.idx());
+    let honest = scenario.sources.iter().enumerate().filter(move |(at, _)| Some(*at) != hostile);
+    honest.map(|(_, it)| it).filter(move |it| it.kind.idx() == kind && it.per_day > 0.0)
+}
+
+/// Returns whether honest members ask for money under a kind of decision; `None` if they bring nothing
+/// there.
+pub(crate) fn moves_money(scenario: &Scenario, kind: usize) -> Option<bool> {
+    let pays = |it: &Source| it.pays != Pays::Nothing && it.cost.moments().0 > 0.0;
+    streams_of(scenario, kind).map(pays).reduce(|one, other| one || other)
+}
+
+impl Quantity {
+    /// Returns the metric with this id, in the names and the currency of a scenario.
+    pub fn of(id: &str, scenario: &Scenario) -> Quantity {
+        let plain = metrics::all().find(|metric| metric.id == id).map(|it| (it.unit, it.better));
+        let own =
+            || Columns::of(scenario).all().find(|it| it.id == id).map(|it| (it.unit, it.better));
+        let (unit, better) = plain.or_else(own).unwrap_or((Unit::Share, metrics::Better::Down));
+        let shown = SHOWN.into_iter().find(|row| row.0 == id);
+        let (_, article, note, theme, role) = shown.unwrap_or((
+            "",
+            if unit == Unit::Count { NUMBER_OF } else { THE },
+            "",
+            Theme::Delivery,
+            Role::Other,
+        ));
+        // Those that a brief decides by have a better side, even where tables name none.
+        let side =
+            (shown.is_some() && role == Role::Headline).then_some(id == "team_autonomy_share");
+        let quantity = Quantity {
+            id: id.to_owned(),
+            label: if id == STANDSTILL {
+                "chance of a standstill".to_owned()
+            } else {
+                metrics::name(id)
+            },
+            note,
+            scale: Scale::of(unit, scenario),
+            is_more_better: better.more().or(side),
+            theme,
+            role,
+            group: None,
+            article,
+            unit,
+            weight: 1.0,
+        };
+        quantity.of_group(scenario).of_kind(scenario)
+    }
+
+    /// Returns whether it is a share of the money that is stolen.
+    pub fn is_theft(&self) -> bool {
+        ["drained_share", NET_LOSS].contains(&self.id.as_str())
+    }
+
+    fn of_group(self, scenario: &Scenario) -> Quantity {
+        let name = self.id.strip_prefix(SAY_OF);
+        let mut groups = scenario.groups.iter();
+        let Some(at) = groups.position(|it| name == Some(&snake_case(&it.name))) else {
+            return self;
+        };
+        let group = scenario.people(at);
+        let (theme, role) = (Theme::Power, Role::Headline);
+        Quantity { label: format!("say of the {group}"), group: Some(group), theme, role, ..self }
+    }
+
+    /// Kinds of decision count by the money that they move. One that moves none counts by itself.
+    fn of_kind(self, scenario: &Scenario) -> Quantity {
+        let uses = || (0..scenario.kinds.len()).filter_map(|kind| moves_money(scenario, kind));
+        if self.id == POOLED_WAIT && !asks_for_money(scenario) {
+            let role = if uses().count() > 1 { Role::Other } else { Role::Headline };
+            return Quantity { note: "on average", role, ..self };
+        }
+        let name = self.id.strip_prefix(WAIT_OF_KIND);
+        let mut kinds = scenario.kinds.iter();
+        let Some(at) = kinds.position(|it| name == Some(&snake_case(&it.name))) else {
+            return self;
+        };
+        let role = match moves_money(scenario, at) {
+            Some(false) if uses().count() > 1 => Role::Headline,
+            Some(true) if uses().filter(|pays| *pays).count() > 1 => Role::Detail,
+            _ => Role::Other,
+        };
+        Quantity {
+            label: format!("wait for {}", decisions(&scenario.called(&scenario.kinds[at].name))),
+            note: "half of them wait longer",
+            theme: Theme::Speed,
+            role,
+            weight: if asks_for_money(scenario) { WEIGHT_WITHOUT_MONEY } else { 1.0 },
+            ..self
+        }
+    }
+}
+
+impl Scale {
+    fn of(unit: Unit, scenario: &Scenario) -> Scale {
+        match unit {
+            Unit::Share | Unit::YesNo => Scale::Share,
+            Unit::Days => Scale::Time("day"),
+            Unit::Hours => Scale::Time("hour"),
+            Unit::Money => Scale::Money(scenario.currency.clone()),
+            Unit::MeritPerMonth => Scale::Index,
+            Unit::PerMonth | Unit::Count | Unit::Score | Unit::Distance => Scale::Number,
+        }
+    }
+}

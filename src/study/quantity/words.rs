@@ -1,0 +1,91 @@
+//! Levels, lengths of time, names and attacks in words.
+
+use super::{Quantity, Scale, Theme};
+use folkmoot_base::format::{self, distinct, verb_ending};
+use folkmoot_base::text::counted;
+use folkmoot_base::units::DAYS_PER_CALENDAR_MONTH;
+use folkmoot_model::attack::Move;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::story::plan_in_words;
+
+/// Puts the name of a rule set in quotation marks.
+pub fn quoted(name: &str) -> String {
+    format!("\u{2018}{name}\u{2019}")
+}
+
+/// Says who does what in the attacks on these scenarios, to follow "if": `three of the core team
+/// overcharge`. `None` if everybody is honest.
+pub fn attack_clause(scenarios: &[&Scenario]) -> Option<String> {
+    let clause = |scenario: &&Scenario| {
+        let (adversary, (who, _)) =
+            (scenario.organisation.adversary.as_ref()?, plan_in_words(scenario)?);
+        let verb = match &adversary.plan[..] {
+            [Move::SelfDeal(deal)] if deal.diverted.num < deal.diverted.den => "overcharge",
+            _ => "attack",
+        };
+        Some(format!("{who} {verb}{}", verb_ending(adversary.insiders.1)))
+    };
+    let clauses = distinct(scenarios.iter().filter_map(clause));
+    (!clauses.is_empty()).then(|| format::joined(&clauses, "or"))
+}
+
+/// Says in a sentence whether runs of these scenarios include an attack.
+pub fn attack_notice(scenarios: &[&Scenario]) -> String {
+    attack_clause(scenarios).map_or("Everybody is honest.".to_owned(), |attack| {
+        format!("With an attack: we suppose that {attack}.")
+    })
+}
+
+/// Formats a number with two significant digits and so many more; a whole number keeps its units.
+fn rounded(number: f64, further: i32) -> String {
+    format::trimmed(number, format::places(number.abs(), &[9.95, 0.095]) + further as usize)
+}
+
+impl Quantity {
+    /// Formats a level. `base` is the useful work that is shown as 100.
+    pub fn level(&self, value: f64, base: Option<f64>) -> String {
+        self.level_with(value, base, 0)
+    }
+
+    pub(crate) fn level_with(&self, value: f64, base: Option<f64>, further: i32) -> String {
+        match (&self.scale, base) {
+            (Scale::Share, _)
+                if further == 0
+                    && (self.theme == Theme::Power || !(0.001..0.1).contains(&value)) =>
+            {
+                format::whole_percent(value)
+            }
+            (Scale::Share, _) => format!("{} %", rounded(100.0 * value, further)),
+            (Scale::Time(unit), _) => format::with_noun(rounded(value, further), unit),
+            (Scale::Money(currency), _) => {
+                let mut steps = std::iter::successors(Some(1.0), |step| Some(10.0 * step));
+                let most = f64::from(10_u32.pow(2 + further as u32));
+                let step = steps.find(|step| value.abs() < most * step).unwrap_or(1.0);
+                format::with_currency(currency, &format::fixed((value / step).round() * step, 0))
+            }
+            (Scale::Index, Some(base)) => format::fixed(100.0 * value / base, further as usize),
+            (Scale::Index, None) | (Scale::Number, _) => rounded(value, further + 1),
+        }
+    }
+}
+
+const DAYS_PER_YEAR: f64 = 12.0 * DAYS_PER_CALENDAR_MONTH;
+
+/// Whether a number of years is a whole one, as near as a calendar goes.
+fn is_whole_years(years: f64) -> bool {
+    years > 0.9 && (years - years.round()).abs() < 0.02
+}
+
+/// How much longer or faster, in words: `five weeks`, `one day`.
+pub fn duration_words(days: f64) -> String {
+    let days = days.abs();
+    // The nearer of so many weeks and so many months.
+    let off = |unit: f64| (days - unit * (days / unit).round()).abs();
+    let (number, what) = match days {
+        _ if days < 13.5 => (days, "day"),
+        _ if days <= 60.0 && off(7.0) <= off(DAYS_PER_CALENDAR_MONTH) => (days / 7.0, "week"),
+        _ if is_whole_years(days / DAYS_PER_YEAR) => (days / DAYS_PER_YEAR, "year"),
+        _ => (days / DAYS_PER_CALENDAR_MONTH, "month"),
+    };
+    counted(number.round().max(1.0) as u32, what)
+}
