@@ -1,0 +1,274 @@
+//! An auditor of advice. It shares no logic with what it checks: it reads the program's text, JSON and
+//! SVG for seven organisations, and for changes of them that must not matter.
+
+mod changes;
+mod reading;
+mod shapes;
+
+use crate::engine::random;
+use crate::support::{Place, code, stderr};
+use changes::{CHANGES, worsened};
+use expect_test::expect_file;
+use reading::{plot_faults, prose_faults, screen_faults};
+use serde_json::Value;
+use shapes::{AMENDED, SHAPES, Shape};
+use toml::Table;
+
+const RUNS: [&str; 2] = ["--replicates", "30"];
+
+/// A folder with the present rules in `now.toml`, and the amended ones in `new.toml`.
+struct Audit {
+    shape: &'static Shape,
+    place: Place,
+    present: Table,
+}
+
+impl Audit {
+    fn new(shape: &'static Shape, change: changes::Change) -> Audit {
+        let (place, mut rule_sets) = (Place::new(), shape.rule_sets());
+        for (rules, file) in rule_sets.iter_mut().zip(["now.toml", "new.toml"]) {
+            change(rules, shape.kind);
+            place.write(file, rules.to_string());
+        }
+        let [present, _] = rule_sets;
+        Audit { shape, place, present }
+    }
+
+    fn printed(&self, line: &str) -> String {
+        self.place.printed(&[&Vec::from_iter(line.split(' '))[..], &RUNS].concat())
+    }
+
+    fn json(&self, line: &str) -> Value {
+        serde_json::from_str(&self.printed(&format!("{line} --json"))).expect("it is JSON")
+    }
+
+    /// Checks that a brief of these files chooses the shorter wait.
+    fn choice_faults(&self, files: &str) -> Vec<String> {
+        let brief = self.json(&format!("brief {files} --quick --priority speed"));
+        let expected = if self.shape.shortens() {
+            AMENDED
+        } else {
+            self.present["title"].as_str().expect("it has a title")
+        };
+        let page = &brief["page"];
+        let sets =
+            page["sets"].as_array().expect("there are options").iter().map(|set| &set["rules"]);
+        let texts = [&page["finding"], &page["price"], &page["sure"]]
+            .into_iter()
+            .chain(sets)
+            .filter_map(Value::as_str);
+        let wrong = (brief["recommendation"]["rule_set"] != expected)
+            .then(|| format!("brief {files}: {}", page["finding"]));
+        wrong.into_iter().chain(texts.flat_map(prose_faults)).collect()
+    }
+
+    /// Checks that the screen of `compare` opens with the known effect, and that the brief follows it.
+    fn effect_faults(&self) -> Vec<String> {
+        let screen = self.printed("compare now.toml new.toml");
+        let answer = screen.split("\n\n").nth(1).unwrap_or_default();
+        let clause = format!(
+            "{} {} from",
+            self.shape.wait[1],
+            if self.shape.shortens() { "falls" } else { "rises" }
+        );
+        let is_told = answer.replace('\n', " ").contains(&clause) && answer.lines().count() <= 3;
+        let untold =
+            (!is_told).then(|| format!("compare does not open with `{clause}`:\n{screen}"));
+        untold
+            .into_iter()
+            .chain(screen_faults(&screen))
+            .chain(self.choice_faults("now.toml new.toml"))
+            .collect()
+    }
+
+    /// Checks that neither the order of the options nor a worse one changes the choice.
+    fn option_faults(&self) -> Vec<String> {
+        self.place.write("worse.toml", worsened(&self.present, self.shape.kind).to_string());
+        ["new.toml now.toml", "now.toml worse.toml new.toml"]
+            .iter()
+            .flat_map(|files| self.choice_faults(files))
+            .collect()
+    }
+
+    /// Checks that the screen, its JSON, its plot, the brief and `run` give the same waits under the same label.
+    fn agreement_faults(&self) -> Vec<String> {
+        let [id, label] = self.shape.wait;
+        let screen = self.printed("compare now.toml new.toml --out compared");
+        let row = screen.lines().find_map(|line| {
+            line.trim_start().strip_prefix(label).filter(|rest| rest.starts_with("  "))
+        });
+        let levels = Vec::from_iter(
+            row.unwrap_or_default().split("  ").map(str::trim).filter(|it| !it.is_empty()).take(2),
+        );
+        let [before, after] = levels[..] else {
+            return vec![format!("the screen has no `{label}`")];
+        };
+
+        let (compared, brief) =
+            (self.json("compare now.toml new.toml"), self.json("brief now.toml new.toml --quick"));
+        let find = |all: &Value, key: &str, wanted: &str| {
+            let is_it =
+                |it: &&Value| it[key].as_str().is_some_and(|own| own.eq_ignore_ascii_case(wanted));
+            all.as_array().and_then(|all| all.iter().find(is_it)).cloned().unwrap_or_default()
+        };
+        let (finding, line) = (
+            find(&compared["pairs"][0]["findings"], "id", id),
+            find(&brief["page"]["lines"], "label", label),
+        );
+        let run = self.printed("run now.toml --out ran");
+        let plots = self.place.results("compared");
+        let is_in_plot = |(name, svg): (&String, &Vec<u8>)| {
+            name.contains("contrasts_")
+                && String::from_utf8_lossy(svg)
+                    .replace('\u{a0}', " ")
+                    .contains(&format!("{before} to "))
+        };
+        let agree = [
+            ("the JSON", finding["levels"][0] == before && finding["levels"][1] == after),
+            ("the brief", line["cells"][0]["text"] == before && line["cells"][1]["text"] == after),
+            ("the plot", plots.iter().any(is_in_plot)),
+            (
+                "run",
+                run.lines()
+                    .any(|line| line.trim_start().starts_with(label) && line.contains(before)),
+            ),
+        ];
+        let others = agree
+            .iter()
+            .filter(|(_, agrees)| !agrees)
+            .map(|(place, _)| format!("{place} lacks `{label}`: {before}, {after}"));
+        let plots = plots
+            .into_iter()
+            .chain(self.place.results("ran"))
+            .filter(|(name, _)| name.ends_with(".svg"));
+        let unreadable = plots.flat_map(|(name, svg)| {
+            plot_faults(&String::from_utf8_lossy(&svg))
+                .into_iter()
+                .map(move |fault| format!("{name}: {fault}"))
+        });
+        others.chain(screen_faults(&run)).chain(unreadable).collect()
+    }
+}
+
+#[track_caller]
+fn assert_silent(faults: impl Iterator<Item = (String, Vec<String>)>) {
+    let all = Vec::from_iter(faults.flat_map(|(case, faults)| {
+        faults.into_iter().map(move |fault| format!("{case}: {fault}"))
+    }));
+    assert!(all.is_empty(), "{} faults:\n{}", all.len(), all.join("\n"));
+}
+
+/// Applies the changes that `is_chosen` by the numbers of the shape and of the change.
+fn audit_changes(is_chosen: fn(usize, usize) -> bool) {
+    let cases =
+        (0..SHAPES.len()).flat_map(|shape| (0..CHANGES.len()).map(move |change| (shape, change)));
+    assert_silent(cases.filter(|(shape, change)| is_chosen(*shape, *change)).map(
+        |(shape, change)| {
+            let (shape, (name, change)) = (&SHAPES[shape], CHANGES[change]);
+            (format!("{} with {name}", shape.name), Audit::new(shape, change).effect_faults())
+        },
+    ));
+}
+
+/// Checks that every command ends with a result or a reason on these random scenarios.
+fn audit_endings(numbers: std::ops::Range<u64>) {
+    let lines = [
+        "check s.toml",
+        "explain s.toml",
+        "power s.toml --replicates 2",
+        "run s.toml --replicates 2 --force --all",
+        "run s.toml --replicates 2 --resume",
+        "trace s.toml --json",
+        "compare s.toml --with other:horizon=\"40days\" --replicates 2",
+        "brief s.toml --with other:horizon=\"40days\" --replicates 2 --quick",
+    ];
+    assert_silent(numbers.map(|number| {
+        let place = Place::new();
+        place.write("s.toml", random::scenario(number));
+        let fault = |line: &str| {
+            let done = place.folkmoot(&Vec::from_iter(line.split(' ')));
+            let has_reason = code(&done) == 2 && stderr(&done).contains("hint:");
+            (code(&done) != 0 && !has_reason).then(|| format!("{line}: {}", stderr(&done)))
+        };
+        (format!("scenario {number}"), lines.into_iter().filter_map(fault).collect())
+    }));
+}
+
+#[test]
+fn every_front_end_gives_the_same_waits_and_every_plot_can_be_read() {
+    assert_silent(
+        SHAPES
+            .iter()
+            .map(|shape| (shape.name.to_owned(), Audit::new(shape, |_, _| ()).agreement_faults())),
+    );
+}
+
+#[test]
+fn the_known_effect_is_told_and_chosen_whatever_the_other_options() {
+    assert_silent(SHAPES.iter().map(|shape| {
+        let audit = Audit::new(shape, |_, _| ());
+        (shape.name.to_owned(), [audit.effect_faults(), audit.option_faults()].concat())
+    }));
+}
+
+/// Whoever changes a snapshot reads the difference as that organisation's board would.
+#[test]
+fn each_shape_opens_as_its_snapshot_does() {
+    let openings = SHAPES.iter().map(|shape| {
+        let audit = Audit::new(shape, |_, _| ());
+        let opening = |line: &str| {
+            let text = audit.printed(line);
+            format!(
+                "$ {line}\n{}\n",
+                Vec::from_iter(text.split("\n\n").take(2).map(str::trim_end)).join("\n")
+            )
+        };
+        let lines = [
+            "run now.toml --plots none",
+            "compare now.toml new.toml",
+            "brief now.toml new.toml --quick",
+        ];
+        format!("# {}\n{}\n", shape.name, lines.map(opening).concat())
+    });
+    expect_file!["openings.txt"].assert_eq(&openings.collect::<String>());
+}
+
+#[test]
+fn one_change_of_each_shape_leaves_the_advice_alone() {
+    audit_changes(|shape, change| (shape + 2) % CHANGES.len() == change);
+}
+
+#[test]
+fn every_command_ends_on_a_few_random_scenarios() {
+    audit_endings(0..4);
+}
+
+#[test]
+#[ignore = "slow"]
+fn every_change_of_every_shape_leaves_the_advice_alone() {
+    audit_changes(|_, _| true);
+}
+
+#[test]
+#[ignore = "slow"]
+fn every_command_ends_on_many_random_scenarios() {
+    #[expect(clippy::disallowed_methods, reason = "how many scenarios run is the caller's")]
+    let asked = std::env::var("FOLKMOOT_AUDITED_SCENARIOS").ok();
+    audit_endings(4..asked.map_or(40, |n| n.parse().expect("it is a number of scenarios")));
+}
+
+#[test]
+fn the_auditor_speaks_up() {
+    let text = |x: u32, words: &str| {
+        format!(r#"<text x="{x}" y="10" text-anchor="start" font-size="10">{words}</text>"#)
+    };
+    let svg = format!(
+        r#"<svg viewBox="0 0 100 50">{}{}{}</svg>"#,
+        text(0, "long words"),
+        text(20, "over"),
+        text(90, "outside")
+    );
+    assert_eq!(plot_faults(&svg), ["`over` overlaps `long words`", "`outside` leaves the canvas"]);
+    assert_eq!(screen_faults(&"lasts: none, delay_days\n".repeat(41)).len(), 1 + 2 * 41);
+    assert_eq!(screen_faults(&"word ".repeat(21)).len(), 1);
+}
