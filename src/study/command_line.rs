@@ -2,6 +2,7 @@
 
 use folkmoot_base::text::quoted;
 use folkmoot_model::scenario::NONE;
+use folkmoot_model::scenario::Scenario;
 use std::fmt::Display;
 use std::path::Path;
 
@@ -65,6 +66,12 @@ impl Line {
 /// Returns the edits that `--honest` stands for.
 pub fn honest_edits() -> [Edit; 2] {
     ["adversary", "captured"].map(|path| (path.to_owned(), NONE.to_owned()))
+}
+
+/// Returns a scenario with nobody dishonest; `None` if its rules mean nothing then.
+#[doc(hidden)]
+pub fn without_attack(scenario: &Scenario) -> Option<Scenario> {
+    Some(Scenario::parse_with(&scenario.name, &scenario.resolved, &honest_edits()).ok()?.0)
 }
 
 /// Appends the seed to the edits, as a string if it exceeds TOML's integers.

@@ -105,6 +105,11 @@ impl CompareReport<'_> {
         }
     }
 
+    /// Returns the comparison with nobody dishonest, if there is one, and that of the scenarios as they are.
+    pub(crate) fn comparisons(&self) -> impl Iterator<Item = &Comparison> {
+        self.honest.iter().chain([&self.comparison])
+    }
+
     /// Returns the labels of the two rule sets of a pair.
     pub(crate) fn labels(&self, pair: &Pair) -> [&str; 2] {
         pair.of.map(|which| self.variants[which].label.as_str())
@@ -151,7 +156,7 @@ impl CompareReport<'_> {
             "changed": changes.changed,
             "changes": Value::from_iter(changes.kinds().iter().map(|change| self.change_json(pair, change))),
         });
-        json!({ "a": a, "b": b, "metrics": Value::from_iter(metrics), "warning": self.partial_warning(pair), "fates": fates, "find_out_first": pair.find_out_first,
+        json!({ "a": a, "b": b, "metrics": Value::from_iter(metrics), "warning": self.partial_warning(pair), "fates": fates, "find_out_first": view.first_question(),
             "answer": view.sentences(usize::MAX).join(" "), "findings": findings })
     }
 
@@ -207,7 +212,7 @@ impl Serialize for CompareReport<'_> {
 fn finding_json(finding: &Finding) -> Value {
     let Finding { quantity, paired, attack, .. } = finding;
     json!({
-        "id": quantity.id, "label": quantity.label, "a": paired.a, "b": paired.b,
+        "id": quantity.id, "metric": quantity.metric_id(), "label": quantity.label, "a": paired.a, "b": paired.b,
         "levels": finding.levels(), "remark": finding.remark(), "attack": attack,
     })
 }

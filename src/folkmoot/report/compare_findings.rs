@@ -2,6 +2,7 @@
 
 use super::CompareReport;
 use crate::experiment::compare::{Comparison, Contrast, LEVEL};
+use crate::experiment::robustness::FirstQuestion;
 use crate::export::brief::alerts::describe_alerts_of;
 use crate::scenario::Scenario;
 use crate::text::capital;
@@ -106,35 +107,51 @@ impl Block {
 
 impl View {
     /// Returns the answer: the main findings, whether they hold, their price, and what changes under
-    /// attack. It leaves out the second finding and then the last sentence if it takes more than so many characters.
+    /// attack. To fit so many characters it leaves out a gain under attack, then the second finding, and
+    /// then what goes the other way in honest runs.
     pub(crate) fn sentences(&self, max_length: usize) -> Vec<String> {
         let (main, attacked) = (&self.blocks[0], self.blocks.get(1));
-        let risk = attacked.and_then(|it| {
-            it.theft().filter(|it| it.counts()).or_else(|| {
-                it.findings
-                    .largest(false)
-                    .filter(|own| !main.findings.get(&own.quantity.id).is_some_and(Finding::counts))
-            })
+        let risk = attacked.and_then(|block| {
+            let theft = block.theft().filter(|it| it.counts());
+            let is_price = |it: &&Finding| it.is_gain() == Some(false) && self.is_news(it);
+            theft.filter(is_price).or_else(|| block.findings.quotable().find(is_price)).or(theft)
         });
+        let is_price = risk.is_some_and(|it| it.is_gain() == Some(false));
         let risk = risk.map(|it| format!("{}.", capital(&it.clause_with_attack())));
-        let with = |is_long: bool| {
+        let with = |(is_long, has_counterpart, has_risk): (bool, bool, bool)| {
             let answer = main.findings.answer(is_long);
             let title = main
                 .attack
                 .iter()
                 .fold(answer.title, |title, attack| format!("{title} if {attack}"));
-            // An attack that takes more is a price too.
-            let is_blank = answer.counterpart.starts_with("No ") && risk.is_some();
-            let counterpart = Some(answer.counterpart).filter(|it| !it.is_empty() && !is_blank);
+            // A loss under attack is a price too.
+            let is_blank = answer.counterpart.is_empty()
+                || answer.counterpart.starts_with("No ") && risk.is_some();
+            let others = [
+                Some(answer.counterpart).filter(|_| has_counterpart && !is_blank),
+                risk.clone().filter(|_| has_risk),
+            ];
             Vec::from_iter(
-                [title + ".", answer.assurance].into_iter().chain(counterpart).chain(risk.clone()),
+                [title + ".", answer.assurance].into_iter().chain(others.into_iter().flatten()),
             )
         };
         let fits = |all: &Vec<String>| all.join(" ").chars().count() <= max_length;
-        [with(true), with(false)]
+        let mut shorter = [(true, true, true), (true, true, is_price), (false, true, is_price)]
             .into_iter()
-            .find(fits)
-            .unwrap_or_else(|| with(false).into_iter().take(3).collect())
+            .map(with);
+        shorter.find(fits).unwrap_or_else(|| with((false, !is_price, is_price)))
+    }
+
+    /// Returns whether the honest runs do not show a finding under attack too.
+    fn is_news(&self, finding: &Finding) -> bool {
+        let honest = self.blocks[0].findings.get(&finding.quantity.id);
+        !honest.is_some_and(|own| own.counts() && own.is_gain() == finding.is_gain())
+    }
+
+    /// Returns what to find out first, about the honest runs if possible.
+    pub(crate) fn first_question(&self) -> Option<FirstQuestion> {
+        let all = self.blocks.iter().filter_map(|block| block.findings.first_question());
+        all.min_by_key(|question| !question.stands_out)
     }
 
     /// Returns, by block, the rows of a table with up to so many in the first.
@@ -150,15 +167,7 @@ impl View {
                         || at == 0 && ALWAYS_SHOWN.contains(&id))
                     || block.theft().is_some_and(|theft| theft.quantity.id == id)
             };
-            // Under attack, only what the honest runs do not show.
-            let is_news = |it: &Finding| {
-                at == 0
-                    || !is_limited
-                    || !self.blocks[0]
-                        .findings
-                        .get(&it.quantity.id)
-                        .is_some_and(|own| own.counts() && own.is_gain() == it.is_gain())
-            };
+            let is_news = |it: &Finding| at == 0 || !is_limited || self.is_news(it);
             let mut n_power = 0;
             let mut is_wanted = |it: &Finding| {
                 let is_power = it.quantity.theme == Theme::Power;

@@ -71,12 +71,6 @@ impl Alternative {
         Ok(())
     }
 
-    /// Returns its scenario with nobody dishonest; `None` if its rules mean nothing then.
-    pub(crate) fn without_attack(&self) -> Option<Scenario> {
-        let (path, edits) = self.source();
-        Some(Scenario::load_with(path, &[edits, honest_edits().to_vec()].concat()).ok()?.0)
-    }
-
     /// Returns its file, and all edits of that.
     pub(crate) fn source(&self) -> (&std::path::Path, Vec<Edit>) {
         (&self.path, with_seed(&self.edits, Some(self.scenario.seed)))

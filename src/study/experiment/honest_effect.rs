@@ -4,7 +4,7 @@
 use super::compare::{Comparison, compare_columns, differences_table, read_differences};
 use super::counterfactual::{BESIDE, wait_metrics_of_rule};
 use super::execution::{Progress, RunContext, RunRequest};
-use crate::command_line::honest_edits;
+use crate::command_line::without_attack;
 use crate::error::Error;
 use crate::folder::{Folder, Rows, WITHOUT_ATTACK, WITHOUT_HONEST};
 use crate::quantity::headline_metrics;
@@ -34,7 +34,8 @@ pub(super) fn measure(
     (folder, rows, columns): (&Folder, &Rows, &[Column]),
     context: &mut RunContext,
 ) -> Result<(), Halt> {
-    let Some(with) = honest(request.scenario) else { return Ok(()) };
+    let attacked = Some(request.scenario).filter(|it| it.organisation.adversary.is_some());
+    let Some(with) = attacked.and_then(without_attack) else { return Ok(()) };
     let (mut ids, controls) = (headline_metrics(&[&with]), control_metrics([&with]));
     ids.extend(FURTHER_METRICS.map(str::to_owned).into_iter().chain(PowerBalance::ids(&with)));
     // The table also keeps the rows on honest members that summaries replace by those on the innocent.
@@ -59,7 +60,7 @@ pub(super) fn measure(
     )?;
 
     let other = other.filter(|_| request.scenario.studies_rule_under_attack());
-    let Some(without) = other.and_then(honest) else { return Ok(()) };
+    let Some(without) = other.and_then(without_attack) else { return Ok(()) };
     let waits = wait_metrics_of_rule(&with, &without);
     let is_compared = |it: &Column| {
         if it.id.starts_with(WAIT_OF_KIND) { waits.contains(&it.id) } else { it.is_plain() }
@@ -112,12 +113,4 @@ pub(super) fn read(
     } else {
         Ok(Vec::new())
     }
-}
-
-/// `None` if there is no adversary, or the rules mean nothing without one.
-fn honest(scenario: &Scenario) -> Option<Scenario> {
-    scenario.organisation.adversary.as_ref()?;
-    Scenario::parse_with(&scenario.name, &scenario.resolved, &honest_edits())
-        .ok()
-        .map(|(honest, _)| honest)
 }

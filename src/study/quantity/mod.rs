@@ -182,6 +182,11 @@ impl Quantity {
         quantity.of_group(scenario).of_kind(scenario)
     }
 
+    /// Returns the id of the metric behind it.
+    pub fn metric_id(&self) -> &str {
+        if self.id == STANDSTILL { "survived" } else { &self.id }
+    }
+
     /// Returns whether it is a share of the money that is stolen.
     pub fn is_theft(&self) -> bool {
         ["drained_share", NET_LOSS].contains(&self.id.as_str())

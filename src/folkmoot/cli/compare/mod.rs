@@ -8,13 +8,14 @@ mod text;
 use super::command_line::{Line, file_name};
 use super::run_options::{self, STOP};
 use super::scenario::EditOptions;
-use super::variant::{self, Alternative, Files};
+use super::variant::{self, Files};
 use super::{EXIT_CODES, Failure, Output, brief, progress, result_folders};
 use crate::error::Error;
 use crate::experiment::compare::{self as experiment, CompareRequest};
 use crate::folder::CHECKPOINT;
 use crate::report::{CompareReport, compared_metrics};
 use crate::scenario::MOST_RUNS;
+use folkmoot_study::command_line::without_attack;
 use folkmoot_study::experiment::finding::headline_metrics;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -66,7 +67,8 @@ Proposals are matched across rule sets by source and idea number. Where the outc
 output shows the first stage that ended differently, and two `folkmoot trace` commands for details.
 
 --assumptions instead recommends a rule set, as `folkmoot brief` does, and lists the assumptions
-that the recommendation depends on; with --out it writes assumptions.csv.
+that the recommendation depends on; with --out it writes assumptions.csv, in which
+only the money stolen comes from runs with a theft.
 
 With --out, finished runs survive an interruption: repeat the command with --resume to continue.
 
@@ -80,8 +82,8 @@ With --json one object:
      no_credit, robustness: {verdict, kept, reversed, low, high, n,
        depends_on: [{question, paths, stated, range, correlation, is_searched, tipping_point,
          text}]}}},
-     answer, findings: [{id, label, a, b, levels, remark, attack}],
-find_out_first: {question, paths, findings},
+     answer, findings: [{id, metric, label, a, b, levels, remark, attack}],
+     find_out_first: {question, paths, findings},
      warning, fates: {submitted_a, submitted_b, matched, changed, changes: [{from, to, n, harmful,
        parted_a, parted_b, example: {replicate, proposal, told_a, told_b, trace_a, trace_b}}]}}]}
 or {error: {place, found, expected, hint}}.";
@@ -196,7 +198,11 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         None => output.print()?,
     };
     kept.map_or(Ok(()), |kept| kept.remove())?;
-    Ok(ExitCode::from(if report.comparison.failed.iter().any(|n| *n > 0) { 3 } else { 0 }))
+    Ok(ExitCode::from(if report.comparisons().flat_map(|it| &it.failed).any(|n| *n > 0) {
+        3
+    } else {
+        0
+    }))
 }
 
 /// Adds the comparison with nobody dishonest and, if it `checks`, the verdicts; `None` if it was interrupted.
@@ -206,9 +212,8 @@ fn complete(
     checks: bool,
 ) -> Result<Option<()>, Error> {
     let is_attacked = request.scenarios.iter().any(|it| it.organisation.adversary.is_some());
-    let honest = (is_attacked && !report.has_chosen_metrics).then(|| {
-        report.variants.iter().map(Alternative::without_attack).collect::<Option<Vec<_>>>()
-    });
+    let honest = (is_attacked && !report.has_chosen_metrics)
+        .then(|| request.scenarios.iter().map(without_attack).collect::<Option<Vec<_>>>());
     if let Some(scenarios) =
         honest.flatten().filter(|all| all.iter().any(|it| it.resolved != all[0].resolved))
     {

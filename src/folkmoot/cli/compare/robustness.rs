@@ -42,8 +42,8 @@ pub(super) fn check(
         let shown = findings.iter().filter(|it| {
             it.quantity.role == Role::Headline && (!only_theft || it.quantity.is_theft())
         });
-        let places =
-            shown.filter_map(|it| request.metrics.iter().position(|id| *id == it.quantity.id));
+        let places = shown
+            .filter_map(|it| request.metrics.iter().position(|id| id == it.quantity.metric_id()));
         important.extend(places.map(|metric| [pair, metric]));
     }
     let check = RangeCheck { size: SampleSize::USUAL, important: &important };
@@ -92,8 +92,10 @@ pub(super) fn render_verdicts(report: &CompareReport) -> String {
 /// Says that the check was skipped, or that it left sets out; `None` if it is whole.
 pub(super) fn describe_gaps(report: &CompareReport) -> Option<String> {
     let why = match &report.comparison.coverage {
-        Some(coverage) => {
-            return coverage.warning.as_ref().map(|warning| format!("warning: {warning}"));
+        Some(_) => {
+            let warning =
+                report.comparisons().find_map(|it| it.coverage.as_ref()?.warning.as_ref());
+            return warning.map(|warning| format!("warning: {warning}"));
         }
         None if report.replicates < MIN_REPLICATES => {
             format!("that takes {MIN_REPLICATES} replicates")

@@ -27,8 +27,7 @@ pub(super) fn render(report: &CompareReport, all: bool) -> String {
     let views = Vec::from_iter((1..report.variants.len()).map(|other| report.view([0, other])));
     let most = if all { usize::MAX } else { (MAX_ROWS / views.len().max(1)).max(MIN_ROWS) };
     let mut text: String = views.iter().map(|view| section(view, most) + "\n").collect();
-    let mut blocks = views.iter().flat_map(|view| &view.blocks);
-    let question = blocks.find_map(|block| block.findings.first_question()?.describe());
+    let question = views.iter().find_map(|view| view.first_question()?.describe());
     text.extend(question.map(|it| wrapped(&message_line(&format!("Find out first: {it}")), "")));
 
     let remarks = Vec::from_iter(
@@ -41,7 +40,10 @@ pub(super) fn render(report: &CompareReport, all: bool) -> String {
         count_of(report.replicates, "run"),
         duration_words(first.clock.days(first.horizon))
     );
-    let failed = report.variants.iter().zip(&report.comparison.failed).filter(|(_, n)| **n > 0);
+    let failed = report
+        .comparisons()
+        .flat_map(|it| report.variants.iter().zip(&it.failed))
+        .filter(|(_, n)| **n > 0);
     let failed = failed
         .map(|(variant, n)| format!("{n} runs of {} failed and are not counted.", variant.label));
     let notes = used

@@ -2,29 +2,37 @@
 
 use super::run_text::metric_mean;
 use crate::cli::trace_text::wrapped;
+use crate::experiment::compare::LEVEL;
 use crate::export::brief::alerts::describe_alerts_of;
 use crate::report::RunReport;
 use crate::scenario::Scenario;
-use crate::stats::Paired;
+use crate::stats::{Paired, holm};
 use crate::story::words::list;
 use crate::text::{capital, message_line};
 use folkmoot_study::experiment::finding::{
     Finding, Findings, Quantity, Role, attack_clause, loss_metric, quoted,
 };
 
-/// Returns the findings in a table of differences.
+/// Returns the findings that screens show in a table of differences, with Holm's adjustment.
 fn findings(differences: &[(String, Paired)], report: &RunReport, scenario: &Scenario) -> Findings {
     let paid_in = metric_mean(&report.results.findings, "money_paid_in").unwrap_or(0.0);
     let finding = |(id, paired): &(String, Paired)| {
         Finding::new(id, &[scenario], *paired, paid_in).for_readers(scenario)
     };
-    differences.iter().map(finding).collect()
+    let all = Vec::from_iter(
+        differences.iter().map(finding).filter(|it| it.quantity.role != Role::Other),
+    );
+    let adjusted = holm(&Vec::from_iter(all.iter().map(|it| it.paired.p.unwrap_or(0.0))));
+    let judged = |(it, p): (Finding, f64)| Finding {
+        is_significant: it.is_significant && p <= 1.0 - LEVEL,
+        ..it
+    };
+    all.into_iter().zip(adjusted).map(judged).collect()
 }
 
 /// Words up to so many findings that count, besides the money stolen.
 fn clauses(findings: &Findings, most: usize) -> Vec<String> {
-    let is_told =
-        |it: &&Finding| it.counts() && it.quantity.role != Role::Other && !it.quantity.is_theft();
+    let is_told = |it: &&Finding| it.counts() && !it.quantity.is_theft();
     findings.iter().filter(is_told).take(most).map(Finding::clause).collect()
 }
 

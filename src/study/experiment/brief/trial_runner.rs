@@ -4,10 +4,10 @@ use super::credit::Funding;
 use super::criterion::{Criterion, EVERY_CRITERION};
 use super::priority::Priorities;
 use super::trials::{CONTROL_METRICS, PAID_IN_METRIC, PowerDetail, Trials};
-use crate::command_line::honest_edits;
+use crate::command_line::without_attack;
 use crate::quantity::{Quantity, Role, moves_money};
 use crate::runs::Status;
-use crate::runs::variants::{Evaluator, Halt, Sample, Variant};
+use crate::runs::variants::{Evaluator, Halt, Sample};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::snake_case;
 use folkmoot_model::attack;
@@ -43,6 +43,7 @@ pub(super) struct Measures {
     pub pools_waits: bool,
     /// Whether only [`THEFT_METRICS`] come from runs with the attack, and all others from honest ones.
     keeps_thefts_apart: bool,
+    /// Whether the attack does nothing but steal, and the rules have a meaning without it.
     is_theft: bool,
 }
 
@@ -78,7 +79,8 @@ impl<'a> TrialRunner<'a> {
         let is_headline = |id: &str| Quantity::of(id, &rule_sets[0]).role == Role::Headline;
         let wait = changed_wait_metric(rule_sets);
         let is_wait_named = wait.as_ref().is_some_and(|(_, id)| is_headline(id));
-        let mut attacks = rule_sets.iter().filter_map(|it| it.organisation.adversary.as_ref());
+        let attacks = rule_sets.iter().filter_map(|it| it.organisation.adversary.as_ref());
+        let roles = Vec::from_iter(attacks.flat_map(|it| &it.plan).map(|step| step.role()));
         let measures = Measures {
             waits: waits_by_kind(&Vec::from_iter(rule_sets))
                 .into_iter()
@@ -87,14 +89,15 @@ impl<'a> TrialRunner<'a> {
             is_wait_named,
             pools_waits: is_headline(Criterion::WaitByMoney.id()) || !is_wait_named,
             keeps_thefts_apart: false,
-            is_theft: attacks
-                .any(|it| it.plan.iter().any(|step| step.role() == attack::Role::Theft)),
+            is_theft: roles.contains(&attack::Role::Theft)
+                && !roles.contains(&attack::Role::Nuisance)
+                && rule_sets.iter().all(|it| without_attack(it).is_some()),
         };
         TrialRunner { wait, measures, priorities, n_threads: threads, stop, known: None }
     }
 
     /// Returns a runner that measures a theft in runs of its own, and all else with nobody dishonest. An
-    /// attack that steals nothing shows only in the other criteria, so it stays in them.
+    /// attack that obstructs shows in the other criteria, so it stays in them.
     pub(crate) fn with_thefts_apart(mut self) -> Self {
         self.measures.keeps_thefts_apart = self.measures.is_theft;
         self
@@ -224,8 +227,7 @@ fn run_apart(
     scenarios: &[&Scenario],
     replicates: &Range<u64>,
 ) -> Result<Vec<Sample>, Halt> {
-    let without_attack = |it: &&Scenario| Variant::new(it, &honest_edits()).map(|it| it.scenario);
-    let honest = Vec::from_iter(scenarios.iter().map(without_attack));
+    let honest = Vec::from_iter(scenarios.iter().copied().map(without_attack));
     let honest = honest.iter().zip(scenarios).map(|(honest, own)| honest.as_ref().unwrap_or(own));
     let mut samples = evaluator.run(honest.collect(), replicates.clone(), || ())?;
 

@@ -19,7 +19,7 @@ use std::sync::atomic::AtomicBool;
 /// The runs of several rule sets with common random numbers.
 #[derive(Clone, Debug, Default, PartialEq, serde::Serialize)]
 pub struct Trials {
-    /// One per rule set, after [`convert_to_rows`].
+    /// One per rule set; its first metrics are the criteria.
     #[serde(rename = "by_rule_set", serialize_with = "serialize_rows")]
     pub(super) samples: Vec<Sample>,
     /// By rule set and group, the id of the group's share of decisive votes.

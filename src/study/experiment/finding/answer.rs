@@ -141,7 +141,19 @@ impl Findings {
         let any = |is_so: fn(&Finding) -> bool| {
             self.iter().any(|it| it.quantity.role == Role::Headline && is_so(it))
         };
-        let (title, why) = if self.iter().all(Finding::is_identical) {
+        let is_detail = |it: &&Finding| {
+            it.quantity.role == Role::Detail && it.counts() && it.no_credit.is_none()
+        };
+        if let Some(detail) = self.iter().find(is_detail) {
+            return Answer {
+                title: capital(&detail.clause()),
+                assurance: detail.assurance().to_owned(),
+                counterpart: "Nothing larger differs.".to_owned(),
+            };
+        }
+        let (title, why) = if self.0.is_empty() {
+            ("Nothing can be compared", "No run has a value under both rule sets.")
+        } else if self.iter().all(Finding::is_identical) {
             ("None of these results changes", "Every run gives the same numbers.")
         } else if any(Finding::counts) {
             ("Neither side is better", "What looks like a gain comes from doing less.")
@@ -196,6 +208,10 @@ mod tests {
                 .starts_with("The chance of a standstill rises from 0 % to 100 %.")
         );
         assert_eq!(answer(&[(WAIT, 29.0, 29.5)]), "It makes hardly any difference. ");
+        assert_eq!(answer(&[]), "Nothing can be compared. ");
+        assert!(
+            answer(&[("exits", 0.0, 2.0)]).starts_with("The number of members who leave rises")
+        );
         assert_eq!(answer(&[(WAIT, 29.0, 29.0)]), "None of these results changes. ");
     }
 }

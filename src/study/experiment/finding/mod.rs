@@ -65,14 +65,6 @@ impl Finding {
         }
     }
 
-    /// Returns the same from the second rule set to the first.
-    #[must_use]
-    pub fn reversed(self) -> Finding {
-        let Paired { a, b, .. } = self.paired;
-        let reversed = self.negated([b, a]);
-        Finding { base: reversed.paired.percentage_base(), ..reversed }
-    }
-
     /// Turns a finding on `survived` into one on standstills, as which readers know it.
     #[must_use]
     pub fn for_readers(self, scenario: &Scenario) -> Finding {

@@ -121,7 +121,7 @@ mod tests {
         let question = || Doubt { ask: evil(), answers: vec![answer(), answer()] };
         for n in [2, 4] {
             let page = Handout {
-                heading: String::new(),
+                heading: evil(),
                 find_out_first: evil(),
                 finding: evil(),
                 price: evil(),
