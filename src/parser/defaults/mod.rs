@@ -59,6 +59,9 @@ fn bar_payments_by_motion_kinds(file: &mut ScenarioFile) {
     }
 }
 
+/// A stream sets the reference cost only if it asks for this share of what the largest one does.
+const MIN_REFERENCE_SHARE: f64 = 0.01;
+
 fn reference_cost(file: &ScenarioFile) -> f64 {
     let work = file
         .cells
@@ -67,7 +70,13 @@ fn reference_cost(file: &ScenarioFile) -> f64 {
         .filter_map(|(_, cell)| cell.work.as_ref())
         .map(|work| (work.arrivals.per_day(), work.size.0));
     let streams = file.proposals.0.iter().map(|(_, stream)| (stream.per_day(), stream.size.0));
-    median_of_mixture(&work.chain(streams).collect::<Vec<_>>()).unwrap_or(1.0)
+    let mut all = Vec::from_iter(work.chain(streams));
+    let flows = Vec::from_iter(all.iter().map(|(rate, cost)| rate * cost.moments().0));
+    // Many trifles would make every real request look so large that nobody dared to make it.
+    let least = MIN_REFERENCE_SHARE * flows.iter().fold(0.0, |most: f64, flow| most.max(*flow));
+    let mut flows = flows.into_iter();
+    all.retain(|_| flows.next() >= Some(least));
+    median_of_mixture(&all).unwrap_or(1.0)
 }
 
 /// Takes out of the stages what [`fill`] would put there, so that it follows an edit as it would in

@@ -267,8 +267,8 @@ with_defaults! {
         /// Loss of merit per share of the cost that is diverted. Default: 3.25, assumed.
         pub diversion_loss: NonNegative = NonNegative(3.25),
         /// Cost of work of size 1, in currency units, above 0. Default: the median cost over all
-        /// streams, weighted by their rates; in a comparison or a sweep, that of the first
-        /// scenario.
+        /// streams, weighted by their rates and without those that ask for under 1 % as much as the
+        /// largest; in a comparison or a sweep, that of the first scenario.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub reference_cost: Option<Positive> = None,
         /// How fast trust adapts to the value of completed work, 0 to 1 per completion. Default:

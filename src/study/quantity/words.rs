@@ -51,7 +51,7 @@ impl Quantity {
         match (&self.scale, base) {
             (Scale::Share, _)
                 if further == 0
-                    && (self.theme == Theme::Power || !(0.001..0.1).contains(&value)) =>
+                    && (self.theme == Theme::Power || !(0.0001..0.1).contains(&value)) =>
             {
                 format::whole_percent(value)
             }
@@ -64,7 +64,9 @@ impl Quantity {
                 format::with_currency(currency, &format::fixed((value / step).round() * step, 0))
             }
             (Scale::Index, Some(base)) => format::fixed(100.0 * value / base, further as usize),
-            (Scale::Index, None) | (Scale::Number, _) => rounded(value, further + 1),
+            (Scale::Index, None) | (Scale::Number, _) => {
+                rounded(value, further + i32::from(value.abs() < 1.0))
+            }
         }
     }
 }
