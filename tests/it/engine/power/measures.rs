@@ -182,9 +182,11 @@ fn assert_commands_agree(path: &Path, with_brief: bool) {
         std::path::absolute(path).expect("a path"),
     );
     let file = file.to_str().expect("a plain path");
+    // A brief measures power with nobody dishonest.
+    let honest = if with_brief { " --honest" } else { "" };
     let json = |args: &[&str]| {
         let output = shell(
-            &format!("FOLKMOOT_BROWSER=none folkmoot '{}' --json", args.join("' '")),
+            &format!("FOLKMOOT_BROWSER=none folkmoot '{}' --json{honest}", args.join("' '")),
             place.path(),
         );
         assert_eq!(code(&output), 0, "{args:?}: {}", stderr(&output));
