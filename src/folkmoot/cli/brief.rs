@@ -218,7 +218,9 @@ fn write_meeting_view(args: &Args) -> Result<ExitCode, Failure> {
 /// `SOURCE_DATE_EPOCH`.
 fn heading(variants: &[Alternative]) -> Result<String, Error> {
     const VARIABLE: &str = "SOURCE_DATE_EPOCH";
-    let date = match std::env::var(VARIABLE).ok().filter(|text| !text.is_empty()) {
+    #[expect(clippy::disallowed_methods, reason = "the date is no result")]
+    let fixed = std::env::var(VARIABLE).ok();
+    let date = match fixed.filter(|text| !text.is_empty()) {
         None => UNIX_EPOCH
             .elapsed()
             .ok()

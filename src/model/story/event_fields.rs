@@ -73,6 +73,7 @@ fn member_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static s
     }
 }
 
+#[expect(clippy::too_many_lines, reason = "one arm for each event")]
 fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static str, Value)> {
     let scenario = names.scenario;
     let money = |amount: Money| json!(amount.major());

@@ -146,6 +146,7 @@ pub fn party(event: &Event) -> Option<PartyId> {
     member_and_proposal(event).0
 }
 
+#[expect(clippy::too_many_lines, reason = "one line for each event")]
 fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
     match *event {
         Event::Read(party, p)

@@ -53,7 +53,7 @@ pub(crate) fn describe_rule_sets(
     };
     let first = rules(&scenarios[0]);
     let set = |(at, scenario): (usize, &Scenario)| {
-        let quoted = (at > 0).then(|| amendments([&scenarios[0], scenario])).unwrap_or_default();
+        let quoted = if at > 0 { amendments([&scenarios[0], scenario]) } else { Vec::new() };
         let quoted = Vec::from_iter(quoted.iter().map(quote_amendment));
         let summary = rules(scenario);
         let is_short =
