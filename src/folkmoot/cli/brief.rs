@@ -48,9 +48,9 @@ running out of money, earns no credit. Thresholds are 5 percentage points unless
              rejected; bad requests passed
   safety     runs that end in a standstill, or without money (10 points); money lost to theft and
              audits (1 % of all money); funders who leave
-  speed      the wait by the money asked for, then that for a kind that moves none (1 day)
+  speed      the wait by the money asked for, then that for the amended kind (1 day)
 A lead holds if it is kept in nine of ten plausible sets of assumptions, as in `folkmoot compare`.
-Only such a lead gets a tick, enters the title or puts a rule set out. The page ends with the
+Only such a lead gets a tick, enters the title or puts a rule set out. The page may end with the
 assumption to find out first. --for researchers and --json also halve and double each assumption.
 
 With --json: {rule_sets, recommendation: {rule_set, runner_up, tied, unworkable, priority,

@@ -91,7 +91,7 @@ fn the_recommendation_follows_the_priority_and_the_page_names_the_order_that_cha
     let (said, _) = written(&[&PATRON, &QUICK]);
     assert!(
         said.starts_with(
-            "Choose ‘Equal votes’ over ‘Patron’, under which the say of the top member rises"
+            "Choose ‘Equal votes’ over ‘Patron’: with ‘Patron’, the say of the top member rises"
         ),
         "{said}"
     );
@@ -186,6 +186,7 @@ fn the_json_has_the_numbers_and_ticks_of_the_page() {
     let rows: Vec<&str> = between(&page, "class=\"compared\"", "</table>")
         .split("role=\"rowheader\"")
         .skip(1)
+        .take_while(|row| !row.contains("<b>Costs"))
         .collect();
     assert_eq!(shown.len(), rows.len());
     for (row, markup) in shown.iter().zip(rows) {

@@ -294,10 +294,7 @@ fn the_answer_is_about_honest_runs_and_the_table_of_metrics_comes_on_request() {
         clause.starts_with("the wait for a decision rises from ") && answer.contains(clause),
         "{honest}\n{answer}"
     );
-    assert!(
-        answer.ends_with(" if three of the core team overcharge.") && rows.is_empty(),
-        "{answer}"
-    );
+    assert!(rows.is_empty(), "{rows:?}");
     let (_, all) = verdict_and_rows(&[board, "--all"]);
     assert!(all.len() > 50, "{all:?}");
     assert_eq!(verdict_and_rows(&[board, "--metrics", &all[..12].join(",")]).1, all[..12]);

@@ -72,6 +72,9 @@ fn rule_set_plots<'t>(
     if let ([_, _], [_, (_, front)]) = (report.variants, &mut plots[..]) {
         front.title = front_title(&report.view([0, 1]));
     }
+    let has_work =
+        comparison.summaries.iter().any(|it| it.contains_key(RuleSetSummary::THROUGHPUT));
+    plots.retain(|(stem, _)| has_work || *stem != "front");
     plots
 }
 

@@ -68,7 +68,9 @@ impl Trials {
     pub fn quantity(&self, row: Criterion, scenario: &Scenario) -> Quantity {
         let id = row.id().to_owned();
         match (row, &self.wait) {
-            (Criterion::Wait, Some((_, own))) => Quantity { id, ..Quantity::of(own, scenario) },
+            (Criterion::Wait, Some((_, own))) => {
+                Quantity { id, role: Role::Headline, ..Quantity::of(own, scenario) }
+            }
             (Criterion::Taken, _) => Quantity {
                 id,
                 label: row.name(),

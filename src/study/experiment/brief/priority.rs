@@ -49,7 +49,7 @@ impl Priority {
             Priority::Safety => {
                 &[Criterion::Failed, Criterion::RunsOut, Criterion::Taken, Criterion::Left]
             }
-            // The median counts only for a kind of decision that moves no money.
+            // The median counts only for the kind of decision that is amended.
             Priority::Speed => &[Criterion::WaitByMoney, Criterion::Wait],
         }
     }

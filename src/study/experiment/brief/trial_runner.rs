@@ -37,7 +37,7 @@ const THEFT_METRICS: [&str; 9] = [
 pub(super) struct Measures {
     /// The ids of the waits by kind of decision.
     waits: Vec<String>,
-    /// Whether [`Criterion::Wait`] is about a kind that moves no money, and so counts by itself.
+    /// Whether [`Criterion::Wait`] is about one of several kinds, which the rule sets decide differently.
     pub is_wait_named: bool,
     /// Whether the wait over all kinds has a meaning: they move money, or there is only one.
     pub pools_waits: bool,
@@ -76,9 +76,9 @@ impl<'a> TrialRunner<'a> {
         threads: usize,
         stop: &'a AtomicBool,
     ) -> Self {
-        let is_headline = |id: &str| Quantity::of(id, &rule_sets[0]).role == Role::Headline;
+        let role = |id: &str| Quantity::of(id, &rule_sets[0]).role;
         let wait = changed_wait_metric(rule_sets);
-        let is_wait_named = wait.as_ref().is_some_and(|(_, id)| is_headline(id));
+        let is_wait_named = wait.as_ref().is_some_and(|(_, id)| role(id) != Role::Other);
         let attacks = rule_sets.iter().filter_map(|it| it.organisation.adversary.as_ref());
         let roles = Vec::from_iter(attacks.flat_map(|it| &it.plan).map(|step| step.role()));
         let measures = Measures {
@@ -87,7 +87,7 @@ impl<'a> TrialRunner<'a> {
                 .map(|(_, id)| id)
                 .collect(),
             is_wait_named,
-            pools_waits: is_headline(Criterion::WaitByMoney.id()) || !is_wait_named,
+            pools_waits: role(Criterion::WaitByMoney.id()) == Role::Headline || !is_wait_named,
             keeps_thefts_apart: false,
             is_theft: roles.contains(&attack::Role::Theft)
                 && !roles.contains(&attack::Role::Nuisance)

@@ -29,11 +29,8 @@ pub(crate) fn is_shown(context: &Context, row: Criterion) -> bool {
     };
     match row {
         _ if !trials.is_for_pages(row) => false,
-        Criterion::Power
-        | Criterion::Value
-        | Criterion::Wait
-        | Criterion::WaitByMoney
-        | Criterion::Quorum => true,
+        Criterion::Value => reaches(row, f64::MIN),
+        Criterion::Power | Criterion::Wait | Criterion::WaitByMoney | Criterion::Quorum => true,
         // Without funders, nobody is counted among those who leave.
         Criterion::Shortfall => reaches(Criterion::Left, 0.0) && differs(),
 

@@ -90,9 +90,9 @@ fn describe_choice(context: &Context, deciding: Criterion) -> (String, Vec<Strin
     );
     let more = gains.split_off(gains.len().min(MAX_TITLE_GAINS));
     let (link, also) = if context.best == 0 {
-        (", under which", format!("Under {other}"))
+        (format!(": with {other},"), format!("With {other}"))
     } else {
-        (":", "Besides".to_owned())
+        (":".to_owned(), "Besides".to_owned())
     };
     // Among three or more, the first rule set can be eliminated by one that is eliminated in turn.
     let title = match gains.is_empty() {
@@ -230,7 +230,7 @@ pub(crate) fn describe_priorities(context: &Context) -> String {
     let outcome = match (advice.is_empty(), others.is_empty()) {
         (false, _) => advice.join(" "),
         (true, true) => "No other order changes the answer.".to_owned(),
-        (true, false) => "Some other orders give a tie.".to_owned(),
+        (true, false) => "With some other orders, no option is surely best.".to_owned(),
     };
     format!(
         "{}The priorities, in order: {}. {outcome}",

@@ -72,7 +72,7 @@ pub(crate) fn describe_certainty(context: &Context) -> String {
         "Of {n} plausible sets of assumptions, the choice is {}.",
         list(&Vec::from_iter(counts))
     );
-    let tipping = unsettled.iter().find_map(|(finding, found)| {
+    let tipping = unsettled.iter().filter(|_| !is_settled(context)).find_map(|(finding, found)| {
         let text = found
             .depends_on
             .iter()
@@ -83,10 +83,14 @@ pub(crate) fn describe_certainty(context: &Context) -> String {
     Vec::from_iter([noise.to_owned(), choices].into_iter().chain(tipping).chain(warning)).join(" ")
 }
 
-/// Returns the assumption that would settle most of what the page leaves unsettled; `None` if nine sets
-/// of assumptions in ten agree on the choice anyway.
+/// Returns whether nine sets of assumptions in ten agree on the recommendation.
+fn is_settled(context: &Context) -> bool {
+    let (favourite, n) = choices(context)[0];
+    context.recommended() == Some(favourite)
+        && context.trials.coverage().is_some_and(|it| 10 * n >= 9 * it.n_sets)
+}
+
+/// Returns the assumption that would settle most of what the page leaves open; `None` if the choice is settled anyway.
 pub(crate) fn first_question(context: &Context) -> Option<FirstQuestion> {
-    let (n_sets, (favourite, n)) = (context.trials.coverage()?.n_sets, choices(context)[0]);
-    let is_settled = context.recommended() == Some(favourite) && 10 * n >= 9 * n_sets;
-    context.findings(context.pair()).first_question().filter(|_| !is_settled)
+    context.findings(context.pair()).first_question().filter(|_| !is_settled(context))
 }

@@ -213,8 +213,8 @@ fn describe_requests(scenario: &Scenario) -> String {
         return String::new();
     }
     format!(
-        "We assume up to {} a year, for {} in all.",
-        format::with_noun(format::fixed(n.ceil(), 0), "request"),
+        "We assume about {} a year, which would cost {} a year.",
+        format::with_noun(format::fixed(n.max(1.0), 0), "possible request"),
         money(&scenario.currency, sum, sum / 50.0)
     )
 }
@@ -222,7 +222,7 @@ fn describe_requests(scenario: &Scenario) -> String {
 /// States the attack as the assumption of a test, or that there is none.
 fn describe_attack(scenario: &Scenario, is_in_all_figures: bool) -> String {
     let Some(adversary) = &scenario.organisation.adversary else {
-        return "We assume that nobody is dishonest.".to_owned();
+        return "We assume that nobody is dishonest, so fraud was not tested.".to_owned();
     };
     let ((name, size), seats) = (scenario.insider_pool().unwrap_or_default(), adversary.insiders.1);
     let name = if adversary.office.is_some_and(|office| office.successors) {
@@ -287,7 +287,11 @@ fn describe_other_kinds(scenario: &Scenario) -> String {
     if names.is_empty() {
         String::new()
     } else {
-        format!("{} decisions have other rules.", capital(&words::list(&names)))
+        format!(
+            "That is for {}; {} decisions have other rules.",
+            words::decisions(&scenario.called(&shown.name)),
+            words::list(&names)
+        )
     }
 }
 

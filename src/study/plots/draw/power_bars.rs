@@ -128,8 +128,8 @@ impl Measure {
         let measures = [
             Some(either(MONEY, DEPENDENCE)),
             Some(FORMAL),
-            indirect,
-            Some(INFLUENCE),
+            // Five columns would not fit.
+            indirect.or(Some(INFLUENCE)),
             Some(either(SWUNG, DECISIVE)),
         ];
         measures.into_iter().flatten().filter(|measure| n_sets(measure) > 0).collect()

@@ -181,7 +181,7 @@ fn a_rule_set_whose_meetings_hardly_ever_reach_their_quorum_is_not_called_better
         "brief",
         &[&["--set", "bodies.funders.meets.attendance=\"10%\""], &edits[1..]].concat(),
     );
-    assert!(both.starts_with("No option can be recommended\nUnder both rule sets "), "{both}");
+    assert!(both.starts_with("No option can be recommended Under both rule sets "), "{both}");
 }
 
 #[test]

@@ -108,7 +108,7 @@ fn a_brief_describes_the_rules_for_spending_however_large_the_unpaid_decisions_a
     ]));
     assert!(
         page.contains("The office decides alone")
-            && page.contains("Policy decisions have other rules."),
+            && page.contains("; policy decisions have other rules."),
         "{page}"
     );
 }
