@@ -291,10 +291,10 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
               funders (3)      -            -    -                    72 %             -
               workers (2)      -            -    -                    99 %             -
               makers team (3)  -            -    -                    100 %            -
-            Say: formal power, the share of cases in which a group turns the outcome of getting a request paid.
-            One member can stop: a share of the money. Decisions swung: those that would have gone differently
-            without the group. Reserves short within the horizon (180 days): the share of the spending planned
-            for those days that would be unfunded if the group's largest funder left.
+            Say: formal power, a group’s share in getting a request paid. One member can stop: a share of the
+            money. Decisions swung: those that would have gone differently without the group. Reserves short
+            within the horizon (180 days): the share of the spending planned for those days that would be
+            unfunded if the group's largest funder left.
 
             Below, members and weights are taken from the start of replicate 0, seed 1.
 

@@ -188,12 +188,12 @@ fn a_difference_gets_its_verdict_and_a_title_only_if_it_holds() {
     let revision = write(&(board.replace("body = \"board\"", "body = \"panel\"") + ranges));
     let panel = server.message("robustness", |panel| panel["revision"] == revision);
     assert!(panel["tipping_point"].to_string().contains("the experts understand"), "{panel}");
-    assert!(panel["find_out_first"].to_string().contains("the experts understand"), "{panel}");
+    assert!(panel["find_out_first"].is_null(), "no record says what they understand: {panel}");
     let frame = server.message("results", |frame| frame["revision"] == revision);
     let rows = frame["rows"].as_array().unwrap();
     let bad_ideas = rows.iter().find(|row| row["id"] == "harm_passed_share_honest").unwrap();
     assert_eq!(bad_ideas["difference"]["robustness"], "depends");
-    assert!(!frame["headline"][0].to_string().contains("bad ideas"), "{}", frame["headline"]);
+    assert!(!frame["headline"][0].to_string().contains("passed rises"), "{}", frame["headline"]);
 }
 
 #[test]

@@ -65,7 +65,7 @@ fn a_lead_that_a_sweep_reverses_depends_and_tips_where_the_sweep_says() {
     let tipping_point = cause["tipping_point"].as_f64().unwrap();
     let near = first_without_lead - 0.08..=first_without_lead + 0.03;
     assert!(near.contains(&tipping_point), "{tipping_point} is not in {near:?}");
-    assert_eq!(report["pairs"][0]["find_out_first"]["paths"][0], CONTEXT);
+    assert!(report["pairs"][0]["find_out_first"].is_null(), "no record says what they understand");
 }
 
 #[test]
