@@ -35,16 +35,16 @@ async function downloaded({ page }, button) {
 task('a week: the page shows the numbers of the command in its footer', PARTNERSHIP, async (bench, page) => {
   await bench.type(WINDOW, '7 days')
   await bench.results(1000)
-  assert.match(await page.locator('h1').innerText(), /^Under both rule sets the money runs out/)
+  assert.match(await page.locator('h1').innerText(), /^Under the baseline the money runs out/)
   assert.match(await page.locator('.headline').innerText(), /money lost (falls|may fall) from €[\d\s]+ to €|seful work (rises|may rise) by/)
   const { metrics } = JSON.parse(bench.shell(`${await page.locator('footer code').innerText()} --json`)).pairs[0]
-  const numbers = async (row) => (await bench.row(row).innerText()).match(/\d[\d\s.]*\d/g).map((digits) => Number(digits.replace(/\s/g, '')))
-  // The wait earns no credit, so its row has a remark in place of the interval.
-  for (const [row, id, step, n] of [['money_lost', 'money_diverted', 1000, 5], ['delay_p90_days', 'delay_p90_days', 0.1, 3]]) {
+  const numbers = async (row) => (await bench.row(row).innerText()).match(/\d([\d\s.]*\d)?/g).map((digits) => Number(digits.replace(/\s/g, '')))
+  // Figures have two significant digits. The wait earns no credit, so its row has a remark in place of the interval.
+  for (const [row, id, n] of [['money_lost', 'money_diverted', 5], ['wait_by_money_days', 'wait_by_money_days', 3]]) {
     const { a, b, difference, low, high } = metrics[id]
     const expected = [a, b, Math.abs(difference), ...[low, high].map(Math.abs).sort((one, other) => one - other)]
     const shown = await numbers(row)
-    assert.ok(expected.slice(0, n).every((value, at) => Math.abs(shown[at] - value) <= step / 2), `${shown} against ${expected}`)
+    assert.ok(expected.slice(0, n).every((value, at) => Math.abs(shown[at] - value) <= value / 20), `${shown} against ${expected}`)
   }
   await bench.click('Export')
   const lost = (await downloaded(bench, 'Trials')).split('\n').filter((line) => line.startsWith('draft,')).map((line) => Number(line.split(',')[2]))
@@ -73,7 +73,7 @@ task('drag and undo: no stale results, and a pinned baseline', PARTNERSHIP, asyn
   assert.equal(seen.at(-1)[0], '14 days')
   assert.ok(seen.every(([stop, head], at) => (stop === '3 days' ? !head.includes(':') : head.includes(stop)) && seen[at][2] >= (seen[at - 1]?.[2] ?? 0)))
   while (await page.getByRole('button', { name: 'Undo' }).count()) await bench.click('Undo').then(() => bench.results(1000))
-  assert.deepEqual([...new Set(await page.locator('tbody .last').allInnerTexts())].map((text) => text.trim()), ['no difference'])
+  assert.deepEqual([...new Set(await page.locator('tbody .last').allInnerTexts())].map((text) => text.trim()), ['the same'])
   assert.equal(await draftText(bench), PARTNERSHIP)
   await page.evaluate(() => {
     globalThis.tops = new Set()
