@@ -156,7 +156,7 @@ fn rows(request: &FrontRequest, front: &Front, set: &Finalist) -> Vec<[String; 3
         let level = mean(set, id).map_or("no value".to_owned(), |mean| quantity.level(mean, base));
         let verdict = findings.get(id).map(|it| match it.is_gain().filter(|_| it.counts()) {
             Some(is_gain) => {
-                format!("a {}: {}", if is_gain { "gain" } else { "price" }, it.remark())
+                format!("a {}, {}", if is_gain { "gain" } else { "price" }, it.remark())
             }
             None => it.remark(),
         });
