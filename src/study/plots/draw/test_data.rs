@@ -18,6 +18,7 @@ pub(crate) fn with_groups(n: usize) -> Scenario {
     let names = (1..n)
         .map(|idx| format!("group_{idx}"))
         .chain(["a_group_with_a_name_that_nobody_can_read_out".to_owned()]);
+    scenario.organisation.adversary = None;
     scenario.groups = names.map(|name| Group { name, ..first.clone() }).collect();
     scenario
 }
