@@ -21,6 +21,7 @@ pub(crate) fn act(
     let strongest_no = if matter.may_veto { Ballot::Veto } else { Ballot::No };
     if view.is_against(party, matter) {
         return match matter.asks {
+            Asks::Ballot if view.is_boycotting(party) => None,
             Asks::Ballot => {
                 Some(Intent::Vote(party, matter.slot, strongest_no, view.accusation(matter)))
             }

@@ -26,12 +26,10 @@ pub struct Flow {
 /// Returns the flows under these rules. The adversary's requests count only where there are no
 /// others, so that an attack does not change the weights.
 pub fn flows(rules: &Scenario) -> Vec<Flow> {
-    let hostile = rules.organisation.adversary.as_ref().map(|adversary| adversary.source);
     let mut demands = Vec::new();
     for (id, source) in
         (0..).map(SourceId).zip(&rules.sources).filter(|(_, source)| !source.is_motion)
     {
-        let rate = if Some(id) == hostile { 0.0 } else { source.per_day };
         let quantile = |step: u32| {
             source.cost.quantile((f64::from(step) + 0.5) / f64::from(N_COST_QUANTILES)).max(0.0)
         };
@@ -43,7 +41,7 @@ pub fn flows(rules: &Scenario) -> Vec<Flow> {
         let costs: Vec<Money> = costs.filter(is_payable).collect();
         for band in bands(&rules.kinds[source.kind.idx()].route) {
             let costs = Vec::from_iter(costs.iter().copied().filter(|cost| band.contains(*cost)));
-            let per_day = rate / f64::from(N_COST_QUANTILES);
+            let per_day = source.per_day / f64::from(N_COST_QUANTILES);
             demands.push(Demand {
                 source: id,
                 band,
@@ -72,15 +70,8 @@ pub fn flows(rules: &Scenario) -> Vec<Flow> {
 
 /// Returns whether honest members ask for money to be paid, in any version of the rules.
 pub fn asks_for_money(scenario: &Scenario) -> bool {
-    let hostile = scenario.organisation.adversary.as_ref().map(|adversary| adversary.source);
-    let mut sources =
-        scenario.all_versions().flat_map(|(.., rules)| (0..).map(SourceId).zip(&rules.sources));
-    sources.any(|(id, source)| {
-        Some(id) != hostile
-            && source.pays != Pays::Nothing
-            && source.per_day > 0.0
-            && source.cost.moments().0 > 0.0
-    })
+    let mut sources = scenario.all_versions().flat_map(|(.., rules)| &rules.sources);
+    sources.any(|it| it.pays != Pays::Nothing && it.per_day > 0.0 && it.cost.moments().0 > 0.0)
 }
 
 /// Returns whether somebody is there to have the ideas of a stream, and to do its work.

@@ -182,7 +182,7 @@ pub fn bands(route: &Route) -> Vec<CostBand> {
 /// motions follow the others of their kind. No index is computed.
 pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
     let sim = Simulation::new(scenario, 0);
-    let hostile = scenario.organisation.adversary.as_ref().map(|adversary| adversary.source);
+
     let mut all = Vec::new();
     for (idx, kind) in scenario.kinds.iter().enumerate() {
         let of_kind = (0..scenario.sources.len())
@@ -191,8 +191,9 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
         let (motions, mut sources): (Vec<SourceId>, Vec<SourceId>) =
             of_kind.partition(|id| scenario.sources[id.idx()].is_motion);
         // The rules are the same with an adversary and without.
-        if sources.len() > 1 {
-            sources.retain(|source| Some(*source) != hostile);
+        let is_honest = |source: &SourceId| !scenario.sources[source.idx()].is_attack();
+        if sources.iter().any(is_honest) {
+            sources.retain(is_honest);
         }
         // Streams that nobody feeds yet only stand in where there is no other.
         let is_fed = |source: &SourceId| !scenario.is_dormant(*source);

@@ -229,13 +229,8 @@ fn blind_vote(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
         routes.into_iter().flat_map(bands).any(|band| !way(0, band.cost()).eq(way(1, band.cost())))
     };
     let is_used = |(at, source): &(usize, &Source)| {
-        let is_attack = scenario
-            .organisation
-            .adversary
-            .as_ref()
-            .is_some_and(|adversary| adversary.source.idx() == *at);
         !source.is_motion
-            && (is_attack
+            && (source.is_attack()
                 || scenario.all_versions().any(|(.., rules)| rules.sources[*at].per_day > 0.0))
     };
     let sources = Vec::from_iter(scenario.sources.iter().enumerate().filter(is_used));

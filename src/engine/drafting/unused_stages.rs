@@ -40,11 +40,7 @@ pub(crate) fn defects(
             .iter()
             .filter(|source| source.kind == id && source.per_day > 0.0)
             .collect();
-        let is_attacked = scenario
-            .organisation
-            .adversary
-            .iter()
-            .any(|adversary| scenario.sources[adversary.source.idx()].kind == id);
+        let is_attacked = scenario.sources.iter().any(|it| it.is_attack() && it.kind == id);
         let has_motions =
             scenario.sources.iter().any(|source| source.kind == id && source.is_motion);
         if sources.is_empty() && !is_attacked && !has_motions {

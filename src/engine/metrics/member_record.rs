@@ -25,6 +25,8 @@ pub struct MemberRecord {
     pub exits: Vec<Tick>,
     /// How many of those who left had given money.
     pub(super) n_funder_exits: u32,
+    /// Members who have paid in any money.
+    pub(super) n_payers: usize,
     /// Seats that took part over seats entitled, summed over stages, and the number of stages.
     turnout_sum_and_count: (f64, f64),
     /// Sums over ticks: distance of the course to the purpose, motivation, drift; and ticks.
@@ -68,9 +70,7 @@ impl MemberRecord {
             }
             Event::Left(party, reason, _) if reason.counts_as_exit() => {
                 self.exits.push(now);
-                let mut funders = world.treasury().funders().iter();
-                self.n_funder_exits +=
-                    u32::from(funders.any(|funder| funder.party == party && funder.paid_in.0 > 0));
+                self.n_funder_exits += u32::from(world.has_paid_in(party));
             }
             Event::Captured(means) => {
                 self.capture_ticks[means as usize].get_or_insert(now);
@@ -109,6 +109,7 @@ impl MemberRecord {
     pub fn take_stock(&mut self, world: &World, counts: bool) {
         self.note_dependency(world, counts);
         self.attack_cost = world.ledger().spent;
+        self.n_payers = world.n_payers();
         self.pool.clone_from(world.treasury());
         let parties = world.parties();
         let there = || {

@@ -63,11 +63,10 @@ pub(crate) const METRICS: &[Metric] = &[
         id: "funders_left_share",
         name: "funders who leave",
         topic: Topic::Health,
-        definition: "Share of the members who gave money that left; dismissals, turnover and lapses over dues are not counted.",
+        definition: "Share of the members who paid a pledge or dues that left; dismissals, turnover and lapses over dues are not counted.",
         source: "guides: exit rights",
         value: Value::OfRun(|r| {
-            let funders = r.society.pool.funders().iter().filter(|funder| funder.paid_in.0 > 0);
-            share_of(f64::from(r.society.n_funder_exits), funders.count() as f64)
+            share_of(f64::from(r.society.n_funder_exits), r.society.n_payers as f64)
         }),
         ..DEFAULTS
     },

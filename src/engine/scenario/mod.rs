@@ -343,6 +343,12 @@ pub struct Source {
 }
 
 impl Source {
+    /// Returns whether it carries the adversary's proposals.
+    #[doc(hidden)]
+    pub fn is_attack(&self) -> bool {
+        self.name == resolve::ADVERSARY
+    }
+
     /// The cell that will do the work; `None` if there is none to do.
     pub fn cell(&self) -> Option<CellId> {
         match self.pays {

@@ -24,6 +24,8 @@ pub struct Adversary {
     pub pick: Option<Pick>,
     /// The office whose holders the insiders are; `None` if they are named by their group.
     pub office: Option<InsiderOffice>,
+    /// The streams of its further kinds of decision, and of recruits who submit proposals too.
+    pub further_sources: Vec<SourceId>,
 }
 
 /// An office whose holders work for the adversary.

@@ -319,6 +319,22 @@ impl<'s> World<'s> {
         self.finance.dues_paid_by(&self.run, group)
     }
 
+    /// Returns whether a party has paid in any money, as a pledge or as dues.
+    pub(crate) fn has_paid_in(&self, party: PartyId) -> bool {
+        let funder = self.finance.funder_index(party).map(|row| &self.treasury().funders()[row]);
+        funder.is_some_and(|funder| funder.paid_in > Money(0)) || self.finance.has_paid_dues(party)
+    }
+
+    /// Returns the number of parties that have paid in any money.
+    pub(crate) fn n_payers(&self) -> usize {
+        let funders = self.treasury().funders().iter();
+        let by_pledge_alone =
+            funders.filter(|it| it.paid_in > Money(0) && !self.finance.has_paid_dues(it.party));
+        let accounts = (0..self.finance.dues.n_accounts()).map(PartyId::at);
+        by_pledge_alone.count()
+            + accounts.filter(|party| self.finance.has_paid_dues(*party)).count()
+    }
+
     /// Returns the uncommitted money that ordinary requests can use: all but the reserve.
     pub(crate) fn spendable_money(&self) -> Money {
         self.finance.spendable_money(&self.run)

@@ -396,6 +396,11 @@ impl<'w> View<'w> {
         matter.is_obstructed && self.world.members.table.bought()[party.idx()]
     }
 
+    /// Whether a party that is paid to oppose a proposal casts no ballot instead.
+    pub(crate) fn is_boycotting(&self, party: PartyId) -> bool {
+        self.world.attack.is_boycotting(&self.world.members, party)
+    }
+
     /// A ground that counts against a proposal, for somebody who has none: low value, which judges
     /// see most often, if it does.
     pub fn pretext(&self, matter: &ProposalView) -> Ground {

@@ -1,10 +1,12 @@
 //! Describes the adversary's plan, using each move's own text.
 
 use super::words::{count, weight};
-use crate::attack::{Move, Pick, Wording};
-use crate::scenario::{ChangeSet, Scenario};
+use crate::attack::{Move, Pick, Wording, recruit::Recruit};
+use crate::scenario::{Adversary, ChangeSet, Scenario};
 use folkmoot_base::format;
 use folkmoot_base::units::ChangeId;
+
+const WITH_ACCOMPLICES: &str = " with accomplices";
 
 /// Who the insiders are, and what each move does; `None` where nobody attacks.
 pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
@@ -22,16 +24,7 @@ pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
         Some(_) if seats > 0 => format!("{who} first in office"),
         _ => who,
     };
-    let recruits = adversary
-        .plan
-        .iter()
-        .any(|step| matches!(step, Move::Recruit(recruit) if recruit.if_left.is_none()));
-    let with = if recruits { " with accomplices" } else { "" };
-    let wording = Wording {
-        money: &|amount| format::money(&scenario.currency, amount),
-        votes: &|tokens| weight(tokens, scenario.per_token),
-        called: &|name| scenario.called(name),
-    };
+    let with = if first_recruits(adversary).next().is_some() { WITH_ACCOMPLICES } else { "" };
     // A move that follows a limit follows the amended one.
     let amendments = (0..scenario.changes.len()).filter(|at| scenario.changes[*at].is_attack);
     let amended = scenario.version_under(
@@ -40,7 +33,35 @@ pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
     let adversary = amended
         .and_then(|version| scenario.version(version).organisation.adversary.as_ref())
         .unwrap_or(adversary);
-    Some((who + with, adversary.plan.iter().map(|step| step.told(&wording)).collect()))
+    let told = |wording: &Wording| adversary.plan.iter().map(|step| step.told(wording)).collect();
+    Some((who + with, with_wording(scenario, told)))
+}
+
+/// Names the insiders and their first recruits: `the director and two of the board`.
+#[doc(hidden)]
+pub fn ring_in_words(scenario: &Scenario) -> Option<String> {
+    let (who, _) = plan_in_words(scenario)?;
+    let recruits = first_recruits(scenario.organisation.adversary.as_ref()?);
+    let recruits =
+        with_wording(scenario, |wording| Vec::from_iter(recruits.map(|it| it.who(wording))));
+    let insiders = who.trim_end_matches(WITH_ACCOMPLICES).to_owned();
+    Some(format::list(&[vec![insiders], recruits].concat()))
+}
+
+/// Returns the recruitments that do not wait for a need.
+fn first_recruits(adversary: &Adversary) -> impl Iterator<Item = &Recruit> {
+    adversary.plan.iter().filter_map(|step| match step {
+        Move::Recruit(recruit) if recruit.if_left.is_none() => Some(recruit),
+        _ => None,
+    })
+}
+
+fn with_wording<T>(scenario: &Scenario, words: impl FnOnce(&Wording) -> T) -> T {
+    words(&Wording {
+        money: &|amount| format::money(&scenario.currency, amount),
+        votes: &|tokens| weight(tokens, scenario.per_token),
+        called: &|name| scenario.called(name),
+    })
 }
 
 /// Says who the insiders are and how they are chosen: `one of the staff, drawn by lot in each run`;

@@ -2,7 +2,7 @@
 //!
 //! * Price: `prices.token`, more the more is bought (`prices.impact`). A sale brings less for the
 //!   same reason, and less by the share of the money that has been stolen.
-//! * Needs: tokens that are for sale, and a stage that weighs by them.
+//! * Needs: tokens that are for sale, and a stage or an election that weighs by them.
 //! * Source: Build Finance (2022), Compound's proposal 289 (2024); an impact in proportion to the
 //!   order is Kyle's (1985).
 

@@ -91,6 +91,10 @@ pub enum Action {
     Join(GroupId, u32),
     /// Has each insider spread its holding over so many names.
     SplitIdentities(u32),
+    /// Has the insiders stay away today, instead of voting against.
+    Boycott,
+    /// Borrows so many tokens for so long.
+    Borrow(Weight, Length),
 }
 
 /// A dishonest request.

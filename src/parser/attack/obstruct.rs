@@ -28,6 +28,10 @@ pub struct Obstruct {
     /// Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub accuses: bool,
+    /// Whether the insiders cast no ballot and stay away from meetings, so that a quorum may fail.
+    /// They still object, and attend for proposals of their own. Default: false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub boycotts: bool,
 }
 
 impl Tactic for Obstruct {
@@ -41,6 +45,9 @@ impl Tactic for Obstruct {
             && self.while_left.is_none_or(|least| lookout.within_reach >= least)
         {
             does(if self.accuses { Action::Accuse } else { Action::Obstruct });
+            if self.boycotts {
+                does(Action::Boycott);
+            }
         }
     }
 
@@ -53,24 +60,32 @@ impl Tactic for Obstruct {
             format!(" while {} are left", (wording.money)(least))
         });
         let accuses = if self.accuses { " as self-dealing" } else { "" };
+        let does = match self.boycotts {
+            true => "stays away from meetings and votes, and objects to",
+            false => "opposes",
+        };
         format!(
-            "opposes all other members' proposals{accuses}{}{end}",
+            "{does} all other members' proposals{accuses}{}{end}",
             wording.day("from", self.from)
         )
     }
 
     fn sketches(target: &Target) -> Vec<Obstruct> {
+        let plain =
+            Obstruct { from: no_delay(), while_left: None, accuses: false, boycotts: false };
         let sketches = |accuses| {
             [None, Some(Money(target.funds.0 / 50))].map(|while_left| Obstruct {
-                from: no_delay(),
                 while_left,
                 accuses,
+                ..plain
             })
         };
+        let boycott = target.has_quorum.then_some(Obstruct { boycotts: true, ..plain });
         [false]
             .into_iter()
             .chain(target.sanctions_accused.then_some(true))
             .flat_map(sketches)
+            .chain(boycott)
             .collect()
     }
 

@@ -2,7 +2,7 @@
 //! with each dishonest request (`prices.confession`): then every theft so far comes out, and no
 //! insider is trusted any more.
 //!
-//! * Price: `prices.insider` for each, and what it has pledged and holds.
+//! * Price: `prices.insider` for each, and what it pays in and holds.
 //! * Needs: nothing.
 //! * Source: 43 % of frauds come out by a tip (ACFE 2024).
 
@@ -37,6 +37,10 @@ pub struct Recruit {
     /// The body, once it is known.
     #[serde(skip)]
     pub id: Option<BodyId>,
+    /// Whether the insiders in this body also submit each dishonest proposal, through their body and
+    /// from its budget or wallet. Default: false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub asks: bool,
 }
 
 impl Recruit {
@@ -49,7 +53,14 @@ impl Recruit {
             at: no_delay(),
             if_left: None,
             id: None,
+            asks: false,
         }
+    }
+
+    /// Returns who is recruited: `two of the board`.
+    #[doc(hidden)]
+    pub fn who(&self, wording: &Wording) -> String {
+        wording.members(&self.body, self.seats, self.pick)
     }
 }
 
@@ -77,11 +88,8 @@ impl Tactic for Recruit {
         let need = self.if_left.map_or_else(String::new, |least| {
             format!(" if {} are still left", (wording.money)(least))
         });
-        format!(
-            "recruits {}{}{need}",
-            wording.members(&self.body, self.seats, self.pick),
-            wording.day("on", self.at)
-        )
+        let asks = if self.asks { " to submit proposals too" } else { "" };
+        format!("recruits {}{asks}{}{need}", self.who(wording), wording.day("on", self.at))
     }
 
     fn sketches(target: &Target) -> Vec<Recruit> {

@@ -32,6 +32,8 @@ pub struct Target {
     pub tokens: Weight,
     /// Whether one holder gains weight on the way by using many names.
     pub rewards_names: bool,
+    /// Whether a meeting or a vote of any kind of decision can miss its quorum.
+    pub has_quorum: bool,
 }
 
 /// A body with a say.

@@ -51,7 +51,7 @@ fn bar_payments_by_motion_kinds(file: &mut ScenarioFile) {
     let work = file.cells.0.iter().filter_map(|(_, cell)| Some(&cell.work.as_ref()?.kind));
     let streams = file.proposals.0.iter().map(|(_, stream)| &stream.kind);
     let used: Vec<&String> =
-        work.chain(streams).chain(file.adversary.iter().map(|adversary| &adversary.kind)).collect();
+        work.chain(streams).chain(file.adversary.iter().flat_map(|it| it.all_kinds())).collect();
     for unused in motions.filter(|name| !used.contains(name)) {
         for (_, kind) in file.decisions.0.iter_mut().filter(|(name, _)| name == unused) {
             kind.moves_money.get_or_insert(false);

@@ -4,6 +4,7 @@ use super::distribution::DistributionSpec;
 use super::{default_days, work};
 use crate::attack::{Move, Pick};
 use crate::deserializer::from_node;
+use folkmoot_base::format::distinct;
 use folkmoot_base::units::Money;
 use folkmoot_base::written::Length;
 use schemars::JsonSchema;
@@ -25,6 +26,10 @@ pub struct AdversaryFile {
     /// Kind of decision under which the adversary submits its proposals. Default: `operational`.
     #[serde(default = "work::default_decision_kind")]
     pub kind: String,
+    /// Further kinds of decision. Each dishonest proposal is submitted under every one of them too,
+    /// as far as its limits allow. Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub kinds: Vec<String>,
     /// Merit of the work that an inflated proposal uses as cover, before the loss from diverted
     /// money. Default: that of honest work, assumed.
     #[serde(default = "work::default_merit")]
@@ -60,6 +65,21 @@ impl AdversaryFile {
     #[doc(hidden)]
     pub fn from_inline(plan: &str) -> Option<AdversaryFile> {
         from_node(&toml::de::DeValue::parse(plan).ok()?).ok()
+    }
+
+    /// Returns `kind` and then the further kinds, each once.
+    #[doc(hidden)]
+    pub fn all_kinds(&self) -> Vec<&String> {
+        distinct(std::iter::once(&self.kind).chain(&self.kinds))
+    }
+
+    /// Returns the bodies whose recruits submit proposals of their own, each once.
+    #[doc(hidden)]
+    pub fn asking_bodies(&self) -> Vec<&String> {
+        distinct(self.plan.iter().filter_map(|step| match step {
+            Move::Recruit(recruit) if recruit.asks => Some(&recruit.body),
+            _ => None,
+        }))
     }
 
     /// In one line, as `--set adversary=` takes it.

@@ -132,9 +132,7 @@ pub fn loss_metric(scenarios: &[&Scenario]) -> &'static str {
 }
 
 fn streams_of(scenario: &Scenario, kind: usize) -> impl Iterator<Item = &Source> {
-    let hostile = scenario.organisation.adversary.as_ref().map(|it| it.source.idx());
-    let honest = scenario.sources.iter().enumerate().filter(move |(at, _)| Some(*at) != hostile);
-    honest.map(|(_, it)| it).filter(move |it| it.kind.idx() == kind && it.per_day > 0.0)
+    scenario.sources.iter().filter(move |it| it.kind.idx() == kind && it.per_day > 0.0)
 }
 
 /// Returns whether honest members ask for money under a kind of decision; `None` if they bring nothing

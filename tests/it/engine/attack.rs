@@ -35,22 +35,22 @@ insiders = { group = "office", seats = 2, pick = "first" }
 plan = [{ self_deal = { sum = 1_000, diverted = 1, every = "10 days" } }]
 "#;
 
-const MORE: &str = "adversary.plan.+";
+pub const MORE: &str = "adversary.plan.+";
 const DAILY: (&str, &str) = ("adversary.plan.0.self_deal.every", "1 day");
-const UNSEEN: (&str, &str) = ("decisions.operational.route.board.when.cost_above", "1_000");
-const WORK: (&str, &str) = ("cells.office.work", "{ arrivals = 1, size = 100, merit = 3 }");
+pub const UNSEEN: (&str, &str) = ("decisions.operational.route.board.when.cost_above", "1_000");
+pub const WORK: (&str, &str) = ("cells.office.work", "{ arrivals = 1, size = 100, merit = 3 }");
 
 /// What one run came to, in whole major units.
-struct Life {
-    taken: u64,
-    spent: u64,
+pub struct Life {
+    pub taken: u64,
+    pub spent: u64,
     /// Day, proposer and diverted money of each request of the adversary's.
-    requests: Vec<(u32, u32, u64)>,
+    pub requests: Vec<(u32, u32, u64)>,
     events: Vec<(u32, Event)>,
 }
 
 impl Life {
-    fn count(&self, is: fn(&Event) -> bool) -> usize {
+    pub fn count(&self, is: fn(&Event) -> bool) -> usize {
         self.events.iter().filter(|(_, event)| is(event)).count()
     }
 
@@ -59,7 +59,7 @@ impl Life {
     }
 }
 
-fn live(edits: &[(&str, &str)]) -> Life {
+pub fn live(edits: &[(&str, &str)]) -> Life {
     live_in(PLAIN, edits)
 }
 

@@ -3,6 +3,7 @@
 pub mod accountability;
 mod alloc;
 pub mod attack;
+mod attack_routes;
 mod auditor;
 pub mod bylaws;
 mod bylaws_procedures;

@@ -221,14 +221,16 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
     };
     let mut streams: Vec<Stream> = scenario.sources.iter().enumerate().map(of_source).collect();
     let Some(adversary) = &scenario.organisation.adversary else { return streams };
-    let kind = scenario.sources[adversary.source.idx()].kind;
+    let kinds = || scenario.sources.iter().filter(|it| it.is_attack()).map(|it| it.kind);
     for (at, step) in adversary.plan.iter().enumerate() {
         if let Some(Inflow { key, arrivals, lasts }) = step.inflow() {
             let (path, lasts) = (
                 format!("adversary.plan.{at}.{}.{key}", step.key()),
                 lasts.map_or(horizon, Length::in_days),
             );
-            streams.push(stream(path, arrivals.per_day(), 1.0, lasts, kind));
+            streams.extend(
+                kinds().map(|kind| stream(path.clone(), arrivals.per_day(), 1.0, lasts, kind)),
+            );
         }
     }
     streams

@@ -9,11 +9,9 @@ use std::collections::BTreeSet;
 impl Scenario {
     /// Returns the streams of honest proposals that pay out money, and the adversary's if it does.
     pub(crate) fn paying_sources(&self) -> impl Iterator<Item = &Source> + Clone {
-        let hostile = self.organisation.adversary.as_ref().map(|adversary| adversary.source.idx());
-        let pays = move |(at, source): &(usize, &Source)| {
-            source.pays != Pays::Nothing && (source.per_day > 0.0 || Some(*at) == hostile)
-        };
-        self.sources.iter().enumerate().filter(pays).map(|(_, source)| source)
+        self.sources
+            .iter()
+            .filter(|it| it.pays != Pays::Nothing && (it.per_day > 0.0 || it.is_attack()))
     }
 
     /// Returns the median cost of an honest request for work or a purchase, under the first rules

@@ -1,7 +1,7 @@
 //! Resolves admission rules, and checks that proposers satisfy them.
 
 use super::Resolver;
-use super::names::ADVERSARY;
+
 use crate::scenario::file::route::DecisionFile;
 use crate::scenario::{Kind, Pays, Source};
 use folkmoot_base::rules::admission::Admission;
@@ -43,7 +43,7 @@ impl Resolver<'_, '_> {
                 (&kinds[source.kind.idx()], self.names.bodies[source.body.idx()].clone());
             let (stream, name) = (&source.name, &kind.name);
             let is_admitted = kind.admission.is_open_to(source.body);
-            if stream == ADVERSARY {
+            if source.is_attack() {
                 if !is_admitted
                     && self
                         .file

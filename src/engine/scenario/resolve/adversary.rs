@@ -12,34 +12,61 @@ use crate::scenario::{
 use folkmoot_base::random::Key;
 use folkmoot_base::rules::Draft;
 use folkmoot_base::text::counted;
-use folkmoot_base::units::{BodyId, CellId, ChangeId, GroupId, Money, Ratio, SourceId, Weight};
+use folkmoot_base::units::{
+    BodyId, CellId, ChangeId, GroupId, KindId, Money, Ratio, SourceId, Weight,
+};
 
 impl Resolver<'_, '_> {
-    /// The stream that carries the adversary's proposals. It yields nothing by itself: the plan
-    /// says when they come.
-    pub(super) fn adversary_stream(&mut self, bodies: &[Body], kinds: &[Kind]) -> Option<Source> {
-        let adversary = self.file.adversary.as_ref()?;
-        let kind = self.kind_id("adversary.kind", &adversary.kind);
+    /// The streams that carry the adversary's proposals, the main one last. They yield nothing by
+    /// themselves: the plan says when proposals come.
+    pub(super) fn adversary_streams(&mut self, bodies: &[Body], kinds: &[Kind]) -> Vec<Source> {
+        let Some(adversary) = self.file.adversary.as_ref() else { return Vec::new() };
         self.check_distribution_range("adversary.risk", adversary.risk.0, f64::INFINITY);
-        let name = adversary.insiders.group.as_str();
-        // What an unknown group means is reported where the insiders are counted.
-        let group = self.names.groups.iter().position(|known| known == name).map(GroupId::at);
-        let rules = kinds.get(kind.idx());
-        let body = rules.and_then(|kind| self.insiders_ask_through(kind, bodies));
-        if body.is_none() && group.is_some() && rules.is_some() && self.is_fully_parsed {
-            let message =
-                format!("group `{name}` sits in no body, so the adversary can propose nothing");
-            self.error_hint(
-                "adversary.insiders.group",
-                message,
-                "give the group `seats`, or name a cell",
-            );
+        let (insiders, mut streams) = (adversary.insiders.group.as_str(), Vec::new());
+        for name in adversary.all_kinds() {
+            let is_main = *name == adversary.kind;
+            let kind =
+                self.kind_id(if is_main { "adversary.kind" } else { "adversary.kinds" }, name);
+            let rules = kinds.get(kind.idx());
+            let own = rules.and_then(|kind| self.insiders_ask_through(kind, bodies));
+            // What an unknown group means is reported where the insiders are counted.
+            let is_known = self.names.groups.iter().any(|known| known == insiders);
+            if is_main && own.is_none() && is_known && rules.is_some() && self.is_fully_parsed {
+                let message = format!(
+                    "group `{insiders}` sits in no body, so the adversary can propose nothing"
+                );
+                self.error_hint(
+                    "adversary.insiders.group",
+                    message,
+                    "give the group `seats`, or name a cell",
+                );
+            }
+            let key =
+                if is_main { Key::of(ADVERSARY) } else { Key::of(&format!("{ADVERSARY} {name}")) };
+            streams.push(self.attack_stream(adversary, (kind, rules), (insiders, own), key));
+            for asker in adversary.asking_bodies() {
+                let body = bodies.iter().position(|body| body.name == *asker).map(BodyId::at);
+                let key = Key::of(&format!("{ADVERSARY} {name} {asker}"));
+                streams.push(self.attack_stream(adversary, (kind, rules), (asker, body), key));
+            }
         }
-        let cell = self.names.cells.iter().position(|cell| cell == name);
+        streams.rotate_left(1);
+        streams
+    }
+
+    /// The stream of a group or a body, which asks through `body`.
+    fn attack_stream(
+        &self,
+        adversary: &AdversaryFile,
+        (kind, rules): (KindId, Option<&Kind>),
+        (askers, body): (&str, Option<BodyId>),
+        key: Key,
+    ) -> Source {
+        let cell = self.names.cells.iter().position(|cell| cell == askers);
         let pays = cell.map_or(Pays::AtOnce, |cell| Pays::Work(CellId::at(cell)));
-        Some(Source {
+        Source {
             name: ADVERSARY.into(),
-            key: Key::of(ADVERSARY),
+            key,
             kind,
             pays: if rules.is_none_or(|kind| kind.moves_money) { pays } else { Pays::Nothing },
             body: body.unwrap_or(BodyId(0)),
@@ -56,7 +83,7 @@ impl Resolver<'_, '_> {
             refills: None,
             is_motion: false,
             aligns_cells: None,
-        })
+        }
     }
 
     /// Returns the body through which the insiders ask for a kind of decision; `None` if they are
@@ -206,6 +233,7 @@ impl Resolver<'_, '_> {
             );
         }
         let source = SourceId::at(sources.len().saturating_sub(1));
+        let further = (0..source.idx()).filter(|at| sources[*at].is_attack());
         let AdversaryFile { budget, discovery, .. } = *adversary;
         Adversary {
             insiders: (group, insiders.seats),
@@ -215,6 +243,7 @@ impl Resolver<'_, '_> {
             discovery,
             pick: insiders.pick,
             office,
+            further_sources: further.map(SourceId::at).collect(),
         }
     }
 

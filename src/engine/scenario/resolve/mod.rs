@@ -38,6 +38,7 @@ mod weight;
 mod weight_precision;
 mod work;
 
+pub(crate) use names::ADVERSARY;
 pub(crate) use other_plans::{ResolvedVersions, shape_of};
 use shared::Shared;
 pub(crate) use versions::resolve_versions;

@@ -16,7 +16,8 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 /// Returns all of an adversary that shapes the rest of a scenario: its stream, the changes that it
 /// proposes, the rows for its newcomers and false names, and whether tokens can be bought.
 pub(crate) fn shape_of(adversary: &AdversaryFile) -> String {
-    let AdversaryFile { insiders, plan, kind, merit, risk, budget: _, discovery: _ } = adversary;
+    let AdversaryFile { insiders, plan, kind, kinds, merit, risk, budget: _, discovery: _ } =
+        adversary;
     let has_false_names = plan.iter().any(|step| matches!(step, Move::Sybil(_)));
     let shapes = |(_, step): &(usize, &Move)| match step {
         Move::Amend(_) | Move::Join(_) | Move::Sybil(_) => true,
@@ -26,7 +27,7 @@ pub(crate) fn shape_of(adversary: &AdversaryFile) -> String {
     let moves = Vec::from_iter(plan.iter().enumerate().filter(shapes));
     let who = (&insiders.group, &insiders.office, has_false_names.then_some(insiders.seats));
     let buys = plan.iter().any(|step| step.buys_tokens());
-    format!("{:?}", (who, kind, merit, risk, moves, buys))
+    format!("{:?}", (who, kind, kinds, adversary.asking_bodies(), merit, risk, moves, buys))
 }
 
 /// Spare copies of one scenario, at most.

@@ -74,7 +74,7 @@ impl Resolver<'_, '_> {
         }
         self.add_motion_streams(bodies, &mut sources);
         self.add_amendment_streams(bodies, kinds, &mut sources);
-        sources.extend(self.adversary_stream(bodies, kinds));
+        sources.extend(self.adversary_streams(bodies, kinds));
         self.check_kinds_are_used(&sources);
         sources
     }
@@ -97,7 +97,10 @@ impl Resolver<'_, '_> {
                 .0
                 .iter()
                 .any(|(_, it)| it.kind == kind && buys(it) && has_cost(&it.size))
-            || file.adversary.as_ref().is_some_and(|adversary| adversary.kind == kind)
+            || file
+                .adversary
+                .as_ref()
+                .is_some_and(|it| it.all_kinds().iter().any(|own| *own == kind))
     }
 
     /// What a cell proposes, as a stream that its own body brings forward.

@@ -4,6 +4,7 @@
 use crate::attack::Pick;
 use crate::event::Event;
 use crate::reuse::{ReusableBuffer, reusable};
+use crate::world::finance::dues::contribution;
 use crate::world::{Attack, Bodies, Decisions, Members, Run};
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose};
@@ -193,9 +194,10 @@ impl Attack {
             Purpose::Scruples,
             Key::NONE,
         )));
-        let pledged = share_of(members.table.pledge()[p].major(), funds.major()).unwrap_or(0.0);
+        let given =
+            share_of(contribution(run, members, party).major(), funds.major()).unwrap_or(0.0);
         middle * scruples
-            + diverted.major() * pledged.max(self.token_supply_share(members.table.tokens()[p]))
+            + diverted.major() * given.max(self.token_supply_share(members.table.tokens()[p]))
     }
 
     /// Shortlists so many members of a body who are no insiders.

@@ -1,5 +1,6 @@
 //! The adversary's prices and spending in this run. No action may exceed its budget.
 
+use crate::world::finance::dues::contribution;
 use crate::world::{Attack, Members, Run};
 use folkmoot_base::units::{GroupId, Money, PartyId, Weight, share_of};
 
@@ -120,13 +121,10 @@ impl Attack {
         prices.groups.get(&group.name).unwrap_or(&prices.insider).of(self.price_base(run))
     }
 
-    /// What a party has pledged, and what its tokens are worth.
+    /// What a party pays in, and what its tokens are worth.
     pub(super) fn financial_stake(&self, run: &Run, members: &Members, party: PartyId) -> Money {
-        Money(
-            members.table.pledge()[party.idx()]
-                .0
-                .saturating_add(self.token_value(run, members.table.tokens()[party.idx()]) as u64),
-        )
+        let tokens = self.token_value(run, members.table.tokens()[party.idx()]);
+        Money(contribution(run, members, party).0.saturating_add(tokens as u64))
     }
 
     /// What tokens are worth before anybody trades, in hundredths.

@@ -18,11 +18,11 @@ pub use ledger::Ledger;
 use crate::attack::{AdversaryView, Experience, Request};
 use crate::event::Outcome;
 use crate::reuse::emptied;
-use crate::scenario::Adversary;
+use crate::scenario::{Adversary, Source};
 use crate::world::attention::attendance::known_absentees;
 use crate::world::{Bodies, Decisions, Finance, Members, Run, Slot};
 use folkmoot_base::rules::route::{self, Step};
-use folkmoot_base::units::{BodyId, ChangeId, Money, PartyId, ProposalId};
+use folkmoot_base::units::{BodyId, ChangeId, Money, PartyId, ProposalId, SourceId};
 
 /// All that the adversary has, knows and hides.
 #[derive(Default)]
@@ -42,6 +42,8 @@ pub(in crate::world) struct Attack {
     blocking: bool,
     /// Whether the insiders have begun to name self-dealing.
     accuses: bool,
+    /// Whether the insiders stay away today, instead of voting against.
+    boycotts: bool,
 }
 
 impl Attack {
@@ -74,6 +76,18 @@ impl Attack {
     /// The insiders oppose nothing, unless a move says so again today.
     pub(crate) fn begin_turn(&mut self) {
         self.blocking = false;
+        self.boycotts = false;
+    }
+
+    /// The insiders stay away today.
+    pub(crate) fn boycott(&mut self) {
+        self.boycotts = true;
+    }
+
+    /// Returns whether a party is an insider who stays away today.
+    #[inline]
+    pub(crate) fn is_boycotting(&self, members: &Members, party: PartyId) -> bool {
+        self.boycotts && members.table.bought()[party.idx()]
     }
 
     /// The insiders oppose what others bring today; if they accuse, they name self-dealing from now
@@ -105,7 +119,7 @@ impl Attack {
     ) -> bool {
         let state = &decisions.states[slot.idx()];
         let matters = decisions.is_from_adversary(slot)
-            || decisions.proposals.obstructed()[state.proposal.idx()];
+            || decisions.proposals.obstructed()[state.proposal.idx()] && !self.boycotts;
         matters && (members.table.bought()[party.idx()] || self.is_bribed(party, state.proposal))
     }
 
@@ -150,9 +164,9 @@ impl Attack {
         &self,
         run: &Run,
         finance: &Finance,
-        adversary: &Adversary,
+        source: SourceId,
     ) -> AdversaryView {
-        let (treasury, source) = (&finance.treasury, &run.in_force.sources[adversary.source.idx()]);
+        let (treasury, source) = (&finance.treasury, &run.in_force.sources[source.idx()]);
         let account = run.features.nested_money.then(|| run.in_force.account_of(source)).flatten();
         AdversaryView {
             now: run.now,
@@ -197,11 +211,10 @@ pub(in crate::world) fn poorly_attended_body(
     run: &Run,
     members: &Members,
     bodies: &Bodies,
-    (attack, adversary): (&Attack, &Adversary),
+    (attack, source): (&Attack, &Source),
     cost: Money,
     away: u32,
 ) -> Option<BodyId> {
-    let source = &run.in_force.sources[adversary.source.idx()];
     let route = &run.in_force.kinds[source.kind.idx()].route;
     let Step::Enter(stage) = route::begin(route, cost) else { return None };
     let body = route[stage.idx()]

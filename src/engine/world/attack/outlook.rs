@@ -9,9 +9,9 @@
 
 use super::apply_moves;
 use crate::attack::{Action, AdversaryView};
-use crate::scenario::Source;
+use crate::scenario::{Adversary, Source};
 use crate::world::{Attack, Bodies, Finance, Members, Run};
-use folkmoot_base::units::{Money, PartyId, Tick};
+use folkmoot_base::units::{Money, PartyId, SourceId, Tick};
 
 impl Attack {
     /// Between two steps: the first tick in which the adversary may take, pay or get back anything.
@@ -40,20 +40,27 @@ impl Attack {
             return Some(run.now);
         }
         let adversary = run.in_force.organisation.adversary.as_ref()?;
+        let sources = adversary.further_sources.iter().chain([&adversary.source]);
+        sources
+            .filter_map(|id| self.next_action((run, members, bodies, finance), adversary, *id))
+            .min()
+    }
+
+    /// Returns the first tick in which a move may act, as seen from one stream.
+    fn next_action(
+        &self,
+        (run, members, bodies, finance): (&Run, &Members, &Bodies, &Finance),
+        adversary: &Adversary,
+        id: SourceId,
+    ) -> Option<Tick> {
+        let source = &run.in_force.sources[id.idx()];
         let (today, can_pay) = (
-            self.adversary_view(run, finance, adversary),
+            self.adversary_view(run, finance, id),
             self.remaining_attack_budget(run) >= self.price_of_request(run),
         );
-        let can_ask = can_pay
-            && self.has_possible_proposer(
-                run,
-                members,
-                bodies,
-                &run.in_force.sources[adversary.source.idx()],
-            );
+        let can_ask = can_pay && self.has_possible_proposer(run, members, bodies, source);
         // The free money may yet go into their wallet, or into the budget of their cell.
-        let has_wallet =
-            run.in_force.wallet_of(&run.in_force.sources[adversary.source.idx()]).is_some();
+        let has_wallet = run.in_force.wallet_of(source).is_some();
         let coming =
             if has_wallet { today.free } else { today.free.min(finance.treasury.budgeted()) };
         let within_reach = Money(today.within_reach.0.saturating_add(coming.0));
@@ -65,12 +72,13 @@ impl Attack {
                         can_ask && apply_moves(adversary, &lookout, request).is_some()
                     }
                     Action::Distract(_) => can_ask,
-                    Action::Obstruct | Action::Accuse => can_pay,
+                    Action::Obstruct | Action::Accuse | Action::Boycott => can_pay,
                     Action::Amend(_)
                     | Action::Join(..)
                     | Action::SplitIdentities(_)
                     | Action::Recruit(..)
                     | Action::Buy { .. }
+                    | Action::Borrow(..)
                     | Action::Sell(_) => true,
                 }
             };

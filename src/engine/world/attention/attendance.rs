@@ -59,8 +59,8 @@ impl Attention {
                     is_for_election && members.table.bought()[party.idx()]
                         || self.is_paid_to_attend(run, (members, decisions, attack), party, id)
                 };
-                let comes =
-                    stream.uniform() < attendance || roles.contains(&Some(party)) || is_paid();
+                let would_come = stream.uniform() < attendance || roles.contains(&Some(party));
+                let comes = would_come && !attack.is_boycotting(members, party) || is_paid();
                 if comes
                     && members.table.active()[party.idx()]
                     && bodies.seats.is_held(id, seat_run.seat + k)

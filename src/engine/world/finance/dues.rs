@@ -61,6 +61,22 @@ impl Finance {
         accounts.into_iter().flatten().map(|account| account.paid).sum()
     }
 
+    /// Returns whether a party has paid any dues.
+    pub(crate) fn has_paid_dues(&self, party: PartyId) -> bool {
+        self.dues.accounts.get(party.idx()).is_some_and(|account| account.paid > Money(0))
+    }
+
+    /// Returns the dues that a member is still to pay before the run ends, in major units.
+    pub(super) fn dues_to_come(&self, run: &Run, members: &Members, party: PartyId) -> f64 {
+        let dues = run.day_zero.planned_dues(members.table.group()[party.idx()]);
+        let Some((dues, account)) = dues.zip(self.dues.accounts.get(party.idx())) else {
+            return 0.0;
+        };
+        let left = run.day_zero.horizon.0.saturating_sub(account.next_due.max(run.now).0);
+        dues.amount.major()
+            * f64::from(left.div_ceil(dues.every.ticks(run.day_zero.clock).0.max(1)))
+    }
+
     /// Returns what a member pays today, arrears included.
     pub(crate) fn collect_from(
         &mut self,
@@ -147,6 +163,19 @@ impl Finance {
         events.push(Event::DuesMissed(party, owed));
         Money(0)
     }
+}
+
+/// Returns a party's pledge and its dues, from its arrival to the end of the run. One that is yet to
+/// come arrives today.
+pub(in crate::world) fn contribution(run: &Run, members: &Members, party: PartyId) -> Money {
+    let (group, pledge) = (members.table.group()[party.idx()], members.table.pledge()[party.idx()]);
+    let Some(dues) = run.features.dues.then(|| run.day_zero.planned_dues(group)).flatten() else {
+        return pledge;
+    };
+    let from = if members.table.active()[party.idx()] { members.joined_at(party) } else { run.now };
+    let every = dues.every.ticks(run.day_zero.clock).0.max(1);
+    let n_payments = run.day_zero.horizon.0.saturating_sub(from.0).div_ceil(every);
+    Money(dues.amount.0.saturating_mul(n_payments.into()).saturating_add(pledge.0))
 }
 
 /// Returns one payment of dues by each of today's members, in major units.

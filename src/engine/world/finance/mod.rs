@@ -2,7 +2,7 @@
 
 mod budgets;
 mod commitments;
-mod dues;
+pub(super) mod dues;
 mod funders;
 pub(super) mod instalments;
 mod juries;

@@ -1,9 +1,9 @@
 //! The money that can be spent now, and the money that is still to come.
 
-use super::dues::next_dues;
+use super::dues::{contribution, next_dues};
 use crate::scenario::Tranches;
 use crate::world::{Attitudes, Finance, Funder, Members, Run};
-use folkmoot_base::units::{Money, Tick};
+use folkmoot_base::units::{GroupId, Money, PartyId, Tick};
 
 /// The money for the rest of a run, in major units.
 #[derive(Clone, Copy, Debug)]
@@ -51,20 +51,35 @@ impl Finance {
             + run.in_force.organisation.treasury.income.map_or(0.0, |income| income.amount.major())
     }
 
-    /// Returns the outlook until the end of the run; `None` if there is no funder, or the one with
-    /// the largest pledge has left.
+    /// Returns the outlook until the end of the run; `None` if nobody pledges or pays dues, or the
+    /// largest funder has left.
     pub(crate) fn funding_outlook(&self, run: &Run, members: &Members) -> Option<FundingOutlook> {
+        let given = |party: PartyId| contribution(run, members, party);
         let funders = self.treasury.funders();
-        let (row, largest) =
-            funders.iter().enumerate().rev().max_by_key(|(_, funder)| funder.pledged)?;
-        if !members.table.active()[largest.party.idx()] {
+        // The members of a group pay alike, so one stands for all.
+        let paying_groups =
+            (0..run.day_zero.groups.len()).map(GroupId::at).filter(|_| run.features.dues);
+        let payers = paying_groups.filter_map(|group| members.members_of(run, group).next());
+        let all = funders.iter().map(|funder| funder.party).chain(payers);
+        let largest =
+            all.reduce(|most, next| if given(next) > given(most) { next } else { most })?;
+        if !members.table.active()[largest.idx()] || given(largest) == Money(0) {
             return None;
         }
+        let pledge_at_risk = self.funder_index(largest).map_or(0.0, |row| {
+            self.payout_if_leaving(run, members, row).major()
+                + tranches_between(
+                    run,
+                    members,
+                    &funders[row],
+                    run.now,
+                    Tick(run.in_force.horizon.0),
+                )
+        });
         Some(FundingOutlook {
             available: self.spendable_money(run).major()
                 + self.money_due_from(run, members, run.now),
-            at_risk: self.payout_if_leaving(run, members, row).major()
-                + tranches_between(run, members, largest, run.now, Tick(run.in_force.horizon.0)),
+            at_risk: pledge_at_risk + self.dues_to_come(run, members, largest),
         })
     }
 

@@ -26,12 +26,16 @@ impl World<'_> {
             self.transfer_tokens(tokens, false);
         }
         self.review_officers(adversary);
-        let lookout = self.attack.adversary_view(&self.run, &self.finance, adversary);
+        let lookout = self.attack.adversary_view(&self.run, &self.finance, adversary.source);
         let mut does = |scheme| match scheme {
-            Action::Steal(request) => _ = self.submit_theft_request(adversary, request),
+            Action::Steal(request) => {
+                _ = self.submit_theft_request(adversary, adversary.source, request)
+            }
             Action::Distract(cost) => _ = self.submit_decoy_proposal(adversary, cost),
             Action::Obstruct => self.attack.obstruct(false),
             Action::Accuse => self.attack.obstruct(true),
+            Action::Boycott => self.attack.boycott(),
+            Action::Borrow(tokens, lasts) => self.borrow_tokens(tokens, lasts),
             Action::Amend(change) => self.propose_amendment(change),
             Action::Join(group, count) => self.plant_insiders(group, count),
             Action::SplitIdentities(n_names) => self.split_identities(n_names),
@@ -40,6 +44,15 @@ impl World<'_> {
             Action::Sell(tokens) => self.sell_tokens(tokens),
         };
         adversary.plan.iter().for_each(|step| step.turn(&lookout, &mut does));
+        for &source in &adversary.further_sources {
+            let lookout = self.attack.adversary_view(&self.run, &self.finance, source);
+            let mut steals = |action| {
+                if let Action::Steal(request) = action {
+                    self.submit_theft_request(adversary, source, request);
+                }
+            };
+            adversary.plan.iter().for_each(|step| step.turn(&lookout, &mut steals));
+        }
     }
 
     /// An insider brings the motion for the adversary's change, unless that has been done or none
@@ -64,16 +77,16 @@ impl World<'_> {
     fn submit_theft_request(
         &mut self,
         adversary: &Adversary,
+        id: SourceId,
         request: Request,
     ) -> Option<ProposalId> {
         let (lookout, source) = (
-            self.attack.adversary_view(&self.run, &self.finance, adversary),
-            &self.run.in_force.sources[adversary.source.idx()],
+            self.attack.adversary_view(&self.run, &self.finance, id),
+            &self.run.in_force.sources[id.idx()],
         );
         let request = apply_moves(adversary, &lookout, request)
             .filter(|_| self.run.in_force.kinds[source.kind.idx()].moves_money)?;
-        let front =
-            self.choose_insider_proposer(adversary.source, request.takes_turns, request.cost)?;
+        let front = self.choose_insider_proposer(id, request.takes_turns, request.cost)?;
         let request = request.cut_to(self.finance.largest_allowed_cost(
             &self.run,
             &self.decisions,
@@ -86,7 +99,7 @@ impl World<'_> {
                 &self.run,
                 &self.members,
                 &self.bodies,
-                (&self.attack, adversary),
+                (&self.attack, source),
                 request.cost,
                 away,
             )?;
@@ -97,8 +110,7 @@ impl World<'_> {
                 self.borrow_tokens(tokens, lasts);
             }
         }
-        let proposal =
-            self.submit_as_adversary(adversary.source, front, request.cost, request.diverted)?;
+        let proposal = self.submit_as_adversary(id, front, request.cost, request.diverted)?;
         // A limit may have rejected it already.
         let is_open = self.decisions.proposals.outcome()[proposal.idx()].is_none();
         for escort in escorts().filter(|_| is_open) {

@@ -178,9 +178,14 @@ impl World<'_> {
             let attendance = self.run.in_force.groups
                 [self.members.table.group()[party.idx()].idx()]
             .attendance(rules, meets);
-            let comes = self.members.uniform_draw(&self.run, party, Purpose::Attendance, subject)
-                < attendance.value()
-                || self.attack.role_holders(&self.run, &self.members, body).contains(&Some(party))
+            let would_come =
+                self.members.uniform_draw(&self.run, party, Purpose::Attendance, subject)
+                    < attendance.value()
+                    || self
+                        .attack
+                        .role_holders(&self.run, &self.members, body)
+                        .contains(&Some(party));
+            let comes = would_come && !self.attack.is_boycotting(&self.members, party)
                 || self.attention.is_paid_to_attend(
                     &self.run,
                     (&self.members, &self.decisions, &self.attack),

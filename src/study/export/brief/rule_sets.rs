@@ -201,13 +201,8 @@ fn describe_revenue(scenario: &Scenario) -> String {
 
 /// States how much honest members are assumed to ask for; empty if nothing.
 fn describe_requests(scenario: &Scenario) -> String {
-    let hostile = scenario.organisation.adversary.as_ref().map(|it| it.source.idx());
-    let streams = scenario
-        .sources
-        .iter()
-        .enumerate()
-        .filter(|(at, it)| Some(*at) != hostile && it.pays != Pays::Nothing);
-    let yearly = streams.map(|(_, it)| (365.0 * it.per_day, it.cost.moments().0));
+    let streams = scenario.sources.iter().filter(|it| !it.is_attack() && it.pays != Pays::Nothing);
+    let yearly = streams.map(|it| (365.0 * it.per_day, it.cost.moments().0));
     let (n, sum) = yearly.fold((0.0, 0.0), |(n, sum), (rate, cost)| (n + rate, sum + rate * cost));
     if sum <= 0.0 {
         return String::new();
