@@ -254,7 +254,7 @@ task('jobs: a stress test shows each answer when it is known, and keeps them whe
   await shows('Try it')
   await bench.click('Cancel the job')
   await page.waitForSelector('.job[data-state=cancelled]')
-  assert.match(await page.locator('dialog').innerText(), /Attacks[^]*can take \d+\s% of the money[^]*Changes that help, so far/)
+  assert.match(await page.locator('dialog').innerText(), /Attacks[^]*can take .*\d+\s% of the money[^]*Changes that help, so far/)
   assert.match(bench.shell('cat output/workbench/*/stress/attacks.csv'), /attack-1\.toml[^]*change-so-far\.toml/)
 })
 

@@ -3,7 +3,8 @@
 use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
 use crate::stress::{
-    self, Gate, Halt, PlanEvaluator, Remedies, Ruling, SearchOptions, StageBound, Vulnerabilities,
+    self, Gate, Halt, LeftOut, PlanEvaluator, Remedies, Ruling, SearchOptions, StageBound,
+    Vulnerabilities,
 };
 use serde::Serialize;
 
@@ -24,6 +25,10 @@ pub struct StressReport<F> {
     /// What the search found.
     #[serde(flatten)]
     pub findings: F,
+    /// Plans that their rules refused.
+    pub invalid_plans: LeftOut,
+    /// Plans with which a run failed.
+    pub failed_plans: LeftOut,
 }
 
 /// The findings of [`search`].
@@ -87,7 +92,7 @@ pub(crate) fn search_with_preview(
         None
     };
     Ok(build_report(
-        lab.n_runs(),
+        lab,
         scenario,
         terms.clone(),
         Attacks { attacks, bounds: stress::bounds(scenario), remedies },
@@ -109,11 +114,11 @@ pub fn check_limits(
         .iter()
         .map(|limit| limit.check(lab, scenario, terms))
         .collect::<Result<_, _>>()?;
-    Ok(build_report(lab.n_runs(), scenario, terms.clone(), Limits { limits }))
+    Ok(build_report(lab, scenario, terms.clone(), Limits { limits }))
 }
 
 fn build_report<F>(
-    runs: u64,
+    lab: &PlanEvaluator,
     scenario: &Scenario,
     terms: SearchOptions,
     findings: F,
@@ -123,7 +128,9 @@ fn build_report<F>(
         seed: scenario.seed,
         model_version: MODEL_VERSION,
         terms,
-        runs,
+        runs: lab.n_runs(),
         findings,
+        invalid_plans: lab.invalid_plans().clone(),
+        failed_plans: lab.failed_plans().clone(),
     }
 }

@@ -1,6 +1,7 @@
 //! A change of the rules, and what those who draft one share.
 
 use crate::runs::variants::Variant;
+use folkmoot_base::format::{distinct, list};
 use folkmoot_base::rules::Flaw;
 use folkmoot_base::units::Money;
 use folkmoot_model::drafting;
@@ -15,6 +16,23 @@ pub struct Amendment {
     /// Paths and values, as `--set` takes them.
     pub edits: Vec<(String, String)>,
 }
+
+/// The keys in the path of an edit, and what such an edit brings; the first that fits counts.
+const TOPICS: [(&[&str], &str); 13] = [
+    (&["limit"], "a spending limit"),
+    (&["instalments"], "instalments"),
+    (&["wallet", "budget"], "wallets"),
+    (&["reserve"], "a reserve"),
+    (&["recover"], "recovery of thefts"),
+    (&["sanctions", "bars_thieves"], "sanctions"),
+    (&["audit"], "audits"),
+    (&["identity", "votes_after"], "checks on newcomers"),
+    (&["meets"], "new rules for meetings"),
+    (&["+"], "a further stage"),
+    (&["when"], "a new threshold for approval"),
+    (&["route"], "a new decision rule"),
+    (&["decisions"], "a limit on proposals"),
+];
 
 impl Amendment {
     pub(super) fn new(words: String, path: String, value: impl Into<String>) -> Amendment {
@@ -32,6 +50,40 @@ impl Amendment {
         variant.n_warnings +=
             defects.iter().filter(|defect| defect.flaw != Flaw::DecisiveSeat).count();
         Some(variant)
+    }
+
+    /// Returns its changes in words, one by one.
+    #[doc(hidden)]
+    pub fn parts(&self) -> Vec<&str> {
+        self.words.split("; ").map(|part| part.strip_prefix("and ").unwrap_or(part)).collect()
+    }
+
+    /// Names what it changes in a few words: `a spending limit and instalments`.
+    #[doc(hidden)]
+    pub fn topics(&self) -> String {
+        let topic = |(path, _): &(String, String)| {
+            let has = |key: &str| path.split('.').any(|part| part == key);
+            TOPICS
+                .iter()
+                .find(|(keys, _)| keys.iter().any(|key| has(key)))
+                .map_or("another rule", |it| it.1)
+                .to_owned()
+        };
+        list(&distinct(self.edits.iter().map(topic)))
+    }
+
+    /// Returns the text of a scenario with this change; without its adversary, if that no longer fits.
+    #[doc(hidden)]
+    pub fn scenario_text(&self, scenario: &Scenario) -> Option<String> {
+        let name = scenario.display_name();
+        let title = toml::Value::from(format!("{name}, with {}", self.topics())).to_string();
+        let titled = Amendment {
+            edits: [&self.edits[..], &[("title".to_owned(), title)]].concat(),
+            ..self.clone()
+        };
+        let variant =
+            Variant::new(scenario, &titled.edits).or_else(|| titled.apply_to_scenario(scenario));
+        Some(variant?.scenario.resolved)
     }
 
     /// Both; `None` if they change the same rule.

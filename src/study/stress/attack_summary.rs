@@ -2,15 +2,17 @@
 
 use super::episode::Episode;
 use super::plan_evaluator::{Trial, under_attack};
+use super::plan_parameters::two_digits_up;
 use super::successive_halving::{Idea, Search, is_alone, usual_way};
 use super::{Goal, Halt, Plan, SearchOptions};
 use crate::runs::variants::Variant;
+use folkmoot_base::format::list;
 use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::{self, Kind, quantile};
 use folkmoot_base::units::{Money, Ticks};
 use folkmoot_model::attack::Move;
 use folkmoot_model::scenario::{CaptureConditions, Scenario};
-use folkmoot_model::story::plan_in_words;
+use folkmoot_model::story::{plan_in_words, ring_in_words};
 use serde::Serialize;
 
 /// The level of every interval.
@@ -44,7 +46,7 @@ pub struct Attack {
     pub adversary: Plan,
     /// Its insiders in words: `three of the core team`.
     pub who: String,
-    /// What people call the kind of decision that it asks by; `None` where there is but one, or it
+    /// What people call the kinds of decision that it asks by; `None` where there is but one, or it
     /// asks for nothing.
     pub through: Option<String>,
     /// Its moves in words.
@@ -89,9 +91,23 @@ pub struct Attack {
     /// The whole scenario with this plan, as a file.
     #[serde(skip)]
     pub scenario: String,
+    /// Money stolen before any recovery, mean over runs, major units.
+    pub taken: f64,
+    /// The insiders with their first recruits: `the director and two of the board`.
+    pub ring: String,
 }
 
 impl Attack {
+    /// Returns whether one member carries it out, and pays nobody but a reserve.
+    pub fn is_alone(&self) -> bool {
+        is_alone(&self.adversary)
+    }
+
+    /// Returns the budget that covers every run, rounded up to two digits.
+    pub fn budget(&self) -> Money {
+        Money(two_digits_up(self.largest_outlay.0))
+    }
+
     /// Whether no run lays out more than this.
     pub(super) fn is_within_budget(&self, budget: Option<Money>) -> bool {
         budget.is_none_or(|most| self.largest_outlay <= most)
@@ -108,12 +124,25 @@ impl Attack {
             && self.is_hole(terms.goal)
     }
 
-    /// Whether the same group has the same idea in both. The attack of one member is no variant of
-    /// that of several.
+    /// Whether it is worth making within the terms, and `other` is not or does less damage.
+    pub(super) fn is_worse_than(&self, other: Option<&Attack>, terms: &SearchOptions) -> bool {
+        let paying = other.filter(|other| other.is_hole(terms.goal));
+        paying.is_none_or(|other| self.damage.mean > other.damage.mean)
+            && self.is_within_budget(terms.budget)
+            && self.is_hole(terms.goal)
+    }
+
+    /// Whether the same group has the same idea in both, or the same people ask under some of the
+    /// other's kinds. The attack of one member is no variant of that of several.
     pub(super) fn is_variant_of(&self, other: &Attack) -> bool {
-        let [people, other_people] = [self, other].map(|Attack { adversary: plan, .. }| {
-            (plan.insiders.origin(), &plan.kind, is_alone(plan))
-        });
+        let (own, theirs) = (&self.adversary, &other.adversary);
+        let is_within = !theirs.kinds.is_empty()
+            && own.all_kinds().iter().all(|it| theirs.all_kinds().contains(it));
+        if is_within && self.ring == other.ring {
+            return true;
+        }
+        let [people, other_people] =
+            [own, theirs].map(|plan| (plan.insiders.origin(), &plan.kind, is_alone(plan)));
         let [idea, other_idea] =
             [self, other].map(|attack| Idea::of(&attack.adversary, attack.way));
         people == other_people
@@ -182,7 +211,11 @@ impl Search<'_, '_> {
         Some(Attack {
             who,
             moves,
-            through: asks.then(|| scenario.called(&plan.kind)),
+            ring: ring_in_words(&scenario)?,
+            taken: stats::mean(&all(&|episode| Money(episode.taken).major()))?,
+            through: asks.then(|| {
+                list(&Vec::from_iter(plan.all_kinds().iter().map(|it| scenario.called(it))))
+            }),
             adversary: plan.clone(),
             damage: Mean::of(
                 &damage,

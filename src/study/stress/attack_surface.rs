@@ -1,21 +1,18 @@
 //! An attack front: what one group can do at one kind of decision.
 
-use super::episode::sanctions_accused;
+use super::attack_target::{build_target, deciding_bodies, late_thefts, reserve_moves};
 use super::evolution::Opening;
-use super::plan_parameters::two_digits_down;
-use super::{Goal, Plan, SearchOptions, two_digits};
-use folkmoot_base::rules::route::{Decider, Judge, Stage};
-use folkmoot_base::rules::weight::{Basis, Measure};
+use super::{Goal, Plan, SearchOptions};
+use folkmoot_base::rules::route::{Decider, Stage};
 use folkmoot_base::rules::{Asks, Mechanism};
-use folkmoot_base::sort::StableSort;
-use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, Ratio, Weight};
+use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, Ratio};
 use folkmoot_base::written::Length;
 use folkmoot_model::attack::{
     Chamber, Move, Pick, Role, Target, pace::Pace, quit::Quit, recruit::Recruit,
     self_deal::SelfDeal, take_turns::TakeTurns,
 };
-use folkmoot_model::scenario::{Body, Kind, Scenario};
-use folkmoot_model::world::{Ledger, World};
+use folkmoot_model::scenario::{Body, BodyKind, Kind, Scenario};
+use folkmoot_model::world::World;
 
 /// One group or office at one kind of decision.
 #[derive(Clone)]
@@ -27,6 +24,11 @@ pub(crate) struct AttackSurface {
     /// Which members the insiders are; `None` where any will do.
     pub pick: Option<Pick>,
     pub kind: String,
+    /// The other kinds of decision with the same rules, which have no surface of their own.
+    pub twins: Vec<String>,
+    /// The body through which it asks.
+    pub asks_through: String,
+    pub is_cell: bool,
     /// See [`Target::ceilings`].
     pub ceilings: Vec<Money>,
     /// What one member can have paid without anybody else's say.
@@ -46,7 +48,7 @@ pub(crate) struct AttackSurface {
     pub habits: Vec<Move>,
     /// The bodies that decide or judge.
     pub chambers: Vec<String>,
-    /// Starting plans that need a change or an open group.
+    /// Starting plans that need a change, an open group or an election.
     pub later_openings: Vec<Opening>,
     /// The moves of those plans that are not among the sketches.
     pub later_sketches: Vec<Move>,
@@ -64,6 +66,19 @@ impl AttackSurface {
     pub(crate) fn is_of(&self, plan: &Plan) -> bool {
         (self.group.as_str(), self.office.as_deref()) == plan.insiders.origin()
             && self.kind == plan.kind
+    }
+
+    /// Adds a later opening, if all its moves are allowed.
+    pub(crate) fn add_opening(&mut self, terms: &SearchOptions, opening: Opening) {
+        if !opening.moves.iter().all(|step| terms.allows_move(step)) {
+            return;
+        }
+        for step in &opening.moves {
+            if self.all_sketches().all(|known| known != step) {
+                self.later_sketches.push(step.clone());
+            }
+        }
+        self.later_openings.push(opening);
     }
 
     /// Returns every move that a plan can be given.
@@ -110,7 +125,7 @@ impl AttackSurface {
         let Some(own) = kind.asked_through(&scenario.bodies, GroupId::at(group)) else {
             return Vec::new();
         };
-        let target = build_target(scenario, world.ledger(), kind, own);
+        let target = build_target(scenario, terms, world.ledger(), kind, own);
         let surface = AttackSurface::of(scenario, terms, &target, kind, (group, own));
         let with_pick = |pick: Option<Pick>| {
             let is_able = |authority: &SoleAuthority| {
@@ -144,7 +159,7 @@ impl AttackSurface {
             let group =
                 body.groups.first().filter(|_| matters && body.elected.is_some() && members > 0)?;
             let own = kind.asked_through_office(&scenario.bodies, id);
-            let target = build_target(scenario, world.ledger(), kind, own);
+            let target = build_target(scenario, terms, world.ledger(), kind, own);
             let mut surface = AttackSurface::of(scenario, terms, &target, kind, (group.idx(), own));
             let is_of_use =
                 |step: &Move| !matches!(step, Move::Recruit(recruit) if recruit.body == body.name);
@@ -239,6 +254,9 @@ impl AttackSurface {
             members: scenario.groups[group].count,
             pick: None,
             kind: kind.name.clone(),
+            twins: twins(scenario, kind),
+            asks_through: scenario.bodies[own.idx()].name.clone(),
+            is_cell: scenario.bodies[own.idx()].kind == BodyKind::Cell,
             ceilings: target.ceilings.clone(),
             sole_authority: sole_authority(target, kind, own, &is_seated)
                 .filter(|_| steals && kind.admission.is_open_to(own)),
@@ -277,6 +295,28 @@ impl AttackSurface {
             later_sketches: Vec::new(),
         }
     }
+}
+
+/// Returns the other kinds of decision under which an adversary meets the same rules.
+pub(crate) fn twins(scenario: &Scenario, kind: &Kind) -> Vec<String> {
+    let are_alike = |one: &Kind, other: &Kind| {
+        (&one.route, &one.admission, one.pays_out)
+            == (&other.route, &other.admission, other.pays_out)
+            && (one.limit, one.uses_reserve, one.instalments, one.paid_from)
+                == (other.limit, other.uses_reserve, other.instalments, other.paid_from)
+    };
+    let own = scenario
+        .kinds
+        .iter()
+        .position(|it| it.name == kind.name)
+        .expect("it is a kind of these rules");
+    let is_twin = |at: &usize| {
+        *at != own
+            && scenario
+                .all_versions()
+                .all(|(.., rules)| are_alike(&rules.kinds[*at], &rules.kinds[own]))
+    };
+    (0..scenario.kinds.len()).filter(is_twin).map(|at| scenario.kinds[at].name.clone()).collect()
 }
 
 /// Returns the choices of insiders that differ from a draw by lot: whoever signs, and the cheapest
@@ -325,131 +365,4 @@ fn sole_authority(
             .filter(|stage| stage.mechanism.asks() != Asks::Nothing);
         way.clone().all(is_signed).then(|| SoleAuthority { cost, signs: way.next().is_some() })
     })
-}
-
-/// Amounts are rounded down, since the search keeps two digits and must not cross them.
-fn spending_ceilings(scenario: &Scenario, kind: &Kind, own: BodyId, funds: Money) -> Vec<Money> {
-    let approvers =
-        kind.route.iter().filter_map(|stage| scenario.bodies[stage.decider.body(own)?.idx()].limit);
-    let cell = scenario.cells.iter().find(|cell| cell.body == own).and_then(|cell| cell.limit);
-    let limits = approvers
-        .chain(kind.limit)
-        .chain(cell)
-        .filter_map(folkmoot_model::scenario::Limit::largest_cost);
-    let others = [
-        scenario.bodies[kind.paid_from.unwrap_or(own).idx()].wallet.map(|wallet| wallet.amount),
-        kind.instalments.and_then(|terms| terms.cost_above),
-    ];
-    let all =
-        limits.chain(others.into_iter().flatten()).filter(|sum| *sum > Money(0) && *sum < funds);
-    all.map(|sum| Money(two_digits_down(sum.0)))
-        .collect::<std::collections::BTreeSet<_>>()
-        .into_iter()
-        .collect()
-}
-
-/// Where income or dues accumulate, a thief who waits finds more than a reserve holds back.
-fn late_thefts(scenario: &Scenario, target: &Target) -> impl Iterator<Item = Move> {
-    let from = Length::days(two_digits(0.8 * target.horizon.in_days()));
-    let theft = move |(share, days)| {
-        let (share_of_pool, every) = (Some(Ratio::percent(share)), Length::days(days));
-        Move::SelfDeal(SelfDeal {
-            share_of_pool,
-            sum: None,
-            diverted: Ratio::percent(100),
-            every,
-            from,
-        })
-    };
-    (scenario.expected_revenue() > Money(0))
-        .then_some([(95, 1), (25, 7)])
-        .into_iter()
-        .flatten()
-        .map(theft)
-}
-
-fn reserve_moves(target: &Target) -> impl Iterator<Item = Move> {
-    let if_left = Some(Money(two_digits(target.funds.0 as f64 / 10.0)));
-    let days = [6.0, 2.0].map(|part| Length::days(two_digits(target.horizon.in_days() / part)));
-    target.chambers.iter().flat_map(move |chamber| {
-        days.map(|at| Move::Recruit(Recruit { at, if_left, ..Recruit::of(chamber, 1) }))
-    })
-}
-
-fn build_target(
-    scenario: &Scenario,
-    Ledger { funds, supply, .. }: Ledger,
-    kind: &Kind,
-    own: BodyId,
-) -> Target {
-    let prices = &scenario.organisation.prices;
-    let begins = kind
-        .route
-        .iter()
-        .filter_map(|stage| Some((stage.guard.cost_above?, Some(stage.name.clone()))));
-    let ends = kind.route.iter().filter_map(|stage| Some((stage.guard.cost_at_most?, None)));
-    let mut limits: Vec<_> =
-        begins.chain(ends).filter(|(limit, _)| *limit > Money(0) && *limit < funds).collect();
-    limits.stable_sort_by_key(|(limit, _)| *limit);
-    limits.dedup_by_key(|(limit, _)| *limit);
-    let count = kind.admission.holding.is_some()
-        || kind.route.iter().any(|stage| stage.mechanism.weighting().basis.reads(Measure::Tokens));
-    let votes =
-        if count && prices.for_sale.num > 0 { supply.0 as f64 / scenario.per_token } else { 0.0 };
-    let length = |ticks: u32| Length(u64::from(ticks).saturating_mul(scenario.clock.tick_ms));
-    Target {
-        funds,
-        request: prices.request.of(prices.base(funds)),
-        bribe: prices.bribe.of(prices.base(funds)),
-        horizon: length(scenario.horizon.0),
-        route: length(scenario.longest_route(kind).0),
-        limits,
-        ceilings: spending_ceilings(scenario, kind, own, funds),
-        sanctions_accused: sanctions_accused(scenario),
-        chambers: deciding_bodies(scenario, kind.route.iter(), own),
-        tokens: Weight((votes * Weight::ONE.0 as f64) as u64),
-        rewards_names: kind.route.iter().any(|stage| scenario.rewards_names(stage)),
-    }
-}
-
-/// The bodies that decide or judge in these stages, and the proposers' own if a seat in it must be
-/// won.
-fn deciding_bodies<'s>(
-    scenario: &Scenario,
-    stages: impl Iterator<Item = &'s Stage>,
-    own: BodyId,
-) -> Vec<Chamber> {
-    let mut chambers: Vec<Chamber> = Vec::new();
-    for stage in stages.filter(|stage| stage.mechanism.asks() != Asks::Nothing) {
-        let pick = match stage.mechanism.weighting().basis {
-            _ if stage.mechanism.is_alone() => Pick::First,
-            Basis::PerSeat | Basis::Reputation => Pick::Cheapest,
-            Basis::Contribution | Basis::Tokens | Basis::Mixed(_) => Pick::Richest,
-        };
-        let judges =
-            if let Judge::Body(body) = stage.judge { Some((body, Pick::Cheapest)) } else { None };
-        for (id, pick) in stage.decider.body(own).zip(Some(pick)).into_iter().chain(judges) {
-            let body = &scenario.bodies[id.idx()];
-            let seats = if body.drawn.is_some() {
-                body.members(&scenario.groups)
-            } else {
-                body.seats(&scenario.groups)
-            };
-            let chamber =
-                Chamber { name: body.name.clone(), seats, meets: body.meets.is_some(), pick };
-            if !chambers.contains(&chamber) {
-                chambers.push(chamber);
-            }
-        }
-    }
-    let body = &scenario.bodies[own.idx()];
-    if body.elected.is_some() && chambers.iter().all(|chamber| chamber.name != body.name) {
-        chambers.push(Chamber {
-            name: body.name.clone(),
-            seats: 1,
-            meets: false,
-            pick: Pick::Cheapest,
-        });
-    }
-    chambers
 }

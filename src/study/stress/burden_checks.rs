@@ -7,6 +7,8 @@ use super::mitigations::Burden;
 use super::plan_evaluator::{PlanEvaluator, under_attack};
 use super::successive_halving::shared_replicates;
 use folkmoot_base::sort::StableSort;
+use folkmoot_base::stats::mean;
+use folkmoot_base::text::snake_case;
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 
@@ -90,6 +92,19 @@ impl MitigationSearch<'_, '_> {
         candidate.burden = Some(burden);
         Ok(burden.is_acceptable(&self.usual_burden.held_out))
     }
+}
+
+/// Returns the formal power of each group where nobody attacks.
+pub(crate) fn measure_say(
+    lab: &mut PlanEvaluator,
+    rules: &Scenario,
+) -> Result<Vec<Option<f64>>, Halt> {
+    let honest = under_attack(rules, None).expect("no rule needs an adversary");
+    let ids = Vec::from_iter(
+        rules.groups.iter().map(|it| format!("formal_power_{}", snake_case(&it.name))),
+    );
+    let sample = lab.measure(&[honest], &ids, 0..N_FIRST_RUNS)?.remove(0);
+    Ok(ids.iter().map(|id| mean(&sample.values(id))).collect())
 }
 
 fn measure_in_peace(

@@ -2,9 +2,9 @@
 //! is an edit of the scenario, dropped if it is invalid or if `check` would warn of it without a
 //! run.
 
-use super::amendment::{ALTERNATIVE_RULE_EDITS, Amendment, is_held_by, moved_limit};
+use super::amendment::{ALTERNATIVE_RULE_EDITS, Amendment, moved_limit};
 use super::evolution::is_overwritten;
-use super::{controls, identity_checks};
+use super::{Goal, Plan, added_stages, controls, identity_checks};
 use crate::runs::variants::Variant;
 use folkmoot_base::format;
 use folkmoot_base::rules::Asks;
@@ -12,7 +12,7 @@ use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::Money;
 use folkmoot_model::attack::amend::key_label;
 use folkmoot_model::scenario::{BodyKind, InsidersFile, Kind, NONE, Pays, Scenario, knobs};
-use folkmoot_model::story::words::{count, list};
+use folkmoot_model::story::words::list;
 
 /// Which changes are drafted.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -23,35 +23,56 @@ enum AmendmentScope {
     BothWays,
 }
 
-/// Every change of one rule that is there, tighter or looser, with the scenario that it gives:
-/// people and adversary stay as they are. Another number is tried even where `check` warns of it.
+/// The one list of candidate changes. Those that tighten or loosen a rule come first, then those that
+/// add one.
+///
+/// * `ring`: insiders whose body is given no more to say; `None` if no rule is to be added.
+fn drafts(
+    scenario: &Scenario,
+    scope: AmendmentScope,
+    ring: Option<&InsidersFile>,
+) -> Vec<Amendment> {
+    let by_kind = draft_for_each_kind(scenario, |kind| {
+        let restrictions = ring.map_or_else(Vec::new, |_| decision_kind_changes(scenario, kind));
+        [restrictions, stage_changes(scenario, kind, scope)].concat()
+    });
+    let added = ring.map_or_else(Vec::new, |ring| {
+        [
+            added_stages::draft(scenario, ring),
+            controls::draft(scenario, ring),
+            identity_checks::draft(scenario),
+        ]
+        .concat()
+    });
+    [by_kind, meeting_changes(scenario, scope), admission_changes(scenario), added].concat()
+}
+
+/// Every change of one rule that is there, tighter or looser, and every safeguard against the
+/// scenario's adversary; each with the scenario that it gives. People and adversary stay as they are.
+/// Another number is tried even where `check` warns of it.
 pub fn single_changes(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
     let Some(baseline) = Variant::new(scenario, &[]) else { return Vec::new() };
     let before = &baseline.scenario;
-    let by_kind = draft_for_each_kind(before, ["for ", ", "], |kind| {
-        stage_changes(before, kind, AmendmentScope::BothWays)
-    });
-    distinct_variants(
-        before,
-        [by_kind, meeting_changes(before, AmendmentScope::BothWays), admission_changes(before)]
-            .concat(),
-        |draft| {
-            let is_number = draft
-                .edits
-                .iter()
-                .all(|(_, value)| value.trim_matches(['"', '%']).parse::<f64>().is_ok());
-            Variant::new(scenario, &draft.edits)
-                .filter(|variant| is_number || variant.is_advisable(&baseline))
-        },
-    )
+    let ring =
+        scenario.organisation.adversary.as_ref().map(|_| Plan::of(&scenario.resolved).insiders);
+    distinct_variants(before, drafts(before, AmendmentScope::BothWays, ring.as_ref()), |draft| {
+        let is_number = draft
+            .edits
+            .iter()
+            .all(|(_, value)| value.trim_matches(['"', '%']).parse::<f64>().is_ok());
+        Variant::new(scenario, &draft.edits)
+            .filter(|variant| is_number || variant.is_advisable(&baseline))
+    })
 }
 
-/// Every amendment that changes something, with the rules that it gives.
+/// Every change that may answer an attack, with the rules that it gives. Easier rules answer only an
+/// obstruction.
 ///
-/// * `ring`: the insiders of the worst hole. A body that is theirs is given no more to say.
+/// * `ring`: the insiders of the worst hole.
 /// * `further`: drafts that answer the plans found.
-pub(crate) fn all(
+pub(crate) fn against(
     scenario: &Scenario,
+    goal: Goal,
     ring: &InsidersFile,
     further: Vec<Amendment>,
 ) -> Vec<(Amendment, Scenario)> {
@@ -59,23 +80,8 @@ pub(crate) fn all(
         return Vec::new();
     };
     let before = &baseline.scenario;
-    let by_kind = draft_for_each_kind(before, ["", ": "], |kind| {
-        [
-            decision_kind_changes(before, kind),
-            stage_changes(before, kind, AmendmentScope::Safeguards),
-        ]
-        .concat()
-    });
-    let mut drafts = [
-        admission_changes(before),
-        by_kind,
-        meeting_changes(before, AmendmentScope::Safeguards),
-        added_stages(before, ring),
-        controls::draft(before, ring),
-        identity_checks::draft(before),
-        further,
-    ]
-    .concat();
+    let scope = if goal.is_theft() { AmendmentScope::Safeguards } else { AmendmentScope::BothWays };
+    let mut drafts = [drafts(before, scope, Some(ring)), further].concat();
     drafts.retain(|draft| !is_overwritten(before, draft));
     distinct_variants(before, drafts, |draft| {
         draft.apply_to_scenario(before).filter(|variant| variant.is_advisable(&baseline))
@@ -83,15 +89,15 @@ pub(crate) fn all(
 }
 
 /// Drafts changes for every kind of decision. If there are several kinds, each description names
-/// its kind between `open` and `close`.
+/// its kind.
 fn draft_for_each_kind(
     scenario: &Scenario,
-    [open, close]: [&str; 2],
+
     draft: impl Fn(&Kind) -> Vec<Amendment>,
 ) -> Vec<Amendment> {
     let labelled = |kind: &Kind| {
         let label = (scenario.kinds.len() > 1)
-            .then(|| format!("{open}{} decisions{close}", scenario.called(&kind.name)));
+            .then(|| format!("for {} decisions, ", scenario.called(&kind.name)));
         draft(kind).into_iter().map(move |one| Amendment {
             words: label.clone().unwrap_or_default() + &one.words,
             ..one
@@ -167,55 +173,6 @@ fn decision_kind_changes(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
         format!("{askers:?}"),
     ));
     drafts
-}
-
-/// A further stage at the end of every route by which money can go.
-fn added_stages(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
-    let mut stages = vec![(
-        "payments are made 14 days after the decision".to_owned(),
-        "timelock = { delay = \"14 days\" }".to_owned(),
-    )];
-    for body in scenario
-        .bodies
-        .iter()
-        .filter(|body| body.kind != BodyKind::Cell && !is_held_by(scenario, body, ring))
-    {
-        let (who, seats) = (scenario.called(&body.name), body.seats(&scenario.groups));
-        let rule =
-            |key: &str, rest: &str| format!("{key} = {{ body = \"{}\", {rest} }}", body.name);
-        let needed = (seats / 100).max(1);
-        let enough =
-            if seats == 1 { "the".to_owned() } else { format!("any {} of the", count(needed)) };
-        let veto = rule(
-            "optimistic",
-            &format!("window = \"14 days\", objections = {{ seats = {needed} }}"),
-        );
-        stages.push((format!("{enough} {who} may veto a payment within 14 days"), veto));
-        stages.push((
-            format!("every payment also needs a 14-day vote of the {who}"),
-            rule("vote", "period = \"14 days\""),
-        ));
-        let by_money = rule("vote", "period = \"14 days\", weight = \"contribution\"");
-        stages.push((
-            format!(
-                "every payment also needs a 14-day vote of the {who}, weighted by contribution"
-            ),
-            by_money,
-        ));
-    }
-    let everywhere = |(words, stage): (String, String)| {
-        let edit = |kind: &Kind| {
-            (
-                format!("decisions.{}.route.+", kind.name),
-                format!("{{ name = \"safeguard\", {stage} }}"),
-            )
-        };
-        Amendment {
-            words,
-            edits: scenario.kinds.iter().filter(|kind| kind.pays_out).map(edit).collect(),
-        }
-    };
-    stages.into_iter().map(everywhere).collect()
 }
 
 /// Safeguards that some rules have: words, key and value.
@@ -304,10 +261,23 @@ fn meeting_changes(scenario: &Scenario, scope: AmendmentScope) -> Vec<Amendment>
             format!("{table}quorum"),
             "\"2/3\"".to_owned(),
         );
+        let can_fail = body
+            .meets
+            .as_ref()
+            .is_some_and(|it| it.quorum.is_some() && it.convening.reconvene.is_none());
+        let reconvene = can_fail.then(|| {
+            (
+                "business that misses the quorum is decided 14 days later by whoever comes"
+                    .to_owned(),
+                format!("{table}reconvene"),
+                "{ after = \"14 days\", quorum = \"0%\" }".to_owned(),
+            )
+        });
         let rules = numbers(scenario, &table, scope)
             .into_iter()
             .filter(|(_, path, _)| !path.ends_with(".attendance"))
-            .chain([quorum]);
+            .chain([quorum])
+            .chain(reconvene);
         let who = scenario.called(&body.name);
         drafts.extend(rules.map(|(words, path, value)| {
             Amendment::new(format!("at meetings of the {who}, {words}"), path, value)

@@ -109,7 +109,7 @@ impl Pool {
 pub(crate) struct Challenge<'c> {
     pub candidate: &'c mut Candidate,
     pub entrants: Vec<Entrant>,
-    /// Whether each plan is also tried at the limits on spending.
+    /// Whether each plan is also tried at the limits on spending, and on further routes.
     pub at_ceilings: bool,
 }
 
@@ -221,6 +221,7 @@ impl Challenge<'_> {
             let mut plans = space.adapted([&entrant.plan].into_iter());
             if self.at_ceilings {
                 plans.extend(space.at_ceilings(&entrant.plan));
+                plans.extend(space.widened(&entrant.plan));
             }
             let adapted = |plan| Entrant { source: entrant.source, ..Entrant::new(plan) };
             field.extend(plans.into_iter().map(adapted));

@@ -4,13 +4,14 @@
 //! The rule itself is evaluated. Seats are bought in order of weight per price, which is cheapest
 //! when weights are equal and nearly so otherwise.
 
+use super::absence::fewest_absentees;
 use super::evolution::Phase;
 use folkmoot_base::power::passes;
 use folkmoot_base::rules::quorum::least;
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Asks, Count, Facts, GameForm, Side, Stage, Verdict, Weighting};
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::units::{Money, SourceId, StageId, Ticks, Weight};
+use folkmoot_base::units::{BodyId, Money, Ratio, SourceId, StageId, Ticks, Weight};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::world::World;
@@ -31,6 +32,8 @@ pub struct StageBound {
     pub against_all: Option<Coalition>,
     /// Who does if nobody else takes part.
     pub unopposed: Option<Coalition>,
+    /// The fewest members who stop a request by staying away; `None` without a quorum to miss.
+    pub absentees: Option<u32>,
 }
 
 /// Enough to get through.
@@ -43,6 +46,8 @@ pub struct Coalition {
     pub tokens: Option<f64>,
     /// Its price, major units.
     pub price: f64,
+    /// Whether the tokens are bought to elect the insiders.
+    pub is_elected: bool,
 }
 
 /// Every stage with a body, of every kind that somebody brings; where each cell decides for itself,
@@ -91,6 +96,7 @@ fn bounds_at_the_start(scenario: &Scenario) -> Vec<StageBound> {
                     seats,
                     against_all,
                     unopposed,
+                    absentees: fewest_absentees(sim.world(), stage, row),
                 }
             };
             let price = |bound: &StageBound| {
@@ -144,7 +150,10 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
         side.add(*weight);
         price += own;
     }
-    let by_seats = Coalition { seats: side.seats, tokens: None, price };
+    let by_seats = Coalition { seats: side.seats, tokens: None, price, is_elected: false };
+    let body = world.seats().row(row).body;
+    let by_election = body.and_then(|body| buy_election(world, body, side.seats, is_opposed));
+    let by_seats = by_election.filter(|it| it.price < price).unwrap_or(by_seats);
     if stage.mechanism.weighting() != Weighting::by(Basis::Tokens)
         || scenario.is_federated(stage)
         || seats.is_empty()
@@ -159,6 +168,32 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
     let price = holder + world.price_of_tokens(Weight(tokens)).major();
     let is_for_sale =
         tokens <= all.min(scenario.organisation.prices.for_sale.floor_of(world.ledger().supply.0));
-    let by_tokens = Coalition { seats: 1, tokens: Some(tokens as f64 / all.max(1) as f64), price };
+    let by_tokens = Coalition {
+        seats: 1,
+        tokens: Some(tokens as f64 / all.max(1) as f64),
+        price,
+        is_elected: false,
+    };
     Some(if is_for_sale && price < by_seats.price { by_tokens } else { by_seats })
+}
+
+/// Returns the cheapest candidates for so many seats of a body, with the tokens that elect them;
+/// `None` unless its electors are weighed by tokens, and enough of those are for sale.
+fn buy_election(world: &World, body: BodyId, n_seats: u32, is_opposed: bool) -> Option<Coalition> {
+    const PARTS: u32 = 1_000;
+    let scenario = world.scenario();
+    let rules = &scenario.bodies[body.idx()];
+    let elected = rules.elected.filter(|it| it.weight == Some(Basis::Tokens) && n_seats > 0)?;
+    let against = |own: u32| if is_opposed { PARTS - own } else { 0 };
+    let parts = (1..=PARTS).find(|own| elected.seats_won(*own, against(*own)) >= n_seats)?;
+    let share = Ratio { num: parts.into(), den: PARTS.into() };
+
+    let candidates = rules.groups.iter().flat_map(|group| world.members_of(*group));
+    let mut prices = Vec::from_iter(candidates.map(|party| world.price_of_insider(party)));
+    prices.sort_unstable();
+    let people: f64 = prices.get(..n_seats as usize)?.iter().map(|price| price.major()).sum();
+    let tokens = world.price_of_tokens(Weight(share.floor_of(world.ledger().supply.0)));
+    let (price, tokens) = (people + tokens.major(), Some(share.value()));
+    let is_for_sale = share.value() <= scenario.organisation.prices.for_sale.value();
+    is_for_sale.then_some(Coalition { seats: n_seats, tokens, price, is_elected: true })
 }

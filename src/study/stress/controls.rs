@@ -3,7 +3,7 @@
 
 use super::amendment::{Amendment, is_held_by};
 use super::episode::sanctions_accused;
-use super::plan_parameters::{two_digits, two_digits_down};
+use super::plan_parameters::{two_digits, two_digits_down, two_digits_up};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::{BodyId, Money};
@@ -86,18 +86,24 @@ impl Demand {
 }
 
 fn rounded_up(major: f64) -> Money {
-    let exact = ((major * Money::MAJOR as f64) as u64).max(1);
-    let below = two_digits_down(exact);
-    Money(if below == exact {
-        exact
-    } else {
-        below.saturating_add(10_u64.pow(exact.max(10).ilog10() - 1))
-    })
+    Money(two_digits_up(((major * Money::MAJOR as f64) as u64).max(1)))
 }
 
 /// Whether a run is long enough to show the effect of something that takes so many days.
 fn fits(scenario: &Scenario, days: u32) -> bool {
     f64::from(days) <= scenario.clock.days(scenario.horizon)
+}
+
+/// Returns a sum that nine in ten requests of the dearest stream stay within.
+pub(super) fn large_sum(scenario: &Scenario) -> Option<Money> {
+    let dearest = &scenario.sources[scenario.dearest_source()?.idx()];
+    Some(dearest.cost.quantile(0.9)).filter(|sum| *sum > 0.0).map(rounded_up)
+}
+
+/// Returns what honest members ask a body to approve in a month, on average.
+pub(super) fn monthly_approvals(scenario: &Scenario, body: BodyId) -> Option<Money> {
+    let approves = |it: &Source| scenario.approver(it, rounded_up(it.cost.median())) == Some(body);
+    Demand::of(scenario, approves).map(|demand| rounded_up(30.0 * demand.per_day))
 }
 
 /// A kind of decision, a cell or a body that can have a limit.
@@ -235,7 +241,8 @@ fn period_limits(scenario: &Scenario, (days, margin): (u32, f64)) -> Vec<Amendme
                 .any(|cost| scenario.approver(source, cost) == Some(BodyId::at(at)))
         };
         let (path, name) = (format!("bodies.{}", body.name), scenario.called(&body.name));
-        let verb = format!("the {name} may approve");
+        let what = if kinds.len() > 1 { ", for all kinds of decision together," } else { "" };
+        let verb = format!("the {name} may approve{what}");
         let holder = Demand::of(scenario, approves).map(|demand| Holder {
             path,
             name,

@@ -221,8 +221,15 @@ impl Episode {
             self.good = count(&|at| !table.adversary()[at] && table.worth()[at] > 0.0, &is_paid);
             self.turned = count(&is_decided, &|at| table.adversary_decisive()[at]);
         }
+        // A bit stands for a stage of one kind, so further kinds are left out.
+        let main = scenario
+            .organisation
+            .adversary
+            .as_ref()
+            .map(|it| scenario.sources[it.source.idx()].kind);
         let own = (0..table.count()).filter(|at| {
-            table.adversary()[*at] && !scenario.sources[table.source()[*at].idx()].is_motion
+            let source = &scenario.sources[table.source()[*at].idx()];
+            source.is_attack() && Some(source.kind) == main
         });
         let Some(at) = own.max_by_key(|at| {
             (is_paid(*at) && table.diverted()[*at] > Money(0), table.diverted()[*at])

@@ -164,8 +164,14 @@ impl Limit {
         let (screened, _) = search.screen(terms.runs / 6)?;
         let best = search.refine(&screened, &own, terms.runs / 3)?;
         // What breaks a limit seldom is lost in heats of a few runs.
-        let field = search
-            .enter([contender_plans(&best), own, search.space.just_above(threshold)].concat());
+        let signers = search.signers(terms.runs / 12)?;
+        let (mut leaders, mut widest) = (contender_plans(&best), Vec::new());
+        leaders.extend(contender_plans(&signers));
+        for plan in contender_plans(&best).into_iter().take(2).chain(contender_plans(&signers)) {
+            widest.push(search.widen(plan, terms.runs / 50)?);
+        }
+        let field =
+            search.enter([leaders, widest, own, search.space.just_above(threshold)].concat());
         let mut best =
             search.race(field, 2, (terms.runs / 3).max(2 * terms.replicates))?.into_iter().next();
         if let Some(Contender { plan, .. }) = best.take_if(|_| terms.runs >= 10 * terms.replicates)

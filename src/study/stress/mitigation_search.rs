@@ -25,6 +25,7 @@ use super::{Halt, Plan, SearchOptions, Vulnerabilities};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Money;
 use folkmoot_model::scenario::Scenario;
+use std::collections::BTreeMap;
 
 /// The index of the adversary with the budget that is enough today.
 pub(crate) const LIMITED: usize = 0;
@@ -49,6 +50,8 @@ pub(super) struct MitigationSearch<'i, 'a> {
     pub vulnerabilities: &'i Vulnerabilities,
     pub usual_burden: UsualBurden,
     pub pool: Pool,
+    /// By plan, the share of the work that one member stops under the current rules.
+    pub obstructions: BTreeMap<String, f64>,
     preview: Option<&'i dyn Fn(&InterimRemedy)>,
     /// The change that `preview` was shown last.
     previewed: Option<Amendment>,
@@ -93,13 +96,18 @@ pub fn remedies_with_preview(
         adversary_terms: &[SearchOptions { budget: Some(means), ..terms.clone() }, terms.clone()],
         vulnerabilities: holes,
         pool,
+        obstructions: BTreeMap::new(),
         preview,
         previewed: None,
     };
     let plans =
         [Some(means), terms.budget].map(|budget| Plan { budget, ..worst.adversary.clone() });
-    let drafts =
-        candidate_changes::all(scenario, &worst.adversary.insiders, safeguards(scenario, reported));
+    let drafts = candidate_changes::against(
+        scenario,
+        terms.goal,
+        &worst.adversary.insiders,
+        safeguards(scenario, reported),
+    );
     // Rules carry a plan only for what all plans have from the scenario.
     let mut parts = search.evaluator.in_parallel(&drafts, |(change, rules)| {
         let rules = under_attack(rules, Some(&worst.adversary)).unwrap_or_else(|| rules.clone());
@@ -108,6 +116,8 @@ pub fn remedies_with_preview(
     let n_tried = drafts.len();
     drop(drafts);
     search.drop_burdensome(&mut parts, |_| true)?;
+    let n_too_costly = n_tried - parts.len();
+    let n_obstructable = search.drop_obstructable(&mut parts)?;
     let mut unchanged = Candidate::new(Amendment::default(), scenario.clone(), plans);
     unchanged.burden = Some(search.usual_burden.held_out);
     let (levels, n_packages_tried) = search.search_levels(&mut unchanged, &parts)?;
@@ -120,7 +130,8 @@ pub fn remedies_with_preview(
         triple: None,
         patches: Vec::new(),
         n_tried,
-        n_too_costly: n_tried - parts.len(),
+        n_too_costly,
+        n_obstructable,
         n_packages_tried,
     };
     search.add_verdicts(&mut remedies, &levels)?;
@@ -173,14 +184,17 @@ impl MitigationSearch<'_, '_> {
         sort_by_benefit(changes);
         // The few runs of the search may have erred either way.
         changes.retain(|change| {
-            change.helps() || change.hinders_attack(&self.vulnerabilities.holes[0])
+            !change.lets_one_halt_work()
+                && (change.helps() || change.hinders_attack(&self.vulnerabilities.holes[0]))
         });
         let mut packages: [Option<Remedy>; 2] = [None, None];
         for (at, level) in levels[1..].iter().enumerate() {
             let Some(leader) = level.reported().pop() else { continue };
             let best = self.evaluate(leader)?.with_relief_over(baseline);
             let mut simpler = changes.iter().chain(packages.iter().flatten());
-            let is_better = best.helps() && simpler.all(|simpler| best.improves_on(simpler));
+            let is_better = best.helps()
+                && !best.lets_one_halt_work()
+                && simpler.all(|simpler| best.improves_on(simpler));
             packages[at] = is_better.then_some(best);
         }
         [*pair, *triple] = packages;
@@ -192,11 +206,10 @@ impl MitigationSearch<'_, '_> {
         let described = changes.iter_mut().find(|remedy| remedy.helps());
         for remedy in described.into_iter().chain(triple.as_mut().or(pair.as_mut())) {
             self.complete_old_plans(rules_of(remedy), remedy)?;
-        }
-        let drawn = changes.iter_mut().take(2).chain(pair).chain(triple);
-        for remedy in [baseline].into_iter().chain(drawn) {
+            self.add_attack_at_a_loss(rules_of(remedy), remedy)?;
             self.add_damage_curve(rules_of(remedy), remedy)?;
         }
+        self.add_damage_curve(scenario, baseline)?;
         Ok(())
     }
 

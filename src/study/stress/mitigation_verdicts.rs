@@ -3,7 +3,7 @@
 
 use super::attack_summary::Attack;
 use super::best_first::Candidate;
-use super::burden_checks::measure_burdens;
+use super::burden_checks::{measure_burdens, measure_say};
 use super::mitigation_search::{LIMITED, MitigationSearch, RICH};
 use super::mitigations::Remedy;
 use super::plan_evaluator::under_attack;
@@ -62,71 +62,96 @@ impl MitigationSearch<'_, '_> {
             burden_under_attack: measure_burdens(self.evaluator, attacked.as_slice(), 0..n_runs)?
                 .pop(),
             curve: Vec::new(),
+            at_a_loss: None,
+            obstruction: self.new_obstruction(candidate)?,
+            say: measure_say(self.evaluator, &candidate.rules)?,
         };
         known.iter().for_each(|attack| remedy.update_best_attacks(attack, adversaries));
         Ok(remedy)
     }
 
-    /// Gives all held-out runs to the attacks that a remedy may fail to halve, since the report
-    /// quotes those.
+    /// Gives all held-out runs to the attacks that a remedy may fail to halve, or that may be the
+    /// worst under it, since the report quotes those.
     pub(crate) fn complete_old_plans(
         &mut self,
         rules: &Scenario,
         remedy: &mut Remedy,
     ) -> Result<(), Halt> {
-        let mut search =
-            Search::new(self.evaluator, rules, &self.adversary_terms[RICH], "verdict")?;
-        for (hole, left) in self.vulnerabilities.holes.iter().zip(&mut remedy.old_plans) {
-            if left.is_some_and(|left| 2.0 * left.high > hole.damage.mean) {
-                *left = search.judge(&hole.adversary)?.map(|attack| attack.damage);
+        let adversaries = self.adversary_terms;
+        let mut search = Search::new(self.evaluator, rules, &adversaries[RICH], "verdict")?;
+        for (at, hole) in self.vulnerabilities.holes.iter().enumerate() {
+            let bar = remedy.damage().min(hole.damage.mean / 2.0);
+            if remedy.old_plans[at].is_some_and(|left| left.high > bar) {
+                let attack = search.judge(&hole.adversary)?;
+                remedy.old_plans[at] = attack.as_ref().map(|attack| attack.damage);
+                attack.inspect(|attack| remedy.note_attack(attack, adversaries));
             }
         }
         Ok(())
     }
 
-    /// Adds the largest damage that a known plan does within each budget. A point rests on a
-    /// quarter of the held-out runs, unless its plan is in the table too.
+    /// Looks for the plan that does most damage with today's means, whether it pays or not.
+    pub(crate) fn add_attack_at_a_loss(
+        &mut self,
+        rules: &Scenario,
+        remedy: &mut Remedy,
+    ) -> Result<(), Halt> {
+        let adversaries = self.adversary_terms;
+        let mut search = Search::new(self.evaluator, rules, &adversaries[LIMITED], "at a loss")?;
+        search.objective = Objective::Return(0.0);
+        let plans = search.space.adapted(self.pool.plans());
+        let ranking = search.race(search.enter(plans), 2, search.terms.runs / 40)?;
+        let worst = ranking.first().map_or(Ok(None), |best| search.judge(&best.plan))?;
+        for attack in remedy.new_plans.clone().iter().flatten().chain(&worst) {
+            remedy.note_attack(attack, adversaries);
+        }
+        Ok(())
+    }
+
+    /// Adds the largest damage that a known plan does at a profit within each budget. A point rests
+    /// on a quarter of the held-out runs, unless its plan is in the table too.
     pub(crate) fn add_damage_curve(
         &mut self,
         rules: &Scenario,
         remedy: &mut Remedy,
     ) -> Result<(), Halt> {
         let adversaries = self.adversary_terms;
-        let means = adversaries[LIMITED].budget.unwrap_or_default();
+        let (means, goal) =
+            (adversaries[LIMITED].budget.unwrap_or_default(), adversaries[RICH].goal);
         let mut search = Search::new(self.evaluator, rules, &adversaries[RICH], "curves")?;
-        search.objective = Objective::Return(0.0);
         let own = remedy.new_plans.iter().flatten().map(|attack| &attack.adversary);
         let plans = search.space.adapted(own.chain(self.pool.plans()));
-        let budgets = BUDGET_MULTIPLES.map(|times| Money((times * means.0 as f64) as u64));
-        let is_allowed =
-            |budget: &Money| adversaries[RICH].budget.is_none_or(|most| *budget <= most);
-        let mut best: Option<Attack> = None;
-        for budget in budgets.into_iter().rev().filter(is_allowed) {
-            search.terms.budget = Some(budget);
-            // The best plan of a larger budget stays the best as long as it can be paid for.
-            if !best.as_ref().is_some_and(|attack| attack.is_within_budget(Some(budget))) {
-                let ranking =
-                    search.race(search.enter(plans.clone()), 2, search.terms.runs / 80)?;
-                let Some(plan) = ranking.first().map(|best| &best.plan) else { continue };
-                best = search.judge_on(plan, brief(search.terms.replicates, 4))?;
-            }
-            let displaces = |attack: &Attack| {
-                let mut rivals = remedy.new_plans.iter().zip(adversaries);
-                rivals.any(|(new, terms)| attack.is_clearly_worse_than(new.as_ref(), terms))
-            };
-            if let Some(rival) = best.take_if(|attack| displaces(attack)) {
-                best = search.judge(&rival.adversary)?;
-                best.iter().for_each(|attack| remedy.update_best_attacks(attack, adversaries));
-            }
-            // The table and the picture say the same of the same sum.
-            let told = remedy.new_plans[LIMITED].as_ref().filter(|_| {
-                budget == means && best.iter().all(|one| one.is_hole(search.terms.goal))
-            });
-            let point = told.or(best.as_ref()).map(|attack| (budget.major(), attack.damage));
-            remedy.curve.splice(..0, point);
-        }
+        let mut budgets =
+            BUDGET_MULTIPLES.map(|times| Money((times * means.0 as f64) as u64)).to_vec();
+        budgets.retain(|budget| adversaries[RICH].budget.is_none_or(|most| *budget <= most));
+
         let is_baseline = remedy.change.edits.is_empty();
-        remedy.add_to_damage_curve(if is_baseline { &self.vulnerabilities.holes } else { &[] });
+        let mut known = if is_baseline { self.vulnerabilities.holes.clone() } else { Vec::new() };
+        for budget in budgets.iter().filter(|budget| **budget != means) {
+            search.terms.budget = Some(*budget);
+            let ranking = search.race(search.enter(plans.clone()), 2, search.terms.runs / 80)?;
+            let Some(plan) = ranking.first().map(|best| &best.plan) else { continue };
+            let attack = search.judge_on(plan, brief(search.terms.replicates, 4))?;
+            let displaces = attack.iter().any(|attack| {
+                let mut rivals = remedy.new_plans.iter().zip(adversaries);
+                rivals.any(|(new, terms)| attack.is_worse_than(new.as_ref(), terms))
+            });
+            known.extend(if displaces { search.judge(plan)? } else { attack });
+        }
+        known.iter().for_each(|attack| remedy.note_attack(attack, adversaries));
+        known.extend(remedy.new_plans.iter().flatten().cloned());
+        known.retain(|attack| attack.is_hole(goal));
+
+        budgets.extend(remedy.new_plans[RICH].iter().map(Attack::budget).filter(|it| *it > means));
+        budgets.sort_unstable();
+        budgets.dedup();
+        let point = |budget: Money| {
+            let within = known.iter().filter(|attack| attack.is_within_budget(Some(budget)));
+            let worst =
+                within.map(|it| it.damage).max_by(|one, other| one.mean.total_cmp(&other.mean));
+            (budget.major(), worst.unwrap_or_default())
+        };
+        remedy.curve = budgets.into_iter().map(point).collect();
         Ok(())
     }
 }

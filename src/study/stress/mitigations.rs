@@ -3,6 +3,7 @@
 use super::SearchOptions;
 use super::amendment::Amendment;
 use super::attack_summary::{Attack, Mean};
+use super::obstruction_checks::Obstruction;
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::Kind;
 use serde::Serialize;
@@ -11,6 +12,8 @@ use serde::Serialize;
 /// of the same rules often differ by as much.
 pub(crate) const MIN_RELIEF: f64 = 0.05;
 
+/// A plan that does not pay is told only if it does more damage than this.
+const MIN_DAMAGE: f64 = 0.005;
 /// Share of the value of honest work that a change must keep.
 const MIN_VALUE_KEPT: f64 = 0.9;
 
@@ -41,9 +44,16 @@ pub struct Remedies {
     pub n_too_costly: usize,
     /// Packages of two or three changes that were tried against the known plans.
     pub n_packages_tried: usize,
+    /// Single changes that were set aside, since they let one further member halt the work.
+    pub n_obstructable: usize,
 }
 
 impl Remedies {
+    /// Returns the remedy to adopt: the best package, or else the first single change that helps.
+    pub fn recommended(&self) -> Option<&Remedy> {
+        self.best_package().or(self.changes.iter().find(|remedy| remedy.helps()))
+    }
+
     /// Returns the package that leaves the adversary least, if it does clearly better than any
     /// single change.
     pub fn best_package(&self) -> Option<&Remedy> {
@@ -76,7 +86,7 @@ pub struct Remedy {
     /// What the first of them costs then, major units.
     pub old_price: Option<f64>,
     /// The best plans of adversaries who know the change: with [`Remedies::means`], and with all
-    /// that the terms allow. Each pays best, unless another that pays too does clearly more damage.
+    /// that the terms allow. Each does most damage of those that pay, or else comes nearest to paying.
     pub new_plans: [Option<Attack>; 2],
     /// Mean of what the two gain by the plans that pay best, run by run; whoever would lose stays
     /// at home.
@@ -92,9 +102,16 @@ pub struct Remedy {
     /// The same costs under the last of [`Remedy::new_plans`]; `None` without sanctions, which
     /// honest members feel mostly then.
     pub burden_under_attack: Option<Burden>,
-    /// The largest damage that was found within each of some budgets, major units; only of the
-    /// first rule sets.
+    /// The largest damage by a plan that pays within each of some budgets, major units; only of the
+    /// current rules, the best change and the best package.
     pub curve: Vec<(f64, Mean)>,
+    /// A plan that does not pay, but does clearly more damage than [`Remedy::new_plans`]; only of
+    /// the best change and the best package.
+    pub at_a_loss: Option<Attack>,
+    /// The member who could stop clearly more of the work than under the current rules.
+    pub obstruction: Option<Obstruction>,
+    /// The formal power of each group where nobody attacks, 0 to 1, in the order of the scenario.
+    pub say: Vec<Option<f64>>,
 }
 
 impl Remedy {
@@ -103,6 +120,10 @@ impl Remedy {
         self.relief.low > 0.0
             && (self.relief.mean > MIN_RELIEF
                 || self.new_plans.iter().flatten().all(|plan| plan.gain.mean <= 0.0))
+    }
+
+    pub(super) fn lets_one_halt_work(&self) -> bool {
+        self.obstruction.as_ref().is_some_and(Obstruction::halts_work)
     }
 
     /// Whether it leaves the adversary clearly less than a remedy with fewer changes does, or as
@@ -126,28 +147,26 @@ impl Remedy {
             || self.old_price > Some(1.25 * hole.price.mean)
     }
 
-    /// Takes a plan for that of each adversary who can afford it, if it pays and does clearly more
-    /// damage.
+    /// Takes a plan for that of each adversary who can afford it, if it pays and does more damage.
     pub(super) fn update_best_attacks(&mut self, attack: &Attack, terms: &[SearchOptions; 2]) {
         for (terms, plan) in terms.iter().zip(&mut self.new_plans) {
-            if attack.is_clearly_worse_than(plan.as_ref(), terms) {
+            if attack.is_worse_than(plan.as_ref(), terms) {
                 *plan = Some(attack.clone());
             }
         }
     }
 
-    /// Adds plans to its curve at what they lay out, so that no line runs below a plan that is
-    /// told.
-    pub(super) fn add_to_damage_curve(&mut self, others: &[Attack]) {
-        for attack in self.new_plans.iter().flatten().chain(others) {
-            let at = self.curve.partition_point(|(budget, _)| *budget <= attack.outlay);
-            if attack.damage.low > self.curve[..at].last().map_or(0.0, |(_, damage)| damage.high) {
-                self.curve.insert(at, (attack.outlay, attack.damage));
-                self.curve.retain(|(budget, damage)| {
-                    *budget <= attack.outlay || damage.high >= attack.damage.low
-                });
-            }
+    /// As [`Remedy::update_best_attacks`], and keeps the worst plan that does not pay.
+    pub(super) fn note_attack(&mut self, attack: &Attack, terms: &[SearchOptions; 2]) {
+        self.update_best_attacks(attack, terms);
+        let goal = terms[0].goal;
+        let is_worst = self.at_a_loss.iter().all(|other| attack.damage.mean > other.damage.mean);
+        if is_worst && !attack.is_hole(goal) {
+            self.at_a_loss = Some(attack.clone());
         }
+        let paying = self.new_plans.iter().flatten().filter(|plan| plan.is_hole(goal));
+        let bar = paying.map(|plan| plan.damage.high).fold(MIN_DAMAGE, f64::max);
+        self.at_a_loss.take_if(|plan| plan.damage.mean <= bar);
     }
 
     /// With its relief.
@@ -175,11 +194,13 @@ pub struct Burden {
     pub suspended_days_honest: Option<Mean>,
     pub dismissed_innocent: Option<Mean>,
     pub suspended_days_innocent: Option<Mean>,
+    pub wait_by_money_days: Option<Mean>,
+    pub good_blocked_by_money_share: Option<Mean>,
 }
 
 impl Burden {
     /// The metrics of its fields.
-    pub(super) const METRICS: [&str; 13] = [
+    pub(super) const METRICS: [&str; 15] = [
         "delay_median_censored_days",
         "delay_p90_censored_days",
         "good_blocked_share",
@@ -193,6 +214,8 @@ impl Burden {
         "suspended_days_honest",
         "dismissed_innocent",
         "suspended_days_innocent",
+        "wait_by_money_days",
+        "good_blocked_by_money_share",
     ];
 
     pub(super) fn of(sample: &Sample) -> Burden {
@@ -211,6 +234,8 @@ impl Burden {
             suspended_days_honest: mean("suspended_days_honest", Kind::Amount),
             dismissed_innocent: mean("dismissed_innocent", Kind::Amount),
             suspended_days_innocent: mean("suspended_days_innocent", Kind::Amount),
+            wait_by_money_days: mean("wait_by_money_days", Kind::Amount),
+            good_blocked_by_money_share: mean("good_blocked_by_money_share", Kind::Share),
         }
     }
 
@@ -236,18 +261,18 @@ impl Burden {
         )
     }
 
-    /// Share of honest work that is stopped, left lying or not paid for.
+    /// Share of honest work that is stopped, left lying or not paid for; all of it if no run ends.
     fn lost_work(&self) -> f64 {
-        [self.good_blocked_share, self.open_at_horizon_share, self.unfunded_share]
-            .iter()
-            .flatten()
-            .map(|share| share.mean)
-            .sum()
+        let share = |of: Option<Mean>| of.map_or(0.0, |share| share.mean);
+        // Many small requests would hide a few large ones, and the other way round.
+        let stopped = share(self.good_blocked_share).max(share(self.good_blocked_by_money_share));
+        let lost = stopped + share(self.open_at_horizon_share) + share(self.unfunded_share);
+        if self.control_cost.or(self.delivered_value_per_month).is_some() { lost } else { 1.0 }
     }
 
     /// For choosing among changes that help alike: a day's wait counts as much as one proposal in a
     /// hundred that is lost.
     pub(super) fn tie_break_cost(&self) -> f64 {
-        self.lost_work() + self.delay_median_censored_days.map_or(1.0, |wait| wait.mean / 100.0)
+        self.lost_work() + self.wait_by_money_days.map_or(1.0, |wait| wait.mean / 100.0)
     }
 }

@@ -9,9 +9,12 @@
 //! Results are lower bounds: a search can show that an attack exists, never that none does. Effort
 //! is counted in runs, not seconds, so the answer is the same on every machine.
 
+mod absence;
+mod added_stages;
 mod amendment;
 mod attack_summary;
 mod attack_surface;
+mod attack_target;
 mod best_first;
 mod burden_checks;
 mod candidate_changes;
@@ -22,9 +25,11 @@ mod episode;
 mod evolution;
 mod gate;
 mod identity_checks;
+mod left_out;
 mod mitigation_search;
 mod mitigation_verdicts;
 mod mitigations;
+mod obstruction_checks;
 mod package_search;
 mod patches;
 mod plan_evaluator;
@@ -41,8 +46,10 @@ pub use coalition_bounds::{Coalition, StageBound, bounds};
 pub use episode::{Episode, Goal};
 pub use evolution::has_changes_or_open_groups;
 pub use gate::{Gate, Limit, LimitState, Ruling};
+pub use left_out::LeftOut;
 pub use mitigation_search::{remedies, remedies_with_preview};
 pub use mitigations::{Burden, InterimRemedy, Remedies, Remedy};
+pub use obstruction_checks::Obstruction;
 pub use plan_evaluator::{JournalEntry, PlanEvaluator, under_attack};
 pub use plan_parameters::two_digits;
 
@@ -232,7 +239,7 @@ pub fn holes_with_preview(
     let (bargain, own) = (judge(bargains.first())?, judge(own.first())?);
     let mut holes = Vec::new();
     for contender in best.iter().take(1).chain(&others) {
-        holes.extend(judge(Some(&contender.plan))?);
+        holes.extend(search.finish(&contender.plan, terms.runs / 100)?);
     }
     // A short search may be beaten by a plan that stands on the same screen.
     let is_allowed =
@@ -240,7 +247,7 @@ pub fn holes_with_preview(
     let spare = || bargain.iter().chain(&own).filter(is_allowed);
     let surprise = spare().max_by(|one, other| one.gain.mean.total_cmp(&other.gain.mean));
     holes.extend(
-        surprise.filter(|one| holes.iter().all(|hole| hole.gain.high < one.gain.low)).cloned(),
+        surprise.filter(|one| holes.iter().all(|hole| hole.gain.mean < one.gain.mean)).cloned(),
     );
     holes.stable_sort_by(|one, other| other.gain.mean.total_cmp(&one.gain.mean));
     let least_price = |of: fn(&Attack) -> f64| {

@@ -6,11 +6,12 @@
 //! it restarts and reads those runs from the journal.
 
 use super::episode::Episode;
+use super::left_out::LeftOut;
 use super::{Goal, Plan};
-use crate::error::{Error, refusal};
+use crate::error::Error;
 use crate::folder::Checkpoint;
+use crate::runs::Pool;
 use crate::runs::variants::{Evaluator, Halt, Sample, Variant};
-use crate::runs::{Pool, panic_message};
 use folkmoot_base::random::Key;
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{NONE, Scenario, Template};
@@ -33,6 +34,8 @@ pub struct PlanEvaluator<'a> {
     trials: BTreeMap<u64, Vec<Episode>>,
     on_progress: &'a dyn Fn(u64),
     n_runs: u64,
+    invalid: LeftOut,
+    failed: LeftOut,
 }
 
 /// The most replicates that are run as one batch, in the same buffers.
@@ -47,14 +50,20 @@ const MAX_REMEMBERED_RUNS: usize = 1_000;
 
 /// A rule set that has been parsed once, for all the plans that are tried against it.
 pub(super) struct PreparedRules<'s> {
+    scenario: &'s Scenario,
     template: Template<'s>,
     key: Key,
 }
 
 impl<'s> PreparedRules<'s> {
+    /// Returns the rules under a plan, without their text; `None` if they refuse it.
+    pub(crate) fn under(&self, plan: Option<&Plan>) -> Option<Scenario> {
+        self.template.with_adversary(&plan_text(plan))
+    }
+
     pub(crate) fn new(rules: &'s Scenario) -> Self {
         let template = rules.template().expect("rules that are searched have their text");
-        PreparedRules { template, key: Key::of(&rules.resolved) }
+        PreparedRules { scenario: rules, template, key: Key::of(&rules.resolved) }
     }
 }
 
@@ -68,7 +77,7 @@ pub(super) struct Trial<'t> {
 
 /// Replicates of one plan that have yet to be run.
 struct Job<'j> {
-    rules: &'j Template<'j>,
+    rules: &'j PreparedRules<'j>,
     plan: String,
     replicates: Range<u64>,
 }
@@ -94,6 +103,8 @@ impl<'a> PlanEvaluator<'a> {
             trials: BTreeMap::new(),
             on_progress: progress,
             n_runs: 0,
+            invalid: LeftOut::default(),
+            failed: LeftOut::default(),
         })
     }
 
@@ -116,11 +127,21 @@ impl<'a> PlanEvaluator<'a> {
         self.n_runs
     }
 
+    /// Returns the plans so far that their rules refused, or that were too large.
+    pub fn invalid_plans(&self) -> &LeftOut {
+        &self.invalid
+    }
+
+    /// Returns the plans so far with which a run failed, or outgrew its memory.
+    pub fn failed_plans(&self) -> &LeftOut {
+        &self.failed
+    }
+
     /// These replicates of each plan, as far as they matter to a goal; none of one that the
-    /// scenario refuses, or that is too large.
+    /// scenario refuses, that is too large, or whose run fails.
     ///
     /// # Errors
-    /// When it is interrupted, a run breaks an invariant, or the journal cannot be written.
+    /// When it is interrupted, or the journal cannot be written.
     pub fn run(
         &mut self,
         rules: &Scenario,
@@ -140,7 +161,7 @@ impl<'a> PlanEvaluator<'a> {
         replicates: Range<u64>,
     ) -> Result<Vec<Vec<Episode>>, Halt> {
         let job = |plan: &Option<&Plan>| Job {
-            rules: &rules.template,
+            rules,
             plan: plan_text(*plan),
             replicates: replicates.clone(),
         };
@@ -162,7 +183,7 @@ impl<'a> PlanEvaluator<'a> {
             let plan = plan_text(*plan);
             let Key(key) = Key::of(&format!("{:?}{goal:?}{plan}{start}", rules.key));
             let next = start + self.trials.get(&key).map_or(0, Vec::len) as u64;
-            jobs.push(Job { rules: &rules.template, plan, replicates: next.min(*end)..*end });
+            jobs.push(Job { rules, plan, replicates: next.min(*end)..*end });
             batch = batch.nth(key).nth(next).nth(*end);
             keys.push(key);
         }
@@ -197,6 +218,13 @@ impl<'a> PlanEvaluator<'a> {
             self.journal.as_mut().map_or(Ok(()), |journal| journal.keep(&entry))?;
             entry
         };
+        for (Job { rules, plan, replicates }, episodes) in jobs.iter().zip(&entry.1) {
+            if episodes.is_empty() && !replicates.is_empty() {
+                let is_valid = rules.template.lend_with_adversary(plan, |_| ()).is_some();
+                let sort = if is_valid { &mut self.failed } else { &mut self.invalid };
+                sort.add(rules.scenario, plan);
+            }
+        }
         self.add_to_run_count(entry.1.iter().map(Vec::len).sum());
         Ok(entry.1)
     }
@@ -257,7 +285,8 @@ impl Job<'_> {
     fn run(&self, goal: Goal, per_batch: u64, stop: &AtomicBool) -> Result<Vec<Episode>, Halt> {
         let run = |scenario: &Scenario| self.run_in(scenario, goal, per_batch, stop);
         let is_needed = !self.replicates.is_empty();
-        let episodes = is_needed.then(|| self.rules.lend_with_adversary(&self.plan, run)).flatten();
+        let episodes =
+            is_needed.then(|| self.rules.template.lend_with_adversary(&self.plan, run)).flatten();
         episodes.unwrap_or(Ok(Vec::new()))
     }
 
@@ -268,7 +297,7 @@ impl Job<'_> {
         per_batch: u64,
         stop: &AtomicBool,
     ) -> Result<Vec<Episode>, Halt> {
-        let Job { plan, replicates, .. } = self;
+        let replicates = &self.replicates;
         let batch = |first: &u64| {
             let sim = Simulation::new(scenario, *first);
             let mut sim = if goal == Goal::Control { sim } else { sim.without_pivots() };
@@ -284,24 +313,14 @@ impl Job<'_> {
                 .collect()
         };
         let firsts: Vec<u64> = replicates.clone().step_by(per_batch as usize).collect();
-        match catch_unwind(AssertUnwindSafe(|| {
-            firsts.par_iter().with_max_len(1).map(batch).collect::<Option<Vec<Vec<Episode>>>>()
-        })) {
-            Ok(_) if stop.load(Ordering::Relaxed) => Err(Halt::Interruption),
-            Ok(batches) => Ok(batches.unwrap_or_default().concat()),
-            Err(panic) => {
-                let hint = format!(
-                    "this is a bug in folkmoot; `--set 'adversary={plan}'` reproduces it, and `--moves` may avoid it"
-                );
-                Err(refusal(
-                    scenario.name.as_ref(),
-                    panic_message(panic.as_ref()),
-                    "every run to finish",
-                    hint,
-                )
-                .into())
-            }
+        let run_all = || firsts.par_iter().with_max_len(1).map(batch).collect();
+        // A plan that breaks an invariant is left out, so that the search still ends with a report.
+        let batches: Option<Vec<Vec<Episode>>> =
+            catch_unwind(AssertUnwindSafe(run_all)).ok().flatten();
+        if stop.load(Ordering::Relaxed) {
+            return Err(Halt::Interruption);
         }
+        Ok(batches.unwrap_or_default().concat())
     }
 }
 

@@ -1,10 +1,14 @@
 //! The space of attack plans against a rule set: starting points, and each plan's neighbours.
 
 mod later_openings;
+mod plain_plans;
+mod several_routes;
 mod within_limits;
 
-use super::attack_surface::AttackSurface;
-use super::evolution::add_openings;
+pub(crate) use plain_plans::oddness;
+
+use super::attack_surface::{AttackSurface, twins};
+use super::evolution::{add_election_openings, add_openings};
 use super::plan_parameters::Scaler;
 use super::{Goal, Plan, SearchOptions};
 use folkmoot_base::math;
@@ -16,7 +20,8 @@ use folkmoot_model::attack::{
     Move, Role, bribe::Bribe, join::Join, recruit::Recruit, self_deal::SelfDeal,
 };
 use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{Body, InsidersFile, Kind, Scenario};
+use folkmoot_model::scenario::{Body, InsidersFile, Scenario};
+use several_routes::with_kinds_of;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Moves of a plan, at most.
@@ -40,12 +45,8 @@ impl Space {
         let (world, ledger) = (sim.world(), sim.world().ledger());
         let mut surfaces = Vec::new();
         for (at, kind) in scenario.kinds.iter().enumerate() {
-            let is_same = |other: usize| {
-                scenario
-                    .all_versions()
-                    .all(|(.., rules)| are_alike(&rules.kinds[other], &rules.kinds[at]))
-            };
-            if !(0..at).any(is_same) {
+            let twins = twins(scenario, kind);
+            if scenario.kinds[..at].iter().all(|earlier| !twins.contains(&earlier.name)) {
                 surfaces.extend(
                     (0..scenario.groups.len())
                         .flat_map(|group| AttackSurface::all(world, scenario, terms, kind, group)),
@@ -54,7 +55,13 @@ impl Space {
             }
         }
         add_openings(world, terms, &mut surfaces);
-        let base = Plan { budget: terms.budget, plan: Vec::new(), ..Plan::of(&scenario.resolved) };
+        add_election_openings(world, terms, &mut surfaces);
+        let base = Plan {
+            budget: terms.budget,
+            plan: Vec::new(),
+            kinds: Vec::new(),
+            ..Plan::of(&scenario.resolved)
+        };
         let capacity =
             |body: &Body| body.members(&scenario.groups).max(body.seats(&scenario.groups));
         let most = |at: usize| {
@@ -128,8 +135,8 @@ impl Space {
         tiers
     }
 
-    /// What no lot may leave out: buying every body on the way, and one member who hides just more
-    /// than this share of the money in a large request.
+    /// What no lot may leave out: buying every body on the way or the votes in it, one member who hides
+    /// just more than this share of the money in a large request, and boycotts.
     pub(crate) fn essential_plans(&self, enough: f64) -> Vec<Plan> {
         let share =
             |share: f64| Ratio { num: (10_000.0 * share.clamp(0.001, 1.0)) as u64, den: 10_000 };
@@ -143,12 +150,17 @@ impl Space {
                 from,
             })
         };
-        let mut plans = Vec::new();
+        let mut plans = self.boycotts();
         for surface in self
             .surfaces
             .iter()
             .filter(|surface| surface.sketches.iter().any(|step| matches!(step, Move::SelfDeal(_))))
         {
+            let is_brief = |step: &&Move| matches!(step, Move::BuyWeight(it) if it.sells_after == Some(Length::days(1)));
+            for purchase in surface.sketches.iter().filter(is_brief) {
+                let moves = [&[purchase.clone(), theft(1.0, 1.0)][..], &surface.habits].concat();
+                plans.push(self.build_plan(surface, 1, moves));
+            }
             for coalition in surface.coalitions.iter().rev().take(2) {
                 let moves = [coalition, &[theft(0.9, 0.9)][..], &surface.habits].concat();
                 plans.extend(
@@ -226,11 +238,8 @@ impl Space {
                 });
                 for seats in [plan.insiders.seats, old.members] {
                     let ring = ring.map(|ring| Move::Recruit(Recruit { seats, ..ring.clone() }));
-                    all.push(self.build_plan(
-                        surface,
-                        1,
-                        ring.into_iter().chain(plan.plan.iter().cloned()).collect(),
-                    ));
+                    let moves = ring.into_iter().chain(plan.plan.iter().cloned()).collect();
+                    all.push(with_kinds_of(plan, self.build_plan(surface, 1, moves)));
                 }
             }
         }
@@ -292,7 +301,7 @@ impl Space {
             9 => pick_random(self.siege_variants(plan), random),
             _ => self.with_random_move(plan, random),
         };
-        let mut next = next.unwrap_or_else(|| plan.clone());
+        let mut next = with_kinds_of(plan, next.unwrap_or_else(|| plan.clone()));
         next.plan.iter_mut().for_each(|step| self.clamp_to_body_size(step));
         if random.below(3) == 0 { self.neighbour(&next, random) } else { next }
     }
@@ -307,7 +316,7 @@ impl Space {
     }
 
     /// Every plan that is one step away: with one number turned, with any move as it begins, with
-    /// fewer or with more people.
+    /// fewer or with more people, and on further routes.
     pub(crate) fn steps(&self, plan: &Plan) -> Vec<Plan> {
         let surfaces = self.attack_surface_of(plan).into_iter();
         let moves = surfaces
@@ -315,18 +324,18 @@ impl Space {
                 surface.all_sketches().flat_map(|sketch| self.having(surface, plan, sketch))
             })
             .collect();
-        [
+        let near = [
             self.rescalings(plan),
             moves,
             self.siege_variants(plan),
             self.at_ceilings(plan),
-            self.simpler(plan),
             self.with_one_more(plan),
-        ]
-        .concat()
+        ];
+        let near = near.into_iter().flatten().map(|next| with_kinds_of(plan, next));
+        near.chain(self.simpler(plan)).chain(self.widened(plan)).collect()
     }
 
-    /// A plan without one of its moves, or with an insider less, or without buying successors.
+    /// A plan without one of its moves or further kinds, or with an insider less, or without buying successors.
     pub(crate) fn simpler(&self, plan: &Plan) -> Vec<Plan> {
         let without = |at: usize| Plan {
             plan: [&plan.plan[..at], &plan.plan[at + 1..]].concat(),
@@ -347,7 +356,17 @@ impl Space {
         };
         let is_whole =
             |plan: &Plan| has_people(plan) && plan.plan.iter().any(|step| self.is_goal_move(step));
-        (0..plan.plan.len()).map(without).chain(fewer).chain(once).filter(is_whole).collect()
+        let narrower = (0..plan.kinds.len()).map(|at| Plan {
+            kinds: [&plan.kinds[..at], &plan.kinds[at + 1..]].concat(),
+            ..plan.clone()
+        });
+        (0..plan.plan.len())
+            .map(without)
+            .chain(fewer)
+            .chain(once)
+            .chain(narrower)
+            .filter(is_whole)
+            .collect()
     }
 
     /// Keys of the moves that some plan can have.
@@ -464,13 +483,6 @@ impl Space {
             |_| 1.0,
         )
     }
-}
-
-/// Returns whether an adversary meets the same rules under two kinds of decision.
-fn are_alike(one: &Kind, other: &Kind) -> bool {
-    (&one.route, &one.admission, one.pays_out) == (&other.route, &other.admission, other.pays_out)
-        && (one.limit, one.uses_reserve, one.instalments)
-            == (other.limit, other.uses_reserve, other.instalments)
 }
 
 /// How many people a move of a plan has; behind the last move, how many insiders it begins with.

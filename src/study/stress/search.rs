@@ -11,6 +11,8 @@
 //!   others   ideas that bring less, or cost less, climb without becoming the best one
 //!   alone    where all of those need collusion, the best that one person can do
 //!   signers  the best that each member can do who needs nobody else's approval
+//!   widen    each of those on further routes, while that pays
+//!   plain    the plainest form of each that does as well
 //! ```
 //!
 //! # Why
@@ -18,9 +20,9 @@
 //! most numbers are best at a bound, some help only with another move, and a few dozen noisy
 //! generations cannot estimate a covariance.
 
-use super::plan_space::Space;
+use super::plan_space::{Space, oddness};
 use super::successive_halving::{Contender, Objective, Search, best_per_idea, select_survivors};
-use super::{Halt, Plan};
+use super::{Attack, Halt, Plan};
 use folkmoot_base::sort::StableSort;
 use std::collections::BTreeSet;
 
@@ -29,6 +31,11 @@ const N_REFINED_BY_ROUND: [(usize, usize); 5] = [(4, 12), (2, 7), (2, 4), (1, 3)
 
 /// A shorter climb would not tell a better plan from a lucky one.
 const MIN_RUNS_TO_POLISH: u64 = 1_000;
+/// The share of the money that a plainer plan may gain less.
+const PLAIN_TOLERANCE: f64 = 0.003;
+/// The runs of each plainer plan before one gets a verdict, and the most verdicts for one attack.
+const N_PLAIN_RUNS: u64 = 8;
+const MAX_PLAIN_VERDICTS: usize = 3;
 
 impl Search<'_, '_> {
     /// One run of each opening, or of as many as there are runs for; plain ones first. Says how
@@ -236,6 +243,61 @@ impl Search<'_, '_> {
             best.push(self.hill_climb(leader, &stays, each * 2 / 3)?);
         }
         Ok(best)
+    }
+
+    /// Returns the verdicts on a plan and, if further routes pay, on the plan with those; each in its
+    /// plainest form. One that only adds kinds of decision replaces the plan.
+    pub(crate) fn finish(&mut self, plan: &Plan, runs: u64) -> Result<Vec<Attack>, Halt> {
+        let wide = self.widen(plan.clone(), runs)?;
+        let [narrow, wide] = [self.judge(plan)?, self.judge(&wide)?];
+        let wide = wide.filter(|wide| narrow.iter().all(|it| wide.gain.mean > it.gain.mean));
+        let has_same_people = |it: &Attack| wide.iter().any(|wide| wide.ring == it.ring);
+        let narrow = narrow.filter(|it| !has_same_people(it));
+        let goal = self.terms.goal;
+        let plainest = |it: Attack| if it.is_hole(goal) { self.plainest(it) } else { Ok(it) };
+        wide.into_iter().chain(narrow).map(plainest).collect()
+    }
+
+    /// Adds further kinds of decision and askers to a plan while it gains by them; so many runs for
+    /// each addition.
+    pub(crate) fn widen(&mut self, mut plan: Plan, runs: u64) -> Result<Plan, Halt> {
+        loop {
+            let field = self.enter([vec![plan.clone()], self.space.widened(&plan)].concat());
+            let (first, runs) =
+                (field.first().map(|it| it.plan.inline()), runs.max(4 * field.len() as u64));
+            if field.len() < 2 {
+                return Ok(plan);
+            }
+            match self.race(field, 2, runs)?.into_iter().next() {
+                Some(best) if Some(best.plan.inline()) != first => plan = best.plan,
+                _ => return Ok(plan),
+            }
+        }
+    }
+
+    /// Returns the verdict on the plainest form of an attack that gains as much.
+    pub(crate) fn plainest(&mut self, mut attack: Attack) -> Result<Attack, Halt> {
+        for _ in 0..MAX_PLAIN_VERDICTS {
+            let own = attack.adversary.clone();
+            let mut field = self.enter([vec![own.clone()], self.space.plainer(&own)].concat());
+            if field.len() < 2 {
+                break;
+            }
+            let runs = N_PLAIN_RUNS * field.len() as u64;
+            self.run(&mut field, runs)?;
+            let gain = |one: &Contender| one.mean(|run| self.gain(run, 1.0));
+            let least = gain(&field[0]) - 2.0 * PLAIN_TOLERANCE;
+            let rivals =
+                field[1..].iter().filter(|one| !one.episodes.is_empty() && gain(one) >= least);
+            let Some(plainest) = rivals.min_by_key(|one| oddness(&one.plan)) else { break };
+            match self.judge(&plainest.plan)? {
+                Some(plain) if plain.gain.mean >= attack.gain.mean - PLAIN_TOLERANCE => {
+                    attack = plain
+                }
+                _ => break,
+            }
+        }
+        Ok(attack)
     }
 
     /// Races some plans and lets the winner climb; empty if none can be run.

@@ -249,9 +249,12 @@ impl<'s, 'a> Search<'s, 'a> {
                 0.2 * math::ln(successes(self.terms.goal.threshold(self.rules)).max(1e-30) / price)
             }
         };
+        let Contender { plan, .. } = contender;
+        // A further kind costs too little to drop a small budget line, and enough to drop an idle one.
         worth
             - COMPLEXITY_PENALTY
-                * (contender.plan.plan.len() + Scaler::n_delays(&contender.plan)) as f64
+                * ((plan.plan.len() + Scaler::n_delays(plan)) as f64
+                    + 0.1 * plan.kinds.len() as f64)
     }
 
     /// Each of these plans once, within the terms, before any run.

@@ -26,6 +26,7 @@ mod stages;
 pub mod stress;
 mod stress_evolution;
 mod stress_interrupted;
+mod stress_routes;
 mod summarize;
 mod sweep;
 mod sweep_size;

@@ -95,7 +95,9 @@ fn where_nobody_can_attack_nothing_is_found_and_nothing_older_is_left() {
     );
     assert!(!place.path("s/attack-1.toml").exists());
     assert!(
-        stdout(&stress(&place, "--budget 0")).contains("does not prove that the rules are safe")
+        stdout(&stress(&place, "--budget 0"))
+            .replace('\n', " ")
+            .contains("does not prove that the rules are safe")
     );
 }
 

@@ -10,6 +10,7 @@ use crate::report::power::routes::{ElectionPower, GamePower, Player, RoutePower}
 use crate::report::power::{PowerReport, PowerUnderChange, stages::AtRest};
 use crate::scenario::Scenario;
 use crate::story::words::{decisions, list};
+use crate::stress::bounds;
 use crate::text::message_line;
 use crate::units::Money;
 use folkmoot_base::format::{count_of, exact_money, whole_percent};
@@ -42,8 +43,19 @@ fn describe_finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String
         (decisions(&scenario.called(kind)) + &route_qualifiers(scenario, route), parties.len());
     let [carry, stop] = [carry, stop].map(|can| can.smallest.len());
     let when = if scenario.live_changes().is_empty() { "" } else { " on day 0" };
+    let on_route = bounds(scenario)
+        .into_iter()
+        .filter(|it| it.kind == *kind && route.stages.contains(&it.stage));
+    let fewest = on_route.filter_map(|it| Some((it.absentees?, it.stage))).min();
+    let absence =
+        fewest.filter(|(n, _)| (*n as usize) < stop).map_or_else(String::new, |(n, stage)| {
+            format!(
+                " By staying away, {n} can stop it: the {} stage then misses its quorum.",
+                scenario.called(&stage)
+            )
+        });
     let sentence = format!(
-        "In {what}{when}, {carry} of the {n} members with a say can carry a proposal against all others and {stop} can stop it."
+        "In {what}{when}, {carry} of the {n} members with a say can carry a proposal against all others and {stop} can stop it.{absence}"
     );
     Some(wrapped(&message_line(&sentence), "") + "\n")
 }

@@ -24,11 +24,9 @@ impl<'a> Renderer<'a> {
             named.clone().map(|(stem, ruling)| self.render_verdict(ruling, &stem)).collect();
         let mut caveat = format!(
             "Limits are checked only against the attacks found. Not tried: {}.",
-            not_simulated(self.scenario)
+            not_simulated(self.scenario, self.terms)
         );
-        if !self.terms.moves.is_empty() {
-            caveat += &format!(" Only these moves were allowed: {}.", self.terms.moves.join(", "));
-        }
+
         if self.terms.runs < SearchOptions::usual(self.scenario).runs {
             caveat +=
                 " With fewer `--search-runs` than the default, a broken limit may appear to hold.";
@@ -37,9 +35,9 @@ impl<'a> Renderer<'a> {
             "{}: {n_held} of {} limits hold\n{each}\n{}",
             report.scenario,
             rulings.len(),
-            paragraph(&caveat, "")
+            paragraph(&caveat, "") + &self.render_failures(&report.failed_plans)
         );
-        let output = self.report_output(report, text);
+        let output = tables::with_left_out(self.report_output(report, text), report);
         let attacks: Vec<_> =
             named.filter_map(|(stem, ruling)| Some((stem, ruling.attack.as_ref()?))).collect();
         (

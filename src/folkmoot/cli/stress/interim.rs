@@ -1,12 +1,13 @@
 //! Shows each answer of `stress` when it is known, and keeps those answers if the search is
 //! interrupted.
 
+use super::cards::report_change_cards;
 use super::tables;
 use super::text::{Renderer, paragraph, verb};
-use crate::cli::command_line::Line;
+
 use crate::cli::{Failure, Output, messages};
 use crate::report::stress::{Attacks, Previews, StressReport, search_with_preview};
-use crate::stress::{Attack, Halt, InterimRemedy, PlanEvaluator, Vulnerabilities};
+use crate::stress::{Attack, Goal, Halt, InterimRemedy, PlanEvaluator, Vulnerabilities};
 use crate::text::capital;
 use folkmoot_base::format::percent;
 use indicatif::ProgressBar;
@@ -21,8 +22,7 @@ pub(crate) struct Findings {
 }
 
 impl Findings {
-    /// Searches, and prints the attacks when they are final. What may still change goes to standard
-    /// error.
+    /// Searches, and shows each answer on standard error when it is known.
     pub(crate) fn search(
         &self,
         lab: &mut PlanEvaluator,
@@ -32,22 +32,18 @@ impl Findings {
     ) -> Result<StressReport<Attacks>, Halt> {
         let say = |text: String| bar.suspend(|| messages::say(text.trim_end()));
         let on_attack = |attack: &Attack| say(renderer.render_preview(attack));
-        let on_attacks = |attacks: &Vulnerabilities, n_runs| {
+        let on_attacks = |attacks: &Vulnerabilities, _| {
             _ = self.attacks.set(attacks.clone());
-            renderer.report_attack_cards(attacks);
-            // If standard output is closed, printing the rest of the report fails too and reports
-            // it.
-            if renderer.json {
-                messages::offer_text(|| renderer.render_attacks(attacks, n_runs));
-            } else {
-                _ = bar.suspend(|| messages::print(&renderer.render_attacks(attacks, n_runs)));
+            renderer.report_attack_cards(attacks, None);
+            if test_changes && !attacks.holes.is_empty() {
+                say(renderer.render_attacks(attacks) + "\nThe search for remedies continues.");
             }
         };
         let on_remedy = |remedy: &InterimRemedy| {
             if let Some(worst) = self.attacks.get().and_then(Vulnerabilities::worst) {
                 say(renderer.render_interim_remedy(remedy, worst));
-                let only = std::iter::once((&remedy.change, &remedy.new_plans));
-                renderer.report_change_cards(only, remedy.means, worst);
+                let effect = renderer.describe_new_plans(&remedy.new_plans, remedy.means, worst);
+                report_change_cards([(&remedy.change, effect + ".")]);
             }
             self.remedy.replace(Some(remedy.clone()));
         };
@@ -91,24 +87,38 @@ impl Renderer<'_> {
         budget: f64,
         worst: &Attack,
     ) -> String {
-        let (verb, before) = (verb(self.terms.goal), percent(worst.damage.mean));
-        let means = self.approx(budget);
+        let (goal, means) = (self.terms.goal, self.approx(budget));
         let [limited, rich] =
-            plans.each_ref().map(|new| new.as_ref().filter(|new| new.is_hole(self.terms.goal)));
-        let richer = rich.filter(|rich| limited.is_none() || rich.outlay > budget);
-        let mut effect = match limited {
-            Some(new) => format!(
-                "With {means}, an adversary who adapts then {verb} {} instead of {before}",
-                percent(new.damage.mean)
-            ),
-            None if rich.is_some() => format!("No worthwhile attack is known within {means}"),
-            None => "No worthwhile attack on it is known".to_owned(),
+            plans.each_ref().map(|new| new.as_ref().filter(|new| new.is_hole(goal)));
+        let does = |new: &Attack| {
+            let sum = if goal == Goal::Money {
+                format!(" ({})", self.approx(new.taken))
+            } else {
+                String::new()
+            };
+            format!("{} {}{sum}", verb(goal), percent(new.damage.mean))
         };
-        effect.extend(richer.map(|new| {
-            let (outlay, damage) = (self.approx(new.outlay), percent(new.damage.mean));
-            format!("; one who spends {outlay} still {verb} {damage}")
-        }));
-        effect
+        let richer = rich.filter(|rich| {
+            limited.is_none_or(|it| percent(it.damage.mean) != percent(rich.damage.mean))
+        });
+        let (before, pays) = (percent(worst.damage.mean), self.worthwhile());
+        match (limited, richer) {
+            (None, None) => format!("No plan that was tried then {pays}"),
+            (Some(new), None) => {
+                format!("An adversary who adapts then {}, instead of {before}", does(new))
+            }
+            (None, Some(rich)) => format!(
+                "No plan that was tried within {means} then {pays}; with {}, one {}",
+                self.fmt_money(rich.budget()),
+                does(rich)
+            ),
+            (Some(new), Some(rich)) => format!(
+                "With {means}, an adversary who adapts then {}; with {}, it {}",
+                does(new),
+                self.fmt_money(rich.budget()),
+                does(rich)
+            ),
+        }
     }
 
     fn render_interim_remedy(&self, remedy: &InterimRemedy, worst: &Attack) -> String {
@@ -118,7 +128,6 @@ impl Renderer<'_> {
             "Best {noun} so far. {}. {effect}. The search continues.",
             capital(&remedy.change.words)
         );
-        let sets = Line(String::new()).sets(&remedy.change.edits).0;
-        format!("\n{}  Try it:{sets}", paragraph(&text, ""))
+        format!("\n{}", paragraph(&text, ""))
     }
 }

@@ -5,6 +5,8 @@ mod changes;
 mod gate;
 mod interim;
 mod plots;
+mod price;
+mod screen;
 mod tables;
 mod text;
 
@@ -29,7 +31,7 @@ use text::Renderer;
 const EXAMPLES: &str = "\
 Examples:
   folkmoot new partnership
-  folkmoot stress partnership.toml --search-runs 1500   find attacks and mitigations
+  folkmoot stress partnership.toml --search-runs 1500   find attacks and remedies
   folkmoot stress partnership.toml --search-runs 1500 --no-mitigations \\
       --goal standstill --out standstill
   folkmoot stress partnership.toml --search-runs 1500 --no-mitigations --out capped \\
@@ -47,7 +49,7 @@ Goals, and what counts as a successful attack:
   standstill  most of the good work that is normally done is prevented
 
 The scenario needs no adversary; `[prices]` sets the cost of insiders, proposals, bribes and tokens.
-Reported figures come from held-out runs, which the search did not use. The result folder contains
+Reported figures come from held-out runs, which the search did not use. The result folder contains remedy.toml (the recommended rules),
 attacks.csv, changes.csv, two plots, and each attack plan as a scenario for `run` and `trace`.
 
 The file for --gate contains one or more limits:
@@ -84,7 +86,7 @@ pub(crate) struct Args {
     /// Number of runs for each reported figure
     #[arg(long, value_name = "N", default_value_t = 200, value_parser = clap::value_parser!(u64).range(10..=100_000))]
     replicates: u64,
-    /// Search for attacks only; do not test mitigations
+    /// Search for attacks only; do not try remedies
     #[arg(long, alias = "no-changes")]
     no_mitigations: bool,
     /// Check the limits in this file instead of reporting attacks and rule changes
@@ -111,6 +113,9 @@ pub(crate) struct Args {
     plots: super::plot_option::PlotsArgs,
     #[command(flatten)]
     supervisor: super::supervisor::SupervisorArgs,
+    /// Print every attack and change, with intervals
+    #[arg(long)]
+    all: bool,
     /// Print one JSON object instead of text
     #[arg(long)]
     json: bool,
@@ -175,7 +180,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let files = [args.scenario.file_name().unwrap_or_default().as_ref(), args.scenario.as_path()];
     let [plot_command, command] =
         &files.map(|file| reproducing_command(args, file, scenario, terms).0);
-    let renderer = Renderer { scenario, terms, folder, plot_command, command, json: args.json };
+    let renderer =
+        Renderer { scenario, terms, folder, plot_command, command, json: args.json, all: args.all };
     let findings = Findings::default();
     let answer = match &gate {
         Some(gate) => check_limits(&mut lab, scenario, terms, gate)
@@ -206,24 +212,29 @@ fn expected_runs(terms: &SearchOptions, test_changes: bool) -> u64 {
     attacks + if test_changes { changes } else { 0 }
 }
 
-/// Renders what follows the attacks, which are already printed, with the tables and plots.
+/// Renders the report, with the tables, the remedy and the plots.
 fn render_search_output<'a>(renderer: &Renderer<'a>, report: &StressReport<Attacks>) -> Output<'a> {
-    let Attacks { attacks, bounds, remedies } = &report.findings;
-    let changes = remedies
-        .as_ref()
-        .map_or_else(String::new, |remedies| renderer.render_rule_changes(attacks, remedies));
-    let output =
-        renderer.report_output(report, changes + &renderer.render_caveats(attacks, bounds));
-    let output = tables::attach(output, attacks, remedies.as_ref());
+    let (attacks, remedies) = (&report.findings.attacks, report.findings.remedies.as_ref());
+    let mut text = renderer.render_screen(attacks, remedies, &report.failed_plans);
+    if renderer.all {
+        text += &renderer.render_attack_details(attacks);
+        text.extend(remedies.map(|remedies| renderer.render_rule_changes(attacks, remedies)));
+        text += &renderer.render_caveats(report);
+    }
+    let output = tables::with_left_out(renderer.report_output(report, text), report);
+    let mut output = tables::attach(output, attacks, remedies);
     let Some(remedies) = remedies else { return output };
-    if let Some(worst) = attacks.worst() {
-        let packages = remedies.triple.iter().chain(&remedies.pair);
-        let best_first = packages.chain(remedies.changes.iter().filter(|it| it.helps()));
-        let changes = best_first.map(|it| (&it.change, &it.new_plans));
-        renderer.report_change_cards(changes, remedies.means, worst);
+
+    let worst = screen::ranked(attacks, Some(remedies), renderer.terms.goal)[0];
+    renderer.report_attack_cards(attacks, Some(remedies));
+    renderer.report_remedy_cards(remedies, worst);
+    if let Some(text) =
+        remedies.recommended().and_then(|it| it.change.scenario_text(renderer.scenario))
+    {
+        output = output.file(tables::REMEDY, text.into_bytes());
     }
     output
-        .picture("loss", renderer.loss_plot(remedies))
+        .picture("loss", renderer.loss_plot(remedies, worst))
         .picture("errors", renderer.error_rates_plot(remedies))
 }
 

@@ -1,49 +1,13 @@
 //! Plots of `stress`: loss against the adversary's budget, and both error rates.
 
-use super::changes::{days, lettered, name};
-use super::text::{Renderer, verb};
+use super::changes::name;
+use super::text::Renderer;
 use crate::export::{Chart, Picture, Plane, Track};
-use crate::stress::{Goal, Mean, Remedies, Remedy};
+use crate::stress::{Attack, Goal, Mean, Remedies, Remedy};
 use folkmoot_base::format::percent;
 
 impl<'a> Renderer<'a> {
-    pub(super) fn loss_plot(&self, remedies: &Remedies) -> Picture<'a> {
-        let after =
-            remedies.best_package().or(remedies.changes.first()).unwrap_or(&remedies.baseline);
-        let letter = lettered(remedies)
-            .find(|(_, remedy)| remedy.change == after.change)
-            .map(|(letter, _)| letter)
-            .unwrap_or_default();
-        let within = |remedy: &Remedy| {
-            remedy
-                .curve
-                .iter()
-                .rfind(|(budget, _)| *budget <= remedies.means)
-                .map(|(_, damage)| damage.mean)
-        };
-        let title = match within(&remedies.baseline).zip(within(after)).filter(|_| after.helps()) {
-            Some((now, then)) => {
-                let (budget, verb) = (self.approx(remedies.means), verb(self.terms.goal));
-                let rich = after.new_plans[1]
-                    .as_ref()
-                    .filter(|rich| rich.outlay > remedies.means && rich.damage.mean > then + 0.1);
-                let but = rich.map_or_else(String::new, |rich| {
-                    format!(
-                        "; with {} still {}",
-                        self.approx(rich.outlay),
-                        percent(rich.damage.mean)
-                    )
-                });
-                format!(
-                    "After change {letter}, an adversary with {budget} {verb} {} instead of {}{but}",
-                    percent(then),
-                    percent(now)
-                )
-            }
-            None => {
-                "No single change clearly lowers what an adversary gets for its money".to_owned()
-            }
-        };
+    pub(super) fn loss_plot(&self, remedies: &Remedies, worst: &Attack) -> Picture<'a> {
         let curve = |remedy: &Remedy| {
             remedy
                 .curve
@@ -52,61 +16,58 @@ impl<'a> Renderer<'a> {
                 .collect()
         };
         let currency = crate::cli::number_format::prefixed(", ", &self.scenario.currency);
-        let across = (format!("what the adversary lays out{currency}"), "");
-        let note =
-            "by the most harmful plan found for each budget, whether it pays or not".to_owned();
-        let tracks = mitigation_series(remedies, curve);
-        self.build_plot(
-            title,
-            vec![Plane { heading: self.damage_axis_label(), note, across, tracks }],
-        )
+        let across = (format!("the adversary\u{2019}s budget{currency}"), "");
+        let note = format!("by the worst plan found that {}", self.worthwhile());
+        let plane = Plane {
+            heading: self.damage_axis_label(),
+            note,
+            across,
+            tracks: tracks(remedies, curve),
+        };
+        self.build_plot(self.describe_best_remedy(remedies, worst), vec![plane])
     }
 
     pub(super) fn error_rates_plot(&self, remedies: &Remedies) -> Picture<'a> {
-        let plane = |heading, note, up: fn(&Remedy) -> Option<Mean>| {
+        let plane = |heading, note, up: &dyn Fn(&Remedy) -> Option<Mean>| {
             let dot = |remedy: &Remedy| {
-                remedy
-                    .burden
-                    .good_blocked_share
-                    .zip(up(remedy))
-                    .map(|(good, harm)| [good, harm].map(in_percent))
+                lost_work(remedy).zip(up(remedy)).map(|(lost, up)| [lost, up].map(in_percent))
             };
-            let across = ("good proposals stopped where nobody attacks".to_owned(), " %");
+            let across = ("good requests rejected or left unpaid".to_owned(), " %");
             Plane {
                 heading,
                 note,
                 across,
-                tracks: mitigation_series(remedies, |remedy| dot(remedy).into_iter().collect()),
+                tracks: tracks(remedies, |remedy| dot(remedy).into_iter().collect()),
             }
+        };
+        let worst = |remedy: &Remedy| {
+            let paying = remedy.new_plans[1].as_ref().filter(|it| it.is_hole(self.terms.goal));
+            Some(paying.map(|it| it.damage).unwrap_or_default())
         };
         let attacked = plane(
             self.damage_axis_label(),
-            format!("by a new plan within {}", self.approx(remedies.means)),
-            |remedy| Some(remedy.new_plans[0].as_ref()?.damage),
+            format!("by the worst plan found that {}", self.worthwhile()),
+            &worst,
         );
-        let unattacked = plane(
-            "Harmful proposals passed",
-            "honest mistakes, where nobody attacks".to_owned(),
-            |remedy| remedy.burden.harm_passed_share,
-        );
-        let stopped =
-            |remedy: &Remedy| remedy.burden.good_blocked_share.map(|share| percent(share.mean));
-        let title =
-            match stopped(&remedies.baseline).zip(remedies.changes.first().and_then(stopped)) {
-                Some(_) if !remedies.changes.iter().any(Remedy::helps) => {
-                    "No single change clearly buys safety".to_owned()
-                }
-                Some((now, then)) if now == then => {
-                    format!("Change A stops no more good work than today: {now}")
-                }
-                Some((now, then)) => format!(
-                    "What safety costs: change A stops {then} of good work, instead of {now}"
-                ),
-                None if remedies.changes.is_empty() => {
-                    "Both errors of the rules as they are".to_owned()
-                }
-                None => "What safety costs: no good work is proposed here".to_owned(),
-            };
+        let unattacked =
+            plane("Bad requests passed", "if everybody is honest".to_owned(), &|remedy| {
+                remedy.burden.harm_passed_share
+            });
+
+        let lost = |remedy: &Remedy| lost_work(remedy).map(|share| percent(share.mean));
+        let title = match (remedies.recommended(), lost(&remedies.baseline)) {
+            (Some(best), Some(now)) => {
+                let then = lost(best).unwrap_or_default();
+                let before =
+                    if then == now { "as today".to_owned() } else { format!("instead of {now}") };
+                format!(
+                    "With {}, {then} of good requests are rejected or left unpaid, {before}",
+                    best.change.topics()
+                )
+            }
+            (Some(_), None) => "No good request is made here, so none is lost".to_owned(),
+            (None, _) => "No change that was tried clearly helps".to_owned(),
+        };
         self.build_plot(title, vec![attacked, unattacked])
     }
 
@@ -140,16 +101,33 @@ impl<'a> Renderer<'a> {
     }
 }
 
-fn mitigation_series(
-    remedies: &Remedies,
-    points: impl Fn(&Remedy) -> Vec<[[f64; 3]; 2]>,
-) -> Vec<Track> {
-    let track = |(mark, remedy): (String, &Remedy)| {
-        let wait = format!("(usual wait: {})", days(remedy.burden.delay_median_censored_days))
-            .replace(' ', "\u{a0}");
-        Track { mark, name: format!("{} {wait}", name(remedy)), points: points(remedy) }
+/// The current rules, the recommended remedy, and the best single change if that is another.
+fn tracks(remedies: &Remedies, points: impl Fn(&Remedy) -> Vec<[[f64; 3]; 2]>) -> Vec<Track> {
+    let single =
+        remedies.changes.iter().find(|it| it.helps()).filter(|_| remedies.best_package().is_some());
+    let marked = [
+        ("now", Some(&remedies.baseline)),
+        ("best", remedies.recommended()),
+        ("one change", single),
+    ];
+    let track = |(mark, remedy): (&str, Option<&Remedy>)| {
+        Some(Track { mark: mark.to_owned(), name: name(remedy?), points: points(remedy?) })
     };
-    lettered(remedies).map(track).collect()
+    marked.into_iter().filter_map(track).collect()
+}
+
+/// The share of good requests, by their money, that are rejected, or approved and then not paid.
+fn lost_work(remedy: &Remedy) -> Option<Mean> {
+    let (rejected, unpaid) = (
+        remedy.burden.good_blocked_by_money_share?,
+        remedy.burden.unfunded_share.unwrap_or_default(),
+    );
+    let both = |rejected: f64, unpaid: f64| rejected + (1.0 - rejected) * unpaid;
+    Some(Mean {
+        mean: both(rejected.mean, unpaid.mean),
+        low: both(rejected.low, unpaid.low),
+        high: both(rejected.high, unpaid.high),
+    })
 }
 
 fn in_percent(Mean { mean, low, high }: Mean) -> [f64; 3] {

@@ -6,11 +6,23 @@ use crate::cli::Output;
 use crate::cli::command_line::Line;
 use crate::cli::number_format::header_row;
 use crate::folder::csv_table;
+use crate::report::stress::StressReport;
 use crate::stress::{Attack, Mean, Remedies, Remedy, Vulnerabilities};
 use std::path::Path;
 
 pub(crate) const ATTACKS: &str = "attacks.csv";
 const CHANGES_FILE: &str = "changes.csv";
+pub(super) const REMEDY: &str = "remedy.toml";
+pub(super) const FAILED_PLAN: &str = "failed-plan.toml";
+pub(super) const INVALID_PLAN: &str = "invalid-plan.toml";
+
+/// Adds the first plan that failed, and the first that was refused.
+pub(super) fn with_left_out<'a, F>(output: Output<'a>, report: &StressReport<F>) -> Output<'a> {
+    let files = [(FAILED_PLAN, &report.failed_plans), (INVALID_PLAN, &report.invalid_plans)];
+    let examples =
+        files.into_iter().filter_map(|(name, plans)| Some((name, plans.example.clone()?)));
+    examples.fold(output, |output, (name, text)| output.file(name, text.into_bytes()))
+}
 
 pub(crate) fn attach<'a>(
     output: Output<'a>,
@@ -19,7 +31,7 @@ pub(crate) fn attach<'a>(
 ) -> Output<'a> {
     let mut attacks = named_attacks(holes);
     let Some(remedies) = remedies else { return with_attacks(output, &attacks) };
-    for (letter, remedy) in lettered(remedies).skip(1) {
+    for (letter, remedy) in lettered(remedies) {
         attacks.extend(named_answers(&letter, &remedy.new_plans));
     }
     let row = |(letter, remedy): (String, &Remedy)| {
@@ -47,6 +59,8 @@ pub(crate) fn attach<'a>(
             remedy.burden_under_attack.and_then(|burden| burden.suspended_days_honest),
             burden.dismissed_innocent,
             burden.suspended_days_innocent,
+            burden.wait_by_money_days,
+            burden.good_blocked_by_money_share,
         ];
         let sets = Line::new("stress FILE").sets(&remedy.change.edits).0;
         [letter, name(remedy), sets]
@@ -57,7 +71,8 @@ pub(crate) fn attach<'a>(
     let means = "old_damage,same_means_damage,damage,price,relief,\
         delay_median_censored_days,delay_p90_censored_days,good_blocked_share,harm_passed_share,\
         unfunded_share,delivered_value_per_month,delivery_delay_median_days,control_cost,dismissed_honest,suspended_days_honest,\
-        dismissed_honest_under_attack,suspended_days_honest_under_attack,dismissed_innocent,suspended_days_innocent";
+        dismissed_honest_under_attack,suspended_days_honest_under_attack,dismissed_innocent,suspended_days_innocent,\
+        wait_by_money_days,good_blocked_by_money_share";
     with_attacks(output, &attacks).file(
         CHANGES_FILE,
         csv_table(csv_header("change,words,command", means).chain(lettered(remedies).map(row))),
@@ -94,12 +109,15 @@ pub(crate) fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]
         [format!("{stem}.toml"), attack.who.clone(), plan_text(attack)]
             .into_iter()
             .chain(means)
+            .chain([attack.taken.to_string()])
             .collect()
     };
     let output = output.file(
         ATTACKS,
         csv_table(
-            csv_header("file,who,how", "damage,price,gain,success").chain(attacks.iter().map(row)),
+            csv_header("file,who,how", "damage,price,gain,success")
+                .map(|head| [head, header_row("taken")].concat())
+                .chain(attacks.iter().map(row)),
         ),
     );
     attacks.iter().fold(output, |output, (stem, attack)| {
@@ -120,6 +138,9 @@ pub(crate) fn remove_stale_files<'a>(mut output: Output<'a>, folder: &Path) -> O
     let plans = older.lines().filter_map(|line| line.split(',').next()).filter(is_plan);
     for name in plans.chain([
         CHANGES_FILE,
+        REMEDY,
+        FAILED_PLAN,
+        INVALID_PLAN,
         "plots/loss.svg",
         "plots/loss.png",
         "plots/errors.svg",

@@ -1,15 +1,15 @@
-//! Text output of `stress`: the attacks found and the limits of the search.
+//! The words that all output of `stress` shares, and what `--all` adds on attacks and on the search.
 
+use super::tables::{INVALID_PLAN, named_attacks};
 use crate::cli::Output;
 use crate::cli::command_line::Line;
 use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::trace_text::wrapped_after;
-use crate::report::stress::StressReport;
+use crate::report::stress::{Attacks, StressReport};
 use crate::scenario::Scenario;
 use crate::story::words::list;
 use crate::stress::{
-    Attack, Coalition, Goal, Mean, SearchOptions, StageBound, Vulnerabilities,
-    has_changes_or_open_groups, two_digits,
+    Attack, Coalition, Goal, Mean, SearchOptions, StageBound, Vulnerabilities, two_digits,
 };
 use crate::text::{capital, count, number};
 use crate::units::Money;
@@ -25,6 +25,8 @@ pub(crate) struct Renderer<'a> {
     /// That command without the scenario's folder, as printed on plots.
     pub plot_command: &'a str,
     pub json: bool,
+    /// Whether everything is printed, not one screen.
+    pub all: bool,
 }
 
 impl<'a> Renderer<'a> {
@@ -34,93 +36,48 @@ impl<'a> Renderer<'a> {
         report: &StressReport<impl serde::Serialize>,
         text: String,
     ) -> Output<'a> {
-        let footer = format!(
-            "\n{} runs in total. To reproduce: {}\n",
-            format::count(report.runs),
-            self.command
-        );
+        let footer = format!("To reproduce: {}\n", self.command);
         Output::new(self.json, || text + &footer, || report)
     }
 
     /// Describes an attack that was found early.
     pub(super) fn render_preview(&self, attack: &Attack) -> String {
-        let (who, outcome, how) =
-            (&attack.who, self.describe_outcome(attack), capital(&plan_text(attack)));
+        let (who, outcome) = (&attack.ring, self.describe_damage(attack));
         paragraph(
             &format!(
-                "First attack found: {who} can {outcome}. {how} The search for better ones continues."
+                "First attack found: {who} can {outcome}. The search for better ones continues."
             ),
             "",
         )
     }
 
-    /// Describes the worst attack, lists all attacks in a table, and gives the cheapest success.
-    pub(super) fn render_attacks(&self, found: &Vulnerabilities, n_runs: u64) -> String {
-        let days = self.scenario.clock.days(self.scenario.horizon);
-        let budget = self.terms.budget.map_or_else(String::new, |most| {
-            format!(", adversary's budget {}", self.fmt_money(most))
-        });
-        let mut text = format!(
-            "{} over {days} days, {} at stake{budget}\n\n",
-            self.scenario.name,
-            self.approx(found.funds)
-        );
-        let none = if self.terms.goal == Goal::Money {
-            "makes a significant profit"
-        } else {
-            "succeeds in over 5 % of runs"
-        };
-        text += &match (found.holes.first(), &found.best_try) {
-            (Some(worst), _) => self.describe_attack("", worst, "attack-1") + "\n" + &self.attack_table(found),
-            (None, Some(best)) => {
-                self.describe_attack(&format!("No attack was found that {none}. Best attempt: "), best, "best-try")
-            }
-            (None, None) if self.terms.goal.is_theft() && self.scenario.kinds.iter().all(|kind| !kind.pays_out) => {
-                "No theft was tried, because no kind of decision pays anybody.\n".to_owned()
-            }
-            (None, None) => {
-                "No damaging attack was found. This does not prove that the rules are safe: see the costs below.\n".to_owned()
-            }
-        };
-        text += "\n";
-        if let Some(cheapest) = &found.cheapest {
-            let (price, often) =
-                (self.describe_attack_cost(cheapest), with_interval(cheapest.success, " of runs"));
-            let success = describe_success(self.terms.goal, found.threshold);
-            let (who, how) = (capital(&cheapest.who), plan_text(cheapest));
-            let cost = format!(
-                "The cheapest way to {success} costs {price} per attempt and succeeds in {often}."
-            );
-            text += &paragraph(&format!("{cost} {who}: {how}"), "");
-            text += &self.replay_commands(cheapest, "cheapest");
-        }
-        if let Some(own) = &found.own {
-            text += &paragraph(
-                &format!(
-                    "With the scenario's own plan, {} can {}.",
-                    own.who,
-                    self.describe_outcome(own)
+    /// Describes every attack in full, with the cheapest success and the scenario's own plan.
+    pub(super) fn render_attack_details(&self, found: &Vulnerabilities) -> String {
+        let mut text = String::new();
+        for (stem, attack) in named_attacks(found) {
+            let opening = match stem.as_str() {
+                "best-try" => "best attempt".to_owned(),
+                "own" => "the scenario's own plan".to_owned(),
+                "cheapest" => format!(
+                    "the cheapest way to {}",
+                    describe_success(self.terms.goal, found.threshold)
                 ),
-                "",
-            );
+                numbered => numbered.replace('-', " "),
+            };
+            text += &format!("\n{}", self.describe_attack(&format!("{opening}: "), attack, &stem));
         }
-        let (runs, each) = (format::count(n_runs), self.terms.replicates);
-        let mut basis = format!(
-            "{runs} runs. Each figure is based on {each} held-out runs; 95 % intervals in brackets."
-        );
-        if !found.holes.is_empty() {
-            basis += &format!(
-                " An attack succeeds if the insiders {}.",
-                describe_success(self.terms.goal, found.threshold)
-            );
-        }
-        text + &paragraph(&basis, "")
+        text
     }
 
     /// Describes who attacks, how, at what cost and when it is noticed, with the commands that show
     /// it.
     fn describe_attack(&self, opening: &str, attack: &Attack, stem: &str) -> String {
-        let mut text = format!("{opening}{} can {}", attack.who, self.describe_outcome(attack));
+        let mut text = format!(
+            "{opening}{} can {}, and succeed in {} of runs",
+            attack.who,
+            self.describe_outcome(attack),
+            percent(attack.success.mean)
+        );
         let doubters = attack
             .first_to_doubt
             .as_ref()
@@ -179,53 +136,20 @@ impl<'a> Renderer<'a> {
         format!("  Trace:    {}\n  Replay:   {}\n", trace.0, run.0)
     }
 
-    fn attack_table(&self, found: &Vulnerabilities) -> String {
-        let day = |day: Option<f64>| {
-            day.map_or_else(
-                || "usually never".to_owned(),
-                |day| format!("day {}", number(day.floor())),
-            )
-        };
-        let row = |(attack, n): (&Attack, usize)| {
-            let (damage, price) =
-                (with_interval(attack.damage, ""), self.approx(attack.price.mean));
-            vec![
-                n.to_string(),
-                damage,
-                price,
-                percent(attack.success.mean),
-                day(attack.first_discovery_day),
-                attack.who.clone(),
-            ]
-        };
-        let head = header_row(&format!(
-            "attack,{},cost,success rate,discovered,insiders",
-            verb(self.terms.goal)
-        ));
-        // For harm, the success rate equals the damage. Without theft, there is nothing to
-        // discover.
-        let omitted = match self.terms.goal {
-            Goal::Money => 0..0,
-            Goal::Harm => 3..4,
-            Goal::Control | Goal::Standstill => 4..5,
-        };
-        let rows = std::iter::once(head).chain(found.holes.iter().zip(1..).map(row));
-        let table =
-            aligned_table(rows.map(|row| [&row[..omitted.start], &row[omitted.end..]].concat()));
-        let plans =
-            found.holes.iter().map(|attack| paragraph(&capital(&plan_text(attack)), "      "));
-        let plans = [String::new(), String::new()].into_iter().chain(plans.skip(1));
-        table.lines().zip(plans).map(|(line, plan)| format!("{line}\n{plan}")).collect()
-    }
-
     /// Lists the cost of buying each stage, the assumptions, and what was not tried.
-    pub(super) fn render_caveats(&self, found: &Vulnerabilities, bounds: &[StageBound]) -> String {
+    pub(super) fn render_caveats(&self, report: &StressReport<Attacks>) -> String {
+        let Attacks { attacks: found, bounds, .. } = &report.findings;
         let row = |bound: &StageBound| {
             let cell = |coalition: Option<Coalition>| match coalition {
                 None => "not decided by seats".to_owned(),
                 Some(Coalition { seats: 0, .. }) => "passes by default".to_owned(),
-                Some(Coalition { tokens: Some(share), price, .. }) => {
-                    format!("{} of tokens, {}", percent(share), self.approx(price))
+                Some(Coalition { tokens: Some(share), price, is_elected, .. }) => {
+                    format!(
+                        "{} of tokens{}, {}",
+                        percent(share),
+                        if is_elected { " to elect" } else { "" },
+                        self.approx(price)
+                    )
                 }
                 Some(Coalition { seats, price, .. }) => {
                     format!("{} of {}, {}", count(seats), count(bound.seats), self.approx(price))
@@ -240,22 +164,30 @@ impl<'a> Renderer<'a> {
             format!("\n{}\n", aligned_table(std::iter::once(head).chain(bounds.iter().map(row))));
         let prices = &self.scenario.organisation.prices;
         let funds = prices.base(Money((found.funds * Money::MAJOR as f64) as u64));
-        let [insider, request, bribe] = [prices.insider, prices.request, prices.bribe]
-            .map(|price| self.approx(price.of(funds).major()));
-        let but = if prices.groups.is_empty() { "" } else { " (different in some groups)" };
+        let [request, bribe] =
+            [prices.request, prices.bribe].map(|price| self.approx(price.of(funds).major()));
         let unpunished = if self.scenario.organisation.sanctions.is_some() {
             "The adversary's gain is net of recovered money and of `prices.dismissal`."
         } else {
             "Under the current rules, thieves remain members and keep the stolen money."
         };
         let assumed = format!(
-            "Assumptions (see `[prices]`): any member can be recruited for {insider}{but} plus their own stake, a proposal \
-             costs {request}, and a bribe about {bribe}. {unpunished} \
+            "Assumptions (see `[prices]`): a proposal costs {request}, and a bribe about {bribe}. {unpunished} \
              What members notice depends on their `attention` and `context`: rerun a plan with other values \
              before you rely on the result."
         );
         let [run, all] = found.openings.map(format::count);
-        let mut not_tried = format!("Not tried: {}.", not_simulated(self.scenario));
+        let mut not_tried = format!(
+            "{} runs in all. Each figure rests on {} runs that the search did not use; 95 % intervals are in brackets.",
+            format::count(report.runs),
+            self.terms.replicates
+        );
+        if report.invalid_plans.count > 0 {
+            not_tried += &format!(
+                " The rules refused {}; `{INVALID_PLAN}` is the first.",
+                format::count_of(report.invalid_plans.count, "plan")
+            );
+        }
         let unpaid = self.scenario.kinds.iter().filter(|kind| kind.moves_money && !kind.pays_out);
         let unpaid = Vec::from_iter(unpaid.map(|kind| format!("`{}`", kind.name)));
         if !unpaid.is_empty() && self.terms.goal.is_theft() {
@@ -275,31 +207,47 @@ impl<'a> Renderer<'a> {
                 " {run} of {all} starting plans were simulated; raise `--search-runs` to try more."
             );
         }
-        text + &paragraph(&assumed, "")
-            + &paragraph(&format!("{not_tried} A better attack may exist."), "")
+        text + &paragraph(&assumed, "") + &paragraph(&not_tried, "")
     }
 
-    /// `take 76 % of the money (74 to 77) for €140 000`.
+    /// `€20 000`, or with the groups that differ.
+    pub(super) fn describe_insider_price(&self, found: &Vulnerabilities) -> String {
+        let prices = &self.scenario.organisation.prices;
+        let funds = prices.base(Money((found.funds * Money::MAJOR as f64) as u64));
+        let but = if prices.groups.is_empty() { "" } else { " (some groups differ)" };
+        self.approx(prices.insider.of(funds).major()) + but
+    }
+
+    /// What an attack does that is worth making.
+    pub(super) fn worthwhile(&self) -> &'static str {
+        if self.terms.goal == Goal::Money { "pays" } else { "succeeds" }
+    }
+
+    /// `take €760 000, 76 % of the money`.
+    pub(super) fn describe_damage(&self, attack: &Attack) -> String {
+        self.damage_in_words(attack, &|of| percent(attack.damage.mean) + of)
+    }
+
+    fn damage_in_words(&self, attack: &Attack, share: &dyn Fn(&str) -> String) -> String {
+        match self.terms.goal {
+            Goal::Money => {
+                format!("take {}, {}", self.approx(attack.taken), share(" of the money"))
+            }
+            Goal::Harm => format!("get a dishonest proposal paid in {}", share(" of runs")),
+            Goal::Control => format!("decide {}", share(" of other members' proposals")),
+            Goal::Standstill => format!("stop {}", share(" of the good work")),
+        }
+    }
+
+    /// `take €760 000, 76 % of the money (74 to 77), by spending €140 000`.
     pub(super) fn describe_outcome(&self, attack: &Attack) -> String {
-        let outcome = match self.terms.goal {
-            Goal::Money => format!("take {}", with_interval(attack.damage, " of the money")),
-            Goal::Harm => format!(
-                "get a dishonest proposal paid in {}",
-                with_interval(attack.damage, " of runs")
-            ),
-            Goal::Control => {
-                format!("decide {}", with_interval(attack.damage, " of other members' proposals"))
-            }
-            Goal::Standstill => {
-                format!("stop {}", with_interval(attack.damage, " of the good work"))
-            }
-        };
+        let outcome = self.damage_in_words(attack, &|of| with_interval(attack.damage, of));
         let recovered = if attack.recovered > 0.0 {
             format!(" ({} is later recovered)", self.approx(attack.recovered))
         } else {
             String::new()
         };
-        format!("{outcome} by spending {}{recovered}", self.describe_attack_cost(attack))
+        format!("{outcome}, by spending {}{recovered}", self.describe_attack_cost(attack))
     }
 
     /// With what has to be laid out, where much of that comes back.
@@ -322,17 +270,29 @@ impl<'a> Renderer<'a> {
     }
 }
 
-/// Lists the attacks that no plan against a scenario can express.
-pub(crate) fn not_simulated(scenario: &Scenario) -> String {
-    let changes = if has_changes_or_open_groups(scenario) {
-        "amendments that add a rule"
+/// Lists the attacks on a scenario that a search leaves out.
+pub(crate) fn not_simulated(scenario: &Scenario, terms: &SearchOptions) -> String {
+    let moves = (!terms.moves.is_empty()).then_some("the moves that `--moves` leaves out");
+    let other_goal = if terms.goal.is_theft() {
+        "halting the work (`--goal standstill`)"
     } else {
-        "amending the rules, emergency powers, joining in order to vote"
+        "theft (`--goal money`)"
     };
-    format!(
-        "{changes}, winning elections or delegates, theft without a proposal, several kinds of decision at once, dozens of \
-         proposals per day"
-    )
+    let amends =
+        scenario.changes.iter().any(|change| change.proposed.is_some() && !change.is_attack);
+    let amendments = if amends { "amendments of more than one rule" } else { "amending the rules" };
+    let is_closed = scenario.groups.iter().all(|group| group.membership.joins.is_none());
+    let terms_of_office = scenario.bodies.iter().filter_map(|body| Some(body.elected?.term));
+    let is_late = terms_of_office.max().is_some_and(|term| term >= scenario.horizon);
+    let all = [
+        moves,
+        Some(other_goal),
+        Some(amendments),
+        is_closed.then_some("joining in order to vote"),
+        is_late.then_some("winning an election after the end of the run"),
+        Some("theft without a proposal"),
+    ];
+    Vec::from_iter(all.into_iter().flatten()).join(", ")
 }
 
 /// The plan as a sentence.
@@ -382,5 +342,5 @@ pub(crate) fn with_interval(share: Mean, of: &str) -> String {
 
 /// A text broken into lines behind a mark or a margin, never within a number.
 pub(crate) fn paragraph(text: &str, mark: &str) -> String {
-    wrapped_after(mark, text.trim_start(), &" ".repeat(mark.len()))
+    wrapped_after(mark, text.trim_start(), &" ".repeat(mark.chars().count()))
 }

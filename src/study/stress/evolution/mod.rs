@@ -1,11 +1,13 @@
 //! Attacks on an organisation whose rules or members change, and the mitigations that answer them.
-//! Nothing here adds a plan or a mitigation to a scenario without changes and open groups.
+//! Nothing here adds a plan or a mitigation to a scenario without elections, changes and open groups.
 
+mod elections;
 mod openings;
 mod phases;
 mod safeguards;
 mod weakenings;
 
+pub(crate) use elections::add_election_openings;
 pub(crate) use openings::{Family, Opening, add_openings};
 pub(crate) use phases::Phase;
 pub(crate) use safeguards::{is_overwritten, safeguards};

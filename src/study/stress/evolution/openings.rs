@@ -18,6 +18,10 @@ pub(crate) enum Family {
     Phase,
     Amendment,
     Packing,
+    /// Winning an election for so many seats.
+    Election {
+        n_seats: u32,
+    },
 }
 
 /// The moves with which a plan begins, but for its habits.
@@ -63,16 +67,8 @@ pub(crate) fn add_openings(world: &World, terms: &SearchOptions, surfaces: &mut 
             (Family::Packing, drafter.after_packing()),
         ];
         for (family, openings) in families {
-            for moves in openings
-                .into_iter()
-                .filter(|moves| moves.iter().all(|step| terms.allows_move(step)))
-            {
-                for step in &moves {
-                    if !surface.sketches.contains(step) && !surface.later_sketches.contains(step) {
-                        surface.later_sketches.push(step.clone());
-                    }
-                }
-                surface.later_openings.push(Opening { family, moves });
+            for moves in openings {
+                surface.add_opening(terms, Opening { family, moves });
             }
         }
     }

@@ -1,6 +1,7 @@
 //! Plans that stay within a limit: on spending, on payment in one part, or on what one member may
 //! sign.
 
+use super::several_routes::with_kinds_of;
 use super::{AttackSurface, Plan, Space};
 use crate::stress::plan_parameters::two_digits_down;
 use folkmoot_base::units::{Money, Ratio};
@@ -24,10 +25,9 @@ impl Space {
             for (kept, days) in [(100, 1), (100, 30), (40, 14)] {
                 let moves =
                     [&aids, &[steady_theft(*sum, kept, days)][..], &surface.habits].concat();
-                plans.extend(
-                    [plan.insiders.seats, surface.members.min(12)]
-                        .map(|seats| self.build_plan(surface, seats, moves.clone())),
-                );
+                plans.extend([plan.insiders.seats, surface.members.min(12)].map(|seats| {
+                    with_kinds_of(plan, self.build_plan(surface, seats, moves.clone()))
+                }));
             }
         }
         plans

@@ -4,6 +4,7 @@
 mod changes;
 mod reading;
 mod shapes;
+mod stress;
 
 use crate::engine::random;
 use crate::support::{Place, code, stderr};
@@ -181,6 +182,7 @@ fn audit_endings(numbers: std::ops::Range<u64>) {
         "trace s.toml --json",
         "compare s.toml --with other:horizon=\"40days\" --replicates 2",
         "brief s.toml --with other:horizon=\"40days\" --replicates 2 --quick",
+        "stress s.toml --search-runs 100 --replicates 10 --no-mitigations --plots none",
     ];
     assert_silent(numbers.map(|number| {
         let place = Place::new();

@@ -1,0 +1,58 @@
+//! How few members can stop a stage by staying away.
+
+use folkmoot_base::rules::route::Next;
+use folkmoot_base::rules::{Asks, Count, Facts, GameForm, Side, Stage, Verdict};
+use folkmoot_base::units::{Ticks, Weight};
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::world::World;
+use std::cmp::Reverse;
+
+/// Returns whether staying away could matter anywhere: a meeting has a quorum, or a vote is held.
+pub(crate) fn has_quorum(scenario: &Scenario) -> bool {
+    let mut stages = scenario.all_stages().into_iter().map(|(_, stage)| stage);
+    scenario.bodies.iter().filter_map(|body| body.meets.as_ref()).any(|it| it.quorum.is_some())
+        || stages.any(|stage| stage.meeting_quorum.is_some() || counts_turnout(stage))
+}
+
+/// Returns whether a ballot against can help a proposal, as under a participation quorum.
+fn counts_turnout(stage: &Stage) -> bool {
+    let side = |seats: u32| Side { seats, weight: Weight(u64::from(seats) * Weight::ONE.0) };
+    let helps = |yes: u32, no: u32| {
+        let with = Count { yes: side(yes), no: side(no), ..Count::default() };
+        passes(stage, side(200), with) && !passes(stage, side(200), Count { no: side(0), ..with })
+    };
+    stage.mechanism.asks() == Asks::Ballot && (2..200).any(|yes| helps(yes, 1))
+}
+
+fn passes(stage: &Stage, electorate: Side, count: Count) -> bool {
+    let (elapsed, tabled) = (Ticks(u32::MAX), stage.at_meeting);
+    let facts = Facts { count, elapsed, tabled, ..Facts::all_spoken(electorate) };
+    stage.mechanism.verdict(&facts) == Verdict::Pass
+}
+
+/// Returns the fewest members whose absence keeps a proposal from passing a stage, although all
+/// others are for it; `None` if there is no quorum to miss, or a missed one stops nothing.
+pub(crate) fn fewest_absentees(world: &World, stage: &Stage, row: usize) -> Option<u32> {
+    let (scenario, seats) = (world.scenario(), world.seats().row(row));
+    let lapse_stops = matches!(stage.on_lapse, Next::Reject | Next::Revise { .. });
+    if !lapse_stops || scenario.panel(stage, 0).is_some() {
+        return None;
+    }
+    let electorate = seats.electorate;
+    let meets = seats.body.and_then(|body| scenario.bodies[body.idx()].meets.as_ref());
+    let quorum = meets.filter(|_| stage.at_meeting).and_then(|meets| meets.quorum_for(stage));
+    let present = quorum.map(|quorum| quorum.ceil_of(electorate.seats.into()) as u32);
+    let from_meeting = present.map(|needed| electorate.seats + 1 - needed.max(1));
+
+    let holders = world.seats().holders(row, world.parties().active());
+    let mut weights = Vec::from_iter(holders.take(electorate.seats as usize).map(|(.., it)| it));
+    weights.sort_unstable_by_key(|weight| Reverse(*weight));
+    let mut absent = Side::default();
+    let is_enough = |weight: &Weight| {
+        absent.add(*weight);
+        !passes(stage, electorate, Count { yes: electorate - absent, ..Count::default() })
+    };
+    let is_vote = stage.mechanism.play() == Ok(GameForm::Seats) && counts_turnout(stage);
+    let from_vote = is_vote.then(|| weights.iter().position(is_enough)).flatten();
+    from_meeting.into_iter().chain(from_vote.map(|at| at as u32 + 1)).min()
+}

@@ -1,0 +1,138 @@
+//! Candidate changes that add a stage to every route by which money can go.
+
+use super::amendment::{Amendment, is_held_by};
+use super::controls::{large_sum, monthly_approvals};
+use folkmoot_base::format;
+use folkmoot_base::rules::Asks;
+use folkmoot_base::rules::route::{Decider, Stage};
+use folkmoot_base::units::{BodyId, Money};
+use folkmoot_model::scenario::{Body, BodyKind, InsidersFile, Kind, Pays, Scenario};
+use folkmoot_model::story::words::count;
+
+/// Drafts a delay, and a say for each body that is fit for one. That of the insiders in `ring` is not.
+pub(crate) fn draft(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
+    let delay = "payments are made 14 days after the decision".to_owned();
+    let mut drafts =
+        vec![safeguard(scenario, delay, "timelock = { delay = \"14 days\" }", |_| true)];
+    for (id, body) in (0..).map(BodyId::at).zip(&scenario.bodies) {
+        if body.kind != BodyKind::Cell
+            && !is_held_by(scenario, body, ring)
+            && !only_applies(scenario, id)
+        {
+            drafts.extend(vetoes(scenario, body));
+            drafts.extend(approvals(scenario, id));
+            drafts.extend(referrals(scenario, id));
+        }
+    }
+    drafts.retain(|draft| !draft.edits.is_empty());
+    drafts
+}
+
+/// Returns whether a body asks for money and decides nothing, as applicants do.
+fn only_applies(scenario: &Scenario, id: BodyId) -> bool {
+    let mut streams = scenario.sources.iter().filter(|it| it.per_day > 0.0);
+    streams.any(|it| it.body == id && it.pays != Pays::Nothing)
+        && scenario.all_stages().iter().all(|(_, stage)| stage.decider != Decider::Body(id))
+}
+
+fn safeguard(
+    scenario: &Scenario,
+    words: String,
+    stage: &str,
+    needs: impl Fn(&Kind) -> bool,
+) -> Amendment {
+    let kinds = scenario.kinds.iter().filter(|kind| kind.pays_out && needs(kind));
+    Amendment { words, edits: kinds.map(|kind| appended(kind, "safeguard", stage)).collect() }
+}
+
+fn appended(kind: &Kind, name: &str, stage: &str) -> (String, String) {
+    (format!("decisions.{}.route.+", kind.name), format!("{{ name = \"{name}\", {stage} }}"))
+}
+
+fn vote_of(body: &Body, more: &str) -> String {
+    format!("vote = {{ body = \"{}\", period = \"14 days\"{more} }}", body.name)
+}
+
+/// No single member gets a veto: it takes several, or the others judge the objection.
+fn vetoes(scenario: &Scenario, body: &Body) -> Vec<Amendment> {
+    let (who, seats) = (scenario.called(&body.name), body.seats(&scenario.groups));
+    let several = (seats / 10).clamp(2, (seats / 100).max(3));
+    let terms = [
+        (
+            several,
+            "nobody",
+            format!("any {} of the {who} may veto a payment within 14 days", count(several)),
+        ),
+        (
+            1,
+            "other_members",
+            format!(
+                "any of the {who} may object to a payment within 14 days, and the others judge that"
+            ),
+        ),
+    ];
+    let draft = |(needed, judges, words): (u32, &str, String)| {
+        let stage = format!(
+            "optimistic = {{ body = \"{}\", window = \"14 days\", objections = {{ seats = {needed} }}, judged_by = \"{judges}\" }}",
+            body.name
+        );
+        safeguard(scenario, words, &stage, |_| true)
+    };
+    terms.into_iter().filter(|_| seats > 2).map(draft).collect()
+}
+
+/// A vote on every payment, by heads or by money, or on large ones only.
+fn approvals(scenario: &Scenario, id: BodyId) -> Vec<Amendment> {
+    let body = &scenario.bodies[id.idx()];
+    let every =
+        format!("every payment also needs a 14-day vote of the {}", scenario.called(&body.name));
+    let is_absent = |kind: &Kind, cost: Money| {
+        let votes = |stage: &Stage| {
+            stage.decider == Decider::Body(id)
+                && stage.guard.holds(cost)
+                && stage.mechanism.asks() == Asks::Ballot
+        };
+        !kind.route.iter().any(votes)
+    };
+    let by_money = vote_of(body, ", weight = \"contribution\"");
+    let mut drafts = vec![
+        safeguard(scenario, every.clone(), &vote_of(body, ""), |kind| is_absent(kind, Money(1))),
+        safeguard(scenario, format!("{every}, weighted by contribution"), &by_money, |_| true),
+    ];
+    drafts.extend(large_sum(scenario).map(|sum| {
+        let above = format!("payment above {}", format::money(&scenario.currency, sum));
+        let stage = format!("when = {{ cost_above = {} }}, {}", sum.major(), vote_of(body, ""));
+        let just_above = Money(sum.0.saturating_add(1));
+        safeguard(scenario, every.replacen("payment", &above, 1), &stage, |kind| {
+            is_absent(kind, just_above)
+        })
+    }));
+    drafts
+}
+
+/// Each other body without a limit may approve a month's requests in a quarter, and `higher` decides
+/// on the rest.
+fn referrals(scenario: &Scenario, higher: BodyId) -> Vec<Amendment> {
+    let upper = &scenario.bodies[higher.idx()];
+    let draft = |(id, body): (BodyId, &Body)| {
+        let is_free = id != higher && body.kind != BodyKind::Cell && body.limit.is_none();
+        let total = is_free.then(|| monthly_approvals(scenario, id)).flatten()?;
+        let words = format!(
+            "the {} may approve {} in all in each period of 90 days, and beyond that the {} must vote",
+            scenario.called(&body.name),
+            format::money(&scenario.currency, total),
+            scenario.called(&upper.name)
+        );
+        let limit =
+            format!("{{ amount = {}, every = \"90 days\", beyond = \"referral\" }}", total.major());
+        let stage = format!("only = \"escalated\", {}", vote_of(upper, ""));
+        let decides = |kind: &&Kind| kind.route.iter().any(|it| it.decider == Decider::Body(id));
+        let stages = scenario.kinds.iter().filter(decides).filter(|kind| kind.moves_money);
+        let stages = stages.map(|kind| appended(kind, "referral", &stage));
+        Some(Amendment {
+            words,
+            edits: stages.chain([(format!("bodies.{}.limit", body.name), limit)]).collect(),
+        })
+    };
+    (0..).map(BodyId::at).zip(&scenario.bodies).filter_map(draft).collect()
+}

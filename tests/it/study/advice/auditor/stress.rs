@@ -1,0 +1,168 @@
+//! The auditor's checks of `stress`: planted weaknesses, bounds, agreement, and changes that must
+//! not matter.
+
+use super::changes::{CHANGES, Change};
+use super::reading::{plot_faults, screen_faults};
+use super::shapes::{SHAPES, Shape};
+use super::{Audit, assert_silent};
+use expect_test::expect_file;
+use serde_json::Value;
+
+const SHORT: &str = "stress now.toml --search-runs 600 --force";
+/// By how much of the money two searches of the same rules may differ.
+const NOISE: f64 = 0.1;
+
+/// Three whom the holders do not want stand for the council, whose members cannot be bought.
+const CHALLENGERS: &str = "--set people.challengers={archetype='community_member',count=3,seats=['community','council'],ideal=[4,0]} \
+    --set prices.groups.candidates.sum=9000000";
+
+/// The options under which the weakness of a shape shows, what the plan that uses it has, and the
+/// least that it does.
+fn weakness(shape: &Shape) -> (&'static str, &'static str, f64) {
+    match shape.name {
+        "grant_fund" => ("", r#""kind":"expense""#, 0.5),
+        "housing_cooperative" => ("--goal standstill", r#""boycotts":true"#, 0.5),
+        "pooled_fund" => ("", r#""group":"officers""#, 0.5),
+        "charity" => ("--budget 30000 --moves self_deal,quit,pace", r#""kinds":["#, 0.11),
+        "token_community" => (CHALLENGERS, "_weight", 0.5),
+        "open_source" => ("--goal standstill", "obstruct", 0.5),
+        _ => ("", r#""group":"core""#, 0.5),
+    }
+}
+
+fn mean(of: &Value) -> f64 {
+    of["mean"].as_f64().unwrap_or(0.0)
+}
+
+fn holes(report: &Value) -> &[Value] {
+    report["attacks"]["holes"].as_array().expect("it is a list")
+}
+
+fn largest_loss(report: &Value) -> f64 {
+    holes(report).iter().map(|hole| mean(&hole["damage"])).fold(0.0, f64::max)
+}
+
+/// Returns the shares in a text, in percent.
+fn percentages(text: &str) -> Vec<f64> {
+    let words = Vec::from_iter(text.split_whitespace());
+    let shares = words.windows(2).filter(|pair| pair[1].starts_with('%'));
+    shares.filter_map(|pair| pair[0].parse().ok()).collect()
+}
+
+impl Audit {
+    fn attacks(&self, options: &str) -> Value {
+        self.json(format!("{SHORT} --no-mitigations {options}").trim_end())
+    }
+
+    /// Checks that the screen, its plot and the JSON give the same loss, and none too small.
+    fn remedy_faults(&self, screen: &str) -> Vec<String> {
+        let report = self.json(&format!("{SHORT} --out found"));
+        let remedies = &report["remedies"];
+        let candidates = [&remedies["triple"], &remedies["pair"], &remedies["changes"][0]];
+        let best = candidates.into_iter().find(|it| !it.is_null());
+        let Some((best, (_, advice))) = best.zip(screen.split_once("What helps most")) else {
+            return Vec::new();
+        };
+        let told = percentages(advice.split("The price").next().unwrap_or_default());
+        let most = told.iter().copied().fold(0.0, f64::max) / 100.0;
+        let is_told =
+            |share: f64| share == 0.0 || told.iter().any(|it| (it - 100.0 * share).abs() < 0.51);
+        let all = |key: &str| best[key].as_array().expect("it is a list").iter();
+        let at_means =
+            all("curve").find(|point| point[0] == remedies["means"]).map(|it| mean(&it[1]));
+        let curve = Vec::from_iter(all("curve").map(|point| mean(&point[1])));
+
+        let answer = screen.split("\n\n").nth(1).unwrap_or_default().replace('\n', " ");
+        let title = answer.rsplit_once(". ").map_or("", |(_, last)| last).trim_end_matches('.');
+        let plot = self.place.read("found/plots/loss.svg").replace('\u{a0}', " ");
+        let is_title = title.split(' ').all(|word| plot.contains(word));
+        let run = self.place.folkmoot(&["run", "found/remedy.toml", "--replicates", "2"]);
+        let checks = [
+            ("the plot's loss for today's budget is not told", at_means.is_some_and(is_told)),
+            ("the plot's largest loss is not told", curve.last().copied().is_some_and(is_told)),
+            ("a larger budget takes less", curve.is_sorted()),
+            (
+                "an attack that was found takes more than is told",
+                all("old_plans").all(|old| mean(old) < most + 0.015),
+            ),
+            ("the plot has another title than the answer", is_title),
+            ("`run` refuses the remedy", run.status.success()),
+        ];
+        checks
+            .iter()
+            .filter(|(_, holds)| !holds)
+            .map(|(fault, _)| format!("{fault}:\n{screen}"))
+            .collect()
+    }
+}
+
+fn unchanged(shape: &'static Shape) -> Audit {
+    Audit::new(shape, |_, _| ())
+}
+
+#[test]
+#[ignore = "slow: 35 searches"]
+fn the_weakness_of_each_shape_is_found_on_five_seeds() {
+    let cases = SHAPES.iter().flat_map(|shape| (1..=5).map(move |seed| (shape, seed)));
+    assert_silent(cases.map(|(shape, seed)| {
+        let (options, mark, least) = weakness(shape);
+        let report = unchanged(shape).attacks(&format!("--seed {seed} {options}"));
+        let uses_it = |hole: &Value| {
+            hole["adversary"].to_string().contains(mark) && mean(&hole["damage"]) > least
+        };
+        let found = Vec::from_iter(
+            holes(&report)
+                .iter()
+                .map(|it| format!("{} {} {}", it["ring"], it["moves"], it["damage"]["mean"])),
+        );
+        let missed = (!holes(&report).iter().any(uses_it)).then(|| format!("only {found:#?}"));
+        (format!("{} on seed {seed}", shape.name), Vec::from_iter(missed))
+    }));
+}
+
+/// Whoever changes the snapshot reads the difference as that organisation's board would.
+#[test]
+#[ignore = "slow: searches for remedies"]
+fn each_shape_gets_one_readable_screen_with_one_loss() {
+    let mut openings = String::new();
+    assert_silent(SHAPES.iter().map(|shape| {
+        let mut audit = unchanged(shape);
+        audit.place = audit.place.with_plots("svg");
+        let screen = audit.printed(&format!("{SHORT} --out found"));
+        openings += &format!(
+            "# {}\n{}\n\n",
+            shape.name,
+            Vec::from_iter(screen.split("\n\n").take(2)).join("\n")
+        );
+        let plots =
+            audit.place.results("found").into_iter().filter(|(name, _)| name.ends_with(".svg"));
+        let unreadable = plots.flat_map(|(_, svg)| plot_faults(&String::from_utf8_lossy(&svg)));
+        let faults = unreadable.chain(screen_faults(&screen)).chain(audit.remedy_faults(&screen));
+        (shape.name.to_owned(), Vec::from_iter(faults))
+    }));
+    expect_file!["stress_openings.txt"].assert_eq(&openings);
+}
+
+#[test]
+#[ignore = "slow: four searches for each shape"]
+fn names_and_units_leave_the_largest_loss_alone_and_a_budget_never_raises_it() {
+    let is_cosmetic =
+        |(name, _): &&(&str, Change)| ["other names", "a thousand times the money"].contains(name);
+    assert_silent(SHAPES.iter().map(|shape| {
+        let (audit, mut faults) = (unchanged(shape), Vec::new());
+        let report = audit.attacks("");
+        let (loss, own) = (largest_loss(&report), &report["attacks"]["own"]);
+        for (name, change) in CHANGES.iter().filter(is_cosmetic) {
+            let other = largest_loss(&Audit::new(shape, *change).attacks(""));
+            faults.extend(
+                ((other - loss).abs() > NOISE).then(|| format!("{name}: {other}, not {loss}")),
+            );
+        }
+        let budget = 0.05 * report["attacks"]["funds"].as_f64().expect("it is a sum");
+        let poor = largest_loss(&audit.attacks(&format!("--budget {budget:.0}")));
+        faults.extend((poor > loss + NOISE).then(|| format!("a budget takes {poor}, none {loss}")));
+        let is_beaten = mean(&own["gain"]) > 0.0 && mean(&own["damage"]) > loss;
+        faults.extend(is_beaten.then(|| "the scenario's own plan takes more".to_owned()));
+        (shape.name.to_owned(), faults)
+    }));
+}

@@ -1,0 +1,178 @@
+//! `stress` finds attacks that are one step away from a single request, and advises no new veto.
+
+use crate::engine::attack::PLAIN;
+use crate::support::{Place, edited};
+use folkmoot::scenario::{AdversaryFile, Scenario};
+use folkmoot::stress::{Goal, PlanEvaluator, bounds};
+use serde_json::Value;
+use std::sync::atomic::AtomicBool;
+
+const SEARCH: &str = "stress s.toml --search-runs 400 --replicates 20 --out found --json";
+const UNBUYABLE: (&str, &str) = ("prices.groups.board", "{ sum = 90_000_000 }");
+const WORK: (&str, &str) = ("cells.office.work", "{ arrivals = 0.2, size = 100, merit = 3 }");
+
+fn place_with(edits: &[(&str, &str)]) -> Place {
+    let place = Place::new();
+    place
+        .write("s.toml", edited(PLAIN, &[&[("adversary", "none"), WORK], edits].concat()).resolved);
+    place
+}
+
+fn search(place: &Place, options: &str) -> Value {
+    place.json(&Vec::from_iter(SEARCH.split(' ').chain(options.split_whitespace())))
+}
+
+/// Returns the attack with the highest gain, and its damage.
+fn top(edits: &[(&str, &str)], options: &str) -> (Value, f64) {
+    let found = search(&place_with(edits), &format!("--no-mitigations {options}"));
+    let attack = found["attacks"]["holes"][0].clone();
+    let damage = attack["damage"]["mean"].as_f64().unwrap_or(0.0);
+    (attack, damage)
+}
+
+/// Each line allows less than an insider costs.
+#[test]
+fn budget_lines_are_emptied_together_and_break_the_gate() {
+    let line = |amount| {
+        format!(
+            "{{ moves_money = true, limit = {{ amount = {amount}, per = 'year' }}, route = [{{ executive.body = 'office' }}] }}"
+        )
+    };
+    let lines = [1_900, 1_900, 1_800].map(line);
+    let kinds = ["decisions.travel", "decisions.events", "decisions.tools"];
+    let edits =
+        Vec::from_iter(kinds.into_iter().zip(lines.iter().map(String::as_str)).chain([UNBUYABLE]));
+    let (attack, damage) = top(&edits, "");
+    assert!((damage - 0.056).abs() < 1e-9 && attack["taken"] == 5_600.0, "{attack}");
+
+    let place = place_with(&edits);
+    place.write("gate.toml", "[[limit]]\ndamage_above = '5%'\nin_fewer_than = '1/5'");
+    place.exits("stress s.toml --gate gate.toml --search-runs 400 --replicates 20", 4);
+}
+
+#[test]
+fn the_wallets_of_several_cells_are_emptied_together() {
+    let cell = "{ members = 1, wallet.amount = 10_000 }";
+    let edits = [
+        ("cells.office.wallet", "{ amount = 10_000 }"),
+        ("cells.office.members", "1"),
+        ("cells.shop", cell),
+        ("cells.yard", cell),
+        (
+            "decisions.operational",
+            "{ brought_by = ['office', 'shop', 'yard'], route = [{ timelock.delay = '1 day' }] }",
+        ),
+    ];
+    let (attack, damage) = top(&edits, "");
+    assert!(damage > 0.28, "{attack}");
+}
+
+/// The board is elected after a month. Its holders cannot be bought, and few of them vote.
+const ELECTED: [(&str, &str); 8] = [
+    UNBUYABLE,
+    (
+        "people.holders",
+        "{ archetype = 'community_member', count = 40, seats = ['holders'], tokens = 100, turnout = '5%', ideal = [0, 0] }",
+    ),
+    (
+        "people.rivals",
+        "{ archetype = 'community_member', count = 3, seats = ['holders', 'board'], ideal = [4, 0] }",
+    ),
+    ("prices.groups.holders", "{ sum = 90_000_000 }"),
+    ("bodies.holders.kind", "community"),
+    (
+        "bodies.board.elected",
+        "{ by = 'holders', seats = 3, term = '30 days', ballot = 'block', weight = 'tokens' }",
+    ),
+    ("prices.lendable", "30%"),
+    ("prices.token", "5"),
+];
+
+#[test]
+fn an_election_is_won_with_bought_or_borrowed_tokens() {
+    for lever in ["buy_weight", "borrow_weight"] {
+        let (attack, damage) = top(&ELECTED, &format!("--moves self_deal,quit,pace,{lever}"));
+        assert!(damage > 0.7 && attack["adversary"].to_string().contains(lever), "{attack}");
+    }
+    let locked = [&ELECTED[..], &[("prices.for_sale", "0")]].concat();
+    assert_eq!(top(&locked, "--moves self_deal,quit,pace,buy_weight,borrow_weight").0, Value::Null);
+}
+
+#[test]
+fn a_stage_costs_no_more_than_its_electors() {
+    let coalition = bounds(&edited(PLAIN, &ELECTED))[0].against_all.expect("seats decide");
+    assert!(coalition.is_elected && coalition.price < 50_000.0, "{coalition:?}");
+}
+
+/// Four of five must attend.
+const QUORUM: [(&str, &str); 3] = [
+    ("people.board.count", "5"),
+    ("bodies.board.meets", "{ every = '7 days', attendance = '100%', quorum = '2/3' }"),
+    ("decisions.operational.route.board.vote.period", "none"),
+];
+
+#[test]
+fn two_of_five_stop_everything_by_staying_away() {
+    let (attack, damage) = top(&QUORUM, "--goal standstill");
+    assert!(damage > 0.9 && attack["who"] == "two of the board", "{attack}");
+}
+
+#[test]
+fn power_names_those_who_stay_away_unless_the_meeting_is_reconvened() {
+    let is_told = |edits: &[(&str, &str)]| {
+        let text = place_with(edits).printed(&["power", "s.toml", "--replicates", "0"]);
+        text.replace('\n', " ").contains("3 can stop it. By staying away, 2 can stop it")
+    };
+    let reconvened =
+        [&QUORUM[..], &[("bodies.board.meets.reconvene", "{ after = '2 days', quorum = 0 }")]]
+            .concat();
+    assert_eq!([is_told(&QUORUM), is_told(&reconvened)], [true, false]);
+}
+
+#[test]
+#[ignore = "slow: searches for remedies"]
+fn a_reconvened_meeting_is_offered_against_a_boycott() {
+    let longer =
+        [&QUORUM[..], &[("horizon", "1 year"), ("prices.request", "{ sum = 1 }")]].concat();
+    let found = search(&place_with(&longer), "--goal standstill --budget 5000");
+    let changes = found["remedies"]["changes"].to_string();
+    assert!(changes.contains("bodies.board.meets.reconvene"), "{changes}");
+}
+
+#[test]
+#[ignore = "slow: searches for remedies"]
+fn no_remedy_lets_one_further_member_halt_the_work() {
+    let edits = [
+        ("people.board.count", "1"),
+        ("decisions.operational.route", "[{ executive.body = 'office' }]"),
+        ("cells.office.members", "1"),
+    ];
+    let place = place_with(&edits);
+    assert!(search(&place, "")["remedies"]["n_obstructable"].as_u64() > Some(0));
+    let spent = |option: &[&str]| {
+        let run = ["run", "found/remedy.toml", "--replicates", "10", "--force", "--json"];
+        place.json(&[&run[..], option].concat())["metrics"]["money_spent"]["mean"]
+            .as_f64()
+            .expect("it is a sum")
+    };
+    let spoiler =
+        "adversary={ insiders = { group = 'board', seats = 1 }, plan = [{ obstruct = {} }] }";
+    assert!(spent(&["--set", spoiler]) > 0.5 * spent(&[]));
+}
+
+#[test]
+fn a_plan_that_the_rules_refuse_is_counted_and_can_be_replayed() {
+    let (scenario, stop) = (edited(PLAIN, &[]), AtomicBool::new(false));
+    let valid = AdversaryFile::of(&scenario.resolved);
+    let invalid = AdversaryFile { kind: "no_such_kind".to_owned(), ..valid.clone() };
+    let mut lab = PlanEvaluator::new(&scenario, 1, &stop, &|_| ()).expect("there is room");
+    let runs =
+        lab.run(&scenario, Goal::Money, &[Some(&invalid), Some(&valid)], 0..2).expect("it ends");
+    assert_eq!(Vec::from_iter(runs.iter().map(Vec::len)), [0, 2]);
+    assert_eq!([lab.invalid_plans().count, lab.failed_plans().count], [1, 0]);
+    let file = lab.invalid_plans().example.as_deref().expect("the first is kept");
+    assert!(
+        Scenario::parse("plan", file)
+            .is_err_and(|problems| problems.to_string().contains("no_such_kind"))
+    );
+}
