@@ -168,7 +168,7 @@ fn decision_kind_changes(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     askers.dedup();
     let who = list(&askers.iter().map(|name| scenario.called(name)).collect::<Vec<String>>());
     drafts.push(Amendment::new(
-        format!("only {who} may submit proposals"),
+        format!("only the {who} may submit proposals"),
         path("brought_by"),
         format!("{askers:?}"),
     ));
@@ -336,8 +336,9 @@ mod tests {
             let edits = [("decisions.allocation.route".to_owned(), stage)];
             let (scenario, _) =
                 Scenario::load_with("../../scenarios/partnership.toml", &edits).unwrap();
-            let drafts = all(
+            let drafts = against(
                 &scenario,
+                Goal::Money,
                 &InsidersFile { group: "core".to_owned(), seats: 1, ..InsidersFile::default() },
                 Vec::new(),
             );

@@ -4,14 +4,17 @@
 //! A veto for everybody ends theft, and lets anybody halt the work or ask a ransom for it.
 
 use super::best_first::Candidate;
+use super::episode::sanctions_accused;
 use super::mitigation_search::MitigationSearch;
 use super::plan_evaluator::{PlanEvaluator, PreparedRules};
 use super::plan_space::Space;
 use super::successive_halving::shared_replicates;
 use super::{Goal, Halt, Plan, SearchOptions};
 use crate::runs::variants::Sample;
+use folkmoot_base::rules::route::Decider;
 use folkmoot_base::stats::mean;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_base::units::BodyId;
+use folkmoot_model::scenario::{Body, Scenario};
 use folkmoot_model::story::ring_in_words;
 use serde::Serialize;
 
@@ -42,10 +45,23 @@ impl Obstruction {
     }
 }
 
-/// Returns whether a change could give anybody a say; a limit on money cannot.
-fn gives_a_say(candidate: &Candidate) -> bool {
-    let mut paths = candidate.change.edits.iter().map(|(path, _)| path);
-    paths.any(|path| [".route.", ".meets.", "sanctions."].iter().any(|it| path.contains(it)))
+/// Returns the groups to which a change could give a say, by name. A limit on money gives none.
+fn newly_heard<'s>(before: &Scenario, after: &'s Scenario) -> Vec<&'s str> {
+    let (old_stages, stages) = (before.all_stages(), after.all_stages());
+    let is_new = |stage| !old_stages.contains(stage);
+    let changed = || stages.iter().filter(|it| is_new(*it)).map(|(_, stage)| stage.decider);
+    let quorum = |body: &Body| body.meets.as_ref().map(|meets| meets.quorum);
+    let can_accuse =
+        sanctions_accused(after) && before.organisation.sanctions != after.organisation.sanctions;
+    let is_heard = |(at, body): &(usize, &Body)| {
+        let decides = |decider: Decider| decider.body(BodyId::at(*at)) == Some(BodyId::at(*at));
+        can_accuse
+            || changed().any(decides)
+            || before.bodies.get(*at).is_none_or(|old| quorum(old) != quorum(body))
+    };
+    let groups =
+        after.bodies.iter().enumerate().filter(is_heard).flat_map(|(_, body)| &body.groups);
+    groups.map(|group| after.groups[group.idx()].name.as_str()).collect()
 }
 
 impl MitigationSearch<'_, '_> {
@@ -66,7 +82,8 @@ impl MitigationSearch<'_, '_> {
         &mut self,
         candidate: &Candidate,
     ) -> Result<Option<Obstruction>, Halt> {
-        if !gives_a_say(candidate) {
+        let heard = newly_heard(self.scenario, &candidate.rules);
+        if heard.is_empty() {
             return Ok(None);
         }
         let terms = SearchOptions {
@@ -77,6 +94,9 @@ impl MitigationSearch<'_, '_> {
             replicates: 0,
         };
         let mut plans = Space::of(&candidate.rules, &terms).lone_obstructions();
+        plans.retain(|plan| {
+            plan.insiders.office.is_some() || heard.contains(&plan.insiders.group.as_str())
+        });
         let changed = PreparedRules::new(&candidate.rules);
         let mut found = Vec::new();
         for n_runs in N_RUNS {

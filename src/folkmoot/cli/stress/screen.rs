@@ -15,6 +15,8 @@ use folkmoot_study::quantity::{duration_words, quoted};
 const MAX_LINES: usize = 38;
 /// A single member's attack joins the answer if it does this much damage.
 const MIN_LONE_DAMAGE: f64 = 0.01;
+/// If an attack leaves less than this share of the funds paid in, its share and its sum seem to disagree.
+const MIN_PAID_IN: f64 = 0.85;
 
 /// Returns the attacks that pay, the worst first. The search for remedies may have found a worse one
 /// against the current rules.
@@ -47,7 +49,7 @@ impl Renderer<'_> {
         let attacks = ranked(found, remedies, self.terms.goal);
         let head = self.render_title(found) + &self.render_answer(found, &attacks, remedies);
         let remedy = remedies.map_or_else(String::new, |it| self.render_remedy(it, attacks[0]));
-        let tail = remedy + &self.render_notes(found, failed);
+        let tail = remedy + &self.render_notes(found, &attacks, failed);
         let with = |n: usize| format!("{head}{}{tail}", self.render_table(&attacks[..n]));
         let mut screens = (0..=attacks.len()).rev().map(with);
         screens.find(|it| self.all || it.lines().count() <= MAX_LINES).unwrap_or_else(|| with(0))
@@ -90,7 +92,10 @@ impl Renderer<'_> {
         let is_lone = |it: &&&Attack| it.is_alone() && it.damage.mean >= MIN_LONE_DAMAGE;
         let lone = attacks.iter().find(is_lone).filter(|_| !worst.is_alone());
         let lone = lone.map(|it| {
-            format!("Alone, {} {} {}.", it.who, verb(self.terms.goal), percent(it.damage.mean))
+            // Where funders stop paying, a smaller share can be the larger sum.
+            let is_more = self.terms.goal == Goal::Money && it.taken > worst.taken;
+            let sum = if is_more { format!(" ({})", self.approx(it.taken)) } else { String::new() };
+            format!("Alone, {} {} {}{sum}.", it.who, verb(self.terms.goal), percent(it.damage.mean))
         });
         let remedy = remedies.map(|it| self.describe_best_remedy(it, worst) + ".");
         let with = |lone: Option<String>| {
@@ -217,9 +222,21 @@ impl Renderer<'_> {
         format!("{}.{at_a_loss}", self.describe_new_plans(&remedy.new_plans, means, worst))
     }
 
-    fn render_notes(&self, found: &Vulnerabilities, failed: &LeftOut) -> String {
+    fn render_notes(
+        &self,
+        found: &Vulnerabilities,
+        attacks: &[&Attack],
+        failed: &LeftOut,
+    ) -> String {
+        let drives_funders_off =
+            |it: &&Attack| it.taken < MIN_PAID_IN * it.damage.mean * found.funds;
+        let base = if self.terms.goal == Goal::Money && attacks.iter().any(drives_funders_off) {
+            "Shares are of the money paid in, and funders stop paying when they are robbed. "
+        } else {
+            ""
+        };
         let assumed = format!(
-            "We assume that anybody can be bought for {} plus what they pay in and hold. A better attack may exist. Not tried: {}.",
+            "{base}We assume that anybody can be bought for {} plus what they pay in and hold. A better attack may exist. Not tried: {}.",
             self.describe_insider_price(found),
             not_simulated(self.scenario, self.terms)
         );

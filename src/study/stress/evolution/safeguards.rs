@@ -126,8 +126,9 @@ mod tests {
         let (scenario, _) =
             Scenario::load_with(format!("../../scenarios/parts/{file}.toml"), edits).unwrap();
         let plan = Plan::of(&scenario.resolved);
-        let drafts = candidate_changes::all(
+        let drafts = candidate_changes::against(
             &scenario,
+            crate::stress::Goal::Money,
             &plan.insiders,
             safeguards(&scenario, [&plan].into_iter()),
         );
