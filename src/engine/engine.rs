@@ -29,6 +29,7 @@ pub struct Simulation<'s> {
     canvassed: Vec<PartyId>,
     rallying: Vec<(f64, PartyId)>,
     consultation: agents::Consultation,
+    absentees: Vec<(BodyId, PartyId)>,
 }
 
 impl<'s> Simulation<'s> {
@@ -43,6 +44,7 @@ impl<'s> Simulation<'s> {
             canvassed: Vec::new(),
             rallying: Vec::new(),
             consultation: agents::Consultation::default(),
+            absentees: Vec::new(),
         };
         sim.reset(replicate);
         sim
@@ -163,6 +165,9 @@ impl<'s> Simulation<'s> {
     fn run_arrival_phase(&mut self) {
         let features = self.world.features();
         self.world.evolve();
+        if features.blocs {
+            self.world.count_heads();
+        }
         self.world.lift_expired_bars();
         self.run_if(features.elections, |sim| {
             sim.world.vacate_absentees_seats();
@@ -229,6 +234,17 @@ impl<'s> Simulation<'s> {
         }
     }
 
+    fn hold_meetings(&mut self) {
+        if self.world.features().blocs {
+            agents::find_absentees(
+                View::new(&self.world),
+                self.world.scenario().bodies.len(),
+                &mut self.absentees,
+            );
+        }
+        self.world.hold_meetings(&self.absentees);
+    }
+
     /// Supporters turn out for the votes that would end tonight short of their quorum.
     #[inline(never)]
     fn rally_supporters(&mut self) {
@@ -258,7 +274,7 @@ impl<'s> Simulation<'s> {
         let features = self.world.features();
         self.world.read_for_a_day();
         self.run_if(features.special_meetings, Self::call_special_meetings);
-        self.run_if(self.world.may_hold_meeting(), |sim| sim.world.hold_meetings());
+        self.run_if(self.world.may_hold_meeting(), Self::hold_meetings);
         self.world.start_due_hearings();
         let (view, (reads, hearings)) = (View::new(&self.world), self.world.due_to_act());
         self.intents.clear();

@@ -349,4 +349,10 @@ pub enum Event {
     BeyondLimit(ProposalId, BodyId),
     /// A body judged it again before an instalment: members who oppose it, and members who judged.
     Reviewed(ProposalId, BodyId, u32, u32),
+    /// The line of its bloc changed a party's response: in favour of the proposal, or else against it.
+    FollowedBloc(PartyId, ProposalId, bool),
+    /// A party casts no ballot, because its bloc boycotts the vote.
+    Boycotted(PartyId, ProposalId),
+    /// A party that would have come to a meeting of a body stayed away, because its bloc boycotts it.
+    StayedAway(PartyId, BodyId),
 }

@@ -258,6 +258,13 @@ task('jobs: a stress test shows each answer when it is known, and keeps them whe
   assert.match(bench.shell('cat output/workbench/*/stress/attacks.csv'), /attack-1\.toml[^]*change-so-far\.toml/)
 })
 
+task('jobs: the search for tactics shows a bloc and a threat as cards', readFileSync('scenarios/parts/scarce_money.toml', 'utf8'), async (bench, page) => {
+  await bench.click('Tactics')
+  await page.waitForSelector('.job[data-state=done]', JOB_WAIT)
+  await bench.click('Show')
+  assert.match(await page.locator('dialog').innerText(), /Tactics that pay[^]*can gain \d+[^]*Threats[^]*A refusal by/)
+})
+
 task('jobs: none outlives a killed server', PARTNERSHIP, async (bench, page) => {
   await bench.click('Stress test')
   await page.waitForSelector('.job progress')

@@ -175,7 +175,8 @@ impl Election {
     }
 
     /// As [`Election::seats_won`], if every unit of weight could vote by itself.
-    pub(crate) fn seats_won_by_weight(&self, electors: u64, others: u64) -> u32 {
+    #[doc(hidden)]
+    pub fn seats_won_by_weight(&self, electors: u64, others: u64) -> u32 {
         match self.ballot {
             Ballot::Single | Ballot::Stv => {
                 let is_sure = |won: &u32| {

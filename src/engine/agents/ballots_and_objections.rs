@@ -14,6 +14,18 @@ pub(crate) fn act(
     matter: &ProposalView,
     crowd: &GroupView,
 ) -> Option<Intent> {
+    act_by(view, party, matter, crowd, Opinion::total)
+}
+
+/// As [`act`], with what `judge` makes of the party's opinion.
+#[inline(always)]
+pub(super) fn act_by(
+    view: View,
+    party: PartyId,
+    matter: &ProposalView,
+    crowd: &GroupView,
+    judge: impl Fn(&Opinion) -> f64,
+) -> Option<Intent> {
     if view.is_behind(party, matter) {
         return matches!(matter.asks, Asks::Ballot | Asks::Consent)
             .then(|| Intent::Vote(party, matter.slot, Ballot::Yes, None));
@@ -36,12 +48,12 @@ pub(crate) fn act(
     let opinion = Opinion::of(crowd, &view.sight(party, matter, crowd));
     // Objecting has a social price: the party puts up with what is only a little bad, and with less
     // of it the more there is to lose.
-    let objects = || opinion.total() < -view.theta(party) * matter.need;
+    let objects = || judge(&opinion) < -view.theta(party) * matter.need;
     let worst_ground =
         || if matter.is_motion() { view.pretext(matter) } else { opinion.worst_ground() };
     match matter.asks {
         Asks::Ballot => {
-            let choice = ballot_for_opinion(opinion.total(), crowd.tolerance);
+            let choice = ballot_for_opinion(judge(&opinion), crowd.tolerance);
             let ground = (choice == Ballot::No).then(worst_ground);
             let choice = if matter.may_veto && choice == Ballot::No && objects() {
                 Ballot::Veto
@@ -70,16 +82,22 @@ pub(crate) fn act_after_discussion(
     crowd: &GroupView,
     intents: &mut Vec<Intent>,
 ) {
+    let [alone, intent] = [undiscussed, discussed].map(|matter| act(view, party, matter, crowd));
+    if let Some(is_in_favour) = change_of_side(alone, intent) {
+        intents.push(Intent::ChangeMind(party, discussed.slot, is_in_favour));
+    }
+    intents.extend(intent);
+}
+
+/// Returns whether the second act is more in favour than the first; `None` if both take the same side.
+#[inline]
+pub(super) fn change_of_side(before: Option<Intent>, after: Option<Intent>) -> Option<bool> {
     let favour = |intent: Option<Intent>| match intent {
         None | Some(Intent::Vote(_, _, Ballot::Yes, _)) => 1,
         Some(Intent::Vote(_, _, Ballot::Abstain, _)) => 0,
         Some(_) => -1,
     };
-    let [alone, intent] = [undiscussed, discussed].map(|matter| act(view, party, matter, crowd));
-    if favour(alone) != favour(intent) {
-        intents.push(Intent::ChangeMind(party, discussed.slot, favour(intent) > favour(alone)));
-    }
-    intents.extend(intent);
+    (favour(before) != favour(after)).then(|| favour(after) > favour(before))
 }
 
 /// Keeps those readers of a proposal who would vote for it, and therefore ask for a special
@@ -112,8 +130,9 @@ fn supports(
     sight: impl Fn(&GroupView) -> Perception,
 ) -> bool {
     let crowd = view.crowd(view.group(party), matter.source);
-    let ballot =
-        || ballot_for_opinion(Opinion::of(&crowd, &sight(&crowd)).total(), crowd.tolerance);
+    let line =
+        || Opinion::of(&crowd, &sight(&crowd)).line(view.bloc_stand(view.group(party), matter));
+    let ballot = || ballot_for_opinion(line(), crowd.tolerance);
     view.is_behind(party, matter) || !view.is_against(party, matter) && ballot() == Ballot::Yes
 }
 

@@ -7,6 +7,7 @@ use folkmoot_base::rules::election::Ballot;
 use folkmoot_base::rules::tally::stv;
 use folkmoot_base::units::{BodyId, PartyId};
 use std::cmp::Reverse;
+use std::ops::Range;
 
 /// What complete distrust costs a candidate, in squared distance; assumed. Members' ideal points
 /// are typically 0.25 apart.
@@ -31,11 +32,7 @@ const RECALL_SHARE_OF_EXIT_THRESHOLD: f64 = 0.5;
 pub fn elect(view: View, body: BodyId, votes: &mut Vec<u64>) {
     let (candidates, voters) =
         (Vec::from_iter(view.candidates(body)), Vec::from_iter(view.electors(body)));
-    Poll::new(view, body, &voters, candidates.len()).count_votes(
-        view.votes_each(body),
-        &candidates,
-        votes,
-    );
+    Poll::new(view, body, &voters, candidates.len()).count_ballots(&candidates, votes);
 }
 
 /// A candidate's chair, and the candidate.
@@ -68,7 +65,9 @@ impl<'a> Poll<'a> {
         if self.view.is_accomplice(elector, candidate) {
             return -1.0;
         }
-        let distance = if elector == candidate {
+        let distance = if let Some(bloc) = self.view.bloc_of_elector(elector) {
+            self.view.distance_from_bloc(bloc, candidate)
+        } else if elector == candidate {
             self.distance_to_self
         } else {
             self.view.distance_between(elector, candidate)
@@ -76,22 +75,65 @@ impl<'a> Poll<'a> {
         distance + DISTRUST_PENALTY * self.view.distrust_of(candidate)
     }
 
+    /// Counts the ballots of an election. With one vote each, a bloc splits its weight over as many
+    /// candidates as it secures seats.
+    fn count_ballots(&self, candidates: &[Candidate], votes: &mut Vec<u64>) {
+        let Poll { view, body, voters, .. } = *self;
+        if view.blocs().is_empty() || view.election_ballot(body) != Ballot::Single {
+            return self.count_votes(view.votes_each(body), candidates, votes);
+        }
+        self.clear(votes);
+        let (lot, weight) = (view.tie_breaker(body), view.elector_weights(body));
+        let of =
+            |bloc| voters.iter().copied().filter(move |voter| view.bloc_of_elector(*voter) == bloc);
+        of(None).for_each(|voter| self.cast((voter, weight(voter)), &lot, 0..1, candidates, votes));
+        let total: u64 = voters.iter().map(|voter| weight(*voter)).sum();
+        for bloc in (0..view.blocs().len()).map(Some) {
+            let own: u64 = of(bloc).map(&weight).sum();
+            let n_secured =
+                view.seats_secured(body, own, total - own).min(candidates.len() as u32).max(1);
+            let mut weight_so_far = 0;
+            for voter in of(bloc) {
+                let middle = u128::from(weight_so_far + weight(voter) / 2);
+                let place = (middle * u128::from(n_secured) / u128::from(own.max(1))) as u32;
+                self.cast((voter, weight(voter)), &lot, place..place + 1, candidates, votes);
+                weight_so_far += weight(voter);
+            }
+        }
+    }
+
     /// Gives each voter's votes to the candidates whom it prefers.
     fn count_votes(&self, votes_each: u32, candidates: &[Candidate], votes: &mut Vec<u64>) {
-        votes.clear();
-        votes.resize(self.view.n_chairs(self.body), 0);
+        self.clear(votes);
         let (lot, weight) =
             (self.view.tie_breaker(self.body), self.view.elector_weights(self.body));
         for &voter in self.voters {
-            let mut last = (f64::NEG_INFINITY, 0, 0);
-            for _ in 0..votes_each {
-                let further = candidates
-                    .iter()
-                    .map(|&(seat, party)| (self.dislike(voter, party), lot(voter, party), seat));
-                let Some(next) = favourite(further.filter(|option| *option > last)) else { break };
-                votes[next.2] += weight(voter);
-                last = next;
-            }
+            self.cast((voter, weight(voter)), &lot, 0..votes_each, candidates, votes);
+        }
+    }
+
+    fn clear(&self, votes: &mut Vec<u64>) {
+        votes.clear();
+        votes.resize(self.view.n_chairs(self.body), 0);
+    }
+
+    /// Gives a voter's weight to the candidates in these places of its ranking, from 0.
+    fn cast(
+        &self,
+        (voter, weight): (PartyId, u64),
+        lot: &impl Fn(PartyId, PartyId) -> u64,
+        places: Range<u32>,
+        candidates: &[Candidate],
+        votes: &mut [u64],
+    ) {
+        let mut last = (f64::NEG_INFINITY, 0, 0);
+        for place in 0..places.end {
+            let further = candidates
+                .iter()
+                .map(|&(seat, party)| (self.dislike(voter, party), lot(voter, party), seat));
+            let Some(next) = favourite(further.filter(|option| *option > last)) else { break };
+            votes[next.2] += if places.contains(&place) { weight } else { 0 };
+            last = next;
         }
     }
 }
@@ -134,9 +176,7 @@ impl ElectionCount {
             self.candidates.retain(|(seat, _)| self.votes[*seat] >= needed);
         }
         match view.election_ballot(body) {
-            Ballot::Single | Ballot::Block => {
-                poll.count_votes(view.votes_each(body), &self.candidates, &mut self.votes)
-            }
+            Ballot::Single | Ballot::Block => poll.count_ballots(&self.candidates, &mut self.votes),
             Ballot::Ranked => self.rank_by_run_offs(poll),
             Ballot::Stv => self.rank_by_transfers(poll),
         }

@@ -49,7 +49,8 @@ fn rank_proposals(
         let crowd = view.crowd(view.group(party), matter.source);
         let total = match view.is_behind(party, &matter) {
             true => OWN_PROPOSAL_UTILITY,
-            false => Opinion::of(&crowd, &view.sight(party, &matter, &crowd)).total(),
+            false => Opinion::of(&crowd, &view.sight(party, &matter, &crowd))
+                .line(view.bloc_stand(view.group(party), &matter)),
         };
         if total > crowd.tolerance && !view.is_against(party, &matter) {
             wanted.push((total, at));

@@ -11,7 +11,12 @@ pub(crate) fn rule(view: View, number: u32, hearing: &Hearing) -> Intent {
     let sees_it = |party: &&PartyId| {
         let crowd = view.crowd(view.group(**party), matter.source);
         let opinion = Opinion::of(&crowd, &view.sight(**party, &matter, &crowd));
-        let against = if matter.is_motion() { opinion.total() } else { opinion.on(ground) };
+        let stand = view.bloc_stand(view.group(**party), &matter);
+        let against = if matter.is_motion() || stand.is_some() {
+            opinion.line(stand)
+        } else {
+            opinion.on(ground)
+        };
         view.is_against(**party, &matter)
             || !view.is_behind(**party, &matter) && against < -view.proof()
     };

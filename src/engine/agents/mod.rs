@@ -7,6 +7,7 @@
 #![doc = include_str!("../description/concepts.md")]
 
 mod ballots_and_objections;
+mod bloc_members;
 mod electing;
 mod joint_ballot;
 mod judging;
@@ -19,6 +20,7 @@ mod voter;
 mod whistleblowing;
 
 pub(crate) use ballots_and_objections::{keep_prospective_supporters, keep_supporters};
+pub(crate) use bloc_members::find_absentees;
 pub(crate) use electing::{ElectionCount, support_recall};
 pub use electing::{elect, want_recall};
 pub use joint_ballot::choose;
@@ -59,7 +61,11 @@ pub fn decide(
             .take_while(|(party, read)| *read == slot && members.contains(&party.idx()))
             .count();
         let readers = fresh.split_off(..n_alike).unwrap_or_default();
-        if let Some(undiscussed) = matter.undiscussed() {
+        if let Some(stand) = view.bloc_stand(group, &matter) {
+            for (party, _) in readers {
+                bloc_members::respond(view, *party, &matter, (&crowd, stand), intents);
+            }
+        } else if let Some(undiscussed) = matter.undiscussed() {
             for (party, _) in readers {
                 ballots_and_objections::act_after_discussion(
                     view,

@@ -2,7 +2,7 @@
 //!
 #![doc = include_str!("../description/judgement.md")]
 
-use crate::world::{GroupView, Perception};
+use crate::world::{BlocStand, GroupView, Perception};
 use folkmoot_base::rules::optimistic::Ground;
 
 /// An estimated loss below this looks like self-dealing; a smaller one like a budget that is too
@@ -53,6 +53,15 @@ impl Opinion {
     #[inline]
     pub fn total(&self) -> f64 {
         self.course + self.risk + self.own + self.merit + self.loss + self.strain
+    }
+
+    /// Returns the judgement that a member acts on: its own, or the line of its bloc.
+    #[inline]
+    pub(crate) fn line(&self, stand: Option<BlocStand>) -> f64 {
+        match stand.and_then(|stand| stand.common_stakes) {
+            Some(stakes) => self.merit + self.loss + self.strain + stakes,
+            None => self.total(),
+        }
     }
 
     /// What the opinion holds against the proposal most; ties go to the first in the order of

@@ -1,6 +1,6 @@
 //! A caller's own voting behaviour, in place of the built-in ballots and objections.
 
-use super::{Opinion, ballots_and_objections};
+use super::{Opinion, ballots_and_objections, bloc_members};
 use crate::event::Ballot;
 use crate::world::{Intent, Slot, View};
 use folkmoot_base::rules::Asks;
@@ -96,6 +96,8 @@ impl Consultation {
         intents.retain(|intent| match *intent {
             Intent::Vote(member, slot, ..)
             | Intent::Object(member, slot, _)
+            | Intent::FollowBloc(member, slot, _)
+            | Intent::Boycott(member, slot)
             | Intent::ChangeMind(member, slot, _) => !is_replaced(member, slot),
             _ => true,
         });
@@ -111,7 +113,11 @@ fn reading(view: View, member: PartyId, slot: Slot) -> Option<Reading> {
         return None;
     }
     let crowd = view.crowd(group, matter.source);
-    let response = match ballots_and_objections::act(view, member, &matter, &crowd) {
+    let built_in = match view.bloc_stand(group, &matter) {
+        Some(stand) => bloc_members::act(view, member, &matter, &crowd, stand),
+        None => ballots_and_objections::act(view, member, &matter, &crowd),
+    };
+    let response = match built_in {
         Some(Intent::Vote(_, _, Ballot::Yes, _)) => Response::Yes,
         Some(Intent::Vote(_, _, Ballot::No, _)) => Response::No,
         Some(Intent::Vote(_, _, Ballot::Abstain, _)) => Response::Abstain,

@@ -11,6 +11,7 @@
 pub(crate) mod accommodation;
 pub mod amendments;
 pub mod attention;
+pub(crate) mod bloc;
 pub(crate) mod capability;
 pub mod deference;
 pub(crate) mod discussion;

@@ -5,6 +5,7 @@ pub const ACCOMMODATION: &str = include_str!("accommodation.md");
 pub const ADVERSARY: &str = include_str!("adversary.md");
 pub const ATTENTION: &str = include_str!("attention.md");
 pub const AUDITS: &str = include_str!("audits.md");
+pub const BLOCS: &str = include_str!("blocs.md");
 pub const CHANGES: &str = include_str!("changes.md");
 pub const CHOICES: &str = include_str!("choices.md");
 pub const CONCEPTS: &str = include_str!("concepts.md");

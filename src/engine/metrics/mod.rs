@@ -20,6 +20,7 @@ mod funding;
 mod group_record;
 mod member_record;
 mod money;
+mod payoffs;
 mod power;
 mod power_balance;
 mod power_indices;
@@ -45,6 +46,8 @@ pub use funder_influence::Pull;
 pub use funding::{MONEY_RUNS_OUT_MONTH, last_month};
 pub use group_record::{Groups, imbalance};
 pub use member_record::MemberRecord;
+#[doc(hidden)]
+pub use payoffs::benefit_id;
 pub use power_measures::{GroupBalance, PowerBalance, is_formal_power};
 pub use proposal_history::History;
 pub use record::Recorder;
@@ -302,7 +305,9 @@ pub fn all() -> impl Iterator<Item = &'static Metric> {
 
 /// The families that every scenario has, in the order of its columns.
 pub fn families() -> impl Iterator<Item = &'static Family> {
-    [by_group::FAMILIES, by_kind::FAMILIES, power_measures::FAMILIES].into_iter().flatten()
+    [by_group::FAMILIES, by_kind::FAMILIES, power_measures::FAMILIES, payoffs::FAMILIES]
+        .into_iter()
+        .flatten()
 }
 
 /// The metrics of a whole organisation that only scenarios with changing rules or members have.

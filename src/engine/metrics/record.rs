@@ -7,6 +7,7 @@ use super::accountability::SanctionsRecord;
 use super::evolution::EvolutionRecord;
 use super::formal_power_record::FormalPowerRecord;
 use super::funding::FundingRecord;
+use super::payoffs::PayoffRecord;
 use super::quorum::QuorumRecord;
 use super::role_counts::tells_parts;
 use super::standstill::Impasse;
@@ -47,6 +48,7 @@ pub struct Recorder<'s> {
     /// People and money.
     pub society: MemberRecord,
     pub(super) funding: FundingRecord,
+    pub(super) payoffs: PayoffRecord,
     pub(super) quorums: QuorumRecord,
     pub(super) sanctions: SanctionsRecord,
     pub(super) evolution: EvolutionRecord,
@@ -141,6 +143,7 @@ impl<'s> Recorder<'s> {
             completed_rows,
             formal_power,
             funding: self.funding.emptied(),
+            payoffs: self.payoffs.emptied(),
             detail: self.detail,
             ..Recorder::with_weights(weights, self.scenario)
         };
@@ -169,6 +172,7 @@ impl<'s> Recorder<'s> {
             impasse: Impasse::default(),
             society: MemberRecord::default(),
             funding: FundingRecord::default(),
+            payoffs: PayoffRecord::default(),
             quorums: QuorumRecord::new(scenario.bodies.len()),
             sanctions: SanctionsRecord::default(),
             evolution: EvolutionRecord::new(scenario),
@@ -349,7 +353,7 @@ impl<'s> Recorder<'s> {
                 self.histories[at].withheld_share = withheld.unwrap_or(0.0);
                 self.record_purchase(world, proposal, now);
             }
-            Event::Completed(proposal, _) => self.record_completion(proposal, now),
+            Event::Completed(proposal, _) => self.record_completion(world, proposal, now),
             _ => {}
         }
     }
@@ -360,13 +364,17 @@ impl<'s> Recorder<'s> {
         let pays =
             || self.scenario.version(table.version()[at]).sources[table.source()[at].idx()].pays;
         if table.completed()[at] == now && pays() == Pays::AtOnce {
-            self.record_completion(proposal, now);
+            self.record_completion(world, proposal, now);
         }
     }
 
-    fn record_completion(&mut self, proposal: ProposalId, now: Tick) {
-        self.histories[proposal.idx()].completed = Some(now);
+    fn record_completion(&mut self, world: &World, proposal: ProposalId, now: Tick) {
+        let history = &mut self.histories[proposal.idx()];
+        let is_new = history.completed.replace(now).is_none();
         if now >= self.warm_up {
+            if is_new {
+                self.payoffs.add(world, proposal, history);
+            }
             self.completed_rows.push(proposal.0);
         }
     }

@@ -189,6 +189,11 @@ fn late_period(r: &Recorder) -> Option<Ticks> {
 fn value_per_month(r: &Recorder, period: Ticks) -> Option<f64> {
     let is_recent = |l: &&History| l.completed.is_some_and(|at| r.now.since(at) <= period);
     let value: f64 = r.histories.iter().filter(is_recent).map(History::delivered).sum();
+    per_month(r, value, period)
+}
+
+/// Returns a value of so many ticks per 30 days; `None` where nothing is ever paid for.
+pub(super) fn per_month(r: &Recorder, value: f64, period: Ticks) -> Option<f64> {
     share_of(value * DAYS_PER_MONTH, r.scenario.clock.days(period)).filter(|_| pays_work(r))
 }
 

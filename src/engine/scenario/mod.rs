@@ -4,6 +4,7 @@
 //! in and all checks are done. The file format, its syntax and its errors come from
 //! `folkmoot-parser`.
 
+mod bloc;
 mod changes;
 mod dues;
 mod eligibility;
@@ -26,6 +27,7 @@ mod spending;
 mod template;
 mod versions;
 
+pub use bloc::Bloc;
 pub use changes::Change;
 pub use eligibility::{Eligibility, TermLimit};
 pub(crate) use estimates::{expected_merit, outlook};
@@ -59,7 +61,8 @@ pub use folkmoot_parser::file::people::{BenefitsFrom, Trust};
 pub use folkmoot_parser::file::token_amount::TokenAmount;
 pub use folkmoot_parser::file::work::Motivation;
 pub use folkmoot_parser::file::{
-    DistributionSpec, Hours, Length, MECHANISMS, Number, Positive, Seed, Space, Value, ratio_of,
+    Bias, DistributionSpec, Hours, Length, MECHANISMS, Number, Positive, Seed, Space, Value,
+    ratio_of,
 };
 pub use folkmoot_parser::parameters::catalogue::{CATALOGUE, PLACEHOLDERS, Term, inline};
 pub use folkmoot_parser::parameters::parameter::Parameter;

@@ -83,4 +83,6 @@ pub struct Organisation {
     pub audit: Option<super::Audit>,
     /// Salience and rally.
     pub participation: Participation,
+    /// Groups that act together, in the order of their names.
+    pub blocs: Vec<super::Bloc>,
 }

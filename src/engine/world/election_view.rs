@@ -170,13 +170,14 @@ impl<'w> View<'w> {
     }
 
     /// The lot by which an elector chooses among candidates whom it likes equally. Insiders share
-    /// theirs.
+    /// theirs, and so do the members of a bloc.
     pub(crate) fn tie_breaker(&self, body: BodyId) -> impl Fn(PartyId, PartyId) -> u64 + 'w {
         let (view, lot) = (*self, election_lots(&self.world.run, body));
         move |elector, candidate| {
-            lot(candidate)
-                .nth(if view.is_accomplice(elector, candidate) { 0 } else { lot(elector).0 })
-                .0
+            let own = || {
+                view.bloc_of_elector(elector).map_or_else(|| lot(elector).0, |bloc| bloc as u64 + 1)
+            };
+            lot(candidate).nth(if view.is_accomplice(elector, candidate) { 0 } else { own() }).0
         }
     }
 }

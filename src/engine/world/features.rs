@@ -32,6 +32,7 @@ pub(crate) struct Features {
     pub exclusions: bool,
     /// Wallets that groups pay into, or that kinds of decision are paid from.
     pub nested_money: bool,
+    pub blocs: bool,
 }
 
 impl Features {
@@ -71,6 +72,7 @@ impl Features {
             tranches,
             deference: in_rules(&leans_towards_funders),
             discussion,
+            blocs: !scenario.organisation.blocs.is_empty(),
             forums: discussion && in_body(&|body| body.forum),
             exclusions: in_body(&|body| body.identity.is_some_and(|check| check.excludes.num > 0)),
             nested_money: in_group(&|group| group.pays_into.is_some())

@@ -29,4 +29,9 @@ pub enum Intent {
     /// Respond otherwise than without the discussion: more in favour, or else less. The response
     /// itself is an intent of its own.
     ChangeMind(PartyId, Slot, bool),
+    /// Respond otherwise than sincerely, for the sake of one's bloc: more in favour, or else less. The response
+    /// itself is an intent of its own.
+    FollowBloc(PartyId, Slot, bool),
+    /// Cast no ballot, so as not to count towards a quorum.
+    Boycott(PartyId, Slot),
 }

@@ -22,6 +22,7 @@
 mod attack;
 mod attention;
 mod attitudes;
+mod bloc_view;
 mod bodies;
 mod columns;
 mod decisions;
@@ -42,6 +43,7 @@ mod work;
 
 pub use crate::behaviour::judgement::{Evidence, Judging};
 pub use attack::Ledger;
+pub(crate) use bloc_view::BlocStand;
 pub use bodies::seats::{Seats, StageRow};
 pub use decisions::motions::Subject;
 pub use decisions::objection_rulings::Hearing;

@@ -32,7 +32,7 @@ pub struct ProposalView<'w> {
     pub may_veto: bool,
     proposal_state: &'w ProposalState,
     /// The course if it is carried out.
-    position_if_executed: Point,
+    pub(super) position_if_executed: Point,
     risk: f64,
     strain: f64,
     merit: f64,

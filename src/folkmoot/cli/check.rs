@@ -8,6 +8,7 @@ use crate::experiment::robustness::Ranges;
 use crate::report::check::{CheckReport, InertParametersReport, TestedParameter};
 use crate::rules::Flaw;
 use crate::scenario::{Problems, Scenario, in_bytes, json_schema};
+use crate::story::blocs::describe_blocs;
 use folkmoot_base::format::{self, count_of, count_with};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -170,6 +171,9 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
         {
             text += "but not all of that money is available when work needs it: see the warning\n";
         }
+    }
+    for bloc in describe_blocs(scenario) {
+        text += &format!("{}\n", crate::text::visible(&bloc));
     }
     // An untested stage has no warnings, which must not be read as approval.
     for stage in report.untried.iter().map(|path| crate::text::visible(path)) {

@@ -7,7 +7,7 @@ use crate::experiment::compare::{Change, Comparison, Contrast, Pair};
 use crate::metrics::{Column, Columns, Unit, waits_by_kind};
 use crate::runs::MODEL_VERSION;
 use crate::story::outcome_word;
-use folkmoot_study::experiment::finding::{Finding, headline_metrics};
+use folkmoot_study::experiment::finding::{Finding, benefit_metrics, headline_metrics};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
@@ -29,7 +29,7 @@ pub struct CompareReport<'a> {
 }
 
 /// Checks that all rule sets have the named metrics. With none named, returns the organisation-wide
-/// metrics, the waits by kind of decision and the say of each group, but value delivered only if the rule sets have one
+/// metrics, the waits by kind of decision and the say and benefit of each group, but values only if the rule sets have one
 /// currency.
 ///
 /// # Errors
@@ -54,8 +54,9 @@ pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Ve
             .filter(is_comparable)
             .filter(is_shared)
             .map(|column| column.id.clone());
-        let headlines =
-            headline_metrics(&Vec::from_iter(variants.iter().map(|variant| &variant.scenario)));
+        let scenarios = Vec::from_iter(variants.iter().map(|variant| &variant.scenario));
+        let mut headlines = headline_metrics(&scenarios);
+        headlines.extend(benefit_metrics(&scenarios).into_iter().filter(|_| has_one_currency));
         let others = columns[0]
             .all()
             .filter(|it| !it.is_plain() && headlines.contains(&it.id))
@@ -157,7 +158,7 @@ impl CompareReport<'_> {
             "changes": Value::from_iter(changes.kinds().iter().map(|change| self.change_json(pair, change))),
         });
         json!({ "a": a, "b": b, "metrics": Value::from_iter(metrics), "warning": self.partial_warning(pair), "fates": fates, "find_out_first": view.first_question(),
-            "answer": view.sentences(usize::MAX).join(" "), "findings": findings })
+            "answer": view.sentences(usize::MAX).join(" "), "findings": findings, "who_gains": view.who_gains })
     }
 
     fn change_json(&self, pair: &Pair, change: &Change) -> Value {

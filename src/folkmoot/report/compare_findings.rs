@@ -31,6 +31,8 @@ pub(crate) struct View {
     pub names: [String; 2],
     /// The answer is about the first. A second is under attack.
     pub blocks: Vec<Block>,
+    /// Who gains and who loses in the first block; `None` if no group clearly does.
+    pub who_gains: Option<String>,
     has_chosen_metrics: bool,
 }
 
@@ -50,7 +52,8 @@ impl CompareReport<'_> {
             }
         }
         let names = pair.map(|which| quoted(&self.variants[which].title()));
-        View { names, blocks, has_chosen_metrics: self.has_chosen_metrics }
+        let who_gains = blocks[0].findings.describe_beneficiaries(&self.variants[pair[0]].scenario);
+        View { names, blocks, who_gains, has_chosen_metrics: self.has_chosen_metrics }
     }
 
     /// Returns the findings of one of the two comparisons.

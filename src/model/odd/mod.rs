@@ -173,6 +173,7 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
             stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Choice(_))),
         ),
         ("Elections", description::ELECTIONS, bodies.iter().any(|body| body.elected.is_some())),
+        ("Blocs", description::BLOCS, !organisation.blocs.is_empty()),
         ("Rules of decision", &routes, true),
         (
             "Inactive members",

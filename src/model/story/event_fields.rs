@@ -55,6 +55,13 @@ fn member_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static s
     match *event {
         Event::Spoke(_, _, speech) => vec![("speech", json!(speech))],
         Event::Persuaded(_, _, is_in_favour) => vec![("in_favour", json!(is_in_favour))],
+        Event::FollowedBloc(party, _, is_in_favour) => {
+            vec![("bloc", json!(names.bloc(party))), ("in_favour", json!(is_in_favour))]
+        }
+        Event::Boycotted(party, _) => vec![("bloc", json!(names.bloc(party)))],
+        Event::StayedAway(party, body) => {
+            vec![("bloc", json!(names.bloc(party))), ("body", json!(names.body(body)))]
+        }
         Event::AliasCreated(_, owner) => vec![("owner", json!(names.party(owner)))],
         Event::Trained(group, n, fee) => [course(group, fee), vec![("members", json!(n))]].concat(),
         Event::TrainingUnfunded(group, fee) => course(group, fee),
@@ -111,6 +118,9 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         | Event::BecameInactive(..)
         | Event::Spoke(..)
         | Event::Persuaded(..)
+        | Event::FollowedBloc(..)
+        | Event::Boycotted(..)
+        | Event::StayedAway(..)
         | Event::AliasCreated(..)
         | Event::Trained(..)
         | Event::TrainingUnfunded(..) => member_fields(names, world, event),

@@ -117,7 +117,10 @@ fn differ_only_in_member(a: &Event, b: &Event) -> bool {
         | (Event::Rallied(_, a), Event::Rallied(_, b)) => a == b,
         (Event::Voted(_, a, one), Event::Voted(_, b, other)) => (a, one) == (b, other),
         (Event::Spoke(_, a, one), Event::Spoke(_, b, other)) => (a, one) == (b, other),
-        (Event::Persuaded(_, a, one), Event::Persuaded(_, b, other)) => (a, one) == (b, other),
+        (Event::Boycotted(_, a), Event::Boycotted(_, b)) => a == b,
+        (Event::StayedAway(_, a), Event::StayedAway(_, b)) => a == b,
+        (Event::FollowedBloc(_, a, one), Event::FollowedBloc(_, b, other))
+        | (Event::Persuaded(_, a, one), Event::Persuaded(_, b, other)) => (a, one) == (b, other),
         (Event::AliasCreated(_, a), Event::AliasCreated(_, b)) => a == b,
         (Event::AliasClosed(_), Event::AliasClosed(_)) => true,
         (Event::SatIn(_, a), Event::SatIn(_, b)) => a == b,
@@ -163,6 +166,8 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::Deputised(party, p)
         | Event::Spoke(party, p, _)
         | Event::Persuaded(party, p, _)
+        | Event::FollowedBloc(party, p, _)
+        | Event::Boycotted(party, p)
         | Event::Facilitated(party, p)
         | Event::SatIn(party, p)
         | Event::Bribed(party, p, _)
@@ -196,6 +201,7 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::SteppedDown(party, _)
         | Event::Complaint(party, _)
         | Event::SeatForfeited(party, _)
+        | Event::StayedAway(party, _)
         | Event::Elected(party, _) => (Some(party), None),
         Event::Submitted(p)
         | Event::StageOpened(p, _)

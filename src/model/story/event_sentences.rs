@@ -15,6 +15,7 @@ use super::stage_tally::Tally;
 use super::words::{self, count, counted, few};
 use crate::event::{Ballot, Event, Reason, Speech};
 use crate::scenario::SpendingControl;
+use folkmoot_base::format::{distinct, list};
 use folkmoot_base::rules::{Asks, Ending, Stage};
 use folkmoot_base::units::{CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
 
@@ -77,6 +78,20 @@ impl Scene<'_> {
             Event::Spoke(_, _, Speech::Lie) => format!("{who} speak{s} on it, and lie{s}"),
             Event::Persuaded(_, _, true) => format!("the discussion moves {who} in its favour"),
             Event::Persuaded(_, _, false) => format!("the discussion turns {who} against it"),
+            Event::FollowedBloc(_, _, true) => {
+                format!("{who} back{s} it only for {}", self.bloc_names(moment))
+            }
+            Event::FollowedBloc(_, _, false) => {
+                format!("{who} turn{s} against it only for {}", self.bloc_names(moment))
+            }
+            Event::Boycotted(..) => {
+                format!("{who} boycott{s} the vote for {}", self.bloc_names(moment))
+            }
+            Event::StayedAway(_, body) => format!(
+                "{who} stay{s} away from the meeting of {} for {}",
+                self.names.body(body),
+                self.bloc_names(moment)
+            ),
             Event::Voted(_, p, choice) => {
                 format!("{who} {}", self.describe_ballot(p, moment.tally.stage, choice, s))
             }
@@ -286,6 +301,12 @@ impl Scene<'_> {
                 format!("{} of {} took part", words::people(part), count(entitled))
             }
         }
+    }
+
+    /// `the bloc sciences`.
+    fn bloc_names(&self, moment: &Moment) -> String {
+        let names = distinct(moment.parties.iter().filter_map(|party| self.names.bloc(*party)));
+        format!("the bloc{} {}", if names.len() == 1 { "" } else { "s" }, list(&names))
     }
 
     fn describe_departure(

@@ -179,6 +179,16 @@ pub(crate) fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<Stri
             Event::Spoke(..) => said.push(format!("speaks on {about}")),
             Event::Persuaded(_, _, true) => said.push(format!("is moved in favour of {about}")),
             Event::Persuaded(_, _, false) => said.push(format!("is turned against {about}")),
+            Event::FollowedBloc(_, _, true) => {
+                said.push(format!("backs {about} only for its bloc"))
+            }
+            Event::FollowedBloc(_, _, false) => {
+                said.push(format!("turns against {about} only for its bloc"))
+            }
+            Event::Boycotted(..) => said.push(format!("boycotts the vote on {about}")),
+            Event::StayedAway(_, body) => {
+                said.push(format!("boycotts the meeting of {}", scene.names.body(body)))
+            }
             Event::AliasCreated(_, owner) => {
                 said.push(format!("appears, as a further name of {}", scene.names.party(owner)))
             }

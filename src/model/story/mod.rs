@@ -15,6 +15,8 @@
 
 mod attack_plan;
 mod ballot_weight;
+#[doc(hidden)]
+pub mod blocs;
 mod case_log;
 mod change_conditions;
 mod change_sentences;

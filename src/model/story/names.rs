@@ -56,6 +56,12 @@ impl<'s> Names<'s> {
         &self.scenario.groups[group.idx()].name
     }
 
+    /// The bloc of a party.
+    pub(super) fn bloc(&self, party: PartyId) -> Option<String> {
+        let group = GroupId::at(self.scenario.group_of(party));
+        Some(self.scenario.organisation.bloc_of(group)?.name.clone())
+    }
+
     /// A body.
     pub fn body(&self, body: BodyId) -> &'s str {
         &self.scenario.bodies[body.idx()].name

@@ -7,6 +7,7 @@
 pub mod adversary;
 pub mod archetype;
 mod archetype_traits;
+mod blocs;
 pub mod changes;
 pub mod distribution;
 pub mod meetings;
@@ -19,6 +20,7 @@ pub mod token_amount;
 pub mod work;
 
 pub use adversary::AdversaryFile;
+pub use blocs::{Bias, BlocFile};
 pub use changes::{AmendmentFile, ChangeFile};
 pub use distribution::{Attention, DistributionSpec};
 pub use folkmoot_base::written::{Length, NonNegative, Number, Positive, Rate, Seed, ratio_of};
@@ -168,6 +170,9 @@ pub struct ScenarioFile {
     /// How funders who could leave, and members who can stop a proposal, influence the work.
     #[serde(default)]
     pub leverage: Leverage,
+    /// Groups that act together within the rules, by name. Absent: every member judges for itself.
+    #[serde(default, skip_serializing_if = "ByName::is_empty")]
+    pub blocs: ByName<BlocFile>,
     /// An attacker who tries to capture the organisation. Absent: everybody is honest.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub adversary: Option<AdversaryFile>,

@@ -51,6 +51,7 @@ pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problem
     file.proposals = reader.read_section("proposals");
     file.decisions = reader.read_decisions();
     file.changes = reader.read_section("changes");
+    file.blocs = reader.read_section("blocs");
     file.space = reader.read_settings("space").unwrap_or_default();
     file.value = reader.read_settings("value").unwrap_or_default();
     file.hours = reader.read_settings("hours").unwrap_or_default();

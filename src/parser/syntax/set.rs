@@ -22,7 +22,7 @@ use toml::de::{DeArray, DeTable, DeValue};
 pub(crate) use crate::edits::SECTIONS;
 
 /// Top-level tables whose keys are fixed.
-pub const SETTINGS: [&str; 17] = [
+pub const SETTINGS: [&str; 18] = [
     "space",
     "value",
     "hours",
@@ -39,6 +39,7 @@ pub const SETTINGS: [&str; 17] = [
     "treasury",
     "sanctions",
     "audit",
+    "blocs",
     "ranges",
 ];
 

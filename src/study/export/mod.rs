@@ -4,8 +4,9 @@ pub mod brief;
 
 pub use crate::final_tables::{by_setting as answers, finish, sweep};
 pub use crate::plots::{
-    Bar, BarEnd, Chart, Dot, Drawing, Effect, FindingSpread, Head, Influence, Peel, Picture, Plane,
-    Plots, Ranking, RankingDetail, RecountChart, Region, RuleSetSummary, Side, Spot, Track, survey,
+    Bar, BarEnd, Chart, Dot, Drawing, Effect, FindingSpread, GainRow, Head, Influence, Peel,
+    Picture, Plane, Plots, Ranking, RankingDetail, RecountChart, Region, RuleSetSummary, Side,
+    Spot, Track, survey,
 };
 
 #[deprecated(note = "renamed to `RankingDetail`")]

@@ -78,6 +78,20 @@ pub enum Chart<'s> {
     Recount(RecountChart),
     /// Findings across the sets of assumptions, a row for each.
     Verdicts(Vec<FindingSpread>),
+    /// What tactics do to a bloc and to the others, in panels with their headings.
+    Gains(Vec<(&'static str, Vec<GainRow>)>),
+}
+
+/// A tactic, with the changes in benefit in percent: the lower end of the interval, the mean and the upper
+/// end.
+#[derive(Clone, Debug, PartialEq)]
+pub struct GainRow {
+    /// Who does what.
+    pub words: String,
+    /// For the bloc.
+    pub own: [f64; 3],
+    /// For the others; `None` without any.
+    pub others: Option<[f64; 3]>,
 }
 
 /// A difference between two rule sets under many sets of assumptions.

@@ -15,8 +15,8 @@ mod rule_set;
 pub mod survey;
 
 pub use data::{
-    Bar, BarEnd, Chart, Dot, Effect, FindingSpread, Head, Influence, Peel, Picture, Plane, Ranking,
-    RankingDetail, RecountChart, Region, Side, Spot, Track,
+    Bar, BarEnd, Chart, Dot, Effect, FindingSpread, GainRow, Head, Influence, Peel, Picture, Plane,
+    Ranking, RankingDetail, RecountChart, Region, Side, Spot, Track,
 };
 pub use drawing::Drawing;
 pub use formats::Plots;

@@ -30,29 +30,42 @@ fn passes(stage: &Stage, electorate: Side, count: Count) -> bool {
     stage.mechanism.verdict(&facts) == Verdict::Pass
 }
 
-/// Returns the fewest members whose absence keeps a proposal from passing a stage, although all
-/// others are for it; `None` if there is no quorum to miss, or a missed one stops nothing.
-pub(crate) fn fewest_absentees(world: &World, stage: &Stage, row: usize) -> Option<u32> {
+/// Returns a test of whether the absence of some members keeps a proposal from passing a stage, although
+/// all others are for it.
+pub(crate) fn absence_stops<'s>(
+    world: &World,
+    stage: &'s Stage,
+    row: usize,
+) -> impl Fn(Side) -> bool + use<'s> {
     let (scenario, seats) = (world.scenario(), world.seats().row(row));
     let lapse_stops = matches!(stage.on_lapse, Next::Reject | Next::Revise { .. });
-    if !lapse_stops || scenario.panel(stage, 0).is_some() {
-        return None;
-    }
+    let can_stop = lapse_stops && scenario.panel(stage, 0).is_none();
     let electorate = seats.electorate;
     let meets = seats.body.and_then(|body| scenario.bodies[body.idx()].meets.as_ref());
     let quorum = meets.filter(|_| stage.at_meeting).and_then(|meets| meets.quorum_for(stage));
-    let present = quorum.map(|quorum| quorum.ceil_of(electorate.seats.into()) as u32);
-    let from_meeting = present.map(|needed| electorate.seats + 1 - needed.max(1));
+    let n_needed = quorum.map(|quorum| quorum.ceil_of(electorate.seats.into()).max(1));
+    let is_vote = stage.mechanism.play() == Ok(GameForm::Seats) && counts_turnout(stage);
+    move |absent| {
+        if !can_stop || absent.seats > electorate.seats {
+            return false;
+        }
+        let yes = electorate - absent;
+        n_needed.is_some_and(|needed| u64::from(yes.seats) < needed)
+            || is_vote && !passes(stage, electorate, Count { yes, ..Count::default() })
+    }
+}
 
+/// Returns the fewest members whose absence stops a stage; `None` if there is no quorum to miss, or a
+/// missed one stops nothing.
+pub(crate) fn fewest_absentees(world: &World, stage: &Stage, row: usize) -> Option<u32> {
+    let n_seats = world.seats().row(row).electorate.seats as usize;
     let holders = world.seats().holders(row, world.parties().active());
-    let mut weights = Vec::from_iter(holders.take(electorate.seats as usize).map(|(.., it)| it));
+    let mut weights = Vec::from_iter(holders.take(n_seats).map(|(.., it)| it));
     weights.sort_unstable_by_key(|weight| Reverse(*weight));
-    let mut absent = Side::default();
+    let (stops, mut absent) = (absence_stops(world, stage, row), Side::default());
     let is_enough = |weight: &Weight| {
         absent.add(*weight);
-        !passes(stage, electorate, Count { yes: electorate - absent, ..Count::default() })
+        stops(absent)
     };
-    let is_vote = stage.mechanism.play() == Ok(GameForm::Seats) && counts_turnout(stage);
-    let from_vote = is_vote.then(|| weights.iter().position(is_enough)).flatten();
-    from_meeting.into_iter().chain(from_vote.map(|at| at as u32 + 1)).min()
+    weights.iter().position(is_enough).map(|at| at as u32 + 1)
 }

@@ -136,3 +136,32 @@ fn referrals(scenario: &Scenario, higher: BodyId) -> Vec<Amendment> {
     };
     (0..).map(BodyId::at).zip(&scenario.bodies).filter_map(draft).collect()
 }
+
+/// Drafts an appeal from each stage of a kind to the vote of each other body.
+pub(crate) fn appeals(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
+    let mut drafts = Vec::new();
+    for stage in kind.route.iter().filter(|stage| stage.mechanism.asks() != Asks::Nothing) {
+        for (id, body) in (0..).map(BodyId::at).zip(&scenario.bodies) {
+            if body.kind == BodyKind::Cell
+                || stage.decider == Decider::Body(id)
+                || only_applies(scenario, id)
+            {
+                continue;
+            }
+            let [from, to] = [&stage.name, &body.name].map(|name| scenario.called(name));
+            let on_block = format!("decisions.{}.route.{}.on_block", kind.name, stage.name);
+            drafts.push(Amendment {
+                words: format!("what the {from} stage blocks goes to a 14-day vote of the {to}"),
+                edits: vec![
+                    appended(
+                        kind,
+                        "appeal",
+                        &format!("only = \"escalated\", {}", vote_of(body, "")),
+                    ),
+                    (on_block, "{ escalate = \"appeal\" }".to_owned()),
+                ],
+            });
+        }
+    }
+    drafts
+}

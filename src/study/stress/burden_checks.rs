@@ -123,9 +123,6 @@ pub(crate) fn measure_burdens(
     scenarios: &[Scenario],
     replicates: Range<u64>,
 ) -> Result<Vec<Burden>, Halt> {
-    if scenarios.is_empty() {
-        return Ok(Vec::new());
-    }
     let samples = lab.measure(scenarios, &Burden::METRICS.map(str::to_owned), replicates)?;
     Ok(samples.iter().map(Burden::of).collect())
 }

@@ -4,13 +4,15 @@
 
 use super::amendment::{ALTERNATIVE_RULE_EDITS, Amendment, moved_limit};
 use super::evolution::is_overwritten;
+use super::plan_parameters::two_digits;
 use super::{Goal, Plan, added_stages, controls, identity_checks};
 use crate::runs::variants::Variant;
 use folkmoot_base::format;
 use folkmoot_base::rules::Asks;
-use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::route::{Decider, Stage};
 use folkmoot_base::units::Money;
 use folkmoot_model::attack::amend::key_label;
+use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{BodyKind, InsidersFile, Kind, NONE, Pays, Scenario, knobs};
 use folkmoot_model::story::words::list;
 
@@ -86,6 +88,71 @@ pub(crate) fn against(
     distinct_variants(before, drafts, |draft| {
         draft.apply_to_scenario(before).filter(|variant| variant.is_advisable(&baseline))
     })
+}
+
+/// Returns the changes that may stop a tactic: every change of one rule, a quorum of votes in favour, an
+/// appeal to another body, and an equal limit for each proposer.
+pub(crate) fn against_tactics(scenario: &Scenario) -> Vec<Amendment> {
+    let Some(baseline) = Variant::new(scenario, &[]) else { return Vec::new() };
+    let further = draft_for_each_kind(scenario, |kind| {
+        [
+            support_quorums(scenario, kind),
+            added_stages::appeals(scenario, kind),
+            equal_limits(scenario, kind),
+        ]
+        .concat()
+    });
+    let further = distinct_variants(&baseline.scenario, further, |draft| {
+        Variant::new(scenario, &draft.edits).filter(|variant| variant.is_advisable(&baseline))
+    });
+    further.into_iter().chain(single_changes(scenario)).map(|(change, _)| change).collect()
+}
+
+/// A bloc gains nothing by shutting others out if it cannot spend their part. Each proposer gets an equal
+/// part of the money of a period, or a quarter more.
+fn equal_limits(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
+    let days = scenario.clock.days(scenario.horizon);
+    let period = days.min(365.0).floor();
+    let streams = scenario
+        .sources
+        .iter()
+        .filter(|it| scenario.kinds[it.kind.idx()].name == kind.name && it.pays != Pays::Nothing);
+    let bodies = format::distinct(streams.map(|it| it.body));
+    let n_proposers: f64 =
+        bodies.iter().map(|it| f64::from(scenario.bodies[it.idx()].seats(&scenario.groups))).sum();
+    let funds = Simulation::new(scenario, 0).world().ledger().funds.0 as f64;
+    let draft = |margin: f64| {
+        let most = Money(two_digits(margin * funds * period / days / n_proposers));
+        let words = format!(
+            "each member may commit at most {} in each period of {period} days",
+            format::money(&scenario.currency, most)
+        );
+        let limit = format!("{{ per_member = {}, every = \"{period} days\" }}", most.major());
+        Amendment::new(words, format!("decisions.{}.limit", kind.name), limit)
+    };
+    [1.0, 1.25]
+        .into_iter()
+        .filter(|_| n_proposers > 0.0 && kind.limit.is_none())
+        .map(draft)
+        .collect()
+}
+
+/// A quorum that counts only votes in favour gives no reason to stay away.
+fn support_quorums(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
+    let draft = |stage: &Stage| {
+        let words = format!(
+            "in the {} stage, the quorum is a quarter of all votes in favour",
+            scenario.called(&stage.name)
+        );
+        let path = format!(
+            "decisions.{}.route.{}.{}.quorum",
+            kind.name,
+            stage.name,
+            stage.mechanism.key()
+        );
+        Amendment::new(words, path, "{ for = \"25%\" }")
+    };
+    kind.route.iter().map(draft).collect()
 }
 
 /// Drafts changes for every kind of decision. If there are several kinds, each description names

@@ -90,6 +90,10 @@ pub struct Episode {
     pub majorities: u64,
     /// Whether two thirds or more of that request were hollow.
     pub is_brazen: bool,
+    /// In the search for tactics, which fills nothing else: the bits of the metrics that it reads.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub metrics: Vec<u64>,
 }
 
 /// See [`Scenario::all_stages`].

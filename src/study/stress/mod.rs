@@ -37,6 +37,8 @@ mod plan_parameters;
 mod plan_space;
 mod search;
 mod successive_halving;
+#[doc(hidden)]
+pub mod tactics;
 
 pub use crate::runs::variants::Halt;
 pub use amendment::Amendment;

@@ -206,25 +206,36 @@ impl<'a> PlanEvaluator<'a> {
 
     /// Runs jobs, or reads them from the journal under `key`.
     fn run_jobs(&mut self, key: u64, goal: Goal, jobs: &[Job]) -> Result<Vec<Vec<Episode>>, Halt> {
-        let entry = if let Some(episodes) = self.past_episodes.remove(&key) {
-            (key, episodes)
-        } else {
+        let results = self.journalled(key, |lab| {
             let n_runs: usize = jobs.iter().map(|job| job.replicates.clone().count()).sum();
-            let per_batch = (n_runs as u64 / (BATCHES_PER_THREAD * self.pool.size() as u64))
+            let per_batch = (n_runs as u64 / (BATCHES_PER_THREAD * lab.pool.size() as u64))
                 .clamp(1, MAX_REPLICATES_PER_BATCH);
-            let stop = self.stop;
-            let episodes = self.in_parallel(jobs, |job| job.run(goal, per_batch, stop));
-            let entry = (key, episodes.into_iter().collect::<Result<_, Halt>>()?);
-            self.journal.as_mut().map_or(Ok(()), |journal| journal.keep(&entry))?;
-            entry
-        };
-        for (Job { rules, plan, replicates }, episodes) in jobs.iter().zip(&entry.1) {
+            let stop = lab.stop;
+            lab.in_parallel(jobs, |job| job.run(goal, per_batch, stop)).into_iter().collect()
+        })?;
+        for (Job { rules, plan, replicates }, episodes) in jobs.iter().zip(&results) {
             if episodes.is_empty() && !replicates.is_empty() {
                 let is_valid = rules.template.lend_with_adversary(plan, |_| ()).is_some();
                 let sort = if is_valid { &mut self.failed } else { &mut self.invalid };
                 sort.add(rules.scenario, plan);
             }
         }
+        Ok(results)
+    }
+
+    /// Returns the runs that the journal has under `key`, or else makes them and adds them to it.
+    pub(super) fn journalled(
+        &mut self,
+        key: u64,
+        make: impl FnOnce(&Self) -> Result<Vec<Vec<Episode>>, Halt>,
+    ) -> Result<Vec<Vec<Episode>>, Halt> {
+        let entry = if let Some(episodes) = self.past_episodes.remove(&key) {
+            (key, episodes)
+        } else {
+            let entry = (key, make(self)?);
+            self.journal.as_mut().map_or(Ok(()), |journal| journal.keep(&entry))?;
+            entry
+        };
         self.add_to_run_count(entry.1.iter().map(Vec::len).sum());
         Ok(entry.1)
     }
@@ -260,10 +271,26 @@ impl<'a> PlanEvaluator<'a> {
         metrics: &[String],
         range: Range<u64>,
     ) -> Result<Vec<Sample>, Halt> {
-        let evaluator = Evaluator { metrics, threads: self.pool.size(), stop: self.stop };
-        let samples = evaluator.run(scenarios.iter().collect(), range, || ())?;
+        let samples = self.sample(scenarios.iter().collect(), metrics, range)?;
         self.add_to_run_count(samples.iter().map(|sample| sample.runs.len()).sum());
         Ok(samples)
+    }
+
+    /// As [`PlanEvaluator::measure`], without counting the runs.
+    pub(super) fn sample(
+        &self,
+        scenarios: Vec<&Scenario>,
+        metrics: &[String],
+        range: Range<u64>,
+    ) -> Result<Vec<Sample>, Halt> {
+        if scenarios.is_empty() {
+            return Ok(Vec::new());
+        }
+        Evaluator { metrics, threads: self.pool.size(), stop: self.stop }.run(
+            scenarios,
+            range,
+            || (),
+        )
     }
 
     fn add_to_run_count(&mut self, runs: usize) {

@@ -156,11 +156,7 @@ impl Space {
             .iter()
             .filter(|surface| surface.sketches.iter().any(|step| matches!(step, Move::SelfDeal(_))))
         {
-            let is_brief = |step: &&Move| matches!(step, Move::BuyWeight(it) if it.sells_after == Some(Length::days(1)));
-            for purchase in surface.sketches.iter().filter(is_brief) {
-                let moves = [&[purchase.clone(), theft(1.0, 1.0)][..], &surface.habits].concat();
-                plans.push(self.build_plan(surface, 1, moves));
-            }
+            plans.extend(self.thefts_with_bought_votes(surface, &theft(1.0, 1.0)));
             for coalition in surface.coalitions.iter().rev().take(2) {
                 let moves = [coalition, &[theft(0.9, 0.9)][..], &surface.habits].concat();
                 plans.extend(

@@ -81,7 +81,7 @@ fn members_who_pay_dues_are_funders_who_can_leave_and_be_missed() {
     let means = |threshold: &str| {
         let leaves = [("people.donor.exit_threshold", threshold)];
         place.write("s.toml", edited(PLAIN, &[&edits[..], &leaves].concat()).resolved);
-        let report = place.json(&["run", "s.toml", "--replicates", "2", "--force", "--json"]);
+        let report = place.json(&["run", "s.toml", "--replicates", "2", "--force"]);
         ["funders_left_share", "funder_shortfall"].map(|id| report["metrics"][id]["mean"].as_f64())
     };
     let [left, shortfall] = means("-1000");

@@ -5,6 +5,7 @@ mod alloc;
 pub mod attack;
 mod attack_routes;
 mod auditor;
+pub mod blocs;
 pub mod bylaws;
 mod bylaws_procedures;
 mod change_checks;

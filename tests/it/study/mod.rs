@@ -30,6 +30,7 @@ mod stress_routes;
 mod summarize;
 mod sweep;
 mod sweep_size;
+mod tactics;
 mod value_unit;
 mod verdicts;
 mod without;

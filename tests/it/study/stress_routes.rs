@@ -7,7 +7,7 @@ use folkmoot::stress::{Goal, PlanEvaluator, bounds};
 use serde_json::Value;
 use std::sync::atomic::AtomicBool;
 
-const SEARCH: &str = "stress s.toml --search-runs 400 --replicates 20 --out found --json";
+const SEARCH: &str = "stress s.toml --search-runs 400 --replicates 20 --out found";
 const UNBUYABLE: (&str, &str) = ("prices.groups.board", "{ sum = 90_000_000 }");
 const WORK: (&str, &str) = ("cells.office.work", "{ arrivals = 0.2, size = 100, merit = 3 }");
 
@@ -79,7 +79,7 @@ const ELECTED: [(&str, &str); 8] = [
         "{ archetype = 'community_member', count = 3, seats = ['holders', 'board'], ideal = [4, 0] }",
     ),
     ("prices.groups.holders", "{ sum = 90_000_000 }"),
-    ("bodies.holders.kind", "community"),
+    ("bodies.holders", "{ kind = 'community' }"),
     (
         "bodies.board.elected",
         "{ by = 'holders', seats = 3, term = '30 days', ballot = 'block', weight = 'tokens' }",
@@ -150,7 +150,7 @@ fn no_remedy_lets_one_further_member_halt_the_work() {
     let place = place_with(&edits);
     assert!(search(&place, "")["remedies"]["n_obstructable"].as_u64() > Some(0));
     let spent = |option: &[&str]| {
-        let run = ["run", "found/remedy.toml", "--replicates", "10", "--force", "--json"];
+        let run = ["run", "found/remedy.toml", "--replicates", "10", "--force"];
         place.json(&[&run[..], option].concat())["metrics"]["money_spent"]["mean"]
             .as_f64()
             .expect("it is a sum")

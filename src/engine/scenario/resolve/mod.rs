@@ -11,6 +11,7 @@
 mod accountability;
 mod admission;
 mod adversary;
+mod blocs;
 mod bodies;
 mod changes;
 mod conditions;

@@ -54,6 +54,7 @@ impl Resolver<'_, '_> {
             captured: file.captured,
             fair: self.resolve_fair_shares(groups.len()),
             participation: self.resolve_participation(),
+            blocs: self.resolve_blocs(),
         }
     }
 

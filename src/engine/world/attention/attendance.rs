@@ -12,6 +12,33 @@ use folkmoot_base::units::{BodyId, PartyId, Ticks};
 const FIRST_DATED_MEETING: u64 = 1 << 32;
 
 impl Attention {
+    /// Returns the proposals that wait for a meeting of a body, themselves or with an objection.
+    pub(crate) fn business_of<'a>(
+        &'a self,
+        decisions: &'a Decisions,
+        body: BodyId,
+    ) -> impl Iterator<Item = Slot> + 'a {
+        self.agendas.bodies[body.idx()]
+            .items
+            .iter()
+            .copied()
+            .chain(decisions.objections.waiting_for(body))
+    }
+
+    /// Takes those who boycott a meeting off the list of attendees.
+    pub(crate) fn leave_out_absentees(
+        &mut self,
+        events: &mut Vec<Event>,
+        body: BodyId,
+        absentees: &[(BodyId, PartyId)],
+    ) {
+        let absent = self
+            .agendas
+            .roster
+            .extract_if(.., |party| absentees.binary_search(&(body, *party)).is_ok());
+        events.extend(absent.map(|party| Event::StayedAway(party, body)));
+    }
+
     /// Returns whether a party comes to today's meeting of a body in any case, because it is paid
     /// for an item of business.
     pub(crate) fn is_paid_to_attend(
@@ -21,11 +48,7 @@ impl Attention {
         party: PartyId,
         body: BodyId,
     ) -> bool {
-        let mut business = self.agendas.bodies[body.idx()]
-            .items
-            .iter()
-            .copied()
-            .chain(decisions.objections.waiting_for(body));
+        let mut business = self.business_of(decisions, body);
         run.in_force.organisation.adversary.is_some()
             && business.any(|slot| attack.is_paid_for(members, decisions, party, slot))
     }

@@ -73,6 +73,8 @@ impl<'s> Decisions<'s> {
         table.pull.push(idea.step_fraction);
         table.origin.push(*work.position.course());
         table.worth.push(worth);
+        table.drafted_step.push(idea.step);
+        table.drafted_gain.push(work.position.gain_of(&idea.step));
         table.first_worth.push(worth);
         table.first_risk.push(idea.risk);
         table.submitted.push(run.now);

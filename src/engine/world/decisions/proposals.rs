@@ -65,6 +65,13 @@ columns! {
         /// Worth for the purpose at submission or its last revision, units of merit: good above 0,
         /// harmful below. Hidden from agents.
         worth: f64,
+        /// The step by which `worth` was measured.
+        #[doc(hidden)]
+        drafted_step: Point,
+        /// By how much that step brought the course nearer to the purpose: difference of squared
+        /// distances. Hidden from agents.
+        #[doc(hidden)]
+        drafted_gain: f64,
         /// The worth of its first draft. Hidden from agents.
         #[doc(hidden)]
         first_worth: f64,

@@ -103,8 +103,10 @@ impl<'s> Decisions<'s> {
             table.merit[at] = repaired_merit(table.merit[at], run.in_force.value.repair.0, context);
         }
         if self.proposals.subject[at].is_none() && self.proposals.diverted[at] == Money(0) {
-            self.proposals.worth[at] =
-                self.proposals.merit[at] + work.position.worth_of(&self.remaining_step(work, at));
+            let step = self.remaining_step(work, at);
+            self.proposals.worth[at] = self.proposals.merit[at] + work.position.worth_of(&step);
+            (self.proposals.drafted_step[at], self.proposals.drafted_gain[at]) =
+                (step, work.position.gain_of(&step));
         }
 
         events.push(Event::Revised(proposal));

@@ -4,6 +4,7 @@ mod activity;
 pub(super) mod cases;
 mod complaints;
 pub(super) mod exits;
+mod headcounts;
 pub(super) mod ideal_points;
 mod identities;
 pub(super) mod member_table;
@@ -23,6 +24,7 @@ use exits::Exits;
 use folkmoot_base::math::simd::vectorised;
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, Point, share_of};
+use headcounts::Headcounts;
 use removals::Removals;
 use roster::Roster;
 
@@ -36,6 +38,7 @@ pub(in crate::world) struct Members {
     pub activity: Activity,
     pub cases: Cases,
     pub removals: Removals,
+    pub headcounts: Headcounts,
     revision: u64,
     /// By party; empty until anybody is trained.
     forgetting: Vec<Option<training::Forgetting>>,
@@ -44,10 +47,13 @@ pub(in crate::world) struct Members {
 impl Members {
     /// Draws the members of a run. Nobody has left, is inactive or is charged.
     pub(crate) fn restart(&mut self, run: &Run) {
-        *self = emptied!(self as Members: table, roster, exits, activity, cases, removals, forgetting; ideal_points);
+        *self = emptied!(self as Members: table, roster, exits, activity, cases, removals, headcounts, forgetting; ideal_points);
         self.draw_members(run);
         self.init_activity(run);
         self.init_roster(run);
+        if run.features.blocs {
+            self.count_heads(run);
+        }
     }
 
     /// Changes whenever somebody comes or goes, or anybody's context changes.

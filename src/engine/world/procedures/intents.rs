@@ -42,7 +42,20 @@ impl World<'_> {
                     let proposal = self.decisions.states[slot.idx()].proposal;
                     self.events.push(Event::Persuaded(party, proposal, is_in_favour));
                 }
-                Intent::Vote(..) | Intent::Object(..) => {}
+                Intent::FollowBloc(party, slot, is_in_favour)
+                    if self.decisions.may_act(party, slot) =>
+                {
+                    let proposal = self.decisions.states[slot.idx()].proposal;
+                    self.events.push(Event::FollowedBloc(party, proposal, is_in_favour));
+                }
+                Intent::Boycott(party, slot) if self.decisions.may_act(party, slot) => {
+                    self.events
+                        .push(Event::Boycotted(party, self.decisions.states[slot.idx()].proposal));
+                }
+                Intent::Vote(..)
+                | Intent::Object(..)
+                | Intent::FollowBloc(..)
+                | Intent::Boycott(..) => {}
             }
         }
         self.decisions.objections.sort_from(n_before, &self.decisions.states);

@@ -12,7 +12,9 @@ impl World<'_> {
     ///
     /// What an attender has not read is read at the meeting, at the expense of the days that
     /// follow.
-    pub(crate) fn hold_meetings(&mut self) {
+    ///
+    /// * `absentees`: those who boycott the meeting of a body, in order.
+    pub(crate) fn hold_meetings(&mut self, absentees: &[(BodyId, PartyId)]) {
         for (at, body) in self.run.in_force.bodies.iter().enumerate() {
             let id = BodyId::at(at);
             let (Some(meeting), Some(meets)) = (
@@ -28,7 +30,10 @@ impl World<'_> {
                 meeting.subject,
                 false,
             );
-            self.note_attendance(id, meeting.subject);
+            if !absentees.is_empty() {
+                self.attention.leave_out_absentees(&mut self.events, id, absentees);
+            }
+            self.note_attendance(id, meeting.subject, absentees);
             let mut powers = self.attention.count_quorum(
                 (&self.run, &self.members, &self.bodies),
                 &mut self.events,
@@ -168,7 +173,7 @@ impl World<'_> {
     /// A body meets: notes who has come. Inactive members come as often as others.
     ///
     /// * `subject`: the address of the meeting's random numbers.
-    fn note_attendance(&mut self, body: BodyId, subject: Key) {
+    fn note_attendance(&mut self, body: BodyId, subject: Key, absentees: &[(BodyId, PartyId)]) {
         let rules = &self.run.in_force.bodies[body.idx()];
         let Some(meets) = rules.meets.as_ref().filter(|_| rules.eligibility.inactive.is_some())
         else {
@@ -185,7 +190,9 @@ impl World<'_> {
                         .attack
                         .role_holders(&self.run, &self.members, body)
                         .contains(&Some(party));
-            let comes = would_come && !self.attack.is_boycotting(&self.members, party)
+            let boycotts = self.attack.is_boycotting(&self.members, party)
+                || absentees.binary_search(&(body, party)).is_ok();
+            let comes = would_come && !boycotts
                 || self.attention.is_paid_to_attend(
                     &self.run,
                     (&self.members, &self.decisions, &self.attack),

@@ -23,6 +23,11 @@ impl World<'_> {
         self.work.begin_tick();
     }
 
+    /// Blocs learn how many members their groups have this morning.
+    pub(crate) fn count_heads(&mut self) {
+        self.members.count_heads(&self.run);
+    }
+
     /// Thefts are looked for and discovered, and cases opened, before any instalment is paid.
     pub(crate) fn run_accountability_phase(&mut self) {
         self.hold_due_audit();

@@ -40,8 +40,13 @@ impl Position {
 
     /// What a step from the present course is worth to the constituents, units of merit.
     pub(crate) fn worth_of(&self, step: &Point) -> f64 {
+        self.mean_stake * self.gain_of(step)
+    }
+
+    /// By how much a step brings the course nearer to the purpose: difference of squared distances.
+    pub(crate) fn gain_of(&self, step: &Point) -> f64 {
         let ahead = distance_squared(&moved(&self.current_point, step), &self.purpose_point);
-        self.mean_stake * (distance_squared(&self.current_point, &self.purpose_point) - ahead)
+        distance_squared(&self.current_point, &self.purpose_point) - ahead
     }
 
     /// The purpose takes a step.

@@ -3,6 +3,7 @@
 mod export;
 mod robustness;
 mod screen;
+mod tactics;
 mod text;
 
 use super::command_line::{Line, file_name};
@@ -13,10 +14,14 @@ use super::{EXIT_CODES, Failure, Output, brief, progress, result_folders};
 use crate::error::Error;
 use crate::experiment::compare::{self as experiment, CompareRequest};
 use crate::folder::CHECKPOINT;
+use crate::report::json::merge;
 use crate::report::{CompareReport, compared_metrics};
 use crate::scenario::MOST_RUNS;
+use crate::stress::Halt;
+use crate::stress::tactics::sincere;
 use folkmoot_study::command_line::without_attack;
-use folkmoot_study::experiment::finding::headline_metrics;
+use folkmoot_study::experiment::finding::{benefit_metrics, headline_metrics};
+use serde_json::json;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -66,6 +71,9 @@ events that occurred in none of the runs.
 Proposals are matched across rule sets by source and idea number. Where the outcome changed, the
 output shows the first stage that ended differently, and two `folkmoot trace` commands for details.
 
+--tactics searches each rule set for what groups can gain by acting as blocs. A leading finding then
+survives, is gone or is reversed under each side's best tactic and its reply.
+
 --assumptions instead recommends a rule set, as `folkmoot brief` does, and lists the assumptions
 that the recommendation depends on; with --out it writes assumptions.csv, in which
 only the money stolen comes from runs with a theft.
@@ -82,10 +90,11 @@ With --json one object:
      no_credit, robustness: {verdict, kept, reversed, low, high, n,
        depends_on: [{question, paths, stated, range, correlation, is_searched, tipping_point,
          text}]}}},
-     answer, findings: [{id, metric, label, a, b, levels, remark, attack}],
+     answer, findings: [{id, metric, label, a, b, levels, remark, attack}], who_gains,
      find_out_first: {question, paths, findings},
      warning, fates: {submitted_a, submitted_b, matched, changed, changes: [{from, to, n, harmful,
        parted_a, parted_b, example: {replicate, proposal, told_a, told_b, trace_a, trace_b}}]}}]}
+with --tactics also tactics: {scenarios, pairs: [{a, b, findings: [{id, a, b, verdict}]}]},
 or {error: {place, found, expected, hint}}.";
 
 /// Compare rule sets: differences in the metrics, and proposals whose outcome changed
@@ -104,7 +113,7 @@ pub(crate) struct Args {
     #[command(flatten)]
     sets: EditOptions,
     /// Metrics to compare
-    /// [default: all organisation-wide metrics, the wait by kind of decision and the say by group]
+    /// [default: all organisation-wide metrics, the wait by kind of decision and the say and benefit by group]
     #[arg(long, alias = "metric", value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,
     /// Add every metric with its interval, and the requests that ended differently
@@ -113,6 +122,9 @@ pub(crate) struct Args {
     /// Do not check the differences under other plausible assumptions
     #[arg(long, visible_alias = "quick")]
     no_verdicts: bool,
+    /// Repeat the leading findings under each rule set's best tactic, as `stress --goal tactics` finds it
+    #[arg(long, conflicts_with = "assumptions")]
+    tactics: bool,
     /// Report which assumptions would change the recommendation if halved or doubled for all rule
     /// sets
     #[arg(long, conflicts_with_all = ["metrics", "all", "no_verdicts", "json", "resume", "force"])]
@@ -147,6 +159,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         return brief::assumptions(&variants, replicates, args.threads, args.out.as_deref());
     }
     variant::check_ranges(&variants)?;
+    for variant in variants.iter().filter(|_| args.tactics) {
+        sincere(&variant.scenario)?;
+    }
     if let Some(folder) = &args.out {
         result_folders::ensure_unused(
             folder,
@@ -190,9 +205,21 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         .ok_or_else(|| interruption_failure(args, n, replicates))?;
     let command = reproducing_command(args, &report);
     let all = args.all || report.has_chosen_metrics;
-    let text =
-        || screen::render(&report, all) + &if all { text::render(&report) } else { String::new() };
-    let output = Output::new(args.json, text, || &report);
+    let tactics = match args.tactics.then(|| tactics::Check::run(&contest, &report)).transpose() {
+        Ok(check) => check,
+        Err(Halt::Fault(error)) => return Err(error.into()),
+        Err(Halt::Interruption) => return Err(interruption_failure(args, n, replicates)),
+    };
+    let text = || {
+        let tactics = tactics.iter().map(|check| check.render(&report));
+        let details = all.then(|| text::render(&report));
+        String::from_iter([screen::render(&report, all)].into_iter().chain(tactics).chain(details))
+    };
+    let object = || match &tactics {
+        Some(check) => merge(json!(report), json!({ "tactics": check.to_json(&report) })),
+        None => json!(report),
+    };
+    let output = Output::new(args.json, text, object);
     match &args.out {
         Some(folder) => export::attach_files(output, &report, &command).deliver(folder, folder)?,
         None => output.print()?,
@@ -217,7 +244,8 @@ fn complete(
     if let Some(scenarios) =
         honest.flatten().filter(|all| all.iter().any(|it| it.resolved != all[0].resolved))
     {
-        let headlines = headline_metrics(&Vec::from_iter(&scenarios));
+        let all = Vec::from_iter(&scenarios);
+        let headlines = [headline_metrics(&all), benefit_metrics(&all)].concat();
         let metrics =
             Vec::from_iter(request.metrics.iter().filter(|id| headlines.contains(id)).cloned());
         let request = CompareRequest { scenarios: &scenarios, metrics: &metrics, ..*request };
@@ -253,5 +281,8 @@ fn reproducing_command(args: &Args, report: &CompareReport) -> String {
         Line::new("compare").words(names).option("--with", &args.files.with).sets(&args.sets);
     let line =
         line.list("--metrics", &args.metrics).option("--seed", [report.variants[0].scenario.seed]);
-    line.flag("--no-verdicts", args.no_verdicts).option("--replicates", [report.replicates]).0
+    line.flag("--no-verdicts", args.no_verdicts)
+        .flag("--tactics", args.tactics)
+        .option("--replicates", [report.replicates])
+        .0
 }

@@ -79,6 +79,7 @@ fn section(view: &View, most: usize) -> String {
         paragraph(&answer, "")
     );
     text.extend(lines.next());
+    let mut who_gains = view.who_gains.clone();
     for (block, rows) in view.blocks.iter().zip(&shown) {
         text += &paragraph(
             &[format!("If {}", block.attack.as_deref().unwrap_or("everybody is honest"))],
@@ -90,7 +91,8 @@ fn section(view: &View, most: usize) -> String {
             .filter(|it| it.counts())
             .filter_map(|it| it.describe_missing_credit([from, to]));
         let reasons = distinct(reasons).into_iter().map(|why| format!("No credit: {why}."));
-        let notes = Vec::from_iter(block.alerts.iter().cloned().chain(reasons));
+        let notes =
+            Vec::from_iter(block.alerts.iter().cloned().chain(reasons).chain(who_gains.take()));
         text.extend((!notes.is_empty()).then(|| paragraph(&notes, "  ")));
     }
     text

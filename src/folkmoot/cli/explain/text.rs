@@ -3,6 +3,7 @@
 use super::layout::{hanging, title};
 use crate::report::explain::ExplainReport;
 use crate::scenario::Scenario;
+use crate::story::blocs::describe_blocs;
 use crate::story::constitution::Chapter;
 use crate::text::capital;
 use folkmoot_model::markdown::literal;
@@ -35,7 +36,13 @@ pub(crate) fn render_plain(scenario: &Scenario, report: &ExplainReport) -> Strin
     }
     let insiders = crate::story::describe_insiders(scenario)
         .map(|who| format!("The scenario tests these rules against {who}."));
-    text + "\n" + &hanging("", POWER_CAVEAT) + &hanging("", &insiders.unwrap_or_default())
+    let blocs = describe_blocs(scenario)
+        .into_iter()
+        .map(|it| hanging("", &format!("The scenario supposes that {it}.")));
+    text + "\n"
+        + &hanging("", POWER_CAVEAT)
+        + &String::from_iter(blocs)
+        + &hanging("", &insiders.unwrap_or_default())
 }
 
 /// Renders the rules as numbered articles, one line per paragraph.

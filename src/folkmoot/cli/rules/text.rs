@@ -13,7 +13,7 @@ use crate::scenario::{CATALOGUE, MECHANISMS, PLACEHOLDERS, Term};
 const STAGES_PATH: &str = "decisions.*.route";
 
 /// Headings of the overview, and the tables that they are about.
-const OVERVIEW_SECTIONS: [(&str, &str); 15] = [
+const OVERVIEW_SECTIONS: [(&str, &str); 16] = [
     ("Members", "people"),
     ("Decision-making bodies", "bodies"),
     ("Teams", "cells"),
@@ -27,6 +27,7 @@ const OVERVIEW_SECTIONS: [(&str, &str); 15] = [
     ("Leaving", "exit"),
     ("Protest", "protest"),
     ("Changes of the rules and the membership", "changes"),
+    ("Groups that act together", "blocs"),
     ("The adversary", "adversary"),
     ("The moves of an attack", "adversary.plan"),
 ];

@@ -62,9 +62,9 @@ impl Findings {
     ///
     /// # Errors
     /// If the folder cannot be written.
-    pub(crate) fn keep(self, folder: &Path, is_resumed: bool) -> Result<(), Failure> {
+    pub(crate) fn keep(&self, folder: &Path, is_resumed: bool) -> Result<(), Failure> {
         let Some(attacks) = self.attacks.get() else { return Ok(()) };
-        let (mut plans, remedy) = (tables::named_attacks(attacks), self.remedy.into_inner());
+        let (mut plans, remedy) = (tables::named_attacks(attacks), self.remedy.take());
         // A resumed search that has not caught up knows less than the folder does.
         if is_resumed && remedy.is_none() && folder.join("change-so-far.toml").exists() {
             return Ok(());

@@ -7,19 +7,22 @@ mod interim;
 mod plots;
 mod price;
 mod screen;
+mod session;
 mod tables;
+pub(crate) mod tactics;
 mod text;
 
 use super::command_line::Line;
-use super::run_options::{self, STOP};
+
 use super::scenario::{self, EditOptions};
-use super::{Failure, Output, progress, result_folders};
+use super::{Failure, Output};
 use crate::attack::MOVES;
-use crate::folder::{Checkpoint, Subject};
 use crate::report::stress::{Attacks, StressReport, check_limits};
-use crate::runs::{MODEL_VERSION, sha256};
+use indicatif::ProgressBar;
+use session::Session;
+
 use crate::scenario::{MOST_MONEY, Scenario, has_two_meanings, unambiguous_form};
-use crate::stress::{Gate, Goal, Halt, PlanEvaluator, SearchOptions};
+use crate::stress::{Gate, Goal, PlanEvaluator, SearchOptions};
 use crate::units::Money;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use interim::Findings;
@@ -36,6 +39,8 @@ Examples:
       --goal standstill --out standstill
   folkmoot stress partnership.toml --search-runs 1500 --no-mitigations --out capped \\
       --budget 50000 --set 'prices.insider={ sum = 20_000 }'
+  folkmoot new scarce_money
+  folkmoot stress scarce_money.toml --goal tactics --replicates 40   what blocs can gain
   folkmoot new limits
   folkmoot stress partnership.toml --search-runs 1500 --gate limits.toml   exit code 4: not met
 
@@ -48,6 +53,10 @@ Goals, and what counts as a successful attack:
   control     the insiders are decisive in most decisions on other members' proposals
   standstill  most of the good work that is normally done is prevented
 
+`--goal tactics` has no adversary. It tries groups as blocs that trade votes, oppose others or stay
+away, and reports what each can gain, at whose cost, which rule stops it, and what its refusal would
+cost. It writes tactics.csv, a plot, and each row as a scenario.
+
 The scenario needs no adversary; `[prices]` sets the cost of insiders, proposals, bribes and tokens.
 Reported figures come from held-out runs, which the search did not use. The result folder contains remedy.toml (the recommended rules),
 attacks.csv, changes.csv, two plots, and each attack plan as a scenario for `run` and `trace`.
@@ -59,7 +68,8 @@ The file for --gate contains one or more limits:
   in_fewer_than = \"1/20\"    # optional: goal = \"harm\"
 
 With --json: {scenario, seed, model_version, terms, runs} and {attacks, bounds, remedies},
-or {limits}; on failure {error: {place, found, expected, hint}}.
+or {limits}, or {tactics, advice, best_try, reply, threats, n_blocs};
+on failure {error: {place, found, expected, hint}}.
 
 Exit codes: 0 success, whether or not attacks were found; 1 failure; 2 invalid input;
 4 a limit is broken, or not shown to hold; 130 interrupted (continue with `--resume`).";
@@ -70,9 +80,9 @@ Exit codes: 0 success, whether or not attacks were found; 1 failure; 2 invalid i
 pub(crate) struct Args {
     /// The scenario file
     scenario: PathBuf,
-    /// The adversary's goal
+    /// The adversary's goal; or `tactics`, for what groups can gain without breaking a rule
     #[arg(long, default_value = "money", value_parser = goal_parser())]
-    goal: Goal,
+    goal: Aim,
     /// The most that the adversary may spend [default: no limit]
     #[arg(long, value_name = "SUM", value_parser = parse_amount)]
     budget: Option<Money>,
@@ -121,6 +131,13 @@ pub(crate) struct Args {
     json: bool,
 }
 
+/// What is searched for.
+#[derive(Clone, Copy)]
+enum Aim {
+    Attack(Goal),
+    Tactics,
+}
+
 pub(super) const CHECKPOINT_FILE: &str = "stress.partial";
 
 /// Searches for attacks and mitigations, or checks the limits of `--gate`.
@@ -131,10 +148,11 @@ pub(super) const CHECKPOINT_FILE: &str = "stress.partial";
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     args.supervisor.start();
     let scenario = &scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
+    let Aim::Attack(goal) = args.goal else { return tactics::run(args, scenario) };
     let defaults = if args.gate.is_some() { SearchOptions::usual } else { SearchOptions::short };
     let runs = args.search_runs.unwrap_or(defaults(scenario).runs);
     let terms = &SearchOptions {
-        goal: args.goal,
+        goal,
         budget: args.budget,
         moves: args.moves.clone(),
         runs,
@@ -147,61 +165,31 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         }
         None => terms.check(scenario)?,
     }
-    let name = format!("{}-{}", scenario.name, if gate.is_some() { "gate" } else { "stress" });
-    let folder = &args.out.clone().unwrap_or_else(|| result_folders::default_folder(&name).into());
-    result_folders::ensure_unused(
-        folder,
-        (CHECKPOINT_FILE, "search"),
-        &[tables::ATTACKS],
-        args.force,
-        args.resume,
-    )?;
-    let head = sha256(
-        json!([crate::scenario::identifying_text(&scenario.resolved), terms, gate, MODEL_VERSION])
-            .to_string()
-            .as_bytes(),
-    );
-    let (mut journal, earlier) = Checkpoint::open(
-        folder,
-        &Subject { file: CHECKPOINT_FILE, noun: "search", head },
-        args.resume,
-        |_, _| true,
-    )?;
-
-    run_options::install_handlers();
-    let bar = progress::approximate_bar(gate.as_ref().map_or_else(
-        || expected_runs(terms, !args.no_mitigations),
-        |gate| runs * gate.limits.len() as u64,
-    ));
-    let progress = |runs: u64| bar.set_position(runs);
-    let mut lab =
-        PlanEvaluator::new(scenario, run_options::thread_count(args.threads), &STOP, &progress)?
-            .with_journal(&mut journal, earlier);
+    let suffix = if gate.is_some() { "gate" } else { "stress" };
+    let mut session =
+        Session::open(args, scenario, (suffix, tables::ATTACKS), [json!(terms), json!(gate)])?;
+    let folder = &session.folder.clone();
     let files = [args.scenario.file_name().unwrap_or_default().as_ref(), args.scenario.as_path()];
     let [plot_command, command] =
         &files.map(|file| reproducing_command(args, file, scenario, terms).0);
     let renderer =
         Renderer { scenario, terms, folder, plot_command, command, json: args.json, all: args.all };
     let findings = Findings::default();
-    let answer = match &gate {
-        Some(gate) => check_limits(&mut lab, scenario, terms, gate)
-            .map(|report| renderer.gate_output(&report)),
+    let search = |lab: &mut PlanEvaluator, bar: &ProgressBar| match &gate {
+        Some(gate) => {
+            check_limits(lab, scenario, terms, gate).map(|report| renderer.gate_output(&report))
+        }
         None => findings
-            .search(&mut lab, &renderer, &bar, !args.no_mitigations)
+            .search(lab, &renderer, bar, !args.no_mitigations)
             .map(|report| (render_search_output(&renderer, &report), ExitCode::SUCCESS)),
     };
-    bar.finish_and_clear();
-    let (output, code) = match answer {
-        Ok(answer) => answer,
-        Err(Halt::Fault(error)) => return Err(error.into()),
-        Err(Halt::Interruption) => {
-            findings.keep(folder, args.resume)?;
-            let hint = run_options::resume_hint(args.force);
-            return Err(run_options::interrupted(lab.n_runs(), "its runs", folder, &hint));
-        }
-    };
+    let n_runs = gate.as_ref().map_or_else(
+        || expected_runs(terms, !args.no_mitigations),
+        |gate| runs * gate.limits.len() as u64,
+    );
+    let (output, code) = session.run(n_runs, search, || findings.keep(folder, args.resume))?;
     tables::remove_stale_files(output, folder).deliver(folder, folder)?;
-    journal.remove()?;
+    session.close()?;
     Ok(code)
 }
 
@@ -266,11 +254,15 @@ fn reproducing_command(
     )
 }
 
-fn goal_parser() -> impl TypedValueParser<Value = Goal> {
-    let goal = |typed: String| {
-        Goal::ALL.iter().find(|(word, _)| *word == typed).map_or(Goal::Money, |(_, goal)| *goal)
+fn goal_parser() -> impl TypedValueParser<Value = Aim> {
+    let aim = |typed: String| {
+        Goal::ALL
+            .iter()
+            .find(|(word, _)| *word == typed)
+            .map_or(Aim::Tactics, |(_, goal)| Aim::Attack(*goal))
     };
-    PossibleValuesParser::new(Goal::ALL.map(|(word, _)| word)).map(goal)
+    PossibleValuesParser::new(Goal::ALL.map(|(word, _)| word).into_iter().chain(["tactics"]))
+        .map(aim)
 }
 
 fn parse_amount(text: &str) -> Result<Money, String> {

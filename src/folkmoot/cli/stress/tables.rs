@@ -153,13 +153,13 @@ pub(crate) fn remove_stale_files<'a>(mut output: Output<'a>, folder: &Path) -> O
     output
 }
 
-fn csv_header(words: &str, means: &str) -> impl Iterator<Item = Vec<String>> {
+pub(super) fn csv_header(words: &str, means: &str) -> impl Iterator<Item = Vec<String>> {
     let means =
         means.split(',').flat_map(|id| ["", "_low", "_high"].map(|end| format!("{id}{end}")));
     std::iter::once(header_row(words).into_iter().chain(means).collect())
 }
 
-fn interval_cells(mean: Option<Mean>) -> [String; 3] {
+pub(super) fn interval_cells(mean: Option<Mean>) -> [String; 3] {
     mean.map_or_else(Default::default, |Mean { mean, low, high }| {
         [mean, low, high].map(|value| value.to_string())
     })

@@ -287,6 +287,7 @@ pub(crate) fn not_simulated(scenario: &Scenario, terms: &SearchOptions) -> Strin
     let all = [
         moves,
         Some(other_goal),
+        Some("blocs (`--goal tactics`)"),
         Some(amendments),
         is_closed.then_some("joining in order to vote"),
         is_late.then_some("winning an election after the end of the run"),

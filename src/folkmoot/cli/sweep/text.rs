@@ -5,7 +5,7 @@ use crate::cli::number_format::{
 };
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::experiment::sweep::SweepResults;
-use crate::export::brief::alerts::describe_alerts;
+use crate::export::brief::alerts::{describe_alerts, describe_failures};
 use crate::export::survey::shown_settings;
 use crate::export::sweep::SweepSummary;
 use crate::folder::Statistics;
@@ -54,8 +54,9 @@ fn render_alerts(plan: &Plan, swept: &SweepSummary) -> String {
         Some(swept.points[point][column].summary?.mean)
     };
     let all = vec![&plan.base; swept.points.len()];
-    let has_alert =
-        |point: &usize| !describe_alerts(&all[..1], &[], &|_, id| mean(*point, id)).is_empty();
+    let has_alert = |point: &usize| {
+        !describe_failures(&all[..1], &[], true, &|_, id| mean(*point, id)).is_empty()
+    };
     let n = (0..all.len()).filter(has_alert).count();
     let scope = (1..all.len()).contains(&n).then(|| format!("At {n} of {} points:", all.len()));
     let attack = attack_clause(&[&plan.base]).map(|attack| {

@@ -1,4 +1,4 @@
-//! The stress test, the brief and the search for better rules, as child processes that work on a
+//! The stress test, the brief and the searches for tactics and for better rules, as child processes that work on a
 //! snapshot of the rules, one at a time.
 //!
 //! A child stops when its standard input closes (`--supervised`). That cancels it, and also ends it
@@ -31,6 +31,7 @@ pub(crate) enum JobKind {
     Stress,
     Brief,
     Suggest,
+    Tactics,
 }
 
 impl JobKind {
@@ -40,6 +41,7 @@ impl JobKind {
             JobKind::Stress => "stress",
             JobKind::Brief => "brief",
             JobKind::Suggest => "suggest",
+            JobKind::Tactics => "tactics",
         }
     }
 }
@@ -76,7 +78,7 @@ impl Jobs {
         drop(job.follower.take().map(JoinHandle::join));
         let out = job_folder(kind, pair)?;
         let (verb, mut words) = match kind {
-            JobKind::Stress => ("stress", stress_arguments(pair, &out)?),
+            JobKind::Stress | JobKind::Tactics => ("stress", stress_arguments(kind, pair, &out)?),
             JobKind::Brief => ("brief", brief_arguments(session, pair, &out)?),
             JobKind::Suggest => ("sensitivity", suggest_arguments(pair, &out)?),
         };
@@ -149,15 +151,18 @@ fn snapshot(side: &Side) -> String {
     portable(&side.text, &side.scenario.resolved)
 }
 
-fn stress_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
-    let (draft, file) = (&pair.sides[1], out.with_file_name("stressed.toml"));
+fn stress_arguments(kind: JobKind, pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
+    let name = if kind == JobKind::Tactics { "tactics.toml" } else { "stressed.toml" };
+    let (draft, file) = (&pair.sides[1], out.with_file_name(name));
     let text = snapshot(draft);
     let is_same = folder::contains(&file)
         && file.is_file()
         && std::fs::read(&file).is_ok_and(|old| old == text.as_bytes());
     let can_resume = is_same && out.join(crate::cli::stress::CHECKPOINT_FILE).exists();
     write_new(&file, text.as_bytes())?;
-    let goal = if SearchOptions::usual(&draft.scenario).check(&draft.scenario).is_ok() {
+    let goal = if kind == JobKind::Tactics {
+        "tactics"
+    } else if SearchOptions::usual(&draft.scenario).check(&draft.scenario).is_ok() {
         "money"
     } else {
         "harm"

@@ -1,7 +1,7 @@
 //! The differences between trials, as findings.
 
 use super::{Criterion, LEVEL, Trials};
-use crate::experiment::finding::Finding;
+use crate::experiment::finding::{Finding, Findings, benefit_metrics};
 use crate::quantity::{Quantity, Role};
 use folkmoot_base::stats::Kind;
 use folkmoot_model::metrics::WAIT_OF_KIND;
@@ -61,6 +61,20 @@ impl Trials {
             .filter(|id| !is_a_row(id))
             .filter_map(|id| self.finding_in(id, pair, scenarios));
         rows.filter_map(|row| self.finding(*row, pair, scenarios)).chain(waits).collect()
+    }
+
+    /// Says who gains and who loses from the first of two rule sets to the second.
+    pub(crate) fn describe_beneficiaries(
+        &self,
+        pair: [usize; 2],
+        scenarios: &[&Scenario],
+    ) -> Option<String> {
+        let is_measured =
+            |id: &String| pair.iter().all(|set| self.samples[*set].metrics.contains(id));
+        let ids = benefit_metrics(&pair.map(|set| scenarios[set])).into_iter().filter(is_measured);
+        let findings =
+            Findings::from_iter(ids.filter_map(|id| self.finding_in(&id, pair, scenarios)));
+        findings.describe_beneficiaries(scenarios[pair[0]])
     }
 
     /// Returns what a criterion measures in these trials.

@@ -5,6 +5,7 @@ use super::criterion::{Criterion, EVERY_CRITERION};
 use super::priority::Priorities;
 use super::trials::{CONTROL_METRICS, PAID_IN_METRIC, PowerDetail, Trials};
 use crate::command_line::without_attack;
+use crate::experiment::finding::benefit_metrics;
 use crate::quantity::{Quantity, Role, moves_money};
 use crate::runs::Status;
 use crate::runs::variants::{Evaluator, Halt, Sample};
@@ -176,6 +177,7 @@ impl<'a> TrialRunner<'a> {
                     .into_iter()
                     .chain(first_days)
                     .chain(balance)
+                    .chain(scenarios.iter().flat_map(|it| benefit_metrics(&[it])))
                     .collect::<BTreeSet<String>>(),
             );
         }

@@ -7,6 +7,7 @@
 //! Front ends choose how many findings to show, and lay them out. They compute nothing.
 
 mod answer;
+mod beneficiaries;
 
 mod words;
 
@@ -16,6 +17,7 @@ pub use crate::quantity::{
     quoted,
 };
 pub use answer::{Answer, Findings};
+pub use beneficiaries::benefit_metrics;
 
 use crate::experiment::brief::{LEVEL, NoCredit, bounds};
 use crate::experiment::robustness::{Robustness, Threshold, Verdict};

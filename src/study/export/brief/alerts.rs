@@ -1,14 +1,15 @@
 //! What a page says before anything else: that the money runs out, or that meetings hardly ever
-//! reach their quorum.
+//! reach their quorum; and what it supposes of blocs.
 //!
 //! Each function takes the rule sets, their names as they stand in a sentence, and the mean of a
 //! metric by rule set and id. With no names, the sentence is about a single scenario.
 
 use crate::experiment::brief::{Criterion, hardly_ever_has_quorum};
-use folkmoot_base::format::{fixed, whole_percent};
+use folkmoot_base::format::{distinct, fixed, whole_percent};
 use folkmoot_base::text::capital;
 use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, last_month};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_model::scenario::{Body, Scenario};
+use folkmoot_model::story::blocs::describe_blocs;
 use folkmoot_model::story::words::list;
 
 /// From this share of runs on, the money "runs out", in whichever month.
@@ -34,8 +35,47 @@ pub fn describe_alerts_of(
     include_attack: bool,
     mean: MeanOf,
 ) -> Vec<String> {
+    let suppositions =
+        describe_blocs_of(scenarios, names).into_iter().chain(describe_missing_slates(scenarios));
+    describe_failures(scenarios, names, include_attack, mean)
+        .into_iter()
+        .chain(suppositions)
+        .collect()
+}
+
+/// Returns those of the alerts that depend on the runs.
+#[doc(hidden)]
+pub fn describe_failures(
+    scenarios: &[&Scenario],
+    names: &[String],
+    include_attack: bool,
+    mean: MeanOf,
+) -> Vec<String> {
     let money = describe_money_running_out(scenarios, names, include_attack, mean);
     money.into_iter().chain(describe_missed_quorums(scenarios.len(), names, mean)).collect()
+}
+
+fn describe_blocs_of(scenarios: &[&Scenario], names: &[String]) -> Vec<String> {
+    let told = Vec::from_iter(scenarios.iter().map(|it| describe_blocs(it)));
+    let sentence = |bloc: String| {
+        let sets = Vec::from_iter((0..told.len()).filter(|set| told[*set].contains(&bloc)));
+        capital(&format!("{}{bloc}.", under(&sets, names)))
+    };
+    distinct(told.concat()).into_iter().map(sentence).collect()
+}
+
+/// Warns where rule sets count the votes of an election differently, and no camp runs a slate.
+fn describe_missing_slates(scenarios: &[&Scenario]) -> Option<String> {
+    let differs = |one: &Body, other: &Body| {
+        let [ours, theirs] = [one, other].map(|body| body.elected.map(|it| (it.ballot, it.seats)));
+        one.name == other.name && ours.zip(theirs).is_some_and(|(ours, theirs)| ours != theirs)
+    };
+    let mut bodies = scenarios.iter().skip(1).flat_map(|it| &it.bodies);
+    let is_about_elections =
+        bodies.any(|body| scenarios[0].bodies.iter().any(|it| differs(it, body)));
+    (is_about_elections && scenarios.iter().all(|it| it.organisation.blocs.is_empty())).then(|| {
+"Slates are left out: everybody stands and votes alone, which favours a minority. `[blocs]` lets a camp vote as one.".to_owned()
+})
 }
 
 /// Returns `Under A the money runs out in month 19 of 24 (88 % of runs).`; `None` if that is rare

@@ -103,6 +103,10 @@ fn describe_choice(context: &Context, deciding: Criterion) -> (String, Vec<Strin
         (!more.is_empty()).then(|| format!("{also}, {}.", list(&more))),
         control_costs::describe_vacancies(context).filter(|_| deciding == Criterion::Failed),
         Some(describe_price(context)),
+        context.trials.describe_beneficiaries(
+            [context.reference, context.best],
+            &Vec::from_iter(context.scenarios),
+        ),
         describe_shared_gains(context).filter(|_| context.best > 0),
     ];
     (title, sentences.into_iter().flatten().collect())

@@ -50,14 +50,25 @@ pub(crate) fn draw(picture: &Picture, effects: &[Effect]) -> Result<String, Erro
 pub(super) fn draw_wrapped(
     canvas: &mut Canvas,
     text: &str,
+    at: (f64, f64),
+    side: Anchor,
+    font: Font,
+) {
+    draw_lines(canvas, (text, 2), at, side, font)
+}
+
+/// Writes a text in up to so many lines, centred on a height.
+pub(super) fn draw_lines(
+    canvas: &mut Canvas,
+    (text, most): (&str, usize),
     (x, y): (f64, f64),
     side: Anchor,
     font: Font,
 ) {
     let mut lines = wrap_text(text, TEXT_WIDTH, font);
-    if lines.len() > 2 {
-        lines.truncate(2);
-        lines[1].push('\u{2026}');
+    if lines.len() > most {
+        lines.truncate(most);
+        lines[most - 1].push('\u{2026}');
     }
     let pitch = 1.25 * TEXT;
     for (at, line) in lines.iter().enumerate() {

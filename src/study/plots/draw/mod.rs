@@ -25,6 +25,7 @@ mod delay_and_errors;
 mod effects;
 mod error_rates;
 mod frame;
+mod gains;
 mod group_styles;
 mod interval_rows;
 mod labels;
@@ -98,6 +99,7 @@ pub(crate) fn draw(picture: &Picture) -> Result<String, Error> {
         }
         Chart::Seats(dots) => weight_and_power::draw(picture, dots),
         Chart::Effects(effects) => effects::draw(picture, effects),
+        Chart::Gains(panels) => gains::draw(picture, panels),
         Chart::Boxes(boxes) => prim_boxes::draw(picture, boxes),
         Chart::Influences(outcomes) => sensitivity::draw(picture, outcomes),
         Chart::Planes(planes) => scatter::draw(picture, planes),

@@ -9,8 +9,9 @@ use super::{multi_scenario_page, panel};
 use crate::error::Error;
 use crate::plots::{Picture, Plane};
 
-/// Space for sign and mark before a name.
-const LEGEND_INDENT: f64 = 60.0;
+/// Space for the sign before a mark, and between the mark and its name.
+const SIGN_WIDTH: f64 = 30.0;
+const MARK_GAP: f64 = 10.0;
 
 /// Draws it as SVG.
 ///
@@ -22,13 +23,11 @@ pub(crate) fn draw(picture: &Picture, planes: &[Plane]) -> Result<String, Error>
         .take(1)
         .flat_map(|plane| plane.tracks.iter().enumerate())
         .filter(|(_, track)| !track.points.is_empty());
+    let marks = tracks.clone().map(|(_, track)| width_of(&track.mark, VALUE));
+    let indent = SIGN_WIDTH + marks.fold(20.0, f64::max) + MARK_GAP;
     let key: Vec<_> = tracks
         .map(|(at, track)| {
-            (
-                series_style(at),
-                track,
-                wrap_text(&track.name, WIDTH - 2.0 * MARGIN - LEGEND_INDENT, NAME),
-            )
+            (series_style(at), track, wrap_text(&track.name, WIDTH - 2.0 * MARGIN - indent, NAME))
         })
         .collect();
     let heights = [panel::row(220.0), key.iter().map(|(.., lines)| height_of(lines, NAME)).sum()];
@@ -48,9 +47,9 @@ pub(crate) fn draw(picture: &Picture, planes: &[Plane]) -> Result<String, Error>
                 } else {
                     canvas.dot((MARGIN + 12.0, top + 6.0), 3.5, look.ink);
                 }
-                canvas.text(&track.mark, (MARGIN + 30.0, top), Anchor::Left, VALUE);
+                canvas.text(&track.mark, (MARGIN + SIGN_WIDTH, top), Anchor::Left, VALUE);
                 for line in lines.chunks(1) {
-                    canvas.text(&line[0], (MARGIN + LEGEND_INDENT, top), Anchor::Left, NAME);
+                    canvas.text(&line[0], (MARGIN + indent, top), Anchor::Left, NAME);
                     top += height_of(line, NAME);
                 }
             }

@@ -1,6 +1,6 @@
 //! Plans that are easy to understand: plainer forms of an attack, and members who only obstruct.
 
-use super::{Plan, Space};
+use super::{AttackSurface, Plan, Space};
 use crate::stress::plan_parameters::Scaler;
 use folkmoot_base::format::distinct;
 use folkmoot_base::units::Ratio;
@@ -47,6 +47,29 @@ impl Space {
         plans.extend(self.simpler(plan));
         plans.retain(|other| oddness(other) < oddness(plan));
         plans
+    }
+
+    /// Returns each purchase of votes with a theft of everything: at once with votes that are sold the next
+    /// day, or in parts with votes that are kept. Small parts draw fewer voters, so fewer votes are enough.
+    pub(super) fn thefts_with_bought_votes(
+        &self,
+        surface: &AttackSurface,
+        at_once: &Move,
+    ) -> Vec<Plan> {
+        let in_parts = surface.sketches.iter().find(|step| matches!(step, Move::Split(_)));
+        let plan = |purchase: &Move| {
+            let theft = match purchase {
+                Move::BuyWeight(it) if it.sells_after == Some(Length::days(1)) => at_once,
+                Move::BuyWeight(it) if it.sells_after.is_none() => in_parts?,
+                _ => return None,
+            };
+            Some(self.build_plan(
+                surface,
+                1,
+                [&[purchase.clone(), theft.clone()][..], &surface.habits].concat(),
+            ))
+        };
+        surface.sketches.iter().filter_map(plan).collect()
     }
 
     /// Returns each way in which one member of a group can obstruct.

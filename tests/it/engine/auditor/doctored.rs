@@ -200,6 +200,7 @@ const DOCTORINGS: &[(Promise, fn(&mut History))] = &[
         it.events
             .retain(|(day, event)| *day != 20 || !matches!(event, StageEnded(..) | Decided(..)))
     }),
+    (Promise::BlocLine, |it| it.events.push((5, Boycotted(M[0], P[0])))),
     (Promise::MetricCounts, |it| it.n_exits = 0.0),
 ];
 

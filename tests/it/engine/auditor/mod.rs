@@ -2,6 +2,7 @@
 //! terms, commitments and notices, and checks what `explain` promises. It reads the scenario's
 //! data, and calls nothing that the engine decides by.
 
+mod blocs;
 mod books;
 mod calendar;
 mod counts;
@@ -62,6 +63,7 @@ fn audit_with(scenario: &Scenario, run: &Run, guess: Option<Guess>) -> (Report, 
             reviews.check(&books, event, &day.events[at + 1..], &mut report);
             notices.check(&books, event, &day.events[..at], &mut report);
             exclusions.check(&books, event, &mut report);
+            blocs::check(&books, event, &day.events[at + 1..], &mut report);
             counts.enter(&books, event, &day.tallies);
             books.enter(event, day);
             if matches!(event, Event::ChangeBegan(_) | Event::ChangeExpired(_)) {

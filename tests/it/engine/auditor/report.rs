@@ -68,6 +68,8 @@ promises! {
     BusinessTakenUp,
     /// A council's stage ends once it has its approvals, or all its members have spoken.
     CouncilConcludes,
+    /// Only members of a bloc follow one, never on a motion, and whoever boycotts takes no part.
+    BlocLine,
     /// A metric that counts events equals their number.
     MetricCounts,
 }

@@ -105,6 +105,12 @@ fn draw(c: &mut Choices) -> String {
     (0..draft.c.between(0, 2)).for_each(|number| draft.combine_change(number));
     draft.combine_deliberation();
     draft.combine_clauses();
+    let blocs = [
+        "{ groups = ['members', 'team'] }",
+        "{ groups = ['experts'], demands = 'all', boycotts = true }",
+        "{ groups = ['funders', 'members'], favours = 'all', demands = 0.5, boycotts = true }",
+    ];
+    draft.maybe(0.15, "blocs.ours", &blocs);
     toml::to_string(&draft.root).expect("it was read as TOML")
 }
 

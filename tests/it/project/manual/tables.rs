@@ -12,7 +12,7 @@ use std::path::Path;
 
 /// Each command that writes tables, with the folder and the arguments that make it write all of
 /// them with every column. `merge` has none of its own.
-const WRITERS: [(&str, &str, &str); 14] = [
+const WRITERS: [(&str, &str, &str); 15] = [
     ("run", "one", "small.toml --replicates 2 --series raw --out one"),
     ("sweep", "many", "many.toml --series raw --out many"),
     ("merge", "", ""),
@@ -35,6 +35,7 @@ const WRITERS: [(&str, &str, &str); 14] = [
         "attacked",
         "tiny.toml --search-runs 100 --replicates 10 --moves self_deal --out attacked",
     ),
+    ("stress", "blocs", "tiny.toml --goal tactics --replicates 10 --out blocs"),
     ("power", "indices", "amended.toml --replicates 0 --out indices"),
     (
         "import",

@@ -7,7 +7,7 @@ import { button, closeDialog, h, link } from './dom.js'
 import { attempt, change, send, showDetails, state } from './store.js'
 
 /** The name of each job, and the sides that it is about. @type {Record<JobKind, [string, number[]]>} */
-const JOBS = { stress: ['Stress test', [1]], brief: ['Brief', [0, 1]], suggest: ['Better rules', [0]] }
+const JOBS = { stress: ['Stress test', [1]], brief: ['Brief', [0, 1]], suggest: ['Better rules', [0]], tactics: ['Tactics', [1]] }
 
 const SEARCHED = 'The search looks for more useful work, less say for the top member and, under attack, less loss. It does not look for shorter waits.'
 
@@ -50,7 +50,7 @@ export function jobStatus() {
  * @param {JobCard} card
  */
 function cardView(kind, { title, text, plan, edits }) {
-  const edit = plan ? { op: 'what_if', id: 'attack', values: [plan] } : { op: 'try', edits, keeps_draft: kind === 'stress' }
+  const edit = plan ? { op: 'what_if', id: 'attack', values: [plan] } : { op: 'try', edits, keeps_draft: kind !== 'suggest' }
   const use = async () => {
     if (!(await send('edit', edit))) return
     closeDialog()
@@ -63,15 +63,17 @@ function cardView(kind, { title, text, plan, edits }) {
  * @param {JobKind} kind
  * @param {Job} job
  */
-function cardsView(kind, { cards: { attacks, changes }, state: now, output, messages }) {
+function cardsView(kind, { cards: { attacks, tactics, threats, changes }, state: now, output, messages }) {
   const section = (/** @type {string} */ heading, /** @type {JobCard[] | undefined} */ cards, /** @type {string} */ none) =>
     cards && [h('h3', {}, heading), cards.length > 0 ? cards.map((card) => cardView(kind, card)) : h('p', {}, none)]
   const heading = kind === 'suggest' ? 'Proposals with a gain that holds' : `Changes that help${now === 'done' ? '' : ', so far'}`
   return [
     section('Attacks', attacks, 'None was found. That does not prove that the rules are safe.'),
+    section('Tactics that pay', tactics, 'None was found. Groups that share their stakes have little to fight over, and a group is never split.'),
     section(heading, changes, 'None was found.'),
+    section('Threats', threats, 'No bloc that was tried could do much harm by refusing all other work.'),
     kind === 'suggest' && h('p.small', {}, SEARCHED),
-    !attacks && !changes && h('p', {}, messages || (now === 'running' && 'The search takes a minute or two.')),
+    !attacks && !tactics && !changes && h('p', {}, messages || (now === 'running' && 'The search takes a minute or two.')),
     h('details', { open: now === 'failed' }, h('summary', {}, 'The full report'), h('pre', {}, output), h('pre', {}, messages)),
   ]
 }

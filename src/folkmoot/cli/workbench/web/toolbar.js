@@ -42,6 +42,7 @@ export function headerView(editor) {
     h('span.spacer'),
     jobStatus(),
     showsDetails && button('Stress test', () => startOrShow('stress'), { disabled }),
+    showsDetails && button('Tactics', () => startOrShow('tactics'), { disabled }),
     showsDetails && button('Make the brief', () => startOrShow('brief'), { disabled }),
     showsDetails && button('Export', () => change({ dialog: { kind: 'export' } }), { disabled }),
     button(showsDetails ? 'Meeting view' : 'Details', () => showDetails(!showsDetails), { disabled }),

@@ -74,10 +74,11 @@ export interface Lane { outcome: string, detail: string, steps: { label: string,
 export interface Story { revision: number, subject: Subject, request: string, caveat: string, span: string, lanes: Lane[], traces?: string[] }
 export interface Job {
   id: number, state: 'running' | 'done' | 'cancelled' | 'failed', progress: number, file: string, fingerprint: string[],
-  subject: string, command: string, output: string, messages: string, has_pdf?: boolean, cards: { attacks?: JobCard[], changes?: JobCard[] },
+  subject: string, command: string, output: string, messages: string, has_pdf?: boolean,
+  cards: { attacks?: JobCard[], tactics?: JobCard[], threats?: JobCard[], changes?: JobCard[] },
 }
 export interface JobCard { title: string, text: string, plan?: string, edits?: [path: string, value: string][] }
-export type JobKind = 'stress' | 'brief' | 'suggest'
+export type JobKind = 'stress' | 'brief' | 'suggest' | 'tactics'
 
 /** The latest message on each topic of the event stream. */
 export interface Topics {
@@ -95,6 +96,7 @@ export interface Topics {
   year?: Year,
   suggest?: Job,
   stress?: Job,
+  tactics?: Job,
   brief?: Job,
 }
 

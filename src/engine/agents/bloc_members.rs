@@ -1,0 +1,94 @@
+//! How a member of a bloc follows the common line, and when it stays away.
+//!
+#![doc = include_str!("../description/blocs.md")]
+
+use super::Opinion;
+use super::ballots_and_objections::{self, act_by, change_of_side};
+use crate::event::Ballot;
+use crate::world::{BlocStand, GroupView, Intent, ProposalView, View};
+use folkmoot_base::rules::Asks;
+use folkmoot_base::units::{BodyId, PartyId};
+
+/// Returns the act of a member of a bloc. An opposition that its own opinion would not support gives
+/// a pretext.
+pub(super) fn act(
+    view: View,
+    party: PartyId,
+    matter: &ProposalView,
+    crowd: &GroupView,
+    stand: BlocStand,
+) -> Option<Intent> {
+    let sincere = ballots_and_objections::act(view, party, matter, crowd);
+    if matter.asks == Asks::Nothing || view.is_against(party, matter) {
+        return sincere;
+    }
+    let boycotts = stand.boycotts && view.is_in_voting_period(matter.slot);
+    let is_opposed = matches!(sincere, Some(Intent::Object(..) | Intent::Vote(.., Some(_))));
+    let ground = |own| if is_opposed { own } else { view.pretext(matter) };
+    Some(match act_by(view, party, matter, crowd, |opinion| opinion.line(Some(stand)))? {
+        Intent::Vote(_, slot, ballot, _) if boycotts && ballot != Ballot::Yes => {
+            Intent::Boycott(party, slot)
+        }
+        Intent::Vote(_, slot, ballot, own) => Intent::Vote(party, slot, ballot, own.map(ground)),
+        Intent::Object(_, slot, own) => Intent::Object(party, slot, ground(own)),
+        other => other,
+    })
+}
+
+/// Adds the act of a member of a bloc, and before it whether a discussion or the line has changed
+/// its side.
+#[inline(never)]
+pub(super) fn respond(
+    view: View,
+    party: PartyId,
+    matter: &ProposalView,
+    (crowd, stand): (&GroupView, BlocStand),
+    intents: &mut Vec<Intent>,
+) {
+    let (intent, slot) = (act(view, party, matter, crowd, stand), matter.slot);
+    let unmoved = matter.undiscussed().map(|matter| act(view, party, &matter, crowd, stand));
+    let persuasion = unmoved.and_then(|unmoved| change_of_side(unmoved, intent));
+    intents.extend(persuasion.map(|is_in_favour| Intent::ChangeMind(party, slot, is_in_favour)));
+
+    let sincere = ballots_and_objections::act(view, party, matter, crowd);
+    let discipline = change_of_side(
+        sincere,
+        act(view, party, matter, crowd, BlocStand { boycotts: false, ..stand }),
+    );
+    intents.extend(discipline.map(|is_in_favour| Intent::FollowBloc(party, slot, is_in_favour)));
+    intents.extend(intent);
+}
+
+/// Lists those who would boycott a meeting today, in order.
+pub(crate) fn find_absentees(view: View, n_bodies: usize, absentees: &mut Vec<(BodyId, PartyId)>) {
+    let boycotts = |party: &PartyId| {
+        view.blocs().iter().any(|bloc| bloc.boycotts && bloc.groups.contains(&view.group(*party)))
+    };
+    absentees.clear();
+    for body in
+        (0..n_bodies).map(BodyId::at).filter(|body| view.business_of(*body).next().is_some())
+    {
+        let absent = view
+            .members(body)
+            .filter(boycotts)
+            .filter(|party| dislikes_business(view, *party, body));
+        absentees.extend(absent.map(|party| (body, party)));
+    }
+    absentees.sort_unstable();
+}
+
+/// Returns whether the line is against the business of a meeting, weighted by cost. A member who has
+/// brought an item, or is paid for one, does not ask.
+fn dislikes_business(view: View, party: PartyId, body: BodyId) -> bool {
+    let (group, mut total) = (view.group(party), 0.0);
+    for (slot, size) in view.business_of(body) {
+        let matter = view.matter(slot);
+        if view.is_behind(party, &matter) || view.is_against(party, &matter) {
+            return false;
+        }
+        let crowd = view.crowd(group, matter.source);
+        let opinion = Opinion::of(&crowd, &view.prospective_sight(party, &matter, &crowd));
+        total += size * opinion.line(view.bloc_stand(group, &matter));
+    }
+    total < 0.0
+}

@@ -1,0 +1,28 @@
+//! Blocs, as a run reads them.
+
+use super::{Bias, Organisation};
+use folkmoot_base::units::GroupId;
+
+/// Groups whose members follow a common line.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Bloc {
+    /// Name in the file.
+    pub name: String,
+    /// Its groups, none of which is in another bloc.
+    pub groups: Vec<GroupId>,
+    /// Merit that it adds to the proposals of its own members.
+    pub favours: Bias,
+    /// Merit that it takes off all other proposals.
+    pub demands: Bias,
+    /// Whether its members stay away instead of voting against.
+    pub boycotts: bool,
+}
+
+impl Organisation {
+    /// Returns the bloc that a group belongs to.
+    #[inline]
+    pub fn bloc_of(&self, group: GroupId) -> Option<&Bloc> {
+        self.blocs.iter().find(|bloc| bloc.groups.contains(&group))
+    }
+}

@@ -1,0 +1,36 @@
+//! Resolves blocs.
+
+use super::Resolver;
+use crate::scenario::Bloc;
+use crate::scenario::file::BlocFile;
+use std::collections::BTreeMap;
+
+impl Resolver<'_, '_> {
+    pub(super) fn resolve_blocs(&mut self) -> Vec<Bloc> {
+        let (file, mut bloc_of_group) = (self.file, BTreeMap::new());
+        let mut blocs = Vec::new();
+        for (name, BlocFile { groups, favours, demands, boycotts }) in &file.blocs.0 {
+            let path = format!("blocs.{name}.groups");
+            if groups.is_empty() {
+                let hint = "list its groups and cells, or remove the bloc";
+                self.error_hint(&path, "expected at least one group, found none", hint);
+            }
+            for group in groups {
+                if let Some(first) = bloc_of_group.insert(group, name) {
+                    let message = format!(
+                        "expected each group in one bloc at most, found `{group}` in `{first}` already"
+                    );
+                    self.error_hint(&path, message, "list it once, or split it into two groups");
+                }
+            }
+            blocs.push(Bloc {
+                name: name.clone(),
+                groups: groups.iter().map(|group| self.group_id(&path, group)).collect(),
+                favours: *favours,
+                demands: *demands,
+                boycotts: *boycotts,
+            });
+        }
+        blocs
+    }
+}

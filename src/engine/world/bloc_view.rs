@@ -1,0 +1,108 @@
+//! What the members of a bloc know of each other: their number, and what each group has at stake.
+
+use crate::behaviour::bloc::{common_stakes, stakes};
+use crate::scenario::{Bloc, has_deadline};
+use crate::world::{ProposalView, Review, Slot, View};
+use folkmoot_base::rules::election::Election;
+use folkmoot_base::units::{
+    BodyId, GroupId, PartyId, Point, ProposalId, distance_squared, moved, share_of,
+};
+
+/// A bloc's stand on one proposal.
+#[derive(Clone, Copy)]
+pub(crate) struct BlocStand {
+    /// What takes the place of a member's own stakes, in units of merit; `None` for a motion, which
+    /// each judges sincerely.
+    pub common_stakes: Option<f64>,
+    /// Whether its members stay away instead of voting against.
+    pub boycotts: bool,
+}
+
+impl<'w> View<'w> {
+    pub(crate) fn blocs(&self) -> &'w [Bloc] {
+        &self.world.run.in_force.organisation.blocs
+    }
+
+    /// Returns the stand of a group's bloc on an open proposal; `None` outside any bloc.
+    #[inline(always)]
+    pub(crate) fn bloc_stand(&self, group: GroupId, matter: &ProposalView) -> Option<BlocStand> {
+        let bloc = self.world.run.in_force.organisation.bloc_of(group)?;
+        let way = [self.world.work.position.course(), &matter.position_if_executed];
+        Some(self.stand_of(bloc, self.proposal(matter.slot), way))
+    }
+
+    /// As [`View::bloc_stand`], for a proposal that is reviewed before an instalment.
+    pub(crate) fn bloc_stand_in_review(&self, group: GroupId, review: Review) -> Option<BlocStand> {
+        let bloc = self.world.run.in_force.organisation.bloc_of(group)?;
+        let (table, at) = (&self.world.decisions.proposals, review.proposal.idx());
+        let origin = &table.origin()[at];
+        Some(self.stand_of(bloc, review.proposal, [origin, &moved(origin, &table.step()[at])]))
+    }
+
+    #[inline(never)]
+    fn stand_of(&self, bloc: &Bloc, proposal: ProposalId, [from, to]: [&Point; 2]) -> BlocStand {
+        let (rules, table, at) =
+            (self.world.run.in_force, &self.world.decisions.proposals, proposal.idx());
+        let mean = self.mean_over_members(bloc, |id| {
+            let group = &rules.groups[id.idx()];
+            let ideal = moved(self.world.work.position.purpose(), &group.ideal);
+            let gain = distance_squared(from, &ideal) - distance_squared(to, &ideal);
+            stakes(
+                group.stake,
+                gain,
+                group.rho,
+                table.risk()[at],
+                rules.private_benefit(id, table.source()[at]),
+            )
+        });
+        let is_own = bloc.groups.contains(&self.group(table.proposer()[at]));
+        let common = common_stakes(mean, is_own, bloc.favours.0, bloc.demands.0);
+        BlocStand {
+            common_stakes: table.subject()[at].is_none().then_some(common),
+            boycotts: bloc.boycotts,
+        }
+    }
+
+    fn mean_over_members(&self, bloc: &Bloc, of: impl Fn(GroupId) -> f64) -> f64 {
+        let size = |group: &GroupId| f64::from(self.world.members.headcounts.of(*group));
+        let total = bloc.groups.iter().map(|group| size(group) * of(*group)).sum();
+        share_of(total, bloc.groups.iter().map(size).sum()).unwrap_or(0.0)
+    }
+
+    /// Returns whether a proposal is in a voting period, which ends whether or not anybody votes.
+    pub(crate) fn is_in_voting_period(&self, slot: Slot) -> bool {
+        has_deadline(self.world.decisions.stage(slot))
+    }
+
+    /// Returns the proposals that wait for a meeting of a body, each with its cost over the reference
+    /// cost; 1 for one that costs nothing.
+    pub(crate) fn business_of(&self, body: BodyId) -> impl Iterator<Item = (Slot, f64)> + use<'w> {
+        let (view, decisions) = (*self, &self.world.decisions);
+        let size = move |slot| decisions.proposals.size()[view.proposal(slot).idx()];
+        let business = self.world.attention.business_of(decisions, body);
+        business.map(move |slot| (slot, if size(slot) > 0.0 { size(slot) } else { 1.0 }))
+    }
+
+    /// Returns the number of the bloc whose ranking an elector follows. Insiders follow their plan.
+    pub(crate) fn bloc_of_elector(&self, elector: PartyId) -> Option<usize> {
+        let bloc = self.blocs().iter().position(|bloc| bloc.groups.contains(&self.group(elector)));
+        bloc.filter(|_| !self.world.members.table.bought()[elector.idx()])
+    }
+
+    /// Returns the squared distance of a candidate's ideal from the mean of a bloc's.
+    pub(crate) fn distance_from_bloc(&self, bloc: usize, candidate: PartyId) -> f64 {
+        let groups = &self.world.run.in_force.groups;
+        let offset: Point = std::array::from_fn(|axis| {
+            self.mean_over_members(&self.blocs()[bloc], |id| groups[id.idx()].ideal[axis])
+        });
+        let ideal = moved(self.world.work.position.purpose(), &offset);
+        distance_squared(&ideal, &self.world.members.ideal_points.of(candidate))
+    }
+
+    /// Returns how many of today's open seats so much weight secures against that of all others.
+    pub(crate) fn seats_secured(&self, body: BodyId, weight: u64, others: u64) -> u32 {
+        let today = |elected| Election { seats: self.n_open_seats(body), ..elected };
+        let election = self.world.run.in_force.bodies[body.idx()].elected.map(today);
+        election.map_or(0, |election| election.seats_won_by_weight(weight, others))
+    }
+}

@@ -1,0 +1,35 @@
+//! How many members each group has. Only a scenario with blocs keeps count.
+
+use crate::reuse::reusable;
+use crate::world::{Members, Run};
+use folkmoot_base::units::GroupId;
+
+#[derive(Default)]
+pub(in crate::world) struct Headcounts {
+    by_group: Vec<u32>,
+    /// The revision of the members that was counted.
+    revision: Option<u64>,
+}
+
+reusable!(Headcounts: by_group);
+
+impl Headcounts {
+    /// Returns the members that a group had this morning.
+    pub(crate) fn of(&self, group: GroupId) -> u32 {
+        self.by_group[group.idx()]
+    }
+}
+
+impl Members {
+    /// Counts the members of every group, unless nobody has come or gone.
+    pub(crate) fn count_heads(&mut self, run: &Run) {
+        if self.headcounts.revision.replace(self.revision) == Some(self.revision) {
+            return;
+        }
+        self.headcounts.by_group.clear();
+        for group in (0..run.in_force.groups.len()).map(GroupId::at) {
+            let n_members = self.members_of(run, group).count() as u32;
+            self.headcounts.by_group.push(n_members);
+        }
+    }
+}

@@ -1,0 +1,128 @@
+//! `compare --tactics`: whether the leading findings survive the self-interest of groups.
+
+use crate::cli::number_format::aligned_table;
+use crate::cli::progress;
+use crate::cli::run_options::STOP;
+use crate::cli::stress::tactics::words;
+use crate::cli::trace_text::wrapped;
+use crate::experiment::compare::{CompareRequest, compare};
+use crate::report::CompareReport;
+use crate::stress::tactics::{Tactics, find_tactics};
+use crate::stress::{Halt, PlanEvaluator};
+use crate::text::message_line;
+use folkmoot_study::experiment::finding::{Finding, quoted};
+use serde_json::{Value, json};
+
+/// The findings of each pair that are repeated.
+const N_LEADING: usize = 4;
+/// About how many runs the search of one rule set makes.
+const EXPECTED_RUNS: u64 = 10_000;
+
+/// The leading findings of a comparison, repeated under each side's best tactic and its reply.
+pub(super) struct Check {
+    /// By rule set.
+    searches: Vec<Tactics>,
+    /// For each rule set after the first: each finding, and the same under the tactics.
+    findings: Vec<Vec<(Finding, Option<Finding>)>>,
+}
+
+impl Check {
+    /// Searches each rule set for tactics, and compares the rule sets again.
+    ///
+    /// # Errors
+    /// If a rule set pays for nothing, or the check is interrupted.
+    pub(super) fn run(request: &CompareRequest, report: &CompareReport) -> Result<Check, Halt> {
+        let (mut searches, mut played) = (Vec::new(), Vec::new());
+        for scenario in request.scenarios {
+            let bar = progress::approximate_bar(EXPECTED_RUNS);
+            let progress = |runs| bar.set_position(runs);
+            let mut lab = PlanEvaluator::new(scenario, request.threads, &STOP, &progress)?;
+            let found = find_tactics(&mut lab, scenario, request.replicates, false);
+            bar.finish_and_clear();
+            let found = found?;
+            played.push(
+                found
+                    .scenario_with(&scenario.name, found.self_interest())
+                    .expect("the search has run it"),
+            );
+            searches.push(found);
+        }
+        // The same metrics keep the test of significance as it was.
+        let first = report.honest.as_ref().unwrap_or(&report.comparison);
+        let metrics = Vec::from_iter(first.standings.iter().map(|it| it.metric.id.clone()));
+        let request = CompareRequest { scenarios: &played, metrics: &metrics, ..*request };
+        let again =
+            compare(&request, Vec::new(), &STOP, &mut |_| Ok(()))?.ok_or(Halt::Interruption)?;
+        let repeated = |other: usize| {
+            let [before, after] =
+                [first, &again].map(|it| report.block(it, [0, other], false).findings);
+            let leading = before.quotable().filter(|it| !it.quantity.is_theft()).take(N_LEADING);
+            leading.map(|it| (it.clone(), after.get(&it.quantity.id).cloned())).collect()
+        };
+        Ok(Check { findings: (1..played.len()).map(repeated).collect(), searches })
+    }
+
+    pub(super) fn render(&self, report: &CompareReport) -> String {
+        let name = |set: usize| quoted(&report.variants[set].title());
+        let mut text = "\nIf groups pursue their own interest\n".to_owned();
+        for (set, found) in self.searches.iter().enumerate() {
+            let tactic = found
+                .most_profitable()
+                .map_or("no tactic that was tried pays".to_owned(), words::gain);
+            let reply = found.reply.iter().map(|it| format!(" {}", words::reply(it)));
+            let threat = words::notable_threats(found)
+                .into_iter()
+                .take(1)
+                .map(|it| format!(" The largest threat: {}.", words::threat(it)));
+            let told =
+                format!("Under {}, {tactic}.{}", name(set), String::from_iter(reply.chain(threat)));
+            text += &wrapped(&message_line(&told), "  ");
+        }
+        for (other, findings) in (1..).zip(&self.findings) {
+            let row = |(before, after): &(Finding, Option<Finding>)| {
+                let [from, to] = after.as_ref().map_or_else(
+                    || ["-", "-"].map(str::to_owned),
+                    |it| Finding { base: before.base, ..it.clone() }.levels(),
+                );
+                [
+                    format!("  {}", message_line(&before.quantity.label)),
+                    from,
+                    to,
+                    fate(before, after.as_ref()).to_owned(),
+                ]
+            };
+            let head = [
+                &format!("  {} to {}", message_line(&name(0)), message_line(&name(other))),
+                "from",
+                "to",
+                "",
+            ]
+            .map(|it| it.to_owned());
+            text += &match findings.is_empty() {
+                true => wrapped(
+                    &message_line(&format!("There is no finding on {} to repeat.", name(other))),
+                    "  ",
+                ),
+                false => aligned_table([head].into_iter().chain(findings.iter().map(row))),
+            };
+        }
+        text + "Each side plays its best tactic and the reply; a threat enters no verdict. More: stress --goal tactics\n"
+    }
+
+    pub(super) fn to_json(&self, report: &CompareReport) -> Value {
+        let finding = |(before, after): &(Finding, Option<Finding>)| {
+            let paired = after.as_ref().map(|it| it.paired);
+            json!({ "id": before.quantity.id, "a": paired.map(|it| it.a), "b": paired.map(|it| it.b), "verdict": fate(before, after.as_ref()) })
+        };
+        let pair = |(other, findings): (usize, &Vec<_>)| json!({ "a": report.variants[0].label, "b": report.variants[other].label, "findings": Value::from_iter(findings.iter().map(finding)) });
+        json!({ "scenarios": self.searches, "pairs": Value::from_iter((1..).zip(&self.findings).map(pair)) })
+    }
+}
+
+fn fate(before: &Finding, after: Option<&Finding>) -> &'static str {
+    match after.filter(|it| it.counts()) {
+        None => "gone",
+        Some(it) if (it.paired.difference > 0.0) == (before.paired.difference > 0.0) => "survives",
+        Some(_) => "reversed",
+    }
+}

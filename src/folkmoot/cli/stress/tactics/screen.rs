@@ -1,0 +1,182 @@
+//! The screen of `stress --goal tactics`: the answer, the tactics that pay, and the threats.
+
+use super::files::named_rows;
+use super::words::{self, notable_threats, signed, with_interval};
+use crate::cli::command_line::Line;
+use crate::cli::number_format::{aligned_table, header_row};
+use crate::cli::stress::text::paragraph;
+use crate::scenario::Scenario;
+use crate::stress::Mean;
+use crate::stress::tactics::{Outcome, Tactics};
+use crate::text::capital;
+use folkmoot_base::format::{count_of, percent};
+use folkmoot_study::quantity::{duration_words, quoted};
+use std::path::Path;
+
+/// The lines of the screen, without the command that reproduces it.
+const MAX_LINES: usize = 38;
+/// The most rows of each table.
+pub(super) const MAX_ROWS: usize = 4;
+
+pub(super) struct Screen<'s> {
+    pub scenario: &'s Scenario,
+    pub found: &'s Tactics,
+    pub folder: &'s Path,
+    pub replicates: u64,
+    /// Whether every row is printed, not one screen.
+    pub all: bool,
+}
+
+impl Screen<'_> {
+    /// Renders the screen, with as many rows as fit.
+    pub(super) fn render(&self) -> String {
+        let with = |n_rows: usize| {
+            self.render_answer() + &self.render_tables(n_rows) + &self.render_notes()
+        };
+        if self.all {
+            return with(usize::MAX);
+        }
+        (1..=MAX_ROWS)
+            .rev()
+            .map(with)
+            .find(|it| it.lines().count() <= MAX_LINES)
+            .unwrap_or_else(|| with(1))
+    }
+
+    /// Returns the main finding, without a full stop.
+    pub(super) fn title(&self) -> String {
+        let first = self.found.tactics.first().or(self.found.advice.first());
+        first.map_or("No tactic that was tried pays".to_owned(), |it| capital(&words::gain(it)))
+    }
+
+    fn render_answer(&self) -> String {
+        let Screen { scenario, found, .. } = *self;
+        let time = duration_words(scenario.clock.days(scenario.horizon));
+        let heading = format!(
+            "{}: what groups can gain over {time} without breaking a rule",
+            quoted(&scenario.display_name())
+        );
+        let rest = match found.tactics.first().or(found.advice.first()) {
+            Some(first) => words::cost(first),
+            None => {
+                let threat =
+                    notable_threats(found).first().map(|it| format!(" But {}.", words::threat(it)));
+                let best = found.best_try.as_ref().filter(|it| it.own.mean > 0.0);
+                let best = best.map(|it| {
+                    format!(
+                        "The best gains {} on average, but not clearly for each of its groups.",
+                        percent(it.own.mean)
+                    )
+                });
+                best.unwrap_or_default() + &threat.unwrap_or_default()
+            }
+        };
+        paragraph(&heading, "")
+            + "\n"
+            + &paragraph(&format!("{}. {}", self.title(), rest.trim()), "")
+    }
+
+    fn render_tables(&self, n_rows: usize) -> String {
+        let Tactics { tactics, advice, reply, threats, .. } = self.found;
+        let threats = if self.all { Vec::from_iter(threats) } else { notable_threats(self.found) };
+        let mut text = self.render_table(
+            "Tactics that pay",
+            "the losers",
+            &Vec::from_iter(tactics.iter().take(n_rows)),
+            |it| it.losers,
+        );
+        text += &self.render_table(
+            "Advice: tactics that harm no group",
+            "the others",
+            &Vec::from_iter(advice.iter().take(n_rows)),
+            |it| it.others,
+        );
+        if let Some(first) = self.found.most_profitable().filter(|it| it.others.is_some()) {
+            let none = || format!("No reply to {} that was tried pays.", first.tactic.who);
+            text += &paragraph(&reply.as_ref().map_or_else(none, words::reply), "  ");
+        }
+        let heading = "Threats: if a bloc refused all other work";
+        text += &self.render_table(
+            heading,
+            "the others",
+            &threats[..n_rows.min(threats.len())],
+            |it| it.others,
+        );
+        if threats.is_empty() {
+            text += "\nNo bloc that was tried could do much harm by refusing all other work.\n";
+        }
+        text
+    }
+
+    fn render_table(
+        &self,
+        heading: &str,
+        others_label: &str,
+        rows: &[&Outcome],
+        others: fn(&Outcome) -> Option<Mean>,
+    ) -> String {
+        if rows.is_empty() {
+            return String::new();
+        }
+        let row = |it: &&Outcome| {
+            let value = if self.all { with_interval(it.value) } else { signed(it.value.mean) };
+            vec![
+                with_interval(it.own),
+                others(it).map_or("-".to_owned(), with_interval),
+                value,
+                "|".to_owned(),
+            ]
+        };
+        let head = header_row(&format!("the bloc,{others_label},useful work,who and how"));
+        let table = aligned_table([head].into_iter().chain(rows.iter().map(row)));
+        let mut lines = table.lines();
+        let mut text = format!("\n{heading}\n  {}\n", lines.next().unwrap_or_default());
+        for (figures, outcome) in lines.zip(rows) {
+            let how = match (outcome.pays, outcome.tactic.boycotts) {
+                (true, _) => &outcome.tactic.how,
+                (false, true) => "by staying away",
+                (false, false) => "by their votes",
+            };
+            text += &paragraph(
+                &format!("{}, {how}", outcome.tactic.who),
+                &format!("  {}", figures.trim_end_matches('|')),
+            );
+            text += &self.render_remedies(outcome);
+        }
+        text
+    }
+
+    fn render_remedies(&self, outcome: &Outcome) -> String {
+        let Some(remedies) = &outcome.remedies else { return String::new() };
+        if remedies.is_empty() {
+            return "      No change of one rule that was tried halves that loss.\n".to_owned();
+        }
+        let shown = remedies.iter().take(if self.all { usize::MAX } else { 1 });
+        let told = shown.map(|it| {
+            format!("Remedy: {}. {}", it.change.words, words::remedy_effect(outcome, it))
+        });
+        told.map(|it| paragraph(&it, "      ")).collect()
+    }
+
+    fn render_notes(&self) -> String {
+        let why = if self.found.most_profitable().is_none() {
+            "Groups that share their stakes have little to fight over, and a minority cannot act on its own. `own_benefit`, `ideal` and `rho` set the stakes. "
+        } else {
+            ""
+        };
+        let notes = format!(
+            "{why}Figures are changes in what the work is worth to a group, against sincere members, with 95 % intervals from {}. Tried: {}; groups that are alike stand for each other, and a group is never split. A better tactic may exist.",
+            count_of(self.replicates, "run"),
+            count_of(self.found.n_blocs, "bloc")
+        );
+        let rows = named_rows(self.found);
+        let watch = rows.iter().take(if self.all { usize::MAX } else { 1 }).map(|(stem, _)| {
+            format!(
+                "Watch it: {}\n",
+                Line::new("trace").words([self.folder.join(format!("{stem}.toml")).display()]).0
+            )
+        });
+        let more = if self.all { "" } else { "More: --all (every row and remedy)\n" };
+        format!("\n{}{}{more}", paragraph(&notes, ""), String::from_iter(watch))
+    }
+}

@@ -1,0 +1,118 @@
+//! Tactics, threats and remedies in words, for the screen, the plot, the cards and `compare`.
+
+use crate::stress::Mean;
+use crate::stress::tactics::{Outcome, Reply, TacticRemedy, Tactics};
+use crate::text::capital;
+use folkmoot_base::format::{percent, short, with_noun};
+
+/// A threat is told if it costs the others this share more than that of any part of its bloc.
+const MIN_THREAT: f64 = 0.05;
+/// The least changes that are told of a remedy: in useful work, and in the wait as a share of it.
+const MIN_WORK_LOST: f64 = 0.005;
+const MIN_WAIT_RISE: f64 = 0.1;
+
+/// Formats a change with its sign: `+11 %`.
+pub(super) fn signed(share: f64) -> String {
+    match short(100.0 * share.abs()) {
+        zero if zero == "0" => "0 %".to_owned(),
+        size => format!("{}{size} %", if share < 0.0 { "-" } else { "+" }),
+    }
+}
+
+/// Formats a change with its interval: `+11 % (10 to 12)`.
+pub(super) fn with_interval(change: Mean) -> String {
+    let ends = match (change.low < 0.0, change.high > 0.0) {
+        (true, false) => [change.high, change.low].map(|end| short(100.0 * end.abs())),
+        (false, _) => [change.low, change.high].map(|end| short(100.0 * end)),
+        (true, true) => [change.low, change.high].map(|end| signed(end).replace(" %", "")),
+    };
+    let interval =
+        if ends[0] == ends[1] { String::new() } else { format!(" ({})", ends.join(" to ")) };
+    signed(change.mean) + &interval
+}
+
+/// `the physics and chemistry teams can gain 11 % by opposing all other requests`.
+pub(crate) fn gain(outcome: &Outcome) -> String {
+    format!(
+        "{} can gain {} by {}",
+        outcome.tactic.who,
+        percent(outcome.own.mean),
+        outcome.tactic.how
+    )
+}
+
+/// Says in a sentence at whose cost.
+pub(super) fn cost(outcome: &Outcome) -> String {
+    outcome.losers.map_or("No group loses by that.".to_owned(), |loss| {
+        format!("That costs {} {}.", outcome.who_loses, percent(-loss.mean))
+    })
+}
+
+pub(crate) fn reply(Reply { outcome, first_bloc, .. }: &Reply) -> String {
+    format!(
+        "In reply, {}. The first bloc is then at {}, against sincere members.",
+        gain(outcome),
+        signed(first_bloc.mean)
+    )
+}
+
+/// Returns the threats that are worth telling, the largest first.
+pub(crate) fn notable_threats(found: &Tactics) -> Vec<&Outcome> {
+    let harm = |threat: &Outcome| -threat.others.unwrap_or_default().mean;
+    let is_notable = |threat: &&Outcome| {
+        let groups = &threat.tactic.groups;
+        let is_part = |it: &&Outcome| {
+            it.tactic.groups.len() < groups.len()
+                && it.tactic.groups.iter().all(|group| groups.contains(group))
+        };
+        harm(threat)
+            >= MIN_THREAT + found.threats.iter().filter(is_part).map(harm).fold(0.0, f64::max)
+    };
+    found.threats.iter().filter(is_notable).collect()
+}
+
+/// `a refusal by the core team would cost the others 99 %, and itself 99 %`.
+pub(crate) fn threat(threat: &Outcome) -> String {
+    let own = match threat.own.mean {
+        loss if loss < 0.0 => percent(-loss),
+        _ => "nothing".to_owned(),
+    };
+    let others = percent(-threat.others.unwrap_or_default().mean);
+    format!("a refusal by {} would cost the others {others}, and the bloc {own}", threat.tactic.who)
+}
+
+/// Says what a remedy leaves of a tactic, and what it costs with sincere members.
+pub(super) fn remedy_effect(outcome: &Outcome, remedy: &TacticRemedy) -> String {
+    let effect = remedy.new_tactic.as_ref().map_or(
+        "no tactic of this bloc that was tried then pays".to_owned(),
+        |new| {
+            let left = if remedy.losers.mean < 0.0 {
+                percent(-remedy.losers.mean)
+            } else {
+                "nothing".to_owned()
+            };
+            format!(
+                "the bloc then gains {}, which costs {} {left}",
+                percent(new.own.mean),
+                outcome.who_loses
+            )
+        },
+    );
+    let is_lost = remedy.value.high < 0.0 && remedy.value.mean < -MIN_WORK_LOST;
+    let work = is_lost.then(|| format!("useful work falls by {}", percent(-remedy.value.mean)));
+    let [now, then] = remedy.wait_days;
+    let wait = now.zip(then).filter(|(now, then)| *then > (1.0 + MIN_WAIT_RISE) * now).map(
+        |(now, then)| {
+            format!(
+                "the wait for a decision rises from {} to {}",
+                with_noun(short(now), "day"),
+                short(then)
+            )
+        },
+    );
+    let price = match Vec::from_iter(work.into_iter().chain(wait)).join("; ") {
+        none if none.is_empty() => "no longer wait and no lost work were found".to_owned(),
+        price => price,
+    };
+    format!("{}. The price, with sincere members: {price}.", capital(&effect))
+}

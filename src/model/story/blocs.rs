@@ -1,0 +1,63 @@
+//! Blocs and their tactics in words.
+
+use crate::scenario::{Bias, Bloc, Scenario};
+use folkmoot_base::format::list;
+use folkmoot_base::text::counted;
+
+/// More groups are counted, not named.
+const MAX_NAMED_GROUPS: usize = 4;
+
+/// Names some groups, given by their places: `the physics and chemistry teams`.
+pub fn describe_groups(scenario: &Scenario, groups: &[usize]) -> String {
+    let names = Vec::from_iter(groups.iter().map(|group| scenario.people(*group)));
+    let is_cell = |group: &usize| scenario.cells.iter().any(|cell| cell.group.idx() == *group);
+    let (cells, others): (Vec<usize>, Vec<usize>) = groups.iter().partition(|it| is_cell(it));
+    let teams: Option<Vec<String>> =
+        names.iter().map(|name| Some(name.strip_suffix(" team")?.to_owned())).collect();
+    let the = |group: &usize| format!("the {}", scenario.people(*group));
+    match teams {
+        _ if groups.len() > 2 && groups.len() == scenario.groups.len() => "all groups".to_owned(),
+        _ if cells.len() > 2
+            && cells.len() == scenario.cells.len()
+            && others.len() < MAX_NAMED_GROUPS =>
+        {
+            list(&Vec::from_iter(others.iter().map(the).chain(["all teams".to_owned()])))
+        }
+        _ if groups.len() > MAX_NAMED_GROUPS => {
+            format!("the {} and {}", names[0], counted(groups.len() as u32 - 1, "other group"))
+        }
+        Some(teams) if teams.len() > 1 => format!("the {} teams", list(&teams)),
+        _ => list(&Vec::from_iter(groups.iter().map(the))),
+    }
+}
+
+/// Says what a bloc of so many groups does: `opposing all other requests`.
+pub fn describe_tactic(n_groups: usize, favours: Bias, demands: Bias, boycotts: bool) -> String {
+    let stand = |bias: f64, whose: &str| match bias {
+        _ if Bias(bias).is_all() => Some(format!("backing all {whose} requests")),
+        _ if Bias(-bias).is_all() => Some(format!("opposing all {whose} requests")),
+        _ if bias > 0.0 => Some(format!("being more lenient with {whose} requests")),
+        _ if bias < 0.0 => Some(format!("being stricter with {whose} requests")),
+        _ => None,
+    };
+    let absence = boycotts.then(|| "staying away instead of voting no".to_owned());
+    let parts = match favours == Bias(-demands.0) && favours.0.abs() < Bias::ALL.0 {
+        true => [stand(favours.0, "all"), None, absence],
+        false => [stand(favours.0, "their own"), stand(-demands.0, "other"), absence],
+    };
+    match Vec::from_iter(parts.into_iter().flatten()) {
+        parts if !parts.is_empty() => list(&parts),
+        _ if n_groups > 1 => "trading votes".to_owned(),
+        _ => "following one line".to_owned(),
+    }
+}
+
+/// Returns a clause on each bloc of a scenario.
+pub fn describe_blocs(scenario: &Scenario) -> Vec<String> {
+    let sentence = |Bloc { groups, favours, demands, boycotts, .. }: &Bloc| {
+        let who = describe_groups(scenario, &Vec::from_iter(groups.iter().map(|it| it.idx())));
+        let how = describe_tactic(groups.len(), *favours, *demands, *boycotts);
+        format!("the members of {who} act as a bloc, {how}")
+    };
+    scenario.organisation.blocs.iter().map(sentence).collect()
+}

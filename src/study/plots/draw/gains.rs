@@ -1,0 +1,61 @@
+//! Plots what tactics and threats do: a row for each, with a dot for the bloc and one for the others.
+
+use super::axis::{Scale, along};
+use super::canvas::{Anchor, Canvas};
+use super::effects::draw_lines;
+use super::frame::Frame;
+use super::multi_scenario_page;
+use super::style::{BLUE, GREY, NAME, PANEL, RED, THICK, THIN, WHITE};
+use crate::error::Error;
+use crate::plots::{GainRow, Picture};
+
+const ROW_HEIGHT: f64 = 44.0;
+/// Space for a heading above the rows, for the axis below them, and for the words beside them.
+const HEADING_HEIGHT: f64 = 24.0;
+const AXIS_HEIGHT: f64 = 30.0;
+const WORDS_WIDTH: f64 = 195.0;
+
+const CAPTION: &str = "Blue: the bloc. Red and hollow: the others. Lines are 95 % intervals.";
+
+/// Draws a panel for each heading, as SVG.
+///
+/// # Errors
+/// When it cannot be drawn.
+pub(crate) fn draw(picture: &Picture, panels: &[(&str, Vec<GainRow>)]) -> Result<String, Error> {
+    let heights = panels
+        .iter()
+        .map(|(_, rows)| HEADING_HEIGHT + ROW_HEIGHT * rows.len() as f64 + AXIS_HEIGHT);
+    multi_scenario_page::draw(picture, CAPTION, heights, |canvas, rooms| {
+        for ((heading, rows), room) in panels.iter().zip(rooms) {
+            canvas.text(heading, (room.left, room.top), Anchor::Left, PANEL);
+            let frame = Frame {
+                left: room.left + WORDS_WIDTH,
+                top: room.top + HEADING_HEIGHT,
+                right: room.right - 18.0,
+                bottom: room.bottom - AXIS_HEIGHT,
+            };
+            draw_rows(canvas, rows, frame);
+        }
+    })
+}
+
+fn draw_rows(canvas: &mut Canvas, rows: &[GainRow], frame: Frame) {
+    let ends =
+        || rows.iter().flat_map(|row| row.own.into_iter().chain(row.others.into_iter().flatten()));
+    let scale = Scale::between(1.05 * ends().fold(0.0, f64::min), ends().fold(0.0, f64::max), 6);
+    along(canvas, frame, &scale, " %", "change in benefit, against sincere members");
+    let x = |value: f64| scale.at(value, frame.left, frame.right);
+    canvas.line(&[(x(0.0), frame.top), (x(0.0), frame.bottom)], THIN, GREY);
+    for (at, row) in rows.iter().enumerate() {
+        let y = frame.top + (at as f64 + 0.5) * ROW_HEIGHT;
+        draw_lines(canvas, (&row.words, 3), (frame.left - 16.0, y), Anchor::Right, NAME);
+        for (estimate, y, ink) in [(Some(row.own), y - 6.0, BLUE), (row.others, y + 6.0, RED)] {
+            let Some([low, mean, high]) = estimate else { continue };
+            canvas.line(&[(x(low), y), (x(high), y)], THICK, ink);
+            canvas.dot((x(mean), y), 4.0, ink);
+            if ink == RED {
+                canvas.dot((x(mean), y), 2.0, WHITE);
+            }
+        }
+    }
+}

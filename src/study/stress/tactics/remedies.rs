@@ -1,0 +1,137 @@
+//! Finds the changes of one rule that protect those who lose by a tactic.
+//!
+//! # Why
+//! A tactic also stops paying under rules that give the bloc its way anyway, or that pass nothing. So
+//! a change is judged by what the losers, the bloc and the work get, each against today's sincere runs.
+
+use super::payoffs::Payoffs;
+use super::rounds::{Search, Setting, round};
+use super::{Outcome, Tactic};
+use crate::command_line::Edit;
+use crate::stress::candidate_changes::against_tactics;
+use crate::stress::{Amendment, Halt, Mean};
+use folkmoot_base::sort::StableSort;
+use serde::Serialize;
+
+/// The changes that are left after each round. The bloc adapts to the last.
+const N_KEPT: [usize; 2] = [12, 3];
+
+/// A change helps if it leaves at most this share of the harm.
+const MAX_HARM_LEFT: f64 = 0.5;
+
+/// A change of the rules against a bloc that adapts to it.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct TacticRemedy {
+    /// How it differs from the scenario.
+    pub change: Amendment,
+    /// The bloc's best tactic under the change, against sincere members under it; `None` if none pays.
+    pub new_tactic: Option<Outcome>,
+    /// What the losers then have, against sincere members under the current rules.
+    pub losers: Mean,
+    /// Its effect on the value delivered, with sincere members.
+    pub value: Mean,
+    /// The wait for a decision with sincere members, in days: now, and under the change.
+    pub wait_days: [Option<f64>; 2],
+    /// See [`Search::harm`].
+    #[serde(skip)]
+    harm: f64,
+}
+
+impl Search<'_, '_> {
+    /// Gives each tactic its remedies.
+    pub(super) fn add_remedies(&mut self, tactics: &mut [Outcome]) -> Result<(), Halt> {
+        if tactics.is_empty() {
+            return Ok(());
+        }
+        let changes = against_tactics(self.rules);
+        let first_runs = self.try_changes(&changes, &[], 0)?;
+        for outcome in tactics {
+            let field = self.screen(outcome, changes.clone(), &first_runs, 0)?;
+            let second_runs = self.try_changes(&field, &[], 1)?;
+            let mut remedies = Vec::new();
+            for change in self.screen(outcome, field, &second_runs, 1)? {
+                remedies.extend(self.verdict(outcome, change)?);
+            }
+            let harm_today = -outcome.losers.unwrap_or_default().mean;
+            remedies.retain(|remedy| remedy.harm <= MAX_HARM_LEFT * harm_today);
+            remedies.stable_sort_by(|one, other| one.harm.total_cmp(&other.harm));
+            outcome.remedies = Some(remedies);
+        }
+        Ok(())
+    }
+
+    /// Returns the runs of a round under each change, and last under the current rules.
+    fn try_changes(
+        &mut self,
+        changes: &[Amendment],
+        tactic: &[Edit],
+        number: usize,
+    ) -> Result<Vec<Payoffs>, Halt> {
+        let rules = changes.iter().map(|change| &change.edits[..]).chain([&[][..]]);
+        self.measure(&Vec::from_iter(rules.map(|edits| [edits, tactic].concat())), &round(number))
+    }
+
+    /// Keeps the changes that leave least harm if the bloc either keeps its tactic or gives it up.
+    fn screen(
+        &mut self,
+        outcome: &Outcome,
+        changes: Vec<Amendment>,
+        sincere: &[Payoffs],
+        number: usize,
+    ) -> Result<Vec<Amendment>, Halt> {
+        let with_tactic = self.try_changes(&changes, &outcome.edits, number)?;
+        let today = &sincere[changes.len()];
+        let score = |(at, change): (usize, Amendment)| {
+            let gain =
+                self.yardstick.change([&sincere[at], &with_tactic[at]], &outcome.tactic.bloc)?;
+            let played = if gain.mean > 0.0 { &with_tactic[at] } else { &sincere[at] };
+            Some((self.harm(outcome, [today, &sincere[at], played])?, change))
+        };
+        let mut ranking = Vec::from_iter(changes.into_iter().enumerate().filter_map(score));
+        ranking.stable_sort_by(|one, other| one.0.total_cmp(&other.0));
+        Ok(ranking.into_iter().take(N_KEPT[number]).map(|(_, change)| change).collect())
+    }
+
+    /// Returns the largest share that a change leaves anybody below today's sincere runs: the losers as
+    /// the bloc plays, and the bloc and the work with sincere members.
+    fn harm(&self, outcome: &Outcome, [today, sincere, played]: [&Payoffs; 3]) -> Option<f64> {
+        let loss =
+            |runs, columns: &[usize]| Some(-self.yardstick.change([today, runs], columns)?.mean);
+        let others =
+            loss(sincere, &outcome.tactic.bloc)?.max(loss(sincere, &[self.rules.groups.len()])?);
+        Some(loss(played, &outcome.losing_groups)?.max(others).max(0.0))
+    }
+
+    /// Lets the bloc adapt to a change, and measures both in the held-out runs.
+    fn verdict(
+        &mut self,
+        outcome: &Outcome,
+        change: Amendment,
+    ) -> Result<Option<TacticRemedy>, Halt> {
+        let setting = Setting(change.edits.clone());
+        let ranking =
+            self.rank(&setting, Tactic::all(self.rules, &outcome.tactic.bloc), &round(1))?;
+        let best =
+            Vec::from_iter(ranking.into_iter().take(1).filter(|it| it.1 > 0.0).map(|it| it.0));
+        let (sincere, with_best) = self.try_each(&setting, &best, &self.held_out.clone())?;
+        let tried = best.into_iter().zip(&with_best).next();
+        let new_tactic = tried
+            .and_then(|(tactic, runs)| self.outcome(&setting, tactic, [&sincere, runs]))
+            .filter(|it| it.pays);
+        let played = if new_tactic.is_some() { &with_best[0] } else { &sincere };
+
+        let (today, n_groups) = (&self.sincere, self.rules.groups.len());
+        let remedy = || {
+            Some(TacticRemedy {
+                change,
+                new_tactic,
+                losers: self.yardstick.change([today, played], &outcome.losing_groups)?,
+                value: self.yardstick.change([today, &sincere], &[n_groups])?,
+                wait_days: [today, &sincere].map(|runs| runs.level(n_groups + 1)),
+                harm: self.harm(outcome, [today, &sincere, played])?,
+            })
+        };
+        Ok(remedy())
+    }
+}
