@@ -165,9 +165,7 @@ impl<'s> Simulation<'s> {
     fn run_arrival_phase(&mut self) {
         let features = self.world.features();
         self.world.evolve();
-        if features.blocs {
-            self.world.count_heads();
-        }
+
         self.world.lift_expired_bars();
         self.run_if(features.elections, |sim| {
             sim.world.vacate_absentees_seats();

@@ -70,7 +70,7 @@ impl MemberRecord {
             }
             Event::Left(party, reason, _) if reason.counts_as_exit() => {
                 self.exits.push(now);
-                self.n_funder_exits += u32::from(world.has_paid_in(party));
+                self.n_funder_exits += u32::from(world.payers().include(party));
             }
             Event::Captured(means) => {
                 self.capture_ticks[means as usize].get_or_insert(now);
@@ -109,7 +109,7 @@ impl MemberRecord {
     pub fn take_stock(&mut self, world: &World, counts: bool) {
         self.note_dependency(world, counts);
         self.attack_cost = world.ledger().spent;
-        self.n_payers = world.n_payers();
+        self.n_payers = world.payers().count();
         self.pool.clone_from(world.treasury());
         let parties = world.parties();
         let there = || {

@@ -1,5 +1,6 @@
 //! What others may ask of a [`World`]. Nothing here changes it.
 
+use super::Finance;
 use crate::event::{Event, Reason};
 use crate::scenario::{ChangeSet, Scenario};
 use crate::world::finance::outlook::FundingOutlook;
@@ -319,20 +320,9 @@ impl<'s> World<'s> {
         self.finance.dues_paid_by(&self.run, group)
     }
 
-    /// Returns whether a party has paid in any money, as a pledge or as dues.
-    pub(crate) fn has_paid_in(&self, party: PartyId) -> bool {
-        let funder = self.finance.funder_index(party).map(|row| &self.treasury().funders()[row]);
-        funder.is_some_and(|funder| funder.paid_in > Money(0)) || self.finance.has_paid_dues(party)
-    }
-
-    /// Returns the number of parties that have paid in any money.
-    pub(crate) fn n_payers(&self) -> usize {
-        let funders = self.treasury().funders().iter();
-        let by_pledge_alone =
-            funders.filter(|it| it.paid_in > Money(0) && !self.finance.has_paid_dues(it.party));
-        let accounts = (0..self.finance.dues.n_accounts()).map(PartyId::at);
-        by_pledge_alone.count()
-            + accounts.filter(|party| self.finance.has_paid_dues(*party)).count()
+    /// Returns who has paid in any money, as a pledge or as dues.
+    pub(crate) fn payers(&self) -> Payers<'_> {
+        Payers(&self.finance)
     }
 
     /// Returns the uncommitted money that ordinary requests can use: all but the reserve.
@@ -350,5 +340,23 @@ impl<'s> World<'s> {
     /// the largest pledge has left.
     pub(crate) fn funding_outlook(&self) -> Option<FundingOutlook> {
         self.finance.funding_outlook(&self.run, &self.members)
+    }
+}
+
+/// The parties that have paid in any money.
+pub(crate) struct Payers<'w>(&'w Finance);
+
+impl Payers<'_> {
+    pub(crate) fn include(&self, party: PartyId) -> bool {
+        let funder = self.0.funder_index(party).map(|row| &self.0.treasury.funders()[row]);
+        funder.is_some_and(|funder| funder.paid_in > Money(0)) || self.0.has_paid_dues(party)
+    }
+
+    pub(crate) fn count(&self) -> usize {
+        let funders = self.0.treasury.funders().iter();
+        let by_pledge_alone =
+            funders.filter(|it| it.paid_in > Money(0) && !self.0.has_paid_dues(it.party));
+        let accounts = (0..self.0.dues.n_accounts()).map(PartyId::at);
+        by_pledge_alone.count() + accounts.filter(|party| self.0.has_paid_dues(*party)).count()
     }
 }

@@ -223,10 +223,11 @@ fn everybody_loses_if_all_back_all() {
 #[test]
 fn a_standing_majority_takes_all_of_scarce_money() {
     let sincere = five_poor_teams(A_QUARTER);
-    let majority = with_bloc(&sincere, "{ groups = ['a', 'b', 'c'], demands = 'all' }");
-    assert_near(gain(&sincere, &majority, &TEAMS[..3]), 0.111, 0.01);
-    assert_near(gain(&sincere, &majority, &TEAMS[3..]), -0.167, 0.015);
-    assert_eq!(mean(&majority, "spending_share_e", 3), 0.0);
+    // The requests of one day are paid in the order of the teams, so both sides get early and late ones.
+    let majority = with_bloc(&sincere, "{ groups = ['a', 'c', 'e'], demands = 'all' }");
+    assert_near(gain(&sincere, &majority, &["a", "c", "e"]), 0.111, 0.007);
+    assert_near(gain(&sincere, &majority, &["b", "d"]), -0.167, 0.007);
+    assert_eq!(mean(&majority, "spending_share_d", 3), 0.0);
 }
 
 #[test]

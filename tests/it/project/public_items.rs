@@ -108,13 +108,13 @@ fn no_public_item_is_added_by_accident() {
     });
     expect![[r#"
         base 1764
-        parser 1274
-        engine 1267
-        model 202
-        study 1895
+        parser 1292
+        engine 1284
+        model 203
+        study 1926
         records 199
         validate 59
-        folkmoot 430
+        folkmoot 432
     "#]]
     .assert_eq(&lines.concat());
 }

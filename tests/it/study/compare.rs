@@ -354,7 +354,7 @@ fn a_folder_holds_tables_and_a_picture() {
     };
     let contrasts = read("contrasts.csv");
     assert!(
-        contrasts.lines().count() == 1 + folkmoot::metrics::all().count() + 4 + 9
+        contrasts.lines().count() == 1 + folkmoot::metrics::all().count() + 4 + 2 * 9
             && contrasts.contains("partnership,day,harm_passed_share")
     );
     assert!(read("changes.csv").starts_with("a,b,from,to,n,harmful,parted_a,parted_b,"));

@@ -17,8 +17,12 @@ fn rules_are_changed_and_nothing_else() {
         .flat_map(|(change, _)| &change.edits)
         .map(|(path, to)| format!("{path}={to}"))
         .collect();
-    assert!(edits.iter().all(|edit| edit.starts_with("decisions.")
-        || edit.contains(".meets.") && !edit.contains("attendance")));
+    let rules = ["decisions.", "sanctions.", "audit", "treasury.reserve"];
+    let is_rule = |edit: &&String| {
+        rules.iter().any(|it| edit.starts_with(it))
+            || [".meets.", ".limit", ".budget", ".wallet"].iter().any(|it| edit.contains(it))
+    };
+    assert_eq!(edits.iter().find(|edit| !is_rule(edit) || edit.contains("attendance")), None);
     for end in [
         "objections.seats=1",
         "objections.seats=3",

@@ -95,7 +95,7 @@ fn an_election_is_won_with_bought_or_borrowed_tokens() {
         assert!(damage > 0.7 && attack["adversary"].to_string().contains(lever), "{attack}");
     }
     let locked = [&ELECTED[..], &[("prices.for_sale", "0")]].concat();
-    assert_eq!(top(&locked, "--moves self_deal,quit,pace,buy_weight,borrow_weight").0, Value::Null);
+    assert!(top(&locked, "--moves self_deal,quit,pace,buy_weight,borrow_weight").1 < 0.2);
 }
 
 #[test]

@@ -91,11 +91,11 @@ fn the_unit_scales_value_and_changes_nothing_else() {
         for (column, cell) in
             small.iter().filter(|(column, _)| !["run_id", "point"].contains(&column.as_str()))
         {
-            if column == VALUE {
+            if column == VALUE || column.starts_with("benefit_") {
                 let [small, large] =
-                    [cell, &large[VALUE]].map(|cell| cell.parse::<f64>().expect("a number"));
+                    [cell, &large[column]].map(|cell| cell.parse::<f64>().expect("a number"));
                 assert!((small / large - 4.0).abs() < 1e-4, "{small} and {large}");
-                n_compared += 1;
+                n_compared += usize::from(column == VALUE);
             } else {
                 assert_eq!(*cell, large[column], "{column}");
             }

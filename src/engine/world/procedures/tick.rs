@@ -12,6 +12,9 @@ impl World<'_> {
         if self.run.now.0 > 0 {
             self.events.clear();
         }
+        if self.run.features.blocs {
+            self.members.count_heads(&self.run);
+        }
         if self.run.features.forums {
             let World { run, members, bodies, attack, .. } = self;
             let floor = Floor { run, members, bodies, attack };
@@ -21,11 +24,6 @@ impl World<'_> {
         self.decisions.participation.begin_tick();
         self.attitudes.concerns.begin_tick();
         self.work.begin_tick();
-    }
-
-    /// Blocs learn how many members their groups have this morning.
-    pub(crate) fn count_heads(&mut self) {
-        self.members.count_heads(&self.run);
     }
 
     /// Thefts are looked for and discovered, and cases opened, before any instalment is paid.

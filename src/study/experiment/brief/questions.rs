@@ -237,7 +237,7 @@ pub(crate) const QUESTIONS: &[Question] = &[
 /// What somebody who knows the organisation can look up, and does not assume: its rules, and how
 /// many people there are. Only attendance, the checks of instalments, and the chances, shocks and
 /// survey responses of changes in these tables have to be guessed.
-pub(crate) const KNOWN_PATHS: [&str; 26] = [
+pub(crate) const KNOWN_PATHS: [&str; 27] = [
     "changes*",
     "people.*.in_kind*",
     "cells.*.people.in_kind*",
@@ -257,6 +257,7 @@ pub(crate) const KNOWN_PATHS: [&str; 26] = [
     "reputation*",
     "captured*",
     "fair*",
+    "blocs*",
     "judging",
     "hours*",
     "people.*.count",

@@ -65,6 +65,13 @@ impl Candidate {
     }
 }
 
+/// Returns the place of the most promising single change that beats the present rules, which come first.
+pub(super) fn plainest_gain(all: &[Candidate]) -> Option<usize> {
+    let gains = (1..all.len())
+        .filter(|at| all[*at].parts.len() == 1 && beats(&all[*at].gains, &all[0].gains));
+    gains.max_by(|a, b| all[*a].promise().total_cmp(&all[*b].promise()))
+}
+
 /// Returns the places of at most so many candidates that no other beats. Of equals, the one with
 /// the fewest changes stays. The best in each goal come first, then the most promising.
 pub(super) fn front(all: &[Candidate], most: usize) -> Vec<usize> {

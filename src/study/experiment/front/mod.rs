@@ -178,7 +178,7 @@ pub fn search(
             "keep fewer rules, or narrower paths",
         ));
     }
-    let done = &mut || seen(MAX_CANDIDATES + MAX_FINALISTS + 1 + SampleSize::USUAL.n_worlds);
+    let done = &mut || seen(MAX_CANDIDATES + MAX_FINALISTS + 2 + SampleSize::USUAL.n_worlds);
     unless_interrupted(
         Screening::run(request, stop, done).and_then(|found| confirm(request, found, stop, done)),
     )
@@ -195,7 +195,8 @@ fn confirm(
         screening;
     let chosen =
         front(&candidates, MAX_FINALISTS + 1).into_iter().filter(|at| *at > 0).take(MAX_FINALISTS);
-    let chosen = Vec::from_iter(chosen);
+    // A package that leads on few runs may have a price after all, and must not hide a plain gain.
+    let chosen = Vec::from_iter(chosen.chain(candidates::plainest_gain(&candidates)));
     let (mut finalists, mut measured) = (Vec::new(), Vec::<Measurement>::new());
     for (_, candidate) in
         candidates.into_iter().enumerate().filter(|(at, _)| *at == 0 || chosen.contains(at))
