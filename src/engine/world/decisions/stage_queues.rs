@@ -91,8 +91,11 @@ impl Decisions<'_> {
         bodies: &Bodies,
         at: &mut usize,
     ) -> Option<(ProposalId, StageId)> {
+        // Thousands may wait for one stage. Counting its proposals for each would take quadratic time.
+        let mut full_row = None;
         while let Some(opening) = self.stage_queues.openings.get(*at).copied() {
-            if opening.opens_at <= run.now && self.may_enter_stage(run, bodies, *at) {
+            if opening.opens_at <= run.now && self.may_enter_stage(run, bodies, *at, &mut full_row)
+            {
                 self.stage_queues.openings.remove(*at);
                 return Some((opening.proposal, opening.stage));
             }
@@ -102,8 +105,14 @@ impl Decisions<'_> {
     }
 
     /// Whether a proposal that is due may enter its stage now. One that is given a later period
-    /// waits for that.
-    fn may_enter_stage(&mut self, run: &Run, bodies: &Bodies, opening: usize) -> bool {
+    /// waits for that. `full_row` is the last stage that was found full.
+    fn may_enter_stage(
+        &mut self,
+        run: &Run,
+        bodies: &Bodies,
+        opening: usize,
+        full_row: &mut Option<usize>,
+    ) -> bool {
         let asked = self.stage_queues.openings[opening];
         let stage = &self.route_of(run, asked.proposal)[asked.stage.idx()];
         if let Some(period) = stage.one_per.filter(|_| !asked.has_assigned_period) {
@@ -120,15 +129,19 @@ impl Decisions<'_> {
             self.stage_queues.openings[opening].has_assigned_period = true;
             return false;
         }
-        stage
-            .at_a_time
-            .is_none_or(|most| self.n_in_stage(bodies, asked.proposal, asked.stage) < most as usize)
+        let Some(most) = stage.at_a_time else { return true };
+        let row = self.kind_stage_row(bodies, asked.proposal, asked.stage);
+        let is_full =
+            *full_row == Some(row) || self.n_in_stage(row, most as usize) >= most as usize;
+        if is_full {
+            *full_row = Some(row);
+        }
+        !is_full
     }
 
-    /// Proposals of the same kind in the same stage.
-    fn n_in_stage(&self, bodies: &Bodies, proposal: ProposalId, stage: StageId) -> usize {
-        let row = self.kind_stage_row(bodies, proposal, stage);
+    /// Counts the proposals in a stage of a kind, up to `most`.
+    fn n_in_stage(&self, row: usize, most: usize) -> usize {
         let there = self.open_proposals.open().iter().map(|slot| self.stage_state(*slot));
-        there.filter(|state| state.live && state.shared_row == row).count()
+        there.filter(|state| state.live && state.shared_row == row).take(most).count()
     }
 }
