@@ -141,7 +141,7 @@ fn equal_limits(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
 fn support_quorums(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
     let draft = |stage: &Stage| {
         let words = format!(
-            "in the {} stage, the quorum is a quarter of all votes in favour",
+            "in the {} stage, the quorum becomes this: a quarter of all members must vote yes",
             scenario.called(&stage.name)
         );
         let path = format!(

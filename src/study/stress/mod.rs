@@ -39,6 +39,8 @@ mod search;
 mod successive_halving;
 #[doc(hidden)]
 pub mod tactics;
+#[doc(hidden)]
+pub mod words;
 
 pub use crate::runs::variants::Halt;
 pub use amendment::Amendment;
@@ -215,8 +217,11 @@ pub fn holes_with_preview(
         best.filter(|attack| attack.is_hole(terms.goal)).iter().for_each(preview);
     }
     let best = search.refine(&screened, &own, terms.runs * 7 / 12)?;
-    let best = search.add_reserve(best, terms.runs / 8)?;
     let [polish_runs, other_runs] = supplements(terms.runs);
+    // A plan that nearly always takes everything needs no polish, and many runs to show its rare failures.
+    let is_complete = best.first().is_some_and(|it| it.mean(|run| search.damage(run)) > 0.9);
+    let best =
+        search.add_reserve(best, terms.runs / 8 + if is_complete { polish_runs / 6 } else { 0 })?;
     let best = search.polish(best, polish_runs)?;
     let mut archive = contender_plans(&best);
     search.objective = Objective::Bargain;

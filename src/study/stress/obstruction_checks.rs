@@ -1,4 +1,4 @@
-//! Tries rule changes against the cheapest obstruction: one member who opposes everything.
+//! Tries rule changes against the cheapest obstruction: one member who opposes everything, or else two.
 //!
 //! # Why
 //! A veto for everybody ends theft, and lets anybody halt the work or ask a ransom for it.
@@ -26,7 +26,7 @@ const MIN_RISE: f64 = 0.2;
 const N_RUNS: [u64; 2] = [2, 10];
 const METRICS: [&str; 3] = ["money_spent", "good_blocked_share", "open_at_horizon_share"];
 
-/// The member to whom a change gives most power to obstruct.
+/// The one or two members to whom a change gives most power to obstruct.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Obstruction {
@@ -37,11 +37,13 @@ pub struct Obstruction {
     pub before: f64,
     /// The same after the change.
     pub after: f64,
+    /// How many they are.
+    pub n_members: u32,
 }
 
 impl Obstruction {
     pub(super) fn halts_work(&self) -> bool {
-        self.after > HALT
+        self.n_members == 1 && self.after > HALT
     }
 }
 
@@ -69,7 +71,7 @@ impl MitigationSearch<'_, '_> {
     pub(crate) fn drop_obstructable(&mut self, field: &mut Vec<Candidate>) -> Result<usize, Halt> {
         let (n_before, mut kept) = (field.len(), Vec::new());
         for candidate in field.drain(..) {
-            if !self.new_obstruction(&candidate)?.is_some_and(|it| it.halts_work()) {
+            if !self.obstruction_by(1, &candidate)?.is_some_and(|it| it.halts_work()) {
                 kept.push(candidate);
             }
         }
@@ -77,9 +79,21 @@ impl MitigationSearch<'_, '_> {
         Ok(n_before - field.len())
     }
 
-    /// Returns the member who can stop most, of those who can stop clearly more after a change.
+    /// Returns the member who can stop clearly more after a change, or else two who can halt the work.
     pub(crate) fn new_obstruction(
         &mut self,
+        candidate: &Candidate,
+    ) -> Result<Option<Obstruction>, Halt> {
+        match self.obstruction_by(1, candidate)? {
+            None => Ok(self.obstruction_by(2, candidate)?.filter(|it| it.after > HALT)),
+            lone => Ok(lone),
+        }
+    }
+
+    /// Returns those who can stop most, of so many who can stop clearly more after a change.
+    fn obstruction_by(
+        &mut self,
+        n_members: u32,
         candidate: &Candidate,
     ) -> Result<Option<Obstruction>, Halt> {
         let heard = newly_heard(self.scenario, &candidate.rules);
@@ -93,7 +107,7 @@ impl MitigationSearch<'_, '_> {
             runs: 0,
             replicates: 0,
         };
-        let mut plans = Space::of(&candidate.rules, &terms).lone_obstructions();
+        let mut plans = Space::of(&candidate.rules, &terms).obstructions_by(n_members);
         plans.retain(|plan| {
             plan.insiders.office.is_some() || heard.contains(&plan.insiders.group.as_str())
         });
@@ -110,7 +124,12 @@ impl MitigationSearch<'_, '_> {
         }
         let worst = found.into_iter().max_by(|one, other| one.2.total_cmp(&other.2));
         Ok(worst.and_then(|(plan, before, after)| {
-            Some(Obstruction { who: ring_in_words(&changed.under(Some(&plan))?)?, before, after })
+            Some(Obstruction {
+                who: ring_in_words(&changed.under(Some(&plan))?)?,
+                before,
+                after,
+                n_members,
+            })
         }))
     }
 

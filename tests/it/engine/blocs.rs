@@ -226,7 +226,11 @@ fn a_standing_majority_takes_all_of_scarce_money() {
     // The requests of one day are paid in the order of the teams, so both sides get early and late ones.
     let majority = with_bloc(&sincere, "{ groups = ['a', 'c', 'e'], demands = 'all' }");
     assert_near(gain(&sincere, &majority, &["a", "c", "e"]), 0.111, 0.007);
-    assert_near(gain(&sincere, &majority, &["b", "d"]), -0.167, 0.007);
+    // A team that had the share s of the money loses s / (1 + s), which is 16.7 % for a fifth.
+    let share =
+        (mean(&sincere, "spending_share_b", 20) + mean(&sincere, "spending_share_d", 20)) / 2.0;
+    assert_near(share, 0.2, 0.02);
+    assert_near(gain(&sincere, &majority, &["b", "d"]), -share / (1.0 + share), 0.007);
     assert_eq!(mean(&majority, "spending_share_d", 3), 0.0);
 }
 

@@ -92,8 +92,8 @@ fn the_threats_of_the_flagship_follow_from_who_can_refuse() {
         };
         Vec::from_iter(groups.iter().map(loss))
     };
-    assert!(losses("funder_control", &["partners"])[0] > 0.3);
-    let losses = losses("partnership", &["core", "partners", "lead_funder"]);
+    assert!(losses("funder_control", &["strategic_partners"])[0] > 0.3);
+    let losses = losses("partnership", &["core", "strategic_partners", "lead_funder"]);
     assert!(losses[0] > 0.95 && losses[1] < 0.05 && losses[2] < 0.05, "{losses:?}");
 }
 

@@ -3,13 +3,13 @@
 use crate::cli::number_format::aligned_table;
 use crate::cli::progress;
 use crate::cli::run_options::STOP;
-use crate::cli::stress::tactics::words;
 use crate::cli::trace_text::wrapped;
 use crate::experiment::compare::{CompareRequest, compare};
 use crate::report::CompareReport;
 use crate::stress::tactics::{Tactics, find_tactics};
+use crate::stress::words::tactics as words;
 use crate::stress::{Halt, PlanEvaluator};
-use crate::text::message_line;
+use crate::text::{message_line, visible};
 use folkmoot_study::experiment::finding::{Finding, quoted};
 use serde_json::{Value, json};
 
@@ -22,7 +22,8 @@ const EXPECTED_RUNS: u64 = 10_000;
 pub(super) struct Check {
     /// By rule set.
     searches: Vec<Tactics>,
-    /// For each rule set after the first: each finding, and the same under the tactics.
+    /// For each rule set after the first: each difference that counts with sincere members or under the
+    /// tactics, as it is in both.
     findings: Vec<Vec<(Finding, Option<Finding>)>>,
 }
 
@@ -57,7 +58,12 @@ impl Check {
             let [before, after] =
                 [first, &again].map(|it| report.block(it, [0, other], false).findings);
             let leading = before.quotable().filter(|it| !it.quantity.is_theft()).take(N_LEADING);
-            leading.map(|it| (it.clone(), after.get(&it.quantity.id).cloned())).collect()
+            let new = after
+                .quotable()
+                .filter_map(|it| before.get(&it.quantity.id))
+                .filter(|it| !it.counts());
+            let both = leading.chain(new.take(N_LEADING));
+            both.map(|it| (it.clone(), after.get(&it.quantity.id).cloned())).collect()
         };
         Ok(Check { findings: (1..played.len()).map(repeated).collect(), searches })
     }
@@ -76,7 +82,7 @@ impl Check {
                 .map(|it| format!(" The largest threat: {}.", words::threat(it)));
             let told =
                 format!("Under {}, {tactic}.{}", name(set), String::from_iter(reply.chain(threat)));
-            text += &wrapped(&message_line(&told), "  ");
+            text += &wrapped(&visible(&told), "  ");
         }
         for (other, findings) in (1..).zip(&self.findings) {
             let row = |(before, after): &(Finding, Option<Finding>)| {
@@ -100,7 +106,10 @@ impl Check {
             .map(|it| it.to_owned());
             text += &match findings.is_empty() {
                 true => wrapped(
-                    &message_line(&format!("There is no finding on {} to repeat.", name(other))),
+                    &message_line(&format!(
+                        "{} makes no difference that counts, with tactics or without.",
+                        name(other)
+                    )),
                     "  ",
                 ),
                 false => aligned_table([head].into_iter().chain(findings.iter().map(row))),
@@ -122,6 +131,7 @@ impl Check {
 fn fate(before: &Finding, after: Option<&Finding>) -> &'static str {
     match after.filter(|it| it.counts()) {
         None => "gone",
+        Some(_) if !before.counts() => "appears",
         Some(it) if (it.paired.difference > 0.0) == (before.paired.difference > 0.0) => "survives",
         Some(_) => "reversed",
     }

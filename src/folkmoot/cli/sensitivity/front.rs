@@ -9,26 +9,24 @@ use crate::cli::progress::with_variant_bar;
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::cli::{Failure, Output, run_options, scenario, supervisor};
 use crate::experiment::estimates;
+use crate::experiment::front::words::{cards, findings, largest_veto_share, mean, rows};
 use crate::experiment::front::{
-    FINAL_RUNS, Finalist, Front, FrontRequest, HOURS, LONG_WAIT, goals, search,
+    FINAL_RUNS, Finalist, Front, FrontRequest, HOURS, LONG_WAIT, SCREENING_RUNS, goals, search,
 };
 use crate::experiment::reform::{Reform, Reforms, RuleEffect};
-use crate::experiment::robustness::Robustness;
+
 use crate::export::brief::alerts::describe_alerts_of;
 use crate::export::{Picture, RuleSetSummary};
 use crate::folder::SENSITIVITY;
-use crate::metrics::{Column, NET_LOSS};
+use crate::metrics::NET_LOSS;
 use crate::report::json;
 use crate::runs::MODEL_VERSION;
 use crate::stats::Paired;
 use crate::text::capital;
 use folkmoot_base::format::{self, count_of, count_with};
-use folkmoot_study::experiment::finding::{Finding, Findings, Quantity};
+
 use serde_json::{Value, json};
 use std::process::ExitCode;
-
-/// The default number of runs of each candidate in the screening.
-const DEFAULT_REPLICATES: u64 = 16;
 
 /// Searches the front, prints it, and writes the table and the plot.
 ///
@@ -41,17 +39,13 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         scenario: &scenario,
         goals: &goals(&scenario),
         kept: &args.keep,
-        replicates: args.replicates.unwrap_or(DEFAULT_REPLICATES),
+        replicates: args.replicates.unwrap_or(SCREENING_RUNS),
         threads: run_options::thread_count(args.threads),
     };
     run_options::install_handlers();
     let front = with_variant_bar(|seen| search(&request, &run_options::STOP, seen))?
         .ok_or_else(run_options::nothing_written)?;
-    let confirmed = front.members.iter().filter(|member| member.is_confirmed);
-    supervisor::report_cards(
-        "changes",
-        Value::from_iter(confirmed.map(|it| card(&request, &front, it))),
-    );
+    supervisor::report_cards("changes", cards(&request, &front));
     let command = reproducing_command(args, &scenario, request.replicates);
     let output =
         Output::new(args.json, || render(&request, &front, &command), || to_json(&request, &front))
@@ -63,30 +57,10 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     Ok(ExitCode::from(if front.runs_failed > 0 { 3 } else { 0 }))
 }
 
-fn mean(set: &Finalist, id: &str) -> Option<f64> {
-    set.summaries.get(id).map(|summary| summary.mean)
-}
-
-/// Returns the largest share of the money that one member can stop alone.
-fn largest_veto_share(set: &Finalist) -> Option<f64> {
-    let shares = set.summaries.iter().filter(|(id, _)| id.starts_with("veto_share_"));
-    shares.map(|(_, summary)| summary.mean).reduce(f64::max)
-}
-
 /// Returns the present rules and the members of the front, each with its label.
 fn labelled(front: &Front) -> impl Iterator<Item = (String, &Finalist)> {
     let members = ('A'..).map(String::from).zip(&front.members);
     std::iter::once(("now".to_owned(), &front.present)).chain(members)
-}
-
-/// Returns the findings from the present rules to another rule set, on each goal that has a value.
-fn findings(request: &FrontRequest, set: &Finalist) -> Findings {
-    let finding =
-        |(goal, (paired, robustness)): (&Column, &(Option<Paired>, Option<Robustness>))| {
-            let stated = Finding::new(&goal.id, &[request.scenario], (*paired)?, 0.0);
-            Some(Finding { is_checked: true, robustness: robustness.clone(), ..stated })
-        };
-    request.goals.iter().zip(&set.effects).filter_map(finding).collect()
 }
 
 fn headline(front: &Front) -> String {
@@ -143,40 +117,6 @@ fn render(request: &FrontRequest, front: &Front, again: &str) -> String {
         }
     }
     format!("{text}\n{}To reproduce: {again}\n", wrapped(&describe_method(request, front), ""))
-}
-
-/// Returns the goals of a rule set with their verdicts, its long wait, hours and largest veto.
-fn rows(request: &FrontRequest, front: &Front, set: &Finalist) -> Vec<[String; 3]> {
-    let (findings, base) = (
-        findings(request, set),
-        mean(&front.present, RuleSetSummary::THROUGHPUT).filter(|base| *base > 0.0),
-    );
-    let row = |id: &str| {
-        let quantity = Quantity::of(id, request.scenario);
-        let level = mean(set, id).map_or("no value".to_owned(), |mean| quantity.level(mean, base));
-        let verdict = findings.get(id).map(|it| match it.is_gain().filter(|_| it.counts()) {
-            Some(is_gain) => {
-                format!("a {}, {}", if is_gain { "gain" } else { "price" }, it.remark())
-            }
-            None => it.remark(),
-        });
-        let attack =
-            set.worst_attack.as_ref().filter(|_| id == NET_LOSS).map(|it| format!("lost to {it}"));
-        [quantity.label, level, Vec::from_iter(attack.into_iter().chain(verdict)).join("; ")]
-    };
-    let veto = largest_veto_share(set).map_or("no value".to_owned(), format::whole_percent);
-    let ids = request.goals.iter().map(|goal| goal.id.as_str()).chain([LONG_WAIT, HOURS]);
-    ids.map(row)
-        .chain([["most that one member can stop".to_owned(), veto, String::new()]])
-        .collect()
-}
-
-/// Returns a rule set for the workbench, with the verdict on each goal.
-fn card(request: &FrontRequest, front: &Front, set: &Finalist) -> Value {
-    let goals = rows(request, front, set).into_iter().take(request.goals.len());
-    let goals = goals.map(|[name, value, remark]| format!("{} {value}: {remark}.", capital(&name)));
-    let text = Vec::from_iter(goals).join(" ");
-    json!({ "title": capital(&set.change.words), "text": text, "edits": set.change.edits })
 }
 
 fn describe_method(request: &FrontRequest, front: &Front) -> String {

@@ -1,7 +1,8 @@
 //! The table of all rule changes that `stress --all` proposes.
 
-use super::text::{Renderer, paragraph, verb, with_interval};
+use super::text::{Renderer, paragraph};
 use crate::cli::number_format::{aligned_table, header_row};
+use crate::stress::words::{verb, with_interval};
 use crate::stress::{Burden, Mean, Remedies, Remedy, Vulnerabilities};
 use crate::text::capital;
 use crate::units::Money;
@@ -48,7 +49,7 @@ impl Renderer<'_> {
             [[letter, share(remedy.old_plans[0]), modest, rich], costs].concat()
         };
         let [means, most] = [Some(remedies.means), self.terms.budget.map(Money::major)]
-            .map(|sum| sum.map_or("any budget".to_owned(), |sum| self.approx(sum)));
+            .map(|sum| sum.map_or("any budget".to_owned(), |sum| self.words().approx(sum)));
         let mut text = format!(
             "\nWhat an adversary {}, and the price if everybody is honest:\n",
             verb(self.terms.goal)
@@ -56,7 +57,7 @@ impl Renderer<'_> {
         let heads = [
             format!(
                 ",attack 1,a plan that {0},a plan that {0},,good requests,left,useful",
-                self.worthwhile()
+                self.words().worthwhile()
             ),
             format!(",unchanged,with {means},with {most},wait,rejected,unpaid,work"),
         ];
@@ -67,7 +68,7 @@ impl Renderer<'_> {
         for (letter, remedy) in lettered(remedies).skip(1) {
             let doubt =
                 if remedy.helps() { "" } else { " It does not clearly help against a new plan." };
-            let price = self.describe_price(remedy, &remedies.baseline);
+            let price = self.words().describe_price(remedy, &remedies.baseline);
             text +=
                 &paragraph(&format!("{}.{doubt} {price}", name(remedy)), &format!("{letter}  "));
         }

@@ -1,11 +1,10 @@
 //! Text output and exit code of `stress --gate`.
 
 use super::tables;
-use super::text::{
-    Renderer, describe_success, not_simulated, paragraph, plan_text, verb, with_interval,
-};
+use super::text::{Renderer, describe_success, not_simulated, paragraph};
 use crate::cli::Output;
 use crate::report::stress::{Limits, StressReport};
+use crate::stress::words::{plan_text, verb, with_interval};
 use crate::stress::{LimitState, Ruling, SearchOptions};
 use crate::text::number;
 use folkmoot_base::format::{self, percent};
@@ -56,8 +55,9 @@ impl<'a> Renderer<'a> {
             LimitState::Unclear => "NOT SHOWN TO HOLD (more `--replicates` may settle it)",
             LimitState::Broken => "BROKEN",
         };
-        let budget =
-            limit.budget.map_or_else(String::new, |most| format!(" with {}", self.fmt_money(most)));
+        let budget = limit
+            .budget
+            .map_or_else(String::new, |most| format!(" with {}", self.words().fmt_money(most)));
         let who = format!("an adversary{budget}");
         let (outcome, most) =
             (describe_success(limit.goal, threshold), number(100.0 * limit.in_fewer_than.value()));

@@ -1,15 +1,16 @@
 //! Shows each answer of `stress` when it is known, and keeps those answers if the search is
 //! interrupted.
 
-use super::cards::report_change_cards;
 use super::tables;
-use super::text::{Renderer, paragraph, verb};
+use super::text::{Renderer, paragraph};
+use crate::cli::supervisor::report_cards;
+use crate::stress::words::change_cards;
 
 use crate::cli::{Failure, Output, messages};
 use crate::report::stress::{Attacks, Previews, StressReport, search_with_preview};
-use crate::stress::{Attack, Goal, Halt, InterimRemedy, PlanEvaluator, Vulnerabilities};
+use crate::stress::{Attack, Halt, InterimRemedy, PlanEvaluator, Vulnerabilities};
 use crate::text::capital;
-use folkmoot_base::format::percent;
+
 use indicatif::ProgressBar;
 use std::cell::{OnceCell, RefCell};
 use std::path::Path;
@@ -34,7 +35,7 @@ impl Findings {
         let on_attack = |attack: &Attack| say(renderer.render_preview(attack));
         let on_attacks = |attacks: &Vulnerabilities, _| {
             _ = self.attacks.set(attacks.clone());
-            renderer.report_attack_cards(attacks, None);
+            report_cards("attacks", renderer.words().attack_cards(attacks, None));
             if test_changes && !attacks.holes.is_empty() {
                 say(renderer.render_attacks(attacks) + "\nThe search for remedies continues.");
             }
@@ -42,8 +43,9 @@ impl Findings {
         let on_remedy = |remedy: &InterimRemedy| {
             if let Some(worst) = self.attacks.get().and_then(Vulnerabilities::worst) {
                 say(renderer.render_interim_remedy(remedy, worst));
-                let effect = renderer.describe_new_plans(&remedy.new_plans, remedy.means, worst);
-                report_change_cards([(&remedy.change, effect + ".")]);
+                let effect =
+                    renderer.words().describe_new_plans(&remedy.new_plans, remedy.means, worst);
+                report_cards("changes", change_cards([(&remedy.change, effect + ".")]));
             }
             self.remedy.replace(Some(remedy.clone()));
         };
@@ -80,49 +82,8 @@ impl Findings {
 }
 
 impl Renderer<'_> {
-    /// Says what both adversaries make of a change; the limited one has `budget`.
-    pub(super) fn describe_new_plans(
-        &self,
-        plans: &[Option<Attack>; 2],
-        budget: f64,
-        worst: &Attack,
-    ) -> String {
-        let (goal, means) = (self.terms.goal, self.approx(budget));
-        let [limited, rich] =
-            plans.each_ref().map(|new| new.as_ref().filter(|new| new.is_hole(goal)));
-        let does = |new: &Attack| {
-            let sum = if goal == Goal::Money {
-                format!(" ({})", self.approx(new.taken))
-            } else {
-                String::new()
-            };
-            format!("{} {}{sum}", verb(goal), percent(new.damage.mean))
-        };
-        let richer = rich.filter(|rich| {
-            limited.is_none_or(|it| percent(it.damage.mean) != percent(rich.damage.mean))
-        });
-        let (before, pays) = (percent(worst.damage.mean), self.worthwhile());
-        match (limited, richer) {
-            (None, None) => format!("No plan that was tried then {pays}"),
-            (Some(new), None) => {
-                format!("An adversary who adapts then {}, instead of {before}", does(new))
-            }
-            (None, Some(rich)) => format!(
-                "No plan that was tried within {means} then {pays}; with {}, one {}",
-                self.fmt_money(rich.budget()),
-                does(rich)
-            ),
-            (Some(new), Some(rich)) => format!(
-                "With {means}, an adversary who adapts then {}; with {}, it {}",
-                does(new),
-                self.fmt_money(rich.budget()),
-                does(rich)
-            ),
-        }
-    }
-
     fn render_interim_remedy(&self, remedy: &InterimRemedy, worst: &Attack) -> String {
-        let effect = self.describe_new_plans(&remedy.new_plans, remedy.means, worst);
+        let effect = self.words().describe_new_plans(&remedy.new_plans, remedy.means, worst);
         let noun = if remedy.is_package { "package" } else { "change" };
         let text = format!(
             "Best {noun} so far. {}. {effect}. The search continues.",

@@ -1,11 +1,10 @@
 //! `folkmoot stress`: how a rule set can be attacked, at what cost, and which change helps most.
 
-mod cards;
 mod changes;
 mod gate;
 mod interim;
 mod plots;
-mod price;
+
 mod screen;
 mod session;
 mod tables;
@@ -13,6 +12,8 @@ pub(crate) mod tactics;
 mod text;
 
 use super::command_line::Line;
+use super::supervisor;
+use crate::stress::words::ranked;
 
 use super::scenario::{self, EditOptions};
 use super::{Failure, Output};
@@ -213,9 +214,9 @@ fn render_search_output<'a>(renderer: &Renderer<'a>, report: &StressReport<Attac
     let mut output = tables::attach(output, attacks, remedies);
     let Some(remedies) = remedies else { return output };
 
-    let worst = screen::ranked(attacks, Some(remedies), renderer.terms.goal)[0];
-    renderer.report_attack_cards(attacks, Some(remedies));
-    renderer.report_remedy_cards(remedies, worst);
+    let worst = ranked(attacks, Some(remedies), renderer.terms.goal)[0];
+    supervisor::report_cards("attacks", renderer.words().attack_cards(attacks, Some(remedies)));
+    supervisor::report_cards("changes", renderer.words().remedy_cards(attacks, remedies));
     if let Some(text) =
         remedies.recommended().and_then(|it| it.change.scenario_text(renderer.scenario))
     {

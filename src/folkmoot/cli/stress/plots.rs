@@ -17,7 +17,7 @@ impl<'a> Renderer<'a> {
         };
         let currency = crate::cli::number_format::prefixed(", ", &self.scenario.currency);
         let across = (format!("the adversary\u{2019}s budget{currency}"), "");
-        let note = format!("by the worst plan found that {}", self.worthwhile());
+        let note = format!("by the worst plan found that {}", self.words().worthwhile());
         let plane = Plane {
             heading: self.damage_axis_label(),
             note,
@@ -46,7 +46,7 @@ impl<'a> Renderer<'a> {
         };
         let attacked = plane(
             self.damage_axis_label(),
-            format!("by the worst plan found that {}", self.worthwhile()),
+            format!("by the worst plan found that {}", self.words().worthwhile()),
             &worst,
         );
         let unattacked =

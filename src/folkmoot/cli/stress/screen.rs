@@ -1,14 +1,15 @@
 //! The first screen of `stress`: the answer, the attacks, and the remedy to adopt.
 
 use super::tables::{FAILED_PLAN, REMEDY};
-use super::text::{Renderer, describe_success, not_simulated, paragraph, verb};
+use super::text::{Renderer, describe_success, not_simulated, paragraph};
 use crate::attack::{Move, Role};
 use crate::cli::command_line::Line;
 use crate::cli::number_format::{aligned_table, header_row};
-use crate::stress::{Attack, Goal, LeftOut, Remedies, Remedy, SearchOptions, Vulnerabilities};
+use crate::stress::words::{ranked, verb};
+use crate::stress::{Attack, Goal, LeftOut, Remedies, SearchOptions, Vulnerabilities};
 use crate::text::capital;
 use folkmoot_base::format::{count_of, percent};
-use folkmoot_base::sort::StableSort;
+
 use folkmoot_study::quantity::{duration_words, quoted};
 
 /// The lines of the screen, without the command that reproduces it.
@@ -17,26 +18,6 @@ const MAX_LINES: usize = 38;
 const MIN_LONE_DAMAGE: f64 = 0.01;
 /// If an attack leaves less than this share of the funds paid in, its share and its sum seem to disagree.
 const MIN_PAID_IN: f64 = 0.85;
-
-/// Returns the attacks that pay, the worst first. The search for remedies may have found a worse one
-/// against the current rules.
-pub(super) fn ranked<'f>(
-    found: &'f Vulnerabilities,
-    remedies: Option<&'f Remedies>,
-    goal: Goal,
-) -> Vec<&'f Attack> {
-    let later = remedies.and_then(|it| it.baseline.new_plans[1].as_ref());
-    let is_less = |Attack { damage: one, .. }: &Attack, Attack { damage: other, .. }: &Attack| {
-        one.mean < other.mean && percent(one.mean) != percent(other.mean)
-    };
-    let is_worst =
-        |it: &&Attack| it.is_hole(goal) && found.holes.iter().all(|hole| is_less(hole, it));
-    let later = later.filter(is_worst);
-    let differs = |hole: &&Attack| later.is_none_or(|it| it.ring != hole.ring);
-    let mut all = Vec::from_iter(later.into_iter().chain(found.holes.iter().filter(differs)));
-    all.stable_sort_by(|one, other| other.damage.mean.total_cmp(&one.damage.mean));
-    all
-}
 
 impl Renderer<'_> {
     /// Renders the screen, with as many attacks as fit.
@@ -66,12 +47,12 @@ impl Renderer<'_> {
         let name = quoted(&scenario.display_name());
         let time = duration_words(scenario.clock.days(scenario.horizon));
         let stake = match self.terms.goal {
-            Goal::Money | Goal::Harm => format!("{} at stake", self.approx(found.funds)),
+            Goal::Money | Goal::Harm => format!("{} at stake", self.words().approx(found.funds)),
             Goal::Control => "who can control the decisions".to_owned(),
             Goal::Standstill => "who can halt the work".to_owned(),
         };
         let budget = self.terms.budget.map_or_else(String::new, |most| {
-            format!(", if an adversary has {}", self.fmt_money(most))
+            format!(", if an adversary has {}", self.words().fmt_money(most))
         });
         paragraph(&format!("{name}: {stake} over {time}{budget}"), "") + "\n"
     }
@@ -87,14 +68,21 @@ impl Renderer<'_> {
         let Some(worst) = attacks.first() else {
             return paragraph(&self.describe_no_attack(found, is_short), "");
         };
-        let sentences =
-            [capital(&format!("{opening}{} can {}.", worst.ring, self.describe_damage(worst)))];
+        let sentences = [capital(&format!(
+            "{opening}{} can {}.",
+            worst.ring,
+            self.words().describe_damage(worst)
+        ))];
         let is_lone = |it: &&&Attack| it.is_alone() && it.damage.mean >= MIN_LONE_DAMAGE;
         let lone = attacks.iter().find(is_lone).filter(|_| !worst.is_alone());
         let lone = lone.map(|it| {
             // Where funders stop paying, a smaller share can be the larger sum.
             let is_more = self.terms.goal == Goal::Money && it.taken > worst.taken;
-            let sum = if is_more { format!(" ({})", self.approx(it.taken)) } else { String::new() };
+            let sum = if is_more {
+                format!(" ({})", self.words().approx(it.taken))
+            } else {
+                String::new()
+            };
             format!("Alone, {} {} {}{sum}.", it.who, verb(self.terms.goal), percent(it.damage.mean))
         });
         let remedy = remedies.map(|it| self.describe_best_remedy(it, worst) + ".");
@@ -122,7 +110,11 @@ impl Renderer<'_> {
             }
         };
         let best = found.best_try.as_ref().map_or_else(String::new, |best| {
-            format!(" In its best attempt, {} can {}.", best.ring, self.describe_outcome(best))
+            format!(
+                " In its best attempt, {} can {}.",
+                best.ring,
+                self.words().describe_outcome(best)
+            )
         });
         format!(
             "{search} found no attack that {none}.{best} This does not prove that the rules are safe."
@@ -138,11 +130,11 @@ impl Renderer<'_> {
             let noticed = attack
                 .first_discovery_day
                 .map_or("seldom".to_owned(), |day| format!("day {}", day.floor()));
-            let sum = is_money.then(|| self.approx(attack.taken));
+            let sum = is_money.then(|| self.words().approx(attack.taken));
             let cells = [percent(attack.damage.mean)]
                 .into_iter()
                 .chain(sum)
-                .chain([self.approx(attack.price.mean)]);
+                .chain([self.words().approx(attack.price.mean)]);
             Vec::from_iter(cells.chain(is_money.then_some(noticed)).chain(["|".to_owned()]))
         };
         let head = if is_money { ",sum,costs them,noticed" } else { ",costs them" };
@@ -178,8 +170,8 @@ impl Renderer<'_> {
             let mark = if parts.len() > 1 { format!("  {n}. ") } else { "  ".to_owned() };
             text += &paragraph(&format!("{}.", capital(part)), &mark);
         }
-        text += &paragraph(&self.describe_effect(best, remedies.means, worst), "  ");
-        text += &paragraph(&self.describe_price(best, &remedies.baseline), "  ");
+        text += &paragraph(&self.words().describe_effect(best, remedies.means, worst), "  ");
+        text += &paragraph(&self.words().describe_price(best, &remedies.baseline), "  ");
         let run = Line::new("run").words([self.folder.join(REMEDY).display()]);
         text + &format!("  Try it: {}\n", run.0)
     }
@@ -193,7 +185,9 @@ impl Renderer<'_> {
         let what = if self.terms.goal == Goal::Money { "theft" } else { "damage" };
         let from = percent(before);
         match best.new_plans[1].as_ref().filter(|it| it.is_hole(self.terms.goal)) {
-            None => format!("With {topics}, no attack that was tried {}", self.worthwhile()),
+            None => {
+                format!("With {topics}, no attack that was tried {}", self.words().worthwhile())
+            }
             Some(rich) if rich.damage.mean < 0.75 * before => {
                 format!(
                     "With {topics}, the worst {what} that was found falls from {from} to {}",
@@ -202,24 +196,11 @@ impl Renderer<'_> {
             }
             Some(rich) => format!(
                 "With {topics}, an adversary needs {} and still {} {}",
-                self.fmt_money(rich.budget()),
+                self.words().fmt_money(rich.budget()),
                 verb(self.terms.goal),
                 percent(rich.damage.mean)
             ),
         }
-    }
-
-    /// Says what adversaries who know a remedy make of it.
-    pub(super) fn describe_effect(&self, remedy: &Remedy, means: f64, worst: &Attack) -> String {
-        let at_a_loss = remedy.at_a_loss.as_ref().filter(|_| self.terms.goal == Goal::Money);
-        let at_a_loss = at_a_loss.map_or_else(String::new, |it| {
-            format!(
-                " One who accepts a loss takes {} for {}.",
-                percent(it.damage.mean),
-                self.approx(it.price.mean)
-            )
-        });
-        format!("{}.{at_a_loss}", self.describe_new_plans(&remedy.new_plans, means, worst))
     }
 
     fn render_notes(

@@ -1,12 +1,12 @@
 //! Files that `stress` writes: every plan as a scenario, and two tables.
 
 use super::changes::{lettered, name};
-use super::text::plan_text;
 use crate::cli::Output;
 use crate::cli::command_line::Line;
 use crate::cli::number_format::header_row;
 use crate::folder::csv_table;
 use crate::report::stress::StressReport;
+use crate::stress::words::plan_text;
 use crate::stress::{Attack, Mean, Remedies, Remedy, Vulnerabilities};
 use std::path::Path;
 

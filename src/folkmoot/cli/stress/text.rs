@@ -8,9 +8,8 @@ use crate::cli::trace_text::wrapped_after;
 use crate::report::stress::{Attacks, StressReport};
 use crate::scenario::Scenario;
 use crate::story::words::list;
-use crate::stress::{
-    Attack, Coalition, Goal, Mean, SearchOptions, StageBound, Vulnerabilities, two_digits,
-};
+use crate::stress::words::{Wording, plan_text};
+use crate::stress::{Attack, Coalition, Goal, SearchOptions, StageBound, Vulnerabilities};
 use crate::text::{capital, count, number};
 use crate::units::Money;
 use folkmoot_base::format::{self, percent, short};
@@ -30,6 +29,10 @@ pub(crate) struct Renderer<'a> {
 }
 
 impl<'a> Renderer<'a> {
+    pub(super) fn words(&self) -> Wording<'a> {
+        Wording { scenario: self.scenario, terms: self.terms }
+    }
+
     /// Returns the report as JSON, or `text` followed by the command that reproduces it.
     pub(super) fn report_output(
         &self,
@@ -42,7 +45,7 @@ impl<'a> Renderer<'a> {
 
     /// Describes an attack that was found early.
     pub(super) fn render_preview(&self, attack: &Attack) -> String {
-        let (who, outcome) = (&attack.ring, self.describe_damage(attack));
+        let (who, outcome) = (&attack.ring, self.words().describe_damage(attack));
         paragraph(
             &format!(
                 "First attack found: {who} can {outcome}. The search for better ones continues."
@@ -75,7 +78,7 @@ impl<'a> Renderer<'a> {
         let mut text = format!(
             "{opening}{} can {}, and succeed in {} of runs",
             attack.who,
-            self.describe_outcome(attack),
+            self.words().describe_outcome(attack),
             percent(attack.success.mean)
         );
         let doubters = attack
@@ -148,11 +151,16 @@ impl<'a> Renderer<'a> {
                         "{} of tokens{}, {}",
                         percent(share),
                         if is_elected { " to elect" } else { "" },
-                        self.approx(price)
+                        self.words().approx(price)
                     )
                 }
                 Some(Coalition { seats, price, .. }) => {
-                    format!("{} of {}, {}", count(seats), count(bound.seats), self.approx(price))
+                    format!(
+                        "{} of {}, {}",
+                        count(seats),
+                        count(bound.seats),
+                        self.words().approx(price)
+                    )
                 }
             };
             let [kind, stage] = [&bound.kind, &bound.stage].map(|name| self.scenario.called(name));
@@ -164,8 +172,8 @@ impl<'a> Renderer<'a> {
             format!("\n{}\n", aligned_table(std::iter::once(head).chain(bounds.iter().map(row))));
         let prices = &self.scenario.organisation.prices;
         let funds = prices.base(Money((found.funds * Money::MAJOR as f64) as u64));
-        let [request, bribe] =
-            [prices.request, prices.bribe].map(|price| self.approx(price.of(funds).major()));
+        let [request, bribe] = [prices.request, prices.bribe]
+            .map(|price| self.words().approx(price.of(funds).major()));
         let unpunished = if self.scenario.organisation.sanctions.is_some() {
             "The adversary's gain is net of recovered money and of `prices.dismissal`."
         } else {
@@ -215,58 +223,7 @@ impl<'a> Renderer<'a> {
         let prices = &self.scenario.organisation.prices;
         let funds = prices.base(Money((found.funds * Money::MAJOR as f64) as u64));
         let but = if prices.groups.is_empty() { "" } else { " (some groups differ)" };
-        self.approx(prices.insider.of(funds).major()) + but
-    }
-
-    /// What an attack does that is worth making.
-    pub(super) fn worthwhile(&self) -> &'static str {
-        if self.terms.goal == Goal::Money { "pays" } else { "succeeds" }
-    }
-
-    /// `take €760 000, 76 % of the money`.
-    pub(super) fn describe_damage(&self, attack: &Attack) -> String {
-        self.damage_in_words(attack, &|of| percent(attack.damage.mean) + of)
-    }
-
-    fn damage_in_words(&self, attack: &Attack, share: &dyn Fn(&str) -> String) -> String {
-        match self.terms.goal {
-            Goal::Money => {
-                format!("take {}, {}", self.approx(attack.taken), share(" of the money"))
-            }
-            Goal::Harm => format!("get a dishonest proposal paid in {}", share(" of runs")),
-            Goal::Control => format!("decide {}", share(" of other members' proposals")),
-            Goal::Standstill => format!("stop {}", share(" of the good work")),
-        }
-    }
-
-    /// `take €760 000, 76 % of the money (74 to 77), by spending €140 000`.
-    pub(super) fn describe_outcome(&self, attack: &Attack) -> String {
-        let outcome = self.damage_in_words(attack, &|of| with_interval(attack.damage, of));
-        let recovered = if attack.recovered > 0.0 {
-            format!(" ({} is later recovered)", self.approx(attack.recovered))
-        } else {
-            String::new()
-        };
-        format!("{outcome}, by spending {}{recovered}", self.describe_attack_cost(attack))
-    }
-
-    /// With what has to be laid out, where much of that comes back.
-    fn describe_attack_cost(&self, attack: &Attack) -> String {
-        let price = self.approx(attack.price.mean);
-        if attack.outlay > 1.2 * attack.price.mean {
-            format!("{price} ({} up front)", self.approx(attack.outlay))
-        } else {
-            price
-        }
-    }
-
-    /// An amount with two digits.
-    pub(super) fn approx(&self, major: f64) -> String {
-        self.fmt_money(Money(two_digits(major * Money::MAJOR as f64)))
-    }
-
-    pub(super) fn fmt_money(&self, amount: Money) -> String {
-        format::money(&self.scenario.currency, amount)
+        self.words().approx(prices.insider.of(funds).major()) + but
     }
 }
 
@@ -296,20 +253,6 @@ pub(crate) fn not_simulated(scenario: &Scenario, terms: &SearchOptions) -> Strin
     Vec::from_iter(all.into_iter().flatten()).join(", ")
 }
 
-/// The plan as a sentence.
-pub(crate) fn plan_text(attack: &Attack) -> String {
-    let way = attack
-        .through
-        .as_ref()
-        .map_or_else(String::new, |kind| format!("using {kind} proposals, "));
-    let moves = if attack.moves.iter().any(|step| step.contains(" and ")) {
-        attack.moves.join("; ")
-    } else {
-        list(&attack.moves)
-    };
-    format!("{way}the adversary {moves}.")
-}
-
 /// `take more than 10 % of the money`.
 pub(crate) fn describe_success(goal: Goal, threshold: f64) -> String {
     let share = number(100.0 * threshold);
@@ -319,26 +262,6 @@ pub(crate) fn describe_success(goal: Goal, threshold: f64) -> String {
         Goal::Control => format!("decide more than {share} % of other members' proposals"),
         Goal::Standstill => format!("stop more than {share} % of the good work"),
     }
-}
-
-/// What a plan does, before a share.
-pub(crate) fn verb(goal: Goal) -> &'static str {
-    match goal {
-        Goal::Money => "takes",
-        Goal::Harm => "succeeds in",
-        Goal::Control => "decides",
-        Goal::Standstill => "stops",
-    }
-}
-
-/// `76 % of the money (74 to 77)`.
-pub(crate) fn with_interval(share: Mean, of: &str) -> String {
-    let [low, high] = [share.low, share.high].map(|end| short(100.0 * end));
-    format!(
-        "{}{of}{}",
-        percent(share.mean),
-        if low == high { String::new() } else { format!(" ({low} to {high})") }
-    )
 }
 
 /// A text broken into lines behind a mark or a margin, never within a number.

@@ -11,6 +11,9 @@ mod attacks;
 mod candidates;
 mod screening;
 
+#[doc(hidden)]
+pub mod words;
+
 use super::brief::{Criterion, LEVEL};
 use super::robustness::{
     Batch, Checker, Coverage, Ranges, Robustness, SampleSize, StatedDifference, Threshold, Verdict,
@@ -41,6 +44,10 @@ pub const HOURS: &str = "governance_hours_per_decision";
 const MAX_FINALISTS: usize = 8;
 /// Runs of each finalist.
 pub const FINAL_RUNS: u64 = 200;
+
+/// The usual number of runs of each candidate in the screening.
+#[doc(hidden)]
+pub const SCREENING_RUNS: u64 = 16;
 /// The worst attacks on a finalist that are repeated under other assumptions.
 const MAX_REPEATED_ATTACKS: usize = 2;
 

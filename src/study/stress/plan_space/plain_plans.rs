@@ -72,9 +72,11 @@ impl Space {
         surface.sketches.iter().filter_map(plan).collect()
     }
 
-    /// Returns each way in which one member of a group can obstruct.
-    pub(crate) fn lone_obstructions(&self) -> Vec<Plan> {
-        self.obstructions(|_| 1)
+    /// Returns each choice of so many members who oppose everything.
+    pub(crate) fn obstructions_by(&self, n_members: u32) -> Vec<Plan> {
+        let mut plans = self.obstructions(|_| n_members);
+        plans.retain(|plan| plan.insiders.seats == n_members);
+        plans
     }
 
     /// Returns each small number of members who stay away. Which is enough depends on a quorum, and

@@ -121,7 +121,7 @@ fn route(kind: &str, open: usize, stages: &[&str]) -> String {
         .map(|(at, stage)| format!("{{ name = 'stage_{at}', {stage} }},"))
         .collect();
     format!(
-        "decisions.{kind} = {{ brought_by = ['office'], open_at_most = {open}, route = [{stages}] }}\n"
+        "decisions.{kind} = {{ moves_money = true, brought_by = ['office'], open_at_most = {open}, route = [{stages}] }}\n"
     )
 }
 

@@ -1,7 +1,6 @@
 //! Files of `stress --goal tactics`: every row as a scenario, a table and a plot.
 
 use super::screen::{MAX_ROWS, Screen};
-use super::words::notable_threats;
 use crate::cli::Output;
 use crate::cli::stress::tables::{csv_header, interval_cells};
 use crate::export::{Chart, GainRow, Picture};
@@ -9,6 +8,7 @@ use crate::folder::csv_table;
 use crate::scenario::Scenario;
 use crate::stress::Mean;
 use crate::stress::tactics::{Outcome, Tactics};
+use crate::stress::words::tactics::notable_threats;
 use crate::text::capital;
 
 pub(super) const TABLE: &str = "tactics.csv";

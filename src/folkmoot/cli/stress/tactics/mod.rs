@@ -2,7 +2,6 @@
 
 mod files;
 mod screen;
-pub(crate) mod words;
 
 use super::Args;
 use super::session::Session;
@@ -11,8 +10,8 @@ use crate::cli::{Failure, Output, supervisor};
 use crate::report::json;
 use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
-use crate::stress::tactics::{Outcome, Tactics, find_tactics, sincere};
-use crate::text::capital;
+use crate::stress::tactics::{find_tactics, sincere};
+use crate::stress::words::tactics as words;
 use serde_json::{Value, json};
 use std::process::ExitCode;
 
@@ -71,7 +70,9 @@ pub(super) fn run(args: &Args, scenario: &Scenario) -> Result<ExitCode, Failure>
     let head = json!({
         "scenario": scenario.name, "seed": json::seed(scenario.seed), "model_version": MODEL_VERSION, "terms": terms, "runs": n_runs,
     });
-    report_cards(&found);
+    for (name, list) in words::cards(&found) {
+        supervisor::report_cards(name, list);
+    }
     let output = files::attach(
         Output::new(args.json, text, || json::merge(head, json!(found))),
         scenario,
@@ -80,32 +81,4 @@ pub(super) fn run(args: &Args, scenario: &Scenario) -> Result<ExitCode, Failure>
     output.picture("tactics", files::plot(&screen, &plot_command)).deliver(folder, folder)?;
     session.close()?;
     Ok(ExitCode::SUCCESS)
-}
-
-/// Reports the rows as cards, for the workbench that supervises the search.
-fn report_cards(found: &Tactics) {
-    let card = |title: String, text: String, edits: Value| json!({ "title": capital(&title), "text": text, "edits": edits });
-    let tactic = |it: &Outcome| card(words::gain(it), words::cost(it), json!(it.edits));
-    let threat = |it: &Outcome| {
-        card(words::threat(it), capital(&format!("by {}.", it.tactic.how)), json!(it.edits))
-    };
-    let remedies = found.tactics.iter().filter_map(|it| Some((it, it.remedies.as_ref()?.first()?)));
-    let remedies = remedies.map(|(it, remedy)| {
-        card(
-            remedy.change.words.clone(),
-            words::remedy_effect(it, remedy),
-            json!(remedy.change.edits),
-        )
-    });
-    supervisor::report_cards(
-        "tactics",
-        found.tactics.iter().chain(&found.advice).map(tactic).collect(),
-    );
-    supervisor::report_cards(
-        "threats",
-        words::notable_threats(found).into_iter().map(threat).collect(),
-    );
-    if !found.tactics.is_empty() {
-        supervisor::report_cards("changes", remedies.collect());
-    }
 }

@@ -1,13 +1,13 @@
 //! The screen of `stress --goal tactics`: the answer, the tactics that pay, and the threats.
 
 use super::files::named_rows;
-use super::words::{self, notable_threats, signed, with_interval};
 use crate::cli::command_line::Line;
 use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::stress::text::paragraph;
 use crate::scenario::Scenario;
 use crate::stress::Mean;
 use crate::stress::tactics::{Outcome, Tactics};
+use crate::stress::words::tactics::{self as words, notable_threats, signed, with_interval};
 use crate::text::capital;
 use folkmoot_base::format::{count_of, percent};
 use folkmoot_study::quantity::{duration_words, quoted};
@@ -85,15 +85,23 @@ impl Screen<'_> {
             &Vec::from_iter(tactics.iter().take(n_rows)),
             |it| it.losers,
         );
+        let first = self.found.most_profitable().filter(|it| it.others.is_some());
+        let is_harmful_first = first.is_some_and(|it| it.losers.is_some());
+        let reply = first.map_or_else(String::new, |first| {
+            let none = || format!("No reply to {} that was tried pays.", first.tactic.who);
+            paragraph(&reply.as_ref().map_or_else(none, words::reply), "  ")
+        });
+        if is_harmful_first {
+            text += &reply;
+        }
         text += &self.render_table(
             "Advice: tactics that harm no group",
             "the others",
             &Vec::from_iter(advice.iter().take(n_rows)),
             |it| it.others,
         );
-        if let Some(first) = self.found.most_profitable().filter(|it| it.others.is_some()) {
-            let none = || format!("No reply to {} that was tried pays.", first.tactic.who);
-            text += &paragraph(&reply.as_ref().map_or_else(none, words::reply), "  ");
+        if !is_harmful_first {
+            text += &reply;
         }
         let heading = "Threats: if a bloc refused all other work";
         text += &self.render_table(

@@ -1,9 +1,9 @@
 //! What a remedy costs an honest organisation, in words.
 
-use super::text::Renderer;
+use super::{NO_PRICE, Wording};
+use crate::quantity::Quantity;
 use crate::stress::{Burden, Mean, Remedy};
 use folkmoot_base::format::{list, short, whole_percent, with_noun};
-use folkmoot_study::quantity::Quantity;
 
 /// The least rises that are told: of a time, as a share of it, and of a share.
 const MIN_TIME_RISE: f64 = 0.1;
@@ -30,9 +30,9 @@ const SHARES: [(&str, Cost); 3] = [
     ("bad requests passed", ("harm_passed_share", |it| it.harm_passed_share)),
 ];
 
-impl Renderer<'_> {
+impl Wording<'_> {
     /// Says what a remedy does to the wait, to work and to power.
-    pub(super) fn describe_price(&self, remedy: &Remedy, baseline: &Remedy) -> String {
+    pub fn describe_price(&self, remedy: &Remedy, baseline: &Remedy) -> String {
         let rise = |(id, of): Cost, is_told: fn(f64, f64) -> bool| {
             let (now, then) = (of(&baseline.burden)?.mean, of(&remedy.burden)?.mean);
             let quantity = Quantity::of(id, self.scenario);
@@ -55,11 +55,7 @@ impl Renderer<'_> {
         let audits = audits.map(|cost| format!("controls cost {}", self.approx(cost)));
 
         let costs = Vec::from_iter(times.chain(shares).chain(work).chain(audits));
-        let costs = if costs.is_empty() {
-            "no longer wait and no lost work were found".to_owned()
-        } else {
-            costs.join("; ")
-        };
+        let costs = if costs.is_empty() { NO_PRICE.to_owned() } else { costs.join("; ") };
         let obstruction = remedy.obstruction.as_ref().map_or_else(String::new, |it| {
             let [before, after] = [it.before, it.after].map(whole_percent);
             format!(

@@ -1,9 +1,11 @@
 //! Tactics, threats and remedies in words, for the screen, the plot, the cards and `compare`.
 
+use super::{NO_PRICE, change_cards};
 use crate::stress::Mean;
 use crate::stress::tactics::{Outcome, Reply, TacticRemedy, Tactics};
-use crate::text::capital;
 use folkmoot_base::format::{percent, short, with_noun};
+use folkmoot_base::text::capital;
+use serde_json::{Value, json};
 
 /// A threat is told if it costs the others this share more than that of any part of its bloc.
 const MIN_THREAT: f64 = 0.05;
@@ -12,7 +14,7 @@ const MIN_WORK_LOST: f64 = 0.005;
 const MIN_WAIT_RISE: f64 = 0.1;
 
 /// Formats a change with its sign: `+11 %`.
-pub(super) fn signed(share: f64) -> String {
+pub fn signed(share: f64) -> String {
     match short(100.0 * share.abs()) {
         zero if zero == "0" => "0 %".to_owned(),
         size => format!("{}{size} %", if share < 0.0 { "-" } else { "+" }),
@@ -20,19 +22,18 @@ pub(super) fn signed(share: f64) -> String {
 }
 
 /// Formats a change with its interval: `+11 % (10 to 12)`.
-pub(super) fn with_interval(change: Mean) -> String {
-    let ends = match (change.low < 0.0, change.high > 0.0) {
-        (true, false) => [change.high, change.low].map(|end| short(100.0 * end.abs())),
-        (false, _) => [change.low, change.high].map(|end| short(100.0 * end)),
-        (true, true) => [change.low, change.high].map(|end| signed(end).replace(" %", "")),
-    };
+pub fn with_interval(change: Mean) -> String {
+    let ends = [change.low, change.high].map(|end| match change.low < 0.0 {
+        true => signed(end).replace(" %", ""),
+        false => short(100.0 * end),
+    });
     let interval =
         if ends[0] == ends[1] { String::new() } else { format!(" ({})", ends.join(" to ")) };
     signed(change.mean) + &interval
 }
 
 /// `the physics and chemistry teams can gain 11 % by opposing all other requests`.
-pub(crate) fn gain(outcome: &Outcome) -> String {
+pub fn gain(outcome: &Outcome) -> String {
     format!(
         "{} can gain {} by {}",
         outcome.tactic.who,
@@ -42,13 +43,13 @@ pub(crate) fn gain(outcome: &Outcome) -> String {
 }
 
 /// Says in a sentence at whose cost.
-pub(super) fn cost(outcome: &Outcome) -> String {
+pub fn cost(outcome: &Outcome) -> String {
     outcome.losers.map_or("No group loses by that.".to_owned(), |loss| {
         format!("That costs {} {}.", outcome.who_loses, percent(-loss.mean))
     })
 }
 
-pub(crate) fn reply(Reply { outcome, first_bloc, .. }: &Reply) -> String {
+pub fn reply(Reply { outcome, first_bloc, .. }: &Reply) -> String {
     format!(
         "In reply, {}. The first bloc is then at {}, against sincere members.",
         gain(outcome),
@@ -57,7 +58,7 @@ pub(crate) fn reply(Reply { outcome, first_bloc, .. }: &Reply) -> String {
 }
 
 /// Returns the threats that are worth telling, the largest first.
-pub(crate) fn notable_threats(found: &Tactics) -> Vec<&Outcome> {
+pub fn notable_threats(found: &Tactics) -> Vec<&Outcome> {
     let harm = |threat: &Outcome| -threat.others.unwrap_or_default().mean;
     let is_notable = |threat: &&Outcome| {
         let groups = &threat.tactic.groups;
@@ -72,7 +73,7 @@ pub(crate) fn notable_threats(found: &Tactics) -> Vec<&Outcome> {
 }
 
 /// `a refusal by the core team would cost the others 99 %, and itself 99 %`.
-pub(crate) fn threat(threat: &Outcome) -> String {
+pub fn threat(threat: &Outcome) -> String {
     let own = match threat.own.mean {
         loss if loss < 0.0 => percent(-loss),
         _ => "nothing".to_owned(),
@@ -82,7 +83,7 @@ pub(crate) fn threat(threat: &Outcome) -> String {
 }
 
 /// Says what a remedy leaves of a tactic, and what it costs with sincere members.
-pub(super) fn remedy_effect(outcome: &Outcome, remedy: &TacticRemedy) -> String {
+pub fn remedy_effect(outcome: &Outcome, remedy: &TacticRemedy) -> String {
     let effect = remedy.new_tactic.as_ref().map_or(
         "no tactic of this bloc that was tried then pays".to_owned(),
         |new| {
@@ -111,8 +112,31 @@ pub(super) fn remedy_effect(outcome: &Outcome, remedy: &TacticRemedy) -> String 
         },
     );
     let price = match Vec::from_iter(work.into_iter().chain(wait)).join("; ") {
-        none if none.is_empty() => "no longer wait and no lost work were found".to_owned(),
+        none if none.is_empty() => NO_PRICE.to_owned(),
         price => price,
     };
-    format!("{}. The price, with sincere members: {price}.", capital(&effect))
+    let given_up = match outcome.value.low > 0.0 {
+        true => format!(" But the tactic raises useful work by {}.", percent(outcome.value.mean)),
+        false => String::new(),
+    };
+    format!(
+        "{}; other blocs were not tried. The price, with sincere members: {price}.{given_up}",
+        capital(&effect)
+    )
+}
+
+/// Returns the cards of the workbench, each list with its name.
+pub fn cards(found: &Tactics) -> Vec<(&'static str, Value)> {
+    let card = |title: String, text: String, it: &Outcome| json!({ "title": capital(&title), "text": text, "edits": it.edits });
+    let paying = found.tactics.iter().chain(&found.advice).map(|it| card(gain(it), cost(it), it));
+    let threats = notable_threats(found)
+        .into_iter()
+        .map(|it| card(threat(it), format!("By {}.", it.tactic.how), it));
+    let remedies = found.tactics.iter().filter_map(|it| {
+        let best = it.remedies.as_ref()?.first()?;
+        Some((&best.change, remedy_effect(it, best)))
+    });
+    let mut lists = vec![("tactics", paying.collect()), ("threats", threats.collect())];
+    lists.extend((!found.tactics.is_empty()).then(|| ("changes", change_cards(remedies))));
+    lists
 }

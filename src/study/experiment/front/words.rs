@@ -1,0 +1,69 @@
+//! The rule sets of a front in figures and words, for the terminal and the workbench.
+
+use super::{Finalist, Front, FrontRequest, HOURS, LONG_WAIT};
+use crate::experiment::finding::{Finding, Findings, Quantity};
+use crate::experiment::robustness::Robustness;
+use folkmoot_base::format;
+use folkmoot_base::stats::Paired;
+use folkmoot_base::text::capital;
+use folkmoot_model::metrics::{Column, NET_LOSS};
+use serde_json::{Value, json};
+
+pub fn mean(set: &Finalist, id: &str) -> Option<f64> {
+    set.summaries.get(id).map(|summary| summary.mean)
+}
+
+/// Returns the largest share of the money that one member can stop alone.
+pub fn largest_veto_share(set: &Finalist) -> Option<f64> {
+    let shares = set.summaries.iter().filter(|(id, _)| id.starts_with("veto_share_"));
+    shares.map(|(_, summary)| summary.mean).reduce(f64::max)
+}
+
+/// Returns the findings from the present rules to another rule set, on each goal that has a value.
+pub fn findings(request: &FrontRequest, set: &Finalist) -> Findings {
+    let finding =
+        |(goal, (paired, robustness)): (&Column, &(Option<Paired>, Option<Robustness>))| {
+            let stated = Finding::new(&goal.id, &[request.scenario], (*paired)?, 0.0);
+            Some(Finding { is_checked: true, robustness: robustness.clone(), ..stated })
+        };
+    request.goals.iter().zip(&set.effects).filter_map(finding).collect()
+}
+
+/// Returns the goals of a rule set with their verdicts, its long wait, hours and largest veto.
+pub fn rows(request: &FrontRequest, front: &Front, set: &Finalist) -> Vec<[String; 3]> {
+    let (findings, base) = (
+        findings(request, set),
+        mean(&front.present, "delivered_value_per_month").filter(|base| *base > 0.0),
+    );
+    let row = |id: &str| {
+        let quantity = Quantity::of(id, request.scenario);
+        let level = mean(set, id).map_or("no value".to_owned(), |mean| quantity.level(mean, base));
+        let verdict = findings.get(id).map(|it| match it.is_gain().filter(|_| it.counts()) {
+            Some(is_gain) => {
+                format!("a {}, {}", if is_gain { "gain" } else { "price" }, it.remark())
+            }
+            None => it.remark(),
+        });
+        let attack =
+            set.worst_attack.as_ref().filter(|_| id == NET_LOSS).map(|it| format!("lost to {it}"));
+        [quantity.label, level, Vec::from_iter(attack.into_iter().chain(verdict)).join("; ")]
+    };
+    let veto = largest_veto_share(set).map_or("no value".to_owned(), format::whole_percent);
+    let ids = request.goals.iter().map(|goal| goal.id.as_str()).chain([LONG_WAIT, HOURS]);
+    ids.map(row)
+        .chain([["most that one member can stop".to_owned(), veto, String::new()]])
+        .collect()
+}
+
+/// Returns a rule set for the workbench, with the verdict on each goal.
+fn card(request: &FrontRequest, front: &Front, set: &Finalist) -> Value {
+    let goals = rows(request, front, set).into_iter().take(request.goals.len());
+    let goals = goals.map(|[name, value, remark]| format!("{} {value}: {remark}.", capital(&name)));
+    let text = Vec::from_iter(goals).join(" ");
+    json!({ "title": capital(&set.change.words), "text": text, "edits": set.change.edits })
+}
+
+/// Lists the rule sets with a gain that holds.
+pub fn cards(request: &FrontRequest, front: &Front) -> Value {
+    front.members.iter().filter(|it| it.is_confirmed).map(|it| card(request, front, it)).collect()
+}
