@@ -1,14 +1,24 @@
-//! The engine of the page to take home, as a WebAssembly module that imports nothing.
+//! The workbench of a saved page, as a WebAssembly module.
 //!
 //! The page writes a request as JSON into [`buffer`], runs [`call`], and reads the answer from the
-//! same buffer.
+//! same buffer. The one import, `page.publish`, takes the messages in between.
 
-use folkmoot_workbench::take_home::Engine;
+use folkmoot_workbench::browser::Worker;
 use std::cell::RefCell;
 
 thread_local! {
     static BUFFER: RefCell<Vec<u8>> = RefCell::default();
-    static ENGINE: RefCell<Engine> = RefCell::new(Engine::new(1));
+    static WORKER: RefCell<Worker> = RefCell::new(Worker::new(|topic, data| send(&format!(r#"{{"topic":"{topic}","data":{data}}}"#))));
+}
+
+#[expect(unsafe_code, reason = "the page provides the function, which only reads these bytes")]
+#[link(wasm_import_module = "page")]
+unsafe extern "C" {
+    safe fn publish(start: *const u8, len: usize);
+}
+
+fn send(message: &str) {
+    publish(message.as_ptr(), message.len());
 }
 
 /// Makes the buffer `len` bytes long, keeping its start, and returns its address.
@@ -26,7 +36,7 @@ pub extern "C" fn buffer(len: usize) -> *mut u8 {
 #[unsafe(no_mangle)]
 pub extern "C" fn call() -> usize {
     BUFFER.with_borrow_mut(|bytes| {
-        *bytes = ENGINE.with_borrow_mut(|engine| engine.answer(bytes)).into_bytes();
+        *bytes = WORKER.with_borrow_mut(|worker| worker.answer(bytes)).into_bytes();
         bytes.len()
     })
 }

@@ -2,8 +2,10 @@
 //! makes.
 //!
 //! ```text
-//!   edit --> session (texts, undo, saving) --> editor (map, what-ifs, controls) --> JSON for the page
-//!                                          \-> results (runs, sentences) -------/   or take_home
+//!   app --> session (texts, undo, saving) --> editor (map, what-ifs, controls) --> JSON for the page
+//!    ^         ^ edit                     \-> results (runs, sentences) -------/   or take_home
+//!    |
+//!   the server, or browser
 //! ```
 //!
 //! The text of the draft is the only state of the rules. Nothing here opens a socket or reads the
@@ -13,9 +15,17 @@
 //! library's stable interface.
 
 #[doc(hidden)]
+pub mod app;
+#[doc(hidden)]
+pub mod browser;
+#[doc(hidden)]
 pub mod edit;
 #[doc(hidden)]
 pub mod editor;
+#[doc(hidden)]
+pub mod export;
+#[doc(hidden)]
+pub mod jobs;
 #[doc(hidden)]
 pub mod opened_folder;
 #[doc(hidden)]
@@ -26,5 +36,7 @@ pub mod results;
 pub mod roles;
 #[doc(hidden)]
 pub mod session;
+#[doc(hidden)]
+pub mod start;
 #[doc(hidden)]
 pub mod take_home;

@@ -1,10 +1,12 @@
 //! Who is who in a scenario: its funders, its committee, and what to call them in a sentence.
 
 use folkmoot_base::format;
-use folkmoot_base::rules::Stage;
-use folkmoot_base::rules::route::Decider;
+use folkmoot_base::power::passes;
+use folkmoot_base::rules::route::{Decider, Next};
+use folkmoot_base::rules::weight::Basis;
+use folkmoot_base::rules::{self, GameForm, Stage};
 use folkmoot_base::text;
-use folkmoot_base::units::Money;
+use folkmoot_base::units::{Money, Weight};
 use folkmoot_model::scenario::{Body, Change, Effect, Group, Kind, Scenario};
 use folkmoot_study::export::brief::numbers::duration_words;
 
@@ -46,7 +48,7 @@ pub fn body_of<'s>(scenario: &'s Scenario, stage: &Stage) -> Option<&'s Body> {
 }
 
 /// Returns the stages of the main route that a named body decides without an escalation.
-fn usual_steps(scenario: &Scenario) -> impl DoubleEndedIterator<Item = Step<'_>> {
+pub(crate) fn usual_steps(scenario: &Scenario) -> impl DoubleEndedIterator<Item = Step<'_>> {
     let route = main_kind(scenario).into_iter().flat_map(|kind| kind.route.iter());
     let usual = route.filter(|stage| !stage.guard.only_escalated);
     usual.filter_map(|stage| Some((stage, body_of(scenario, stage)?)))
@@ -64,12 +66,50 @@ pub fn committee(scenario: &Scenario) -> Option<Step<'_>> {
     usual_steps(scenario).rev().max_by(|one, other| money(one).total_cmp(&money(other)))
 }
 
-/// Returns the last step whose body consists mostly of funders.
+/// Returns the last step whose body is not elected, consists mostly of funders, and has most of their money.
 pub fn funders_step(scenario: &Scenario) -> Option<Step<'_>> {
+    let all: f64 = funders(scenario).map(pledged).sum();
     usual_steps(scenario).rfind(|(_, body)| {
-        let funders = groups_of(scenario, body).filter(|group| pledged(group) > 0.0);
-        2 * funders.map(|group| group.count).sum::<u32>() > body.members(&scenario.groups)
+        let seated = || groups_of(scenario, body).filter(|group| pledged(group) > 0.0);
+        body.elected.is_none()
+            && 2 * seated().map(|group| group.count).sum::<u32>() > body.members(&scenario.groups)
+            && 2.0 * seated().map(pledged).sum::<f64>() > all
     })
+}
+
+/// Returns the first step that a body decides without an escalation.
+pub(crate) fn step_of<'s>(scenario: &'s Scenario, key: &str) -> Option<Step<'s>> {
+    usual_steps(scenario).find(|(_, body)| body.name == key)
+}
+
+/// Returns whether a stage is what a team decides alone, which the map shows as a limit and not as a step.
+pub(crate) fn is_own_limit(stage: &Stage) -> bool {
+    stage.decider == Decider::OwnCell && stage.guard.cost_at_most.is_some()
+}
+
+/// Says how many it takes to decide, if all take part: `any two can stop it`. `None` unless a named body
+/// only advises, or counts several equal seats.
+pub(crate) fn describe_majority(scenario: &Scenario, stage: &Stage) -> Option<String> {
+    let n_seats = body_of(scenario, stage)?.seats(&scenario.groups);
+    if stage.on_block == Next::Continue && stage.on_pass == Next::Continue {
+        return Some("only advises".to_owned());
+    }
+    let is_counted = n_seats > 1
+        && stage.mechanism.weighting().basis == Basis::PerSeat
+        && matches!(stage.mechanism.play(), Ok(GameForm::Seats));
+    let side = |seats: u32| rules::Side { seats, weight: Weight(seats.into()) };
+    let n_needed = (0..=n_seats)
+        .take_while(|_| is_counted)
+        .find(|n| passes(&*stage.mechanism, side(n_seats), side(*n)))?;
+    let n_stopping = text::count(n_seats - n_needed + 1);
+    match stage.mechanism.key() {
+        "consent" | "vote" if n_needed == n_seats => Some("all must agree".to_owned()),
+        "consent" | "optimistic" if n_needed > 0 => Some(format!("any {n_stopping} can stop it")),
+        "vote" => {
+            Some(format!("{} of {} carry a vote", text::count(n_needed), text::count(n_seats)))
+        }
+        _ => None,
+    }
 }
 
 /// Returns the name of a group in a sentence: `the core team`, but `City` for a funder of that name.

@@ -238,7 +238,9 @@ fn cost_range_defect(
         .iter()
         .map(|band| band.at_most.map_or(1.0, up_to) - band.above.map_or(0.0, up_to))
         .sum();
-    if share >= NEGLIGIBLE_SHARE || stage.guard.only_escalated {
+    // A limit of 0 closes a stage on purpose.
+    let is_closed = stage.guard.cost_at_most == Some(Money(0));
+    if share >= NEGLIGIBLE_SHARE || stage.guard.only_escalated || is_closed {
         return None;
     }
     let quantile =

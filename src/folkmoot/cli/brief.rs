@@ -15,7 +15,8 @@ use crate::folder::{csv_table, refuse_results};
 use crate::report::brief::{AssumptionsReport, BriefReport, PageOptions};
 use crate::text::capital;
 use chrono::DateTime;
-use folkmoot_workbench::take_home::Extent;
+use folkmoot_workbench::export::USUAL_EXTENT;
+use folkmoot_workbench::take_home::{Extent, Page};
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -195,16 +196,15 @@ fn write_meeting_view(args: &Args) -> Result<ExitCode, Failure> {
     let browsers = Browsers::from_environment()?;
     refuse_results(&args.out)?;
     let extent = Extent {
-        n_runs: args.replicates.map_or(take_home::USUAL.n_runs, |n| n as usize),
+        n_runs: args.replicates.map_or(USUAL_EXTENT.n_runs, |n| n as usize),
         has_verdicts: !args.quick,
         is_interactive: args.interactive,
     };
-    let (page, html) =
+    let Page { summary, html } =
         take_home::of_variants(&variants, extent, run_options::thread_count(args.threads))?;
-    let [title, lead, rest] = &page.summary().headline;
+    let [title, lead, rest] = &summary.headline;
     let text = || format!("{}\n", format!("{title}. {lead} {rest}").trim_end());
-    let output =
-        Output::new(args.json, text, || page.summary()).file("brief.html", html.into_bytes());
+    let output = Output::new(args.json, text, || &summary).file("brief.html", html.into_bytes());
     let stale = printing::PRINTED_FILES.iter().chain(&["trials.csv"]);
     let file = args.out.join("brief.html");
     stale.fold(output, |output, name| output.file(name, Vec::new())).deliver(&args.out, &file)?;

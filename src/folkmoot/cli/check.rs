@@ -2,7 +2,7 @@
 
 use super::number_format::prefixed;
 use super::run_options::{self, STOP};
-use super::{Failure, Output, messages, scenario};
+use super::{Failure, Output, messages, scenario, take_home};
 use crate::experiment::dead::Baseline;
 use crate::experiment::robustness::Ranges;
 use crate::report::check::{CheckReport, InertParametersReport, TestedParameter};
@@ -10,6 +10,7 @@ use crate::rules::Flaw;
 use crate::scenario::{Problems, Scenario, in_bytes, json_schema};
 use crate::story::blocs::describe_blocs;
 use folkmoot_base::format::{self, count_of, count_with};
+use folkmoot_workbench::take_home::is_page;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -60,7 +61,8 @@ At most 50 errors and 50 warnings are listed at a time.";
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Args {
-    /// The scenario file
+    /// The scenario file, or a saved meeting, whose present rules and proposal are checked
+
     #[arg(required_unless_present = "schema")]
     scenario: Option<PathBuf>,
     #[command(flatten)]
@@ -92,6 +94,10 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         return messages::print(&format!("{:#}\n", json_schema()));
     };
     if args.unused {
+        if is_page(path) {
+            let hint = "`folkmoot serve` opens the meeting, and writes its rules into a file";
+            return Err(Failure::wrong("--unused", "a saved meeting", "a scenario file", hint));
+        }
         let name = scenario::load(path, &args.sets)?.name;
         run_options::install_handlers();
         let baseline = Baseline::of_file(path, &args.sets, INERT_CHECK_RUNS)?;
@@ -100,7 +106,14 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
                 .ok_or_else(run_options::nothing_written)?;
         return Output::new(args.json, || render_inert_parameters(&report), || &report).print();
     }
-    let (scenario, problems, untried) = Scenario::review(path, &args.sets)?;
+    let (scenario, problems, untried) = match is_page(path) {
+        true => {
+            let [present, proposed] = take_home::read(path)?.texts;
+            Scenario::load_text(path, &proposed, &[])?;
+            Scenario::review_text(path, &present, &args.sets)?
+        }
+        false => Scenario::review(path, &args.sets)?,
+    };
     if !scenario.ranges.is_empty() {
         Ranges::of(std::slice::from_ref(&scenario))?;
     }

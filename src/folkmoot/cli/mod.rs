@@ -16,6 +16,7 @@ mod edit;
 pub mod embedding;
 mod explain;
 mod key_examples;
+mod library;
 mod man;
 mod merge;
 mod metrics;

@@ -9,16 +9,20 @@ const EXAMPLES: &str = "\
 Examples:
   folkmoot serve                    describe an organisation, or choose an example or a file
   folkmoot serve partnership.toml   open a scenario
+  folkmoot serve meeting.html       continue a saved meeting
 
 The workbench runs until you press Ctrl-C. It listens on 127.0.0.1 only and needs no internet. It
 reads files in the opened folder, and writes only scenarios and `output/` there. The printed link
-works once; when it has been used, a new one is printed for a further tab.";
+works once; when it has been used, a new one is printed for a further tab.
+
+With --out, nothing is served: the whole workbench is written as one HTML file, which opens on the
+given scenario or meeting, or else on the start page. That needs a build with the engine for browsers.";
 
 /// Change rules in a browser and see the results at once
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Args {
-    /// A scenario file, or a folder of scenarios
+    /// A scenario file, a saved meeting, or a folder of them
     #[arg(value_name = "FILE|DIR", default_value = ".")]
     path: PathBuf,
     /// The port to listen on [default: any free one]
@@ -27,6 +31,12 @@ pub(crate) struct Args {
     /// Print the link without opening a browser
     #[arg(long)]
     no_open: bool,
+    /// Write the workbench as one HTML file, instead of serving it
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["port", "no_open"])]
+    out: Option<PathBuf>,
+    /// Overwrite that file
+    #[arg(long, requires = "out")]
+    force: bool,
     /// Number of threads; does not affect results [default: one per core]
     #[arg(long, value_name = "T")]
     threads: Option<NonZeroUsize>,
@@ -39,8 +49,63 @@ pub(crate) struct Args {
 #[cfg(feature = "serve")]
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let threads = super::run_options::thread_count(args.threads);
+    if let Some(out) = &args.out {
+        return write_page(args, out, threads);
+    }
     super::workbench::run(&args.path, args.port.unwrap_or(0), !args.no_open, threads)
         .map(|()| ExitCode::SUCCESS)
+}
+
+#[cfg(feature = "serve")]
+fn write_page(args: &Args, out: &std::path::Path, threads: usize) -> Result<ExitCode, Failure> {
+    use super::{messages, run_options, scenario, take_home};
+    use folkmoot_workbench::edit::TextFile;
+    use folkmoot_workbench::export::USUAL_EXTENT;
+    use folkmoot_workbench::take_home::{Page, Setup, is_page};
+
+    let (shell, name) = (take_home::shell(), out.display().to_string());
+    if shell.engine.is_empty() {
+        let hint = "build with `FOLKMOOT_WEB_ENGINE=$(src/web/build.sh)`; `folkmoot brief --interactive` writes a page without it";
+        return Err(Failure::wrong("--out", "a build without it", "the engine for browsers", hint));
+    }
+    if !is_page(out) {
+        return Err(Failure::wrong(
+            "--out",
+            &format!("`{name}`"),
+            "a name that ends in `.html`",
+            "for example `--out folkmoot.html`",
+        ));
+    }
+    if out.exists() && !args.force {
+        return Err(Failure::wrong(
+            &name,
+            "a file that exists",
+            "a new name",
+            "choose another, or overwrite it with `--force`",
+        ));
+    }
+    let setup = match &args.path {
+        path if path.is_dir() => None,
+        path if is_page(path) => Some(take_home::read(path)?),
+        path => {
+            let text = crate::scenario::portable(
+                &TextFile::read(path)?.text,
+                &scenario::load(path, &[])?.resolved,
+            );
+            Some(Setup::new([&text, &text], Vec::new()))
+        }
+    };
+    run_options::install_handlers();
+    let page = setup
+        .map(|setup| Page::new(setup, USUAL_EXTENT, &shell, threads, &run_options::STOP))
+        .transpose();
+    let page =
+        page.map_err(|rejection| take_home::failure(&args.path.display().to_string(), rejection))?;
+    crate::folder::write_new(
+        out,
+        page.map_or_else(|| shell.start_page(), |page| page.html).as_bytes(),
+    )?;
+    messages::print(&format!("{name}\n"))
 }
 
 #[cfg(not(feature = "serve"))]

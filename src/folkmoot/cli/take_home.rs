@@ -1,57 +1,71 @@
-//! The meeting view as one HTML file, for `brief` and for the workbench.
+//! The workbench and the meeting view as one HTML file: for `serve`, `brief` and `check`.
 
+use super::library::library_with_texts;
 use super::run_options::STOP;
 use super::variant::Alternative;
 use super::{Failure, run_options};
-use crate::scenario::{Problems, portable};
+use crate::scenario::{Problem, Problems, portable, unreadable};
+use folkmoot_model::input::{Limit, decode};
 use folkmoot_workbench::edit::{TextFile, apply};
 use folkmoot_workbench::editor::MAX_NAMED_PROPOSALS;
 use folkmoot_workbench::rejection::Rejection;
-use folkmoot_workbench::results::{MAX_TRIALS, TRIALS_BEFORE_CHECK};
-use folkmoot_workbench::session::{NamedProposal, Settings};
-use folkmoot_workbench::take_home::{Assets, Extent, Page, Setup};
+use folkmoot_workbench::results::MAX_TRIALS;
+use folkmoot_workbench::take_home::{Extent, Page, Setup, Shell, read_page};
+use std::io;
+use std::path::Path;
 use std::sync::atomic::Ordering;
 
-macro_rules! web {
-    ($name:literal) => {
-        include_str!(concat!("workbench/web/", $name))
-    };
+macro_rules! embedded {
+    ($($name:literal),*) => { [$(($name, include_str!(concat!("workbench/web/", $name)))),*] };
 }
 
-/// `offline.js` takes the place of the server.
-const ASSETS: Assets = Assets {
-    styles: &[web!("base.css"), web!("meeting.css")],
-    modules: &[
-        ("api.js", web!("offline.js")),
-        ("offline.js", "export * from './api.js'"),
-        ("dom.js", web!("dom.js")),
-        ("figures.js", web!("figures.js")),
-        ("home.js", web!("home.js")),
-        ("map.js", web!("map.js")),
-        ("meeting.js", web!("meeting.js")),
-        ("store.js", web!("store.js")),
-        ("watch.js", web!("watch.js")),
-        ("what_ifs.js", web!("what_ifs.js")),
-    ],
-    engine: include_bytes!(concat!(env!("OUT_DIR"), "/engine.wasm.gz")),
-};
+/// The styles and scripts of the page, which the server has too.
+#[rustfmt::skip]
+pub(crate) const FILES: &[(&str, &str)] = &embedded![
+    "base.css", "editor.css", "results.css", "pages.css", "meeting.css", "main.js", "api.js", "dom.js", "store.js", "controls.js",
+    "editor.js", "route.js", "results.js", "panels.js", "story.js", "toolbar.js", "dialogs.js", "start.js", "meeting.js", "map.js",
+    "what_ifs.js", "figures.js", "watch.js", "forms.js", "jobs.js", "link.js", "memory.js", "refusal.js", "offline.js", "page.js",
+    "stored.js", "workers.js"
+];
 
-/// What the workbench exports.
-pub(crate) const USUAL: Extent =
-    Extent { n_runs: TRIALS_BEFORE_CHECK, has_verdicts: true, is_interactive: true };
+/// The WebAssembly module, compressed with gzip; empty if the build has none.
+pub(crate) const ENGINE: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/engine.wasm.gz"));
 
-/// Returns the results of a page, and its file.
-pub(crate) fn write(
-    setup: Setup,
-    extent: Extent,
-    threads: usize,
-) -> Result<(Page, String), Rejection> {
-    let page = Page::new(setup, extent, threads, &STOP)?;
-    let html = page.html(&ASSETS)?;
-    Ok((page, html))
+pub(crate) fn shell() -> Shell {
+    let with_ending =
+        |ending| FILES.iter().copied().filter(move |(name, _)| name.ends_with(ending));
+    // `offline.js` takes the place of the server.
+    let modules = with_ending(".js").map(|(name, text)| {
+        (name, if name == "api.js" { "export * from './offline.js'" } else { text })
+    });
+    let style = String::from_iter(with_ending(".css").map(|(_, text)| text));
+    Shell::new(&style, &Vec::from_iter(modules), ENGINE, &library_with_texts)
 }
 
-/// As [`write`], for rule sets of the command line: the present rules first, then the proposal.
+/// Returns the meeting of a saved page.
+///
+/// # Errors
+/// When the file cannot be read, has no meeting, or has one of a later format.
+pub(crate) fn read(path: &Path) -> Result<Setup, Failure> {
+    let name = path.display().to_string();
+    let text = Limit::STORED.read(path).and_then(|bytes| {
+        decode(bytes).map_err(|found| io::Error::new(io::ErrorKind::InvalidData, found))
+    });
+    let (html, _) = text.map_err(|error| Problems::from(unreadable(&name, &error)))?;
+    let setup = read_page(&name, &html)?;
+    setup.notice().map_err(|rejection| failure(&name, rejection))?;
+    Ok(setup)
+}
+
+/// Turns the workbench's sentence about some rules into the error of a command.
+pub(crate) fn failure(place: &str, Rejection(_, message): Rejection) -> Failure {
+    match STOP.load(Ordering::Relaxed) {
+        true => run_options::nothing_written(),
+        false => Problems::from(Problem::of_file(place, message)).into(),
+    }
+}
+
+/// Returns the page for rule sets of the command line: the present rules first, then the proposal.
 ///
 /// # Errors
 /// When there are too many rule sets or runs, or it is interrupted.
@@ -59,7 +73,7 @@ pub(crate) fn of_variants(
     variants: &[Alternative],
     extent: Extent,
     threads: usize,
-) -> Result<(Page, String), Failure> {
+) -> Result<Page, Failure> {
     if variants.len() > 1 + MAX_NAMED_PROPOSALS {
         let (found, hint) =
             (format!("{} rule sets", variants.len()), "leave some out, or omit --interactive");
@@ -80,28 +94,16 @@ pub(crate) fn of_variants(
         ));
     }
     let texts = variants.iter().map(own_text).collect::<Result<Vec<String>, _>>()?;
-    let named = |(variant, text): (&Alternative, &String)| NamedProposal {
-        name: variant.title(),
-        texts: [texts[0].clone(), text.clone()],
-    };
-    let others = variants.iter().zip(&texts).skip(1).filter(|_| variants.len() > 2);
-    let setup = Setup {
-        named: others.map(named).collect(),
-        texts: [texts[0].clone(), texts.get(1).unwrap_or(&texts[0]).clone()],
-        events: Settings::new(),
-    };
+    let others = variants
+        .iter()
+        .map(Alternative::title)
+        .zip(texts.clone())
+        .skip(1)
+        .filter(|_| variants.len() > 2);
+    let setup = Setup::new([&texts[0], texts.get(1).unwrap_or(&texts[0])], others.collect());
     run_options::install_handlers();
-    write(setup, extent, threads).map_err(|Rejection(_, message)| {
-        match STOP.load(Ordering::Relaxed) {
-            true => run_options::nothing_written(),
-            false => Failure::wrong(
-                &variants[0].label,
-                &message,
-                "rules that can be run",
-                "try `folkmoot check`",
-            ),
-        }
-    })
+    Page::new(setup, extent, &shell(), threads, &STOP)
+        .map_err(|rejection| failure(&variants[0].label, rejection))
 }
 
 /// Returns the author's text with the edits, and with its tables of members written out.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import tempfile
 from collections.abc import Iterable, Mapping, Sequence
 from os import PathLike
@@ -17,6 +18,9 @@ if TYPE_CHECKING:
     from ._scenario import Scenario
 
 Folder: TypeAlias = str | PathLike[str]
+
+# Longer edits go into the file: a command line on Windows has at most 32 767 characters.
+_MAX_SETS_LENGTH = 20_000
 
 
 def compare(
@@ -131,8 +135,10 @@ def _report_on(
     progress: bool | None = None,
 ) -> Report:
     native = _unwrap(scenario, command)
-    files = {native.name: native.text}
-    return _report(command, files, flags + _sets(native), [native], out, progress)
+    sets = _sets(native)
+    is_short = sum(map(len, sets)) <= _MAX_SETS_LENGTH
+    files = {native.name: native.text if is_short else native.edited_text()}
+    return _report(command, files, flags + (sets if is_short else []), [native], out, progress)
 
 
 def _report(
@@ -150,8 +156,12 @@ def _report(
         flags = [*flags, "--plots=svg"]
     with tempfile.TemporaryDirectory() as temporary:
         folder = Path(temporary)
+        listed = ""
         for name, text in files.items():
             (folder / f"{name}.toml").write_bytes(text.encode())
+            listed += f"{hashlib.sha256(text.encode()).hexdigest()}  {name}.toml\n"
+        # Folkmoot's own copies may be larger than the files that people write.
+        (folder / ".written").write_bytes(listed.encode())
         results = Path("results") if out is None else Path(out).absolute()
         paths = [f"{name}.toml" for name in files]
         report = run_command(

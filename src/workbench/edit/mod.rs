@@ -7,6 +7,7 @@
 //! So an edit means the same in a file as on the command line.
 
 mod amounts;
+mod comments;
 mod preview;
 mod restructure;
 mod routes;
@@ -14,8 +15,9 @@ mod text_file;
 mod tree;
 
 pub use amounts::{amount_as_toml, read_amount};
+pub(crate) use comments::without_comments;
 pub use preview::Preview;
-pub(crate) use routes::{adjoining_limits, kind_path, route_path, stage_path};
+pub(crate) use routes::{adjoining_limit, kind_path, route_path, stage_path};
 pub use text_file::TextFile;
 pub use tree::{Difference, Tree, differences, join, quoted};
 

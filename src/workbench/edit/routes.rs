@@ -15,20 +15,18 @@ pub(crate) fn route_path(kind: &str) -> String {
     kind_path(kind) + ".route"
 }
 
-/// If `path` is the upper limit of a stage, returns the lower limits in its route that equal it,
-/// and the reverse. They are one boundary, so they move together.
-pub(crate) fn adjoining_limits(path: &str, authored: &Tree) -> Vec<String> {
+/// If `path` is the upper limit of a stage and the next stage begins there, returns the lower limit of
+/// that, and the reverse. They are one boundary, so they move together.
+pub(crate) fn adjoining_limit(path: &str, authored: &Tree) -> Option<String> {
     let words = Vec::from_iter(split_path(path).map(|(_, word)| word));
-    let ["decisions", kind, "route", _, "when", key] = words[..] else { return Vec::new() };
-    let other = if key == "cost_above" { "cost_at_most" } else { "cost_above" };
-    let names = authored
-        .at(&route_path(kind))
-        .and_then(Tree::elements)
-        .unwrap_or_default()
-        .iter()
-        .filter_map(Tree::name);
-    let limits = names.map(|name| format!("{}.when.{other}", stage_path(kind, name)));
-    limits
-        .filter(|limit| authored.at(limit).is_some_and(|limit| Some(limit) == authored.at(path)))
-        .collect()
+    let ["decisions", kind, "route", stage, "when", key] = words[..] else { return None };
+    let route = authored.at(&route_path(kind))?.elements()?;
+    let at = route.iter().position(|it| it.name() == Some(stage))?;
+    let (neighbour, other) = match key {
+        "cost_above" => (at.checked_sub(1)?, "cost_at_most"),
+        "cost_at_most" => (at + 1, "cost_above"),
+        _ => return None,
+    };
+    let limit = format!("{}.when.{other}", stage_path(kind, route.get(neighbour)?.name()?));
+    (authored.at(&limit)? == authored.at(path)?).then_some(limit)
 }

@@ -4,9 +4,12 @@
 
 use crate::edit::{Tree, apply, differences, transfer};
 use crate::rejection::Rejection;
-use crate::roles::funders;
+use crate::session::events::describe_exit_terms;
+use folkmoot_base::text::capital;
+use folkmoot_study::command_line::Edit;
+
 use crate::session::what_ifs::{
-    self, ATTACK, Field, LIMIT, NOTICE, Offer, WHAT_IFS, WhatIf, limit_option, own_limit,
+    ATTACK, Field, LIMIT, NOTICE, Offer, WHAT_IFS, WhatIf, limit_option, own_limit,
 };
 use crate::session::{Pair, Session, Settings, Side};
 use folkmoot_base::sort::StableSort;
@@ -18,7 +21,7 @@ use serde::Serialize;
 pub struct Choice {
     pub id: &'static str,
     /// The texts before, between and after the fields.
-    pub texts: Vec<&'static str>,
+    pub texts: Vec<String>,
     /// The texts with the labels of the values between them.
     pub label: String,
     pub is_event: bool,
@@ -47,7 +50,7 @@ fn offers(Pair { path, sides: [baseline, _], .. }: &Pair) -> &[Offer] {
         let mut offer =
             Offer { what_if, fields: (what_if.fields)(baseline), edited: Tree::List(Vec::new()) };
         let values = Some(offer.usual_values()).filter(|values| offer.accepts(values))?;
-        let text = apply("", &baseline.text, &(what_if.edits)(baseline, &values)?).ok()?;
+        let text = apply("", &baseline.text, &what_if.sample_edits(baseline, &values)?).ok()?;
         offer.edited = Tree::parse("", &text).ok()?;
         Scenario::load_text(path, &text, &[]).is_ok().then_some(offer)
     };
@@ -59,6 +62,16 @@ fn proposed_values(offer: &Offer, [baseline, draft]: [&Side; 2]) -> Option<Vec<S
     if offer.what_if.id == LIMIT {
         let [value, _] = limit_option(&draft.scenario, own_limit(&draft.scenario)?.1);
         return (value != offer.fields[0].usual).then(|| vec![value]);
+    }
+    if let [field] = &offer.fields[..] {
+        let is_made = |(path, value): &Edit| {
+            let wanted = Tree::parse("", &format!("it = {value}"));
+            wanted.is_ok_and(|wanted| draft.authored.at(path) == wanted.child("it"))
+        };
+        let mut options = field.options.iter().map(|[value, _]| vec![value.clone()]);
+        return options.find(|values| {
+            (offer.what_if.edits)(baseline, values).is_some_and(|it| it.iter().all(is_made))
+        });
     }
     let edits = differences(&baseline.authored, &offer.edited);
     let is_made = |path: String, new| path.starts_with("names") || draft.authored.at(&path) == new;
@@ -104,30 +117,40 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
                 .filter(move |[own, _]| own == value)
                 .map(|[_, label]| label.as_str())
         });
-        let is_many = funders(scenario).any(|it| it.count > 1 && values.first() == Some(&it.name));
-        let verb = |text: &'static str| match (is_many, text) {
-            (true, " gives notice after ") => " give notice after ",
-            (true, " pays half") => " pay half",
-            _ => text,
+        let is_many =
+            scenario.groups.iter().any(|it| it.count > 1 && values.first() == Some(&it.name));
+        let body = (what_if.body)(&pair.sides[0])
+            .map(|it| capital(&scenario.called(&it.name)))
+            .unwrap_or_default();
+        let text = |text: &str| match (is_many, text) {
+            (true, " gives notice after " | " pays half" | " stays away") => {
+                text.replacen("s ", " ", 1)
+            }
+            _ => text.replace("BODY", &body),
         };
-        let texts = Vec::from_iter(what_if.label.split("{}").map(verb));
+        let texts = Vec::from_iter(what_if.label.split("{}").map(text));
         let gap = if what_if.id == LIMIT { " " } else { "" };
-        let label = texts.iter().flat_map(|text| [*text, gap, labels.next().unwrap_or_default()]);
-        let days = chosen.filter(|_| what_if.id == NOTICE).and_then(|it| it[1].parse().ok());
+        let label =
+            texts.iter().flat_map(|text| [text.as_str(), gap, labels.next().unwrap_or_default()]);
         Choice {
             id: what_if.id,
             label: label.collect(),
             texts,
             is_event: what_if.clause.is_some(),
             is_chosen: chosen.is_some(),
-            note: days.and_then(|days| what_ifs::describe_exit_terms(scenario, days)),
+            note: chosen
+                .filter(|_| what_if.id == NOTICE)
+                .and_then(|it| describe_exit_terms(scenario, it)),
             fields,
             values,
         }
     };
-    let attack = what_ifs::find(ATTACK).filter(|_| settings.contains_key(ATTACK));
+    // An attack that only the draft or the stress test has is listed while it is chosen.
+    let is_unlisted = |it: &&WhatIf| {
+        settings.contains_key(it.id) && offers(pair).iter().all(|offer| offer.what_if.id != it.id)
+    };
     let offered = offers(pair).iter().map(|offer| choice(offer.what_if, offer.fields.clone()));
-    offered.chain(attack.map(|attack| choice(attack, Vec::new()))).collect()
+    offered.chain(WHAT_IFS.iter().filter(is_unlisted).map(|it| choice(it, Vec::new()))).collect()
 }
 
 /// Chooses a what-if with these values, or takes it back.

@@ -1,12 +1,13 @@
 //! The map: who gives the money, which bodies a request passes, and who asks.
 
 use super::condition;
-use super::controls::{Control, Form, Scope};
-use super::parts::{table_and_key, without};
 use super::values::mechanism;
-use crate::edit::{join, stage_path};
-use crate::roles::{self, body_of, funders, gives_money, groups_of, is_team, main_kind, pledged};
-use crate::session::Pair;
+use crate::edit::join;
+use crate::roles::{
+    body_of, describe_majority, funders, gives_money, is_own_limit, is_team, main_kind, pledged,
+    with_article,
+};
+use crate::session::{Pair, Side};
 use folkmoot_base::format;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::Decider;
@@ -27,6 +28,8 @@ pub struct Map {
     /// The last step first.
     pub steps: Vec<Step>,
     pub teams: Row,
+    /// A sentence on each other kind of decision that pays somebody.
+    pub other_kinds: Vec<String>,
 }
 
 #[derive(Serialize)]
@@ -57,6 +60,8 @@ pub struct Step {
     /// Which requests come to it, and which did in the baseline if that differs.
     pub condition: String,
     earlier_condition: Option<String>,
+    /// How it decides in the baseline, if that differs.
+    earlier_rule: Option<String>,
 }
 
 impl Row {
@@ -68,7 +73,7 @@ impl Row {
 }
 
 pub(crate) fn map(pair: &Pair) -> Map {
-    let [baseline, scenario] = pair.scenarios();
+    let scenario = &pair.sides[1].scenario;
     let part = |table: &str, key: &str, detail: String, bar| Part {
         path: Some(join(table, key)),
         name: capital(&scenario.called(key)),
@@ -82,10 +87,8 @@ pub(crate) fn map(pair: &Pair) -> Map {
         part("people", &group.name, describe_gift(scenario, group), bar)
     };
     let route = main_kind(scenario).map_or(&[][..], |kind| &kind.route[..]);
-    // The arrow to the next step says what a team decides alone.
-    let is_limit = |it: &&Stage| it.decider == Decider::OwnCell && it.guard.cost_at_most.is_some();
-    let steps = route.iter().filter(|stage| !is_limit(stage)).enumerate();
-    let mut steps = Vec::from_iter(steps.map(|(at, stage)| step([baseline, scenario], stage, at)));
+    let steps = route.iter().filter(|stage| !is_own_limit(stage)).enumerate();
+    let mut steps = Vec::from_iter(steps.map(|(at, stage)| step(pair, stage, at)));
     steps.reverse();
     let cells = scenario.cells.iter().map(|cell| part("cells", &cell.name, String::new(), None));
     let sources = scenario.sources.iter().filter(|it| !it.is_motion && scenario.cells.is_empty());
@@ -98,7 +101,31 @@ pub(crate) fn map(pair: &Pair) -> Map {
         funders: Row::new(givers.map(giver).collect(), largest > 0.0),
         steps,
         teams: Row::new(cells.chain(askers).collect(), !scenario.cells.is_empty()),
+        other_kinds: describe_other_kinds(scenario),
     }
+}
+
+fn describe_other_kinds(scenario: &Scenario) -> Vec<String> {
+    let main = main_kind(scenario).map(|kind| &kind.name);
+    let others = scenario.kinds.iter().filter(|kind| kind.pays_out && Some(&kind.name) != main);
+    let stop = |stage: &Stage| {
+        let who = body_of(scenario, stage).map_or_else(
+            || "those who ask".to_owned(),
+            |body| with_article(&scenario.called(&body.name)),
+        );
+        format!("{who} {}", condition(stage, &scenario.currency)).trim_end().to_owned()
+    };
+    let decides = |stage: &&Stage| stage.decider != Decider::Nobody;
+    others
+        .map(|kind| {
+            let stops = Vec::from_iter(kind.route.iter().filter(decides).map(stop));
+            let way = if stops.is_empty() { "nobody".to_owned() } else { stops.join(", then ") };
+            format!(
+                "Requests of the kind \u{2018}{}\u{2019} go to {way}.",
+                scenario.called(&kind.name)
+            )
+        })
+        .collect()
 }
 
 fn describe_gift(scenario: &Scenario, group: &Group) -> String {
@@ -111,7 +138,8 @@ fn describe_gift(scenario: &Scenario, group: &Group) -> String {
     }
 }
 
-fn step([baseline, scenario]: [&Scenario; 2], stage: &Stage, at: usize) -> Step {
+fn step(pair: &Pair, stage: &Stage, at: usize) -> Step {
+    let ([baseline, scenario], detail) = (pair.scenarios(), describe_rule(&pair.sides[1], stage));
     let route = main_kind(baseline).into_iter().flat_map(|kind| kind.route.iter());
     let earlier = route.into_iter().find(|other| other.name == stage.name);
     let arrow = |stage: &Stage| match (at, condition(stage, &scenario.currency)) {
@@ -132,12 +160,10 @@ fn step([baseline, scenario]: [&Scenario; 2], stage: &Stage, at: usize) -> Step 
     let is_cell = |body: &&Body| scenario.cells.iter().any(|cell| cell.name == body.name);
     let path = body.map(|it| join(if is_cell(&it) { "cells" } else { "bodies" }, &it.name));
     Step {
-        part: Part {
-            path,
-            name: capital(&name),
-            detail: describe_rule(scenario, stage),
-            bar: None,
-        },
+        earlier_rule: earlier
+            .map(|it| describe_rule(&pair.sides[0], it))
+            .filter(|old| *old != detail),
+        part: Part { path, name: capital(&name), detail, bar: None },
         dots: if n_seats <= MAX_DOTS { [n_seats, n_new] } else { [0, 0] },
         seats: match n_seats {
             0 => String::new(),
@@ -149,80 +175,31 @@ fn step([baseline, scenario]: [&Scenario; 2], stage: &Stage, at: usize) -> Step 
     }
 }
 
-fn describe_rule(scenario: &Scenario, stage: &Stage) -> String {
+fn describe_rule(Side { scenario, resolved, .. }: &Side, stage: &Stage) -> String {
     let time = |ticks| duration_words(scenario.clock.days(ticks));
     let clock = stage.mechanism.clock().filter(|clock| clock.0 > 0 && !stage.at_meeting);
-    let rule = match stage.mechanism.key() {
-        "consent" => "must agree".to_owned(),
-        "optimistic" => "can object".to_owned(),
-        "vote" => match stage.mechanism.weighting().basis {
-            Basis::Contribution => "votes follow money".to_owned(),
-            Basis::Tokens => "votes follow tokens".to_owned(),
-            _ => "a vote".to_owned(),
-        },
-        key => mechanism(key).map_or(key, |term| &term.label).to_lowercase(),
-    };
+    let rule = describe_majority(scenario, stage).unwrap_or_else(|| {
+        match (stage.mechanism.key(), stage.mechanism.weighting().basis) {
+            ("consent", _) => "must agree".to_owned(),
+            ("optimistic", _) => "can object".to_owned(),
+            ("vote", Basis::Contribution) => "votes follow money".to_owned(),
+            ("vote", Basis::Tokens) => "votes follow tokens".to_owned(),
+            ("vote", _) => "a vote".to_owned(),
+            (key, _) => mechanism(key).map_or(key, |term| &term.label).to_lowercase(),
+        }
+    });
+    let special = body_of(scenario, stage)
+        .and_then(|body| resolved.at(&(join("bodies", &body.name) + ".meets.special")));
+    let when_needed = if special.is_some() { ", and when needed" } else { "" };
     let meets = body_of(scenario, stage).and_then(|body| body.meets.as_ref());
     match (meets.filter(|meets| stage.at_meeting && meets.every.0 > 0), clock) {
         (Some(meets), _) => {
-            format!("{rule}; meets every {}", time(meets.every).trim_start_matches("one "))
+            format!(
+                "{rule}; meets every {}{when_needed}",
+                time(meets.every).trim_start_matches("one ")
+            )
         }
         (None, Some(clock)) => format!("{rule}, for {}", time(clock)),
         (None, None) => rule,
     }
-}
-
-/// What a click on a part opens.
-#[derive(Serialize)]
-pub(crate) struct Card {
-    path: String,
-    name: String,
-    controls: Vec<Control>,
-    /// What else is removed with it.
-    removal: Option<String>,
-}
-
-/// It shows the facts, which are the baseline's values, unless only the draft has the part.
-pub(crate) fn card(pair: &Pair, path: &str) -> Option<Card> {
-    let side = pair.sides.iter().find(|side| side.authored.at(path).is_some())?;
-    let facts = Pair { sides: [side.clone(), side.clone()], ..pair.clone() };
-    let (form, scenario) = (Form::new(&facts, &side.text), &side.scenario);
-    let part @ [_, key] = table_and_key(side, path)?;
-    let is_shown =
-        |it: &Control| it.is_common && !it.text.is_empty() && !it.path.ends_with(".seats");
-    let mut controls = Vec::from_iter(form.controls(path, Scope::All).into_iter().filter(is_shown));
-    let find = |section: &str, end: &str| {
-        let path = format!("{section}.{end}");
-        form.controls(section, Scope::All)
-            .into_iter()
-            .find(|it| it.path == path && !it.text.is_empty())
-    };
-    if let Some((body, kind)) = body_at(scenario, part).zip(main_kind(scenario)) {
-        let own = Vec::from_iter(groups_of(scenario, body).filter(|it| roles::pledged(it) <= 0.0));
-        let counts = own.iter().filter_map(|group| {
-            let mut control = find(&join("people", &group.name), "count")?;
-            if group.name != key {
-                control.label = format!("Members: {}", scenario.called(&group.name));
-            }
-            Some(control)
-        });
-        controls.splice(..0, counts);
-        let stages =
-            kind.route.iter().filter(|it| body_of(scenario, it).is_some_and(|it| it.name == key));
-        controls.extend(
-            stages.filter_map(|it| find(&stage_path(&kind.name, &it.name), "when.cost_above")),
-        );
-    }
-    let (_, also) = without(side, part);
-    Some(Card {
-        path: path.to_owned(),
-        name: capital(&scenario.called(key)),
-        controls,
-        removal: (!also.is_empty())
-            .then(|| format!("Removing it also removes {}.", format::list(&also))),
-    })
-}
-
-fn body_at<'s>(scenario: &'s Scenario, [table, key]: [&str; 2]) -> Option<&'s Body> {
-    scenario.bodies.iter().find(|body| table == "bodies" && body.name == key)
 }

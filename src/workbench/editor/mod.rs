@@ -1,6 +1,8 @@
 //! The left half of the page: the map and the what-ifs, or the route diagram and the sections of
 //! settings; and the problems of the draft.
 
+mod bodies;
+mod card;
 mod changes;
 mod choices;
 mod controls;
@@ -15,7 +17,7 @@ pub use changes::changes;
 pub use choices::{Choice, choose_all};
 pub use meeting::{MAX_NAMED_PROPOSALS, Meeting};
 pub use operations::Operation;
-pub use parts::{checked_name, correct, free_key};
+pub(crate) use parts::{checked_name, correct, free_key};
 pub use problems::problems;
 
 use crate::edit::{Tree, join, kind_path, stage_path};
@@ -106,7 +108,7 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
     let staged = session.staged().ok();
     view["is_presenting"] = is_presenting.into();
     view["meeting"] = json!(Meeting::of(session, pair));
-    view["card"] = json!(selection.part.as_ref().and_then(|path| map::card(pair, path)));
+    view["card"] = json!(selection.part.as_ref().and_then(|path| card::card(pair, path)));
     view["rules"] = json!({
         "fingerprint": fingerprint(pair),
         "changes": changes(pair),

@@ -1,10 +1,11 @@
 //! The edits that the page can make.
 
+use super::bodies::{self, BodyRule};
 use super::controls::{Scope, is_circumstance};
 use super::parts::{self, PartKind};
 use super::values::{example, from_typed, mechanism, term_at};
 use super::{Section, Selection, choices, meeting};
-use crate::edit::{Tree, adjoining_limits, apply, join, rewrite, route_path, stage_path};
+use crate::edit::{Tree, adjoining_limit, apply, join, rewrite, route_path, stage_path};
 use crate::rejection::Rejection;
 use crate::session::{Session, Settings};
 use folkmoot_model::scenario::{MECHANISMS, Problems, quantity, split_path};
@@ -37,6 +38,22 @@ pub enum Operation {
     },
     RemovePart {
         path: String,
+    },
+    /// Corrects how a body decides.
+    SetRule {
+        path: String,
+        rule: BodyRule,
+    },
+    /// Corrects whether a group sits in a body.
+    Seat {
+        path: String,
+        group: String,
+        sits: bool,
+    },
+    /// Corrects the place of a body's step on the route.
+    MoveBody {
+        path: String,
+        is_earlier: bool,
     },
     /// Chooses a what-if with the values of its fields, or without any takes it back.
     WhatIf {
@@ -97,6 +114,19 @@ pub enum Operation {
 
 impl Operation {
     pub fn apply(self, session: &mut Session, selection: &mut Selection) -> Result<(), Rejection> {
+        let attack =
+            |session: &Session| session.pair.as_ref()?.sides[1].resolved.at("adversary").cloned();
+        let before = attack(session);
+        self.carry_out(session, selection)?;
+        // Whoever edits the attack wants to see it.
+        let after = attack(session);
+        if after != before {
+            session.show_assumed_attack(after.is_some());
+        }
+        Ok(())
+    }
+
+    fn carry_out(self, session: &mut Session, selection: &mut Selection) -> Result<(), Rejection> {
         match self {
             Operation::Undo => session.undo(),
             Operation::Reload => session.reload(),
@@ -109,6 +139,11 @@ impl Operation {
             Operation::RemovePart { path } => {
                 parts::remove(session, &path)?;
                 selection.part = None;
+            }
+            Operation::SetRule { path, rule } => bodies::set_rule(session, &path, rule)?,
+            Operation::Seat { path, group, sits } => bodies::seat(session, &path, &group, sits)?,
+            Operation::MoveBody { path, is_earlier } => {
+                bodies::move_step(session, &path, is_earlier)?
             }
             Operation::WhatIf { id, values } => choices::choose(session, &id, values)?,
             Operation::Settings { settings } => choices::choose_all(session, &settings)?,
@@ -189,11 +224,12 @@ fn set(session: &Session, path: &str, typed: &str) -> Result<[String; 2], Reject
     let value = (!typed.trim().is_empty()).then(|| known.map_or(value, |known| known.inline()));
     let edit =
         |text: &str| write_value(&session.name(), text, path, value.as_deref(), &draft.resolved);
-    let baseline = is_circumstance(path).then(|| edit(&session.texts[0]).ok()).flatten();
+    let [old_baseline, old_draft] = session.before_edits_of(Some(path));
+    let baseline = is_circumstance(path).then(|| edit(old_baseline).ok()).flatten();
     let baseline = baseline
         .filter(|text| session.load_side(text, None).is_ok())
         .unwrap_or_else(|| session.texts[0].clone());
-    Ok([baseline, edit(&session.texts[1])?])
+    Ok([baseline, edit(old_draft)?])
 }
 
 /// Sets a key on each side that has its part, unless the draft proposes another value.
@@ -204,8 +240,13 @@ fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Reject
     let value = Some(value.as_str()).filter(|_| !typed.trim().is_empty());
     let part = split_path(path).take(2).fold(String::new(), |part, (_, word)| join(&part, word));
     let name = session.name();
-    let fact = session.valid_pair()?.sides[0].resolved.at(path).cloned();
-    parts::correct(session, &format!("{}:", term.label), &|side| {
+    let key = Some(format!("fact {path}"));
+    let fact = session
+        .load_side(&session.before_edits_of(key.as_deref())[0], None)?
+        .resolved
+        .at(path)
+        .cloned();
+    parts::correct_control(session, key, &format!("{}:", term.label), &|side| {
         let is_proposal = fact.is_some() && side.resolved.at(path) != fact.as_ref();
         match side.resolved.at(&part).filter(|_| !is_proposal) {
             Some(_) => write_value(&name, &side.text, path, value, &side.resolved),
@@ -243,7 +284,7 @@ fn write_value(
         tree.put(path, None);
         return rewrite(name, text, tree);
     };
-    let paths = [path.to_owned()].into_iter().chain(adjoining_limits(path, &tree));
+    let paths = [path.to_owned()].into_iter().chain(adjoining_limit(path, &tree));
     let edits = required_defaults(path, &tree, resolved)
         .into_iter()
         .chain(paths.map(|path| (path, value.to_owned())));

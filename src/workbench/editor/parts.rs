@@ -5,7 +5,7 @@ use crate::rejection::Rejection;
 use crate::roles::{funders, gives_money, main_kind, pledged, with_article};
 use crate::session::{Session, Side};
 use folkmoot_base::rules::Flaw;
-use folkmoot_base::text::{is_hidden, snake_case};
+use folkmoot_base::text::{is_hidden, snake_case, visible};
 use folkmoot_model::scenario::{MECHANISMS, Problems, Scenario, split_path};
 use folkmoot_study::command_line::Edit;
 use serde::Deserialize;
@@ -36,19 +36,19 @@ pub enum PartKind {
     Team,
 }
 
-/// Returns a name without the spaces around it.
-pub fn checked_name<'t>(typed: &'t str, label: &str) -> Result<&'t str, Rejection> {
-    let name = typed.trim();
+/// Returns a name without the spaces and invisible characters around it.
+pub(crate) fn checked_name<'t>(typed: &'t str, label: &str) -> Result<&'t str, Rejection> {
+    let name = typed.trim_matches(|it: char| it.is_whitespace() || is_hidden(it));
     let is_fit = (1..=MAX_NAME_LENGTH).contains(&name.chars().count()) && !name.contains(is_hidden);
     is_fit.then_some(name).ok_or_else(|| {
         Rejection::invalid(format!(
-            "{label}: expected 1 to {MAX_NAME_LENGTH} characters on one line, found \u{2018}{name}\u{2019}."
+            "{label}: expected 1 to {MAX_NAME_LENGTH} characters on one line, none of them invisible, found \u{2018}{}\u{2019}.", visible(name)
         ))
     })
 }
 
 /// Returns the key for a new part: its name in ASCII or else `noun`, with a number if that is taken.
-pub fn free_key(name: &str, noun: &str, is_taken: &dyn Fn(&str) -> bool) -> String {
+pub(crate) fn free_key(name: &str, noun: &str, is_taken: &dyn Fn(&str) -> bool) -> String {
     let own = snake_case(name);
     let stem = if own.starts_with(|it: char| it.is_ascii_alphabetic()) { &own } else { noun };
     let mut keys = (1..).map(|n| if n == 1 { stem.to_owned() } else { format!("{stem}_{n}") });
@@ -57,18 +57,31 @@ pub fn free_key(name: &str, noun: &str, is_taken: &dyn Fn(&str) -> bool) -> Stri
 }
 
 /// Changes both texts, or neither if one would be invalid. `refusal` starts the message.
-pub fn correct(
+pub(crate) fn correct(
     session: &mut Session,
     refusal: &str,
     edit: &dyn Fn(&Side) -> Result<String, Problems>,
 ) -> Result<(), Rejection> {
-    let checked =
-        |side: &Side| edit(side).and_then(|text| session.load_side(&text, None).and(Ok(text)));
+    correct_control(session, None, refusal, edit)
+}
+
+/// The same for the control with this key. See [`Session::before_edits_of`].
+pub(crate) fn correct_control(
+    session: &mut Session,
+    key: Option<String>,
+    refusal: &str,
+    edit: &dyn Fn(&Side) -> Result<String, Problems>,
+) -> Result<(), Rejection> {
+    session.valid_pair()?;
+    let checked = |text: &String| {
+        let edited = edit(&*session.load_side(text, None)?)?;
+        session.load_side(&edited, None).and(Ok(edited))
+    };
     let explained =
         |problems| Rejection::invalid(format!("{refusal} {}", Rejection::from(problems).1));
-    let [baseline, draft] = &session.valid_pair()?.sides;
+    let [baseline, draft] = session.before_edits_of(key.as_deref());
     let texts = [checked(baseline).map_err(explained)?, checked(draft).map_err(explained)?];
-    session.change(texts, None);
+    session.change(texts, key);
     Ok(())
 }
 
@@ -162,7 +175,7 @@ pub(crate) fn table_and_key<'p>(draft: &Side, path: &'p str) -> Option<[&'p str;
     draft.authored.at(path).map(|_| [table, key])
 }
 
-fn existing<'p>(session: &Session, path: &'p str) -> Result<[&'p str; 2], Rejection> {
+pub(crate) fn existing<'p>(session: &Session, path: &'p str) -> Result<[&'p str; 2], Rejection> {
     table_and_key(&session.valid_pair()?.sides[1], path)
         .ok_or_else(|| Rejection::invalid(format!("There is no part `{path}`.")))
 }

@@ -21,6 +21,9 @@ pub(crate) struct Course {
     pub spent: Option<f64>,
     /// `money_withdrawn`.
     pub withdrawn: Option<f64>,
+    /// `money_committed` and `money_uncommitted` at the end.
+    pub promised: Option<f64>,
+    pub left: Option<f64>,
     /// Honest requests that were carried out, and the harmful ones among them.
     pub n_funded: u32,
     pub n_harmful: u32,
@@ -62,7 +65,12 @@ pub(crate) fn run_trials(
     let (pool, mut courses) =
         (Pool::start(threads, n_runs, scenario.demand.bytes(), stop)?, Vec::new());
     let trials = Trials::of_runs(scenario, &mut |metrics| {
-        let ids = [metrics, &["money_withdrawn", "money_spent"].map(str::to_owned)].concat();
+        let ids = [
+            metrics,
+            &["money_uncommitted", "money_committed", "money_withdrawn", "money_spent"]
+                .map(str::to_owned),
+        ]
+        .concat();
         let answers: Option<Vec<(Run, Course)>> = pool.answers(n_runs, || {
             let mut worker = Worker::new(scenario, stop).without_series().with_metrics(&ids);
             move |job| {
@@ -74,6 +82,8 @@ pub(crate) fn run_trials(
                 let mut run = worker.run_watched(replicate, watch)?;
                 course.spent = run.metrics.pop().flatten();
                 course.withdrawn = run.metrics.pop().flatten();
+                course.promised = run.metrics.pop().flatten();
+                course.left = run.metrics.pop().flatten();
                 Some((run, course))
             }
         });

@@ -14,8 +14,8 @@ mod table;
 
 pub use findings::MAX_TRIALS;
 pub use meeting::Summary;
-pub use story::story;
-pub use table::trials_csv;
+pub(crate) use story::story;
+pub(crate) use table::trials_csv;
 
 use crate::rejection::Rejection;
 use crate::session::Staged;
@@ -49,6 +49,22 @@ pub const TRIALS_BEFORE_CHECK: usize = 200;
 
 const MAX_CHECKED_PAIRS: usize = 8;
 
+/// A part of a task, with its number of runs. A browser's worker hears of a newer task only between two.
+#[derive(Clone, Copy, serde::Deserialize, serde::Serialize)]
+pub(crate) enum Step {
+    First,
+    Look(usize),
+    Check(usize),
+    TippingPoints,
+}
+
+impl Step {
+    /// Returns whether a newer task should not wait for it.
+    pub(crate) fn is_long(self) -> bool {
+        !matches!(self, Step::First | Step::Look(..=TRIALS_BEFORE_CHECK))
+    }
+}
+
 impl Runner {
     pub fn new(threads: usize) -> Runner {
         Runner { cache: Cache::new(threads), checked: VecDeque::new(), threads }
@@ -56,35 +72,75 @@ impl Runner {
 
     /// Publishes the results of a task, the quickest first, until `stop` is set.
     pub fn run(&mut self, task: &Staged, stop: &AtomicBool, publish: Publish) {
+        let mut next = Some(Step::First);
+        while let Some(step) = next {
+            next = self.advance(task, step, stop, publish);
+        }
+    }
+
+    /// Publishes the results of one step of a task, and returns the next step, if there is one.
+    pub(crate) fn advance(
+        &mut self,
+        task: &Staged,
+        step: Step,
+        stop: &AtomicBool,
+        publish: Publish,
+    ) -> Option<Step> {
         let publish = |topic: &'static str, mut data: Value| {
             data["revision"] = task.pair.revision.into();
             (!stop.load(Ordering::Relaxed)).then(|| publish(topic, data));
         };
-        if let Err(Some(error)) = self.compute(task, stop, &publish) {
-            publish("failure", json!({ "message": Rejection::from(error).1 }));
-        }
+        self.compute(task, step, stop, &publish).unwrap_or_else(|halt| {
+            publish("failure", json!({ "message": Rejection::from(halt?).1 }));
+            None
+        })
     }
 
-    fn compute(&mut self, task: &Staged, stop: &AtomicBool, publish: Publish) -> Result<(), Halt> {
+    fn compute(
+        &mut self,
+        task: &Staged,
+        step: Step,
+        stop: &AtomicBool,
+        publish: Publish,
+    ) -> Result<Option<Step>, Halt> {
         let (pair, scenarios) = (&task.pair, task.pair.scenarios());
-        let show = |look: &Look| {
-            publish("summary", json!(look.summary()));
-            publish("results", frame::frame(pair, &look.proposal.trials));
+        let n = match step {
+            Step::First => {
+                let n_known =
+                    self.cache.n_known(scenarios[0]).min(self.cache.n_known(scenarios[1]));
+                LOOKS.into_iter().rfind(|n| *n <= n_known).unwrap_or(LOOKS[0])
+            }
+            Step::Look(n) | Step::Check(n) => n,
+            Step::TippingPoints => {
+                return self.add_tipping_points(scenarios, stop, publish).and(Ok(None));
+            }
         };
-        let n_known = self.cache.n_known(scenarios[0]).min(self.cache.n_known(scenarios[1]));
-        let first = LOOKS.iter().rposition(|n| *n <= n_known).unwrap_or(0);
-        for (at, n) in LOOKS.into_iter().enumerate().skip(first) {
-            show(&self.look(task, n, stop)?);
-            if at == first {
-                let logs = self.cache.logs(scenarios, stop)?;
-                publish("year", meeting::years(scenarios, &logs));
-                publish("flow", flow::flow(scenarios[1], &logs[1]));
-                publish("examples", story::examples(pair, &logs));
+        let is_check = matches!(step, Step::Check(_));
+        if !is_check || self.check(task, stop)? {
+            // The meeting view stops where a saved page does, so that their figures agree.
+            if n <= TRIALS_BEFORE_CHECK || !matches!(step, Step::Look(_)) {
+                let look = self.look(task, n.min(TRIALS_BEFORE_CHECK), stop)?;
+                publish("summary", json!(look.summary()));
             }
-            if n >= TRIALS_BEFORE_CHECK && self.check(task, stop)? {
-                show(&self.look(task, n, stop)?);
-            }
+            publish("results", frame::frame(pair, &self.compare(scenarios, n, stop)?.trials));
         }
+        if matches!(step, Step::First) {
+            let logs = self.cache.logs(scenarios, stop)?;
+            publish("year", meeting::years(scenarios, &logs));
+            publish("flow", flow::flow(scenarios[1], &logs[1]));
+            publish("examples", story::examples(pair, &logs));
+        }
+        let later =
+            LOOKS.into_iter().find(|later| *later > n).map_or(Step::TippingPoints, Step::Look);
+        Ok(Some(if n >= TRIALS_BEFORE_CHECK && !is_check { Step::Check(n) } else { later }))
+    }
+
+    fn add_tipping_points(
+        &mut self,
+        scenarios: [&Scenario; 2],
+        stop: &AtomicBool,
+        publish: Publish,
+    ) -> Result<(), Halt> {
         let mut trials = self.compare(scenarios, MAX_TRIALS, stop)?.trials;
         if let Some(worlds) = self.worlds(scenarios) {
             let (rows, owned) =
@@ -104,7 +160,8 @@ impl Runner {
         n: usize,
         stop: &AtomicBool,
     ) -> Result<(Summary, Value), Halt> {
-        let (summary, scenarios) = (self.look(task, n, stop)?.summary(), task.pair.scenarios());
+        let (summary, scenarios) =
+            (Look { is_last: true, ..self.look(task, n, stop)? }.summary(), task.pair.scenarios());
         Ok((summary, meeting::years(scenarios, &self.cache.logs(scenarios, stop)?)))
     }
 
@@ -158,6 +215,7 @@ impl Runner {
             task.named.iter().map(|(_, it)| self.compare([baseline, &it.scenario], n, stop));
         Ok(Look {
             task,
+            is_last: n >= TRIALS_BEFORE_CHECK,
             proposal,
             event: event.transpose()?,
             named: named.collect::<Result<_, _>>()?,

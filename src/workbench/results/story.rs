@@ -7,9 +7,10 @@ use folkmoot_base::format;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::{Money, Tick};
+use folkmoot_model::engine::Simulation;
 use folkmoot_model::event::Outcome;
 use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::{ended, words};
+use folkmoot_model::story::{Focus, Narrator, ended, words};
 use folkmoot_study::export::brief::numbers::format_wait;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -21,7 +22,7 @@ const MAX_EXAMPLES: usize = 20;
 
 /// A request of a run, as `folkmoot trace` names it.
 #[derive(Deserialize, Serialize)]
-pub struct Subject {
+pub(crate) struct Subject {
     replicate: u32,
     proposal: String,
     /// Whether the full traces are wanted.
@@ -93,25 +94,38 @@ fn reaches_changed_stage(request: &Request, own: &Scenario, other: &Scenario) ->
         .any(|stage| !has(stage))
 }
 
-/// Returns the trace of the request with this name in a replicate; `None` if it was not submitted.
-pub(crate) type Trace<'a> = &'a dyn Fn(&Scenario, u64, &str) -> Option<String>;
+/// Tells a request day by day, with the names of the map; `None` if it was not submitted.
+fn trace(scenario: &Scenario, Subject { replicate, proposal, .. }: &Subject) -> Option<String> {
+    let mut named = scenario.clone();
+    let rename = |name: &mut String| *name = scenario.called(name);
+    named.groups.iter_mut().for_each(|it| rename(&mut it.name));
+    named.bodies.iter_mut().for_each(|it| rename(&mut it.name));
+    named.cells.iter_mut().for_each(|it| rename(&mut it.name));
+    for kind in &mut named.kinds {
+        let stages =
+            kind.route.iter().map(|it| Stage { name: scenario.called(&it.name), ..it.clone() });
+        kind.route = stages.collect();
+    }
+    let mut narrator = Narrator::new(&named, Focus::Proposal(proposal.clone()));
+    let (mut sim, mut text) = (Simulation::new(scenario, (*replicate).into()), String::new());
+    while sim.step() {
+        let day = words::number(scenario.clock.days(Tick(sim.world().now().0 - 1).since(Tick(0))));
+        let lines = narrator.hear(sim.world(), sim.events());
+        if !lines.is_empty() {
+            text += &format!("Day {day}. {}\n", lines.join("\n  "));
+        }
+    }
+    narrator.chosen.and(Some(text))
+}
 
 /// Tells what happens to one request under both rule sets.
-pub fn story(
-    pair: &Pair,
-    subject: &Subject,
-    trace: Trace,
-    stop: &AtomicBool,
-) -> Result<Value, Rejection> {
+pub(crate) fn story(pair: &Pair, subject: &Subject, stop: &AtomicBool) -> Result<Value, Rejection> {
     let runs = pair.scenarios().map(|scenario| {
         record_run(scenario, subject.replicate.into(), &mut [], stop).unwrap_or_default()
     });
     let mut story = tell(pair, subject, runs.each_ref().map(Vec::as_slice))?;
     if subject.with_traces {
-        let trace = |scenario| {
-            trace(scenario, subject.replicate.into(), &subject.proposal)
-                .unwrap_or_else(|| NOT_SUBMITTED.to_owned())
-        };
+        let trace = |scenario| trace(scenario, subject).unwrap_or_else(|| NOT_SUBMITTED.to_owned());
         story["traces"] = json!(pair.scenarios().map(trace));
     }
     Ok(story)

@@ -9,7 +9,11 @@ use folkmoot_study::folder::csv_table;
 use std::sync::atomic::AtomicBool;
 
 /// Returns one row per replicate and rule set, with the criteria of the results table.
-pub fn trials_csv(pair: &Pair, threads: usize, stop: &AtomicBool) -> Result<Vec<u8>, Rejection> {
+pub(crate) fn trials_csv(
+    pair: &Pair,
+    threads: usize,
+    stop: &AtomicBool,
+) -> Result<Vec<u8>, Rejection> {
     let mut rows = vec![Vec::from_iter(
         ["rule_set", "replicate"]
             .into_iter()

@@ -1,5 +1,8 @@
 //! The open scenario: the texts of the baseline and the draft, their history, and the file on disk.
 
+pub(crate) mod events;
+pub(crate) mod overcharging;
+mod proposals;
 mod staging;
 pub mod what_ifs;
 
@@ -9,6 +12,7 @@ pub use what_ifs::Settings;
 use crate::edit::{Preview, TextFile, Tree};
 use crate::opened_folder::{self, Stamps};
 use crate::rejection::Rejection;
+use crate::start::Answers;
 use folkmoot_model::scenario::{Problem, Problems, Scenario};
 use folkmoot_study::command_line::{Edit, with_seed};
 use folkmoot_study::runs::sha256;
@@ -35,6 +39,8 @@ pub struct Side {
     pub shared_defaults: Vec<Edit>,
     /// The what-ifs that suit it, once they have been asked for.
     pub(crate) offers: OnceLock<Vec<Offer>>,
+    /// Its worst plan of overcharging, once that has been asked for.
+    worst_plan: OnceLock<Option<overcharging::Plan>>,
     /// The seed that the text gives; `scenario` may have another.
     own_seed: u64,
     tables: Vec<PathBuf>,
@@ -76,6 +82,8 @@ pub struct Session {
     staged: Option<Staged>,
     pub events: Settings,
     pub named: Vec<NamedProposal>,
+    /// Those from which the scenario was written.
+    pub answers: Option<Answers>,
     /// Empty if the draft is valid.
     pub errors: Vec<Problem>,
     /// The key of the last edit; empty for the whole text. Further edits of it are undone together
@@ -93,9 +101,9 @@ impl Session {
     }
 
     /// Returns a session on a baseline and a draft that need no file.
-    pub fn of_texts(name: &str, texts: [String; 2]) -> Session {
+    pub fn of_texts(name: &str, texts: [String; 2], revision: u64) -> Session {
         let file = TextFile::in_memory(&texts[0]);
-        Session::new(Path::new(name), texts, file, 0)
+        Session::new(Path::new(name), texts, file, revision)
     }
 
     fn new(path: &Path, texts: [String; 2], file: TextFile, revision: u64) -> Session {
@@ -109,6 +117,7 @@ impl Session {
             staged: None,
             events: Settings::new(),
             named: Vec::new(),
+            answers: None,
             errors: Vec::new(),
             last_key: None,
             history: VecDeque::new(),
@@ -138,21 +147,29 @@ impl Session {
         !self.history.is_empty()
     }
 
+    /// Returns the texts before the latest edits of a control, if no other has followed. An edit that
+    /// starts from them leaves no trace of the values in between, such as a limit that moved along.
+    pub(crate) fn before_edits_of(&self, key: Option<&str>) -> &[String; 2] {
+        let is_repeated = key.is_some() && key == self.last_key.as_deref();
+        self.history.back().filter(|_| is_repeated).unwrap_or(&self.texts)
+    }
+
     /// Replaces the texts, as an edit of `key` if that is given.
     pub fn change(&mut self, texts: [String; 2], key: Option<String>) {
         if texts == self.texts {
             return;
         }
         // An edit that reverses the last one of a control restores the text, with any comments that
-        // were removed.
+        // were removed, and without a default that was written out.
         let are_controls =
             self.last_key.is_some() && ![&self.last_key, &key].contains(&&Some(String::new()));
-        let is_reversed = |earlier: &&[String; 2]| {
-            earlier
-                .iter()
-                .zip(&texts)
-                .all(|(old, new)| Tree::parse("", old) == Tree::parse("", new))
+        let is_same = |(old, new): (&String, &String)| {
+            let resolved = |text| Some(self.load_side(text, None).ok()?.scenario.resolved.clone());
+            Tree::parse("", old) == Tree::parse("", new)
+                || key == self.last_key
+                    && resolved(new).is_some_and(|new| resolved(old) == Some(new))
         };
+        let is_reversed = |earlier: &&[String; 2]| earlier.iter().zip(&texts).all(is_same);
         let texts = self
             .history
             .back()
@@ -239,6 +256,7 @@ impl Session {
             warnings,
             shared_defaults: Vec::new(),
             offers: OnceLock::new(),
+            worst_plan: OnceLock::new(),
             own_seed,
             tables,
             stamps,

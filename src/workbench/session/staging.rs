@@ -1,9 +1,12 @@
 //! The rule sets as they are run: with the chosen events on top of the texts.
 
+use super::events::describe_exit_terms;
+use super::what_ifs::{ASSUMED_ATTACK, ATTACK, NOTICE, OVERCHARGING};
 use super::{Pair, Session, Settings, Side, what_ifs};
 use crate::edit::{Tree, apply, transfer};
 use crate::rejection::Rejection;
 use folkmoot_model::scenario::Problems;
+use folkmoot_study::command_line::honest_edits;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -31,6 +34,8 @@ pub struct Staged {
     pub reference: Option<Arc<Side>>,
     /// Each event as what follows "If".
     pub events: Vec<String>,
+    /// Why the chosen notice of a funder may cost nothing.
+    pub exit_terms: Option<String>,
     /// The named proposals that are still valid.
     pub named: Vec<(String, Arc<Side>)>,
 }
@@ -58,6 +63,15 @@ impl Session {
         Ok(())
     }
 
+    /// Chooses the scenario's own attack as an event, or takes it back.
+    pub(crate) fn show_assumed_attack(&mut self, is_shown: bool) {
+        if self.events.contains_key(ASSUMED_ATTACK) != is_shown {
+            self.events.remove(ASSUMED_ATTACK);
+            self.events.extend(is_shown.then(|| (ASSUMED_ATTACK.to_owned(), Vec::new())));
+            self.load();
+        }
+    }
+
     pub fn set_named(&mut self, named: Vec<NamedProposal>) {
         self.named = named;
         self.load();
@@ -83,7 +97,7 @@ impl Session {
             sides = self.with_events(&self.texts, &self.events);
         }
         let clause = |(id, values): (&String, &Vec<String>)| {
-            Some(what_ifs::find(id)?.clause?(&pair.sides[0].scenario, values))
+            Some(what_ifs::find(id)?.clause?(&pair.sides[0], values))
         };
         let named = |proposal: &NamedProposal| {
             let texts = self.named_sides(proposal)?.map(|side| side.text.clone());
@@ -91,11 +105,25 @@ impl Session {
             Some((proposal.name.clone(), side))
         };
         self.staged = Some(Staged {
-            reference: (!self.events.is_empty()).then(|| pair.sides[0].clone()),
+            reference: (!self.events.is_empty()).then(|| {
+                self.with_events(&self.texts, &Settings::new())
+                    .map_or_else(|_| pair.sides[0].clone(), |[it, _]| it)
+            }),
+            exit_terms: self
+                .events
+                .get(NOTICE)
+                .and_then(|it| describe_exit_terms(&pair.sides[0].scenario, it)),
             events: self.events.iter().filter_map(clause).collect(),
             named: self.named.iter().filter_map(named).collect(),
             pair: Pair { sides: sides.unwrap_or_else(|_| pair.sides.clone()), ..pair },
         });
+    }
+
+    /// `None` if the rules mean nothing without their attack.
+    fn without_attack(&self, sides: &[Arc<Side>; 2]) -> Option<[Arc<Side>; 2]> {
+        let honest = |side: &Side| apply(&self.name(), &side.text, &honest_edits()).ok();
+        let texts = [honest(&sides[0])?, honest(&sides[1])?];
+        self.load_sides(&texts).ok().filter(|sides| sides[0].text == texts[0])
     }
 
     fn with_events(
@@ -107,6 +135,11 @@ impl Session {
             Some(pair) => pair.sides.clone(),
             None => self.load_sides(texts)?,
         };
+        let is_attacked =
+            [ASSUMED_ATTACK, ATTACK, OVERCHARGING].iter().any(|id| events.contains_key(*id));
+        let has_attack = plain.iter().any(|side| side.resolved.at("adversary").is_some());
+        let honest = (has_attack && !is_attacked).then(|| self.without_attack(&plain)).flatten();
+        let plain = honest.unwrap_or(plain);
         if events.is_empty() {
             return Ok(plain);
         }

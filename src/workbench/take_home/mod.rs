@@ -1,8 +1,10 @@
-//! The page to take home: the meeting view in one HTML file, with stored results and, where the
-//! build has it, the engine as WebAssembly.
+//! A saved meeting: one value, and the HTML file that holds it. Where the build has the engine as
+//! WebAssembly, that file is the whole workbench; otherwise it has stored results.
 
-mod engine;
 mod page;
+mod setup;
+mod states;
 
-pub use engine::{Engine, Setup};
-pub use page::{Assets, Extent, Page};
+pub use page::{Extent, Page, Shell, is_page, read_page};
+pub use setup::Setup;
+pub use states::{Presenter, State, metrics};

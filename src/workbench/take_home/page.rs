@@ -1,6 +1,7 @@
-//! Computes the stored results of a page to take home, and writes it as one HTML file.
+//! Writes a meeting, or the start page, as one HTML file, and reads the meeting of such a file.
 
-use super::engine::{Engine, Setup, State, metrics};
+use super::{Presenter, Setup, State, metrics};
+use crate::edit::Tree;
 use crate::editor::{Choice, Meeting};
 use crate::rejection::Rejection;
 use crate::results::Summary;
@@ -10,23 +11,88 @@ use askama::Template;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use flate2::Compression;
+use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
 use folkmoot_base::format::{distinct, with_unbroken_numbers};
 use folkmoot_base::text::visible;
+use folkmoot_model::scenario::{Problem, Problems};
 use folkmoot_study::export::brief::FONTS;
+use std::path::Path;
+
 use serde_json::{Value, json};
-use std::io::Write;
+use std::io::{Read, Write};
 use std::sync::atomic::AtomicBool;
 
 const MAX_STORED_STATES: usize = 64;
 
-/// The files of the page, which the program embeds.
-pub struct Assets<'a> {
-    pub styles: &'a [&'a str],
-    /// Each ES module with the name by which it is imported. `home.js` starts the page.
-    pub modules: &'a [(&'a str, &'a str)],
-    /// The WebAssembly module, compressed with gzip; empty if the build has none.
-    pub engine: &'a [u8],
+/// The most that the data of a page may take when it is unpacked.
+const MAX_DATA_BYTES: u64 = 500_000_000;
+
+/// What all pages of one build share, as it stands in their elements. A page hands its own on.
+#[derive(serde::Deserialize)]
+pub struct Shell {
+    pub style: String,
+    /// The import map of the scripts.
+    pub imports: String,
+    /// The WebAssembly module, packed; empty if the build has none.
+    pub engine: String,
+    /// The start page with its examples, packed; empty without the engine.
+    pub library: String,
+}
+
+impl Shell {
+    /// Compresses bytes, and writes them in Base64.
+    fn packed(bytes: &[u8]) -> String {
+        let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+        STANDARD.encode(
+            encoder
+                .write_all(bytes)
+                .and_then(|()| encoder.finish())
+                .expect("a vector takes any bytes"),
+        )
+    }
+
+    /// Takes the styles, each ES module with the name by which it is imported, and the module as it was built.
+    pub fn new(
+        style: &str,
+        modules: &[(&str, &str)],
+        engine: &[u8],
+        library: &dyn Fn() -> Value,
+    ) -> Shell {
+        let data_url =
+            |kind: &str, bytes: &[u8]| format!("data:{kind};base64,{}", STANDARD.encode(bytes));
+        let fonts = ["regular.ttf", "bold.ttf"].into_iter().zip(FONTS);
+        // A module in a data URL cannot resolve `./`, so the import map gives each a bare name.
+        let module = |(name, text): &(&str, &str)| {
+            let text = text.replace("from './", "from 'folkmoot/");
+            (format!("folkmoot/{name}"), data_url("text/javascript", text.as_bytes()))
+        };
+        Shell {
+            style: fonts.fold(style.to_owned(), |style, (name, (_, font))| {
+                style.replace(name, &data_url("font/ttf", font))
+            }),
+            imports: json!({ "imports": Value::from_iter(modules.iter().map(module)) }).to_string(),
+            engine: STANDARD.encode(engine),
+            library: if engine.is_empty() {
+                String::new()
+            } else {
+                Shell::packed(library().to_string().as_bytes())
+            },
+        }
+    }
+
+    /// Returns the page that has no meeting yet.
+    pub fn start_page(&self) -> String {
+        let data = Shell::packed(b"{}");
+        PageTemplate {
+            title: "Try your rules",
+            state: None,
+            shell: self,
+            is_interactive: true,
+            data,
+        }
+        .to_string()
+    }
 }
 
 /// How much a page holds.
@@ -38,79 +104,90 @@ pub struct Extent {
     pub is_interactive: bool,
 }
 
-/// The results that a page shows.
+/// A page with a meeting.
 pub struct Page {
-    is_interactive: bool,
-    title: String,
-    setup: Setup,
-    /// The first is the state at export, and the only one with verdicts.
-    states: Vec<State>,
+    /// What it shows first.
+    pub summary: Summary,
+    pub html: String,
 }
 
 impl Page {
-    /// Computes the state at export and, for an interactive page, those that are stored with it.
+    /// Computes the state at export and, for an interactive page without the engine, those that are stored with it.
     pub fn new(
         setup: Setup,
         Extent { n_runs: n, has_verdicts, is_interactive }: Extent,
+        shell: &Shell,
         threads: usize,
         stop: &AtomicBool,
     ) -> Result<Page, Rejection> {
-        let (session, mut engine) = (setup.session()?, Engine::new(threads));
-        let pair = session.valid_pair()?;
-        let title = Some(pair.sides[0].scenario.title.as_str()).filter(|title| !title.is_empty());
-        let meeting = Meeting::of(&session, pair);
-        let mut states = vec![engine.state(&setup, &meeting.settings, (n, has_verdicts), stop)?];
-        for settings in other_settings(&meeting).iter().filter(|_| is_interactive) {
+        let mut presenter = Presenter::new(&setup, threads)?;
+        let mut states = vec![presenter.state(None, (n, has_verdicts), stop)?];
+        let stores_more = is_interactive && shell.engine.is_empty();
+        for settings in other_settings(&states[0].meeting).iter().filter(|_| stores_more) {
             // Some what-ifs rule each other out.
-            let state = engine.state(&setup, settings, (n, false), stop);
+            let state = presenter.state(Some(settings), (n, false), stop);
             match state {
                 Err(error) if stop.load(std::sync::atomic::Ordering::Relaxed) => return Err(error),
                 _ => states.extend(state.ok().filter(|state| state.meeting.settings == *settings)),
             }
         }
-        Ok(Page { title: title.unwrap_or("Our rules").to_owned(), is_interactive, setup, states })
-    }
-
-    pub fn summary(&self) -> &Summary {
-        &self.states[0].summary
-    }
-
-    pub fn html(&self, assets: &Assets) -> Result<String, Rejection> {
-        let data_url =
-            |kind: &str, bytes: &[u8]| format!("data:{kind};base64,{}", STANDARD.encode(bytes));
-        let mut style = assets.styles.concat();
-        for (name, (_, font)) in ["regular.ttf", "bold.ttf"].into_iter().zip(FONTS) {
-            style = style.replace(name, &data_url("font/ttf", font));
-        }
-        // A module in a data URL cannot resolve `./`, so the import map gives each a bare name.
-        let module = |(name, text): &(&str, &str)| {
-            let text = text.replace("from './", "from 'folkmoot/");
-            (format!("folkmoot/{name}"), data_url("text/javascript", text.as_bytes()))
-        };
-        let first_run = metrics(&self.setup.texts[1], 0)?;
-        let data = json!({ "setup": self.setup, "states": self.states, "first_run": first_run });
-        let State { meeting, summary, .. } = &self.states[0];
-        let page = PageTemplate {
-            title: &self.title,
-            meeting,
-            summary,
-            style,
-            is_interactive: self.is_interactive,
-            imports: json!({ "imports": Value::from_iter(assets.modules.iter().map(module)) }),
-            data: STANDARD.encode(gzip(data.to_string().as_bytes())),
-            engine: STANDARD.encode(assets.engine),
-        };
-        Ok(page.to_string())
+        let title = Tree::parse("", &setup.texts[0])?
+            .at("title")
+            .map(|it| it.plain().to_owned())
+            .filter(|it| !it.is_empty());
+        let title = title.unwrap_or_else(|| "Our rules".to_owned());
+        let first_run = metrics(&setup.texts[1], 0)?;
+        let data = json!({ "setup": Setup::of(&setup.session("rules.toml", 0)?)?, "states": states, "first_run": first_run });
+        let data = Shell::packed(data.to_string().as_bytes());
+        let first = states.swap_remove(0);
+        let html = PageTemplate { title: &title, state: Some(&first), shell, is_interactive, data }
+            .to_string();
+        Ok(Page { summary: first.summary, html })
     }
 }
 
-fn gzip(bytes: &[u8]) -> Vec<u8> {
-    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
-    encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("a vector takes any bytes")
+pub fn is_page(path: &Path) -> bool {
+    path.extension()
+        .is_some_and(|it| it.eq_ignore_ascii_case("html") || it.eq_ignore_ascii_case("htm"))
+}
+
+/// Returns the meeting in the text of the page `name`.
+pub fn read_page(name: &str, html: &str) -> Result<Setup, Problems> {
+    #[derive(serde::Deserialize)]
+    struct Data {
+        setup: Option<Setup>,
+    }
+    let refused = |found: &str, hint: &str| {
+        Problems::from(
+            Problem::of_file(name, format!("expected a saved meeting, found {found}")).hint(hint),
+        )
+    };
+    let none = || {
+        refused(
+            "a page without one",
+            "use the file that \u{2018}Save the meeting\u{2019} or `brief --interactive` writes",
+        )
+    };
+    let (_, element) = html.split_once("id=\"data\"").ok_or_else(none)?;
+    let data = || {
+        let (packed, _) = element.split_once('>')?.1.split_once("</script")?;
+        let packed = STANDARD.decode(String::from_iter(packed.split_whitespace())).ok()?;
+        let mut bytes = Vec::new();
+        GzDecoder::new(&packed[..]).take(MAX_DATA_BYTES).read_to_end(&mut bytes).ok()?;
+        serde_json::from_slice::<Data>(&bytes).ok()
+    };
+    let data = data().ok_or_else(|| {
+        refused(
+            "one that is cut off, damaged or of a later version",
+            "ask its sender for the file again",
+        )
+    })?;
+    data.setup.ok_or_else(none)
 }
 
 /// Returns the settings to store besides the chosen ones: each stop of the slider with each
-/// combination of the chosen what-ifs if those are few enough, and each what-if switched alone.
+/// combination of the chosen what-ifs if those are few enough, each what-if switched alone, and each
+/// event for each group.
 fn other_settings(Meeting { what_ifs, settings, .. }: &Meeting) -> Vec<Settings> {
     let with = |settings: &Settings, id: &str, values: Option<Vec<String>>| {
         let mut settings = settings.clone();
@@ -136,7 +213,18 @@ fn other_settings(Meeting { what_ifs, settings, .. }: &Meeting) -> Vec<Settings>
     let combined = Some(chosen.fold(vec![settings.clone()], varied));
     let combined = combined.filter(|all| all.len() <= MAX_STORED_STATES).unwrap_or_default();
     let alone = what_ifs.iter().flat_map(|choice| varied(vec![settings.clone()], choice));
-    let all = distinct(combined.into_iter().chain(alone)).into_iter();
+    // Every funder should find its own name.
+    let by_name = what_ifs.iter().filter(|choice| choice.is_event).flat_map(|choice| {
+        let names = choice.fields.iter().take(1).flat_map(|field| &field.options);
+        names.map(|[name, _]| {
+            with(
+                settings,
+                choice.id,
+                Some([std::slice::from_ref(name), &choice.values[1..]].concat()),
+            )
+        })
+    });
+    let all = distinct(combined.into_iter().chain(alone).chain(by_name)).into_iter();
     all.filter(|other| other != settings).take(MAX_STORED_STATES - 1).collect()
 }
 
@@ -144,14 +232,11 @@ fn other_settings(Meeting { what_ifs, settings, .. }: &Meeting) -> Vec<Settings>
 #[template(path = "meeting.html")]
 struct PageTemplate<'p> {
     title: &'p str,
-    meeting: &'p Meeting,
-    summary: &'p Summary,
-    style: String,
+    state: Option<&'p State>,
+    shell: &'p Shell,
     is_interactive: bool,
-    imports: Value,
-    /// In Base64, compressed.
+    /// Packed.
     data: String,
-    engine: String,
 }
 
 impl PageTemplate<'_> {

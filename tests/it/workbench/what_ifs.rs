@@ -5,26 +5,38 @@ use crate::support::{Place, code, stderr, stdout};
 use folkmoot::scenario::Scenario;
 use folkmoot_workbench::editor::{Meeting, Operation, Selection};
 use folkmoot_workbench::session::Session;
-use folkmoot_workbench::take_home::{Engine, Setup};
+use folkmoot_workbench::take_home::{Presenter, Setup};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
+use std::sync::atomic::AtomicBool;
 
-fn open(path: &str) -> Session {
+pub(super) fn open(path: &str) -> Session {
     Session::open(Path::new(path), 0).expect("a shipped scenario")
 }
 
-fn edit(session: &mut Session, operation: Value) -> Result<(), String> {
+pub(super) fn edit(session: &mut Session, operation: Value) -> Result<(), String> {
     let operation: Operation = serde_json::from_value(operation).expect("a known operation");
     operation.apply(session, &mut Selection::default()).map_err(|rejection| rejection.1)
 }
 
-fn meeting(session: &Session) -> Meeting {
+pub(super) fn meeting(session: &Session) -> Meeting {
     Meeting::of(session, session.valid_pair().expect("the draft is valid"))
 }
 
 /// Returns the resolved texts of the baseline and the draft, as they are run.
-fn run_texts(session: &Session) -> [String; 2] {
+pub(super) fn run_texts(session: &Session) -> [String; 2] {
     session.staged().expect("the draft is valid").pair.scenarios().map(|it| it.resolved.clone())
+}
+
+/// Returns the headline with these what-ifs, from so many runs.
+pub(super) fn headline(presenter: &mut Presenter, settings: Value, n: usize) -> [String; 3] {
+    let settings = serde_json::from_value(settings).expect("settings");
+    let summary = presenter
+        .state(Some(&settings), (n, false), &AtomicBool::new(false))
+        .expect("they fit")
+        .summary;
+    assert!(!summary.method.contains("runs failed"), "{settings:?}");
+    summary.headline
 }
 
 fn scenarios_below(folder: &Path) -> Vec<PathBuf> {
@@ -65,26 +77,27 @@ fn tick_each(path: &str) -> Vec<&'static str> {
 
 #[test]
 fn a_what_if_is_offered_only_where_it_applies() {
-    let events = ["funder_leaves", "funder_pays_half", "twice_the_requests", "half_stay_away"];
-    for (name, proposals) in [
+    let events = "funder_leaves funder_pays_half group_stays_away twice_the_requests half_stay_away overcharging";
+    for (name, expected) in [
         (
             "partnership",
-            &["team_limit", "community_seat", "funders_approve", "meet_twice", "facilitator"][..],
+            format!(
+                "team_limit community_seat funders_approve meet_twice facilitator upper_limit {events} assumed_attack"
+            ),
         ),
         (
             "board_approval",
-            &[
-                "community_seat",
-                "votes_follow_money",
-                "funders_only_object",
-                "meet_twice",
-                "facilitator",
-            ],
+            format!(
+                "community_seat votes_follow_money funders_only_object meet_twice facilitator quorum {events} assumed_attack"
+            ),
         ),
     ] {
-        assert_eq!(tick_each(&format!("scenarios/{name}.toml")), [proposals, &events].concat());
+        assert_eq!(tick_each(&format!("scenarios/{name}.toml")).join(" "), expected);
     }
-    assert_eq!(tick_each("scenarios/all_honest.toml").last(), Some(&"overcharging"));
+    assert_eq!(
+        meeting(&open("scenarios/all_honest.toml")).what_ifs.last().map(|it| it.id),
+        Some("overcharging")
+    );
 }
 
 #[test]
@@ -100,14 +113,12 @@ fn every_shipped_scenario_has_a_map_and_results_with_each_what_if_that_it_offers
         let Meeting { map, what_ifs, .. } = meeting(&session);
         assert!(!map.steps.is_empty() || !map.teams.parts.is_empty(), "{name}");
         let setup = Setup::of(&session).unwrap();
-        let mut engine = Engine::new(1);
+        let mut presenter = Presenter::new(&setup, 1).expect(&name);
         for choice in what_ifs {
-            let state = json!({ "setup": setup, "settings": { choice.id: choice.values }, "n": 1, "checks": false });
-            let answer = engine.answer(json!({ "state": state }).to_string().as_bytes());
-            assert!(
-                answer.contains("\"headline\":[") && !answer.contains("runs failed"),
-                "{name}: {}",
-                choice.id
+            assert_ne!(
+                headline(&mut presenter, json!({ choice.id: choice.values }), 1)[0],
+                "",
+                "{name}"
             );
         }
     }
@@ -191,7 +202,7 @@ fn a_correction_keeps_the_proposal_and_reaches_the_kept_ones() {
 #[test]
 fn the_headline_answers_the_question_of_the_what_if() {
     let session = open("scenarios/all_honest.toml");
-    let (setup, mut engine) = (Setup::of(&session).unwrap(), Engine::new(2));
+    let mut presenter = Presenter::new(&Setup::of(&session).unwrap(), 2).unwrap();
     for (settings, part) in [
         (json!({}), "The core team has "),
         (json!({ "overcharging": [] }), "the money lost rises from €0 to "),
@@ -201,12 +212,8 @@ fn the_headline_answers_the_question_of_the_what_if() {
         ),
         (json!({ "team_limit": ["6000"] }), "requests that teams decide alone rises"),
     ] {
-        let request =
-            json!({ "state": { "setup": setup, "settings": settings, "n": 60, "checks": false } });
-        let state: Value =
-            serde_json::from_str(&engine.answer(request.to_string().as_bytes())).unwrap();
-        let title = &state["summary"]["headline"][0];
-        assert!(title.as_str().unwrap().contains(part), "{settings}: {title}");
+        let [title, ..] = headline(&mut presenter, settings.clone(), 60);
+        assert!(title.contains(part), "{settings}: {title}");
     }
 }
 

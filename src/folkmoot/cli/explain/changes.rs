@@ -1,6 +1,6 @@
 //! `explain A B`: how two rule sets differ, and who gains and loses.
 
-use super::layout::{hanging, title};
+use super::layout::hanging;
 use crate::cli::Output;
 use crate::report::explain::RuleDiffReport;
 use crate::scenario::Scenario;
@@ -14,7 +14,7 @@ const SCOPE_NOTE: &str = "Only the rules are compared here, not how people behav
 /// Describes the changes from the first rule set to the second.
 pub(crate) fn output(scenarios: [&Scenario; 2], json: bool) -> Output<'static> {
     let report = RuleDiffReport::new(scenarios);
-    let [old, new] = scenarios.map(title);
+    let [old, new] = scenarios.map(Scenario::display_name);
     let heading = if old == new {
         format!("Changes to \"{old}\"")
     } else {

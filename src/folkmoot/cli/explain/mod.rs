@@ -8,7 +8,7 @@ mod ranges;
 mod text;
 
 #[cfg(feature = "serve")]
-pub(super) use text::render_markdown;
+use folkmoot_model::story::constitution::render_markdown;
 
 use super::command_line::Line;
 use super::scenario::{EditOptions, load};
@@ -111,7 +111,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     }
     let report = ExplainReport::new(&scenario, &args.scenario, &args.sets)?;
     let diagram = Picture {
-        title: layout::title(&scenario),
+        title: scenario.display_name(),
         question: "Which route does a proposal take?".to_owned(),
         note: "Steps are numbered as in the text of the rules, which has them in full.".to_owned(),
         command: &Line::new("explain").words([args.scenario.display()]).sets(&args.sets).0,
@@ -132,7 +132,7 @@ fn render_documents<'a>(
 ) -> Output<'a> {
     let (values, routes) = (&report.annex.values, mermaid(&report.annex.routes));
     let plain = text::render_plain(scenario, report) + &defaults::render_summary(values);
-    let articles = text::render_markdown(scenario, &report.chapters);
+    let articles = render_markdown(scenario, &report.chapters);
     let note = "The diagram is an aid to reading; only the articles are binding.";
     let constitution = format!(
         "{articles}\n## Annex. The route of a proposal\n\n{note}\n\n```mermaid\n{routes}```\n"

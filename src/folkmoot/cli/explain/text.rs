@@ -1,18 +1,17 @@
 //! Renders a rule set as terminal text or Markdown.
 
-use super::layout::{hanging, title};
+use super::layout::hanging;
 use crate::report::explain::ExplainReport;
 use crate::scenario::Scenario;
 use crate::story::blocs::describe_blocs;
-use crate::story::constitution::Chapter;
+
 use crate::text::capital;
-use folkmoot_model::markdown::literal;
 
 const POWER_CAVEAT: &str = "\"Power\" assumes that everybody takes part. If some are absent, fewer may be able to pass or block a proposal.";
 
 /// Every chapter, and after each kind of decision what follows from its rules.
 pub(crate) fn render_plain(scenario: &Scenario, report: &ExplainReport) -> String {
-    let mut text = hanging("", &title(scenario));
+    let mut text = hanging("", &scenario.display_name());
     for chapter in &report.chapters {
         text += &format!("\n{}", hanging("", &chapter.title));
         text += &hanging("  ", &chapter.preamble.text());
@@ -43,20 +42,4 @@ pub(crate) fn render_plain(scenario: &Scenario, report: &ExplainReport) -> Strin
         + &hanging("", POWER_CAVEAT)
         + &String::from_iter(blocs)
         + &hanging("", &insiders.unwrap_or_default())
-}
-
-/// Renders the rules as numbered articles, one line per paragraph.
-pub(crate) fn render_markdown(scenario: &Scenario, chapters: &[Chapter]) -> String {
-    let mut text = format!("# Decision rules: {}\n", literal(&title(scenario)));
-    for (number, chapter) in (1..).zip(chapters) {
-        text += &format!("\n## Article {number}. {}\n", literal(&chapter.title));
-        if !chapter.preamble.0.is_empty() {
-            let steps = if chapter.clauses.len() > 1 { " The steps are these:" } else { "" };
-            text += &format!("\n{}{steps}\n", literal(&chapter.preamble.text()));
-        }
-        for (number, clause) in (1..).zip(&chapter.clauses) {
-            text += &format!("\n{number}. {}\n", literal(&clause.sentences.text()));
-        }
-    }
-    text
 }

@@ -8,6 +8,7 @@ use crate::cli::result_folders::report_set_aside;
 use crate::error::Error;
 use crate::folder::{Existing, Writer};
 use folkmoot_workbench::rejection::Rejection;
+use folkmoot_workbench::take_home::is_page;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -32,21 +33,30 @@ pub(crate) fn enter(path: &Path) -> Result<Option<PathBuf>, Failure> {
     Ok(file)
 }
 
-/// Checks the name of a scenario that the page has sent.
+/// Checks the name of a scenario or a saved meeting that the page has sent.
 pub(crate) fn scenario_path(name: &str) -> Result<&Path, Rejection> {
     let path = Path::new(name);
-    let is_allowed =
-        path.extension().is_some_and(|extension| extension == "toml") && contains(path);
+    let is_allowed = (path.extension().is_some_and(|extension| extension == "toml")
+        || is_page(path))
+        && contains(path);
     match is_allowed {
-        false => {
-            Err(Rejection::forbidden("Only .toml files inside the opened folder can be opened."))
-        }
+        false => Err(Rejection::forbidden(
+            "Only .toml files and saved meetings inside the opened folder can be opened.",
+        )),
         true if path.is_file() => Ok(path),
         true => Err(Rejection::invalid(format!("There is no file {name}."))),
     }
 }
 
-/// Lists the scenarios directly in the folder, by name.
+/// Checks the name of a new scenario, which must not lead into another folder.
+pub(crate) fn checked_stem(stem: &str) -> Result<&str, Rejection> {
+    let is_plain = Path::new(stem).file_name().is_some_and(|name| name == stem);
+    is_plain.then_some(stem).ok_or_else(|| {
+        Rejection::forbidden("A scenario can only be written into the opened folder.")
+    })
+}
+
+/// Lists the scenarios and pages directly in the folder, by name.
 pub(crate) fn scenarios() -> Vec<PathBuf> {
     let names = fs::read_dir(".")
         .into_iter()

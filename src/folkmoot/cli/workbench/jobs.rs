@@ -8,43 +8,20 @@ use super::board::Board;
 use super::folder;
 use super::worker::lock;
 use crate::error::Error;
-use crate::export::brief::report::MAX_NAME_LENGTH;
-use crate::folder::{Existing, Writer, write_new};
-use crate::report::command_line::{Line, with_seed};
-use crate::scenario::portable;
-use crate::stress::SearchOptions;
-use folkmoot_workbench::edit::{apply, quoted};
-use folkmoot_workbench::editor;
+use crate::folder::{Existing, WRITTEN, Writer, written_list};
+use crate::report::command_line::Line;
+use crate::stress::Goal;
+use folkmoot_model::input::Limit;
+use folkmoot_workbench::jobs::{JobKind, brief_files, first_status, goal, snapshot};
 use folkmoot_workbench::rejection::Rejection;
-use folkmoot_workbench::session::{Pair, Session, Side};
-use serde_json::{Value, json};
+use folkmoot_workbench::session::{Pair, Session};
+use serde_json::Value;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
-
-#[derive(Clone, Copy, PartialEq, Eq, serde::Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum JobKind {
-    Stress,
-    Brief,
-    Suggest,
-    Tactics,
-}
-
-impl JobKind {
-    /// The topic on the board, and the name of the result folder.
-    fn name(self) -> &'static str {
-        match self {
-            JobKind::Stress => "stress",
-            JobKind::Brief => "brief",
-            JobKind::Suggest => "suggest",
-            JobKind::Tactics => "tactics",
-        }
-    }
-}
 
 /// The latest job.
 #[derive(Default)]
@@ -79,7 +56,7 @@ impl Jobs {
         let out = job_folder(kind, pair)?;
         let (verb, mut words) = match kind {
             JobKind::Stress | JobKind::Tactics => ("stress", stress_arguments(kind, pair, &out)?),
-            JobKind::Brief => ("brief", brief_arguments(session, pair, &out)?),
+            JobKind::Brief => ("brief", write_snapshots(&out, brief_files(session)?)?),
             JobKind::Suggest => ("sensitivity", suggest_arguments(pair, &out)?),
         };
         words.extend(["--out".to_owned(), out.display().to_string()]);
@@ -92,20 +69,7 @@ impl Jobs {
         let started =
             command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
         let mut child = started.map_err(Error::io("start", &self.program))?;
-        let changes =
-            Vec::from_iter(editor::changes(pair).into_iter().map(|change| change.text)).join("; ");
-        let status = json!({
-            "id": job.id + 1,
-            "state": "running",
-            "progress": 0,
-            "file": pair.path,
-            "fingerprint": editor::fingerprint(pair),
-            "subject": if changes.is_empty() || kind == JobKind::Suggest { "The present rules".to_owned() } else { changes },
-            "command": Line::new(verb).words(&words).0,
-            "output": "",
-            "messages": "",
-            "cards": {},
-        });
+        let status = first_status(kind, job.id + 1, pair, &Line::new(verb).words(&words).0);
         self.board.publish(kind.name(), &status);
         let (stdin, board) = (child.stdin.take(), self.board.clone());
         job.is_running.store(true, Ordering::SeqCst);
@@ -146,11 +110,6 @@ pub(crate) fn job_folder(kind: JobKind, pair: &Pair) -> Result<PathBuf, Rejectio
     folder::contains(&path.join("plots")).then_some(path).ok_or_else(outside)
 }
 
-/// Returns a text that needs no other file.
-fn snapshot(side: &Side) -> String {
-    portable(&side.text, &side.scenario.resolved)
-}
-
 fn stress_arguments(kind: JobKind, pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
     let name = if kind == JobKind::Tactics { "tactics.toml" } else { "stressed.toml" };
     let (draft, file) = (&pair.sides[1], out.with_file_name(name));
@@ -159,13 +118,11 @@ fn stress_arguments(kind: JobKind, pair: &Pair, out: &Path) -> Result<Vec<String
         && file.is_file()
         && std::fs::read(&file).is_ok_and(|old| old == text.as_bytes());
     let can_resume = is_same && out.join(crate::cli::stress::CHECKPOINT_FILE).exists();
-    write_new(&file, text.as_bytes())?;
-    let goal = if kind == JobKind::Tactics {
-        "tactics"
-    } else if SearchOptions::usual(&draft.scenario).check(&draft.scenario).is_ok() {
-        "money"
-    } else {
-        "harm"
+    write_snapshots(out, vec![(name.to_owned(), text)])?;
+    let goal = match goal(&draft.scenario) {
+        _ if kind == JobKind::Tactics => "tactics",
+        Goal::Money => "money",
+        _ => "harm",
     };
     Ok([
         file.display().to_string().as_str(),
@@ -178,64 +135,32 @@ fn stress_arguments(kind: JobKind, pair: &Pair, out: &Path) -> Result<Vec<String
 }
 
 fn suggest_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
-    let file = out.with_file_name("present.toml");
-    write_new(&file, snapshot(&pair.sides[0]).as_bytes())?;
-    Ok([&file.display().to_string(), "--rules", "--front"].map(str::to_owned).to_vec())
+    let files = write_snapshots(out, vec![("present.toml".to_owned(), snapshot(&pair.sides[0]))])?;
+    Ok([files, ["--rules", "--front"].map(str::to_owned).to_vec()].concat())
 }
 
-/// Writes the baseline, the named proposals, and the draft if it is none of those.
-fn brief_arguments(session: &Session, pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
-    let ([baseline, draft], [mut now, proposed]) = (pair.sides.clone(), brief_titles(pair));
-    let named = session.named.iter().zip(1..).filter_map(|(proposal, n)| {
-        let [_, side] = session.named_sides(proposal)?;
-        Some((format!("proposal-{n}.toml"), side, proposal.name.clone()))
-    });
-    let mut sides = Vec::from_iter(named);
-    if !sides.is_empty() {
-        now = "Present rules".to_owned();
-    } else if pair.is_unchanged() {
-        now.clone_from(&baseline.scenario.title);
-    }
-    sides.insert(0, ("baseline.toml".to_owned(), baseline, now));
-    if sides.iter().all(|(_, side, _)| side.scenario.resolved != draft.scenario.resolved) {
-        sides.push(("draft.toml".to_owned(), draft, proposed));
-    }
-    let mut files = Vec::new();
-    let mut writer = Writer::create(out.parent().unwrap_or(out))?;
-    for (name, side, title) in &sides {
-        let edits = [&side.shared_defaults[..], &[("title".to_owned(), quoted(title))]].concat();
-        let text = apply(name, &snapshot(side), &with_seed(&edits, Some(side.scenario.seed)))?;
-        writer.put(name, text.as_bytes(), Existing::Remove)?;
-        files.push(out.with_file_name(name).display().to_string());
+/// Writes texts beside a result folder, and returns their paths. They are listed as Folkmoot's own, since a table
+/// that is written out can exceed the limit for files that people write.
+fn write_snapshots(out: &Path, texts: Vec<(String, String)>) -> Result<Vec<String>, Rejection> {
+    let folder = out.parent().unwrap_or(out);
+    let files =
+        Vec::from_iter(texts.iter().map(|(name, text)| (name.as_str(), text.clone().into_bytes())));
+    let mut writer = Writer::create(folder)?;
+    // The snapshots of the other jobs stay listed.
+    let earlier = Limit::SMALL.read_text(&folder.join(WRITTEN)).unwrap_or_default();
+    let others = earlier
+        .split_inclusive('\n')
+        .filter(|line| files.iter().all(|(name, _)| !line.trim_end().ends_with(name)));
+    writer.put(
+        WRITTEN,
+        (String::from_iter(others) + &written_list(&files)).as_bytes(),
+        Existing::Remove,
+    )?;
+    for (name, bytes) in &files {
+        writer.put(name, bytes, Existing::Remove)?;
     }
     writer.commit()?;
-    Ok(files)
-}
-
-/// Names the rule sets by their own titles, by the one value in which they differ, or by the common
-/// title: the first that is distinct and fits.
-fn brief_titles(pair: &Pair) -> [String; 2] {
-    let by_value = match &editor::changes(pair)[..] {
-        [only] => {
-            only.values.clone().map(|values| values.map(|value| format!("{}: {value}", only.label)))
-        }
-        _ => None,
-    };
-    let fit = |[one, other]: &[String; 2]| {
-        one != other
-            && [one, other]
-                .iter()
-                .all(|title| (1..=MAX_NAME_LENGTH).contains(&title.chars().count()))
-    };
-    let own = pair.scenarios().map(|scenario| scenario.title.clone());
-    let by_title = ["now", "proposed"].map(|when| format!("{}, {when}", own[1]));
-    let by_title = Some(by_title).filter(|_| !own[1].is_empty());
-    [own]
-        .into_iter()
-        .chain(by_value)
-        .chain(by_title)
-        .find(fit)
-        .unwrap_or_else(|| ["Current rules", "Proposed rules"].map(str::to_owned))
+    Ok(files.iter().map(|(name, _)| folder.join(name).display().to_string()).collect())
 }
 
 /// Publishes the progress and output of a child until it ends, and returns its last status.

@@ -6,12 +6,12 @@
 //!                              \-> jobs (child processes) ----------------------------------------+
 //! ```
 //!
-//! `session`, `editor` and `results` are in the crate `folkmoot-workbench`, and compute every
+//! The requests, `session`, `editor` and `results` are in the crate `folkmoot-workbench`, and compute every
 //! number and sentence. This module gives them a server and threads; `web/` only lays out.
 
 mod api;
 mod board;
-mod export;
+
 mod folder;
 mod http;
 mod jobs;
@@ -55,7 +55,8 @@ pub(crate) fn run(
     install_handlers();
     let workbench = Arc::new(Workbench::new(program, threads));
     if let Some(file) = file {
-        workbench.open_file(&file)?;
+        let answer = workbench.open_file(&file, "")?;
+        answer["notice"].as_str().filter(|it| !it.is_empty()).into_iter().for_each(messages::say);
     }
     let link =
         http::start(listener, workbench.clone()).map_err(Error::io("start the server in", path))?;
@@ -68,7 +69,7 @@ pub(crate) fn run(
     );
     while !STOP.load(Ordering::Relaxed) {
         std::thread::sleep(POLL_INTERVAL);
-        workbench.check_file();
+        workbench.app.check_file();
     }
     workbench.jobs.stop_and_wait();
     Ok(())

@@ -6,6 +6,7 @@
 
 mod accountability;
 mod amendments;
+mod articles;
 mod cell_states;
 mod changes;
 mod decision_stages;
@@ -18,6 +19,8 @@ mod proposal_outlook;
 
 pub(super) use amendments::alterations;
 pub use amendments::change_title;
+#[doc(hidden)]
+pub use articles::render_markdown;
 #[doc(hidden)]
 pub use changes::amendments;
 pub use changes::{PowerShift, Redline, Shift, redlines, shifts};

@@ -13,6 +13,8 @@ use folkmoot_study::experiment::brief::Criterion;
 use folkmoot_study::experiment::finding::Finding;
 use folkmoot_study::export::brief::alerts::describe_alerts;
 
+const OTHER_PLANS: &str = "Another plan may take more: the stress test searches for one.";
+
 pub(crate) fn headline(look: &Look, say: &[say::Row]) -> [String; 3] {
     let proposal = &look.proposal;
     if let Some(event) = &look.event {
@@ -26,7 +28,7 @@ pub(crate) fn headline(look: &Look, say: &[say::Row]) -> [String; 3] {
         return [title, format!("{} {now}.", frequency(run_out)), in_brief(proposal)];
     }
     let [title, lead, rest] = if proposal.differs {
-        of_proposal(proposal, say::largest_shift(say))
+        of_proposal(look, say::largest_shift(say, proposal))
     } else {
         of_say(proposal, say)
     };
@@ -73,8 +75,7 @@ fn of_event(look: &Look, event: &Comparison) -> [String; 3] {
     // The requests of a thief change the waits too, but the question is what it takes.
     let is_theft = look.task.is_only_an_attack();
     if is_theft && event.trials.typical(1, Criterion::Paid) == Some(0.0) {
-        let lead =
-            "None of these dishonest requests is paid. Another plan may do better.".to_owned();
+        let lead = format!("None of these dishonest requests is paid. {OTHER_PLANS}");
         return [format!("{condition}, this attempt takes nothing"), lead, rest];
     }
     // That a funder who gives notice leaves is no finding.
@@ -84,11 +85,18 @@ fn of_event(look: &Look, event: &Comparison) -> [String; 3] {
     let lost = event.findings.get(Criterion::Taken.id()).filter(|it| is_theft && is_loss(it));
     let Some(loss) = lost.or_else(|| event.findings.quotable().filter(is_loss).find(follows))
     else {
-        let so_far = if event.trials.n() < TRIALS_BEFORE_CHECK { " so far" } else { "" };
-        return [format!("{condition}, no clear loss shows{so_far}"), alerts(&look.proposal), rest];
+        let so_far = if look.is_last { "" } else { " so far" };
+        let why = look.task.exit_terms.iter().cloned().chain([alerts(&look.proposal)]);
+        return [
+            format!("{condition}, no clear loss shows{so_far}"),
+            Vec::from_iter(why).join(" ").trim_end().to_owned(),
+            rest,
+        ];
     };
     let (title, assurance) = (format!("{condition}, {}", loss.clause()), loss.assurance());
-    let Some(proposal) = proposal else { return [title, assurance.to_owned(), rest] };
+    let assurance =
+        if is_theft { format!("{assurance} {OTHER_PLANS}") } else { assurance.to_owned() };
+    let Some(proposal) = proposal else { return [title, assurance, rest] };
     let lead = match proposal.findings.get(&loss.quantity.id).filter(|it| it.counts()) {
         Some(it) => with_proposal(proposal, it),
         None => format!("The proposal hardly changes \u{201c}{}\u{201d}.", loss.quantity.label),
@@ -123,12 +131,23 @@ fn with_proposal(proposal: &Comparison, finding: &Finding) -> String {
 
 /// `shift` is the largest change in who has the say. It follows from the rules, and is neither a gain
 /// nor a price.
-fn of_proposal(proposal: &Comparison, shift: Option<String>) -> [String; 3] {
+fn of_proposal(look: &Look, shift: Option<String>) -> [String; 3] {
+    let (proposal, n) = (&look.proposal, look.proposal.trials.n());
     let has_finding = proposal.findings.quotable().next().is_some();
-    let [title, lead, rest] =
-        answer(&proposal.findings, proposal.trials.n() >= TRIALS_BEFORE_CHECK);
+    let is_too_few = look.is_last && n < TRIALS_BEFORE_CHECK && !has_finding;
+    let [title, lead, rest] = match is_too_few {
+        true => [
+            "No clear difference".to_owned(),
+            format!("{n} runs are too few to tell."),
+            String::new(),
+        ],
+        false => answer(&proposal.findings, look.is_last),
+    };
     match shift.map(|shift| capital(&shift)) {
         Some(shift) if has_finding => [title, lead, format!("{rest} {shift}.")],
+        Some(shift) if is_too_few => {
+            [shift, format!("{n} runs are too few to tell what else differs."), rest]
+        }
         Some(shift) => {
             [shift, "Nothing else differs by enough to count.".to_owned(), String::new()]
         }
@@ -150,8 +169,9 @@ fn of_say(found: &Comparison, rows: &[say::Row]) -> [String; 3] {
     let givers = rows.iter().find(|row| row.money.bar > 0.5 && row.subject != strongest.subject);
     let lead = givers.map_or_else(String::new, |row| {
         let gives = verb(row, ["gives", "give"]);
+        let can = row.can.as_ref().map_or_else(String::new, |can| format!(", but {can}"));
         capital(&format!(
-            "{} {gives} {} of the money and {}.",
+            "{} {gives} {} of the money and {}{can}.",
             row.subject,
             row.money.text,
             holds(row)

@@ -20,6 +20,8 @@ use serde::Serialize;
 /// All comparisons at one number of runs.
 pub(crate) struct Look<'t> {
     pub task: &'t Staged,
+    /// Whether the meeting view gets no further runs.
+    pub is_last: bool,
     /// From the baseline to the draft.
     pub proposal: Comparison<'t>,
     /// From the reference to the baseline.
@@ -78,7 +80,9 @@ impl Look<'_> {
         let levels = [
             Criterion::Autonomy,
             Criterion::WaitByMoney,
+            Criterion::Long,
             Criterion::StoppedByMoney,
+            Criterion::Harmful,
             Criterion::Power,
         ];
         let levels = levels.map(|of| row(of.label(), &|found, side| found.level(side, of)));

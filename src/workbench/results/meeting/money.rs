@@ -15,7 +15,7 @@ use std::sync::Arc;
 pub struct Chart {
     /// The chart in a sentence.
     pub description: String,
-    /// Where money goes that no figure shows.
+    /// Where the money is at the end.
     pub caption: Option<String>,
     /// The length of the longest amount.
     pub n_letters: usize,
@@ -100,12 +100,7 @@ pub(crate) fn chart(look: &Look) -> Option<Chart> {
             money(currency, sides[last].first()?.1[1], top / 2_000.0),
             amount(sides[last].last())?
         ),
-        caption: match &look.event {
-            Some(event) => event
-                .describe_withdrawals()
-                .map(|it| format!("Even without the {}, {it}", look.event_noun())),
-            None => found.describe_withdrawals().map(|it| format!("Under the present rules, {it}")),
-        },
+        caption: Some(caption(look)),
         n_letters: money(currency, top, 0.0).chars().count(),
         lines: sides.iter().map(|points| line(points, 1).join(" ")).collect(),
         band: Vec::from_iter(band).join(" "),
@@ -118,4 +113,26 @@ pub(crate) fn chart(look: &Look) -> Option<Chart> {
         months: labels(month_step, months, &|month| format::fixed(month, 0)),
         run_out,
     })
+}
+
+fn caption(look: &Look) -> String {
+    let (found, last) = (&look.proposal, look.n_sides() - 1);
+    let amount = |of| {
+        let (mean, half) = found.estimate(last, of).unwrap_or_default();
+        money(&found.scenarios[last].currency, mean, half)
+    };
+    let withdrawals = match &look.event {
+        Some(event) => event
+            .describe_withdrawals()
+            .map(|it| format!(" Even without the {}, {it}", look.event_noun())),
+        None => found.describe_withdrawals().map(|it| format!(" Under the present rules, {it}")),
+    };
+    format!(
+        "At the end{}, on average: {} spent, {} promised, {} left.{}",
+        if found.differs { ", with the proposal" } else { "" },
+        found.spent_text(last),
+        amount(|it| it.promised),
+        amount(|it| it.left),
+        withdrawals.unwrap_or_default()
+    )
 }

@@ -2,12 +2,19 @@
 
 use super::Comparison;
 use crate::roles::{
-    committee, gives_money, groups_of, in_sentence, is_team, pledged, with_article,
+    committee, describe_majority, gives_money, groups_of, in_sentence, is_team, main_kind, pledged,
+    usual_steps, with_article,
 };
 use folkmoot_base::format;
+use folkmoot_base::power::passes;
+use folkmoot_base::rules::route::{Decider, Judge, Next};
+use folkmoot_base::rules::{GameForm, Side, Stage};
 use folkmoot_base::text::capital;
+use folkmoot_base::units::{Money, StageId};
+use folkmoot_model::engine::Simulation;
 use folkmoot_model::metrics::{GroupBalance, PowerBalance};
-use folkmoot_model::scenario::Group;
+use folkmoot_model::scenario::{Group, Scenario};
+use folkmoot_model::world::World;
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -19,6 +26,8 @@ pub struct Row {
     pub money: Share,
     /// On each side.
     pub say: Vec<Share>,
+    /// What it can stop under the present rules, if its share would hide that: `can stop every request`.
+    pub can: Option<String>,
     /// The groups that it sums, if there are several.
     groups: Vec<Row>,
 }
@@ -43,6 +52,7 @@ const MAX_NAMED_OTHERS: usize = 3;
 pub(crate) fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
     let [baseline, draft] = found.scenarios;
     let balances = [0, 1].map(|side| found.trials.power_balance(side, found.scenarios[side]));
+    let start = Simulation::new(baseline, 0);
     let committee = committee(baseline).map(|(_, body)| body);
     // Whoever the proposal seats is not among the committee's own members.
     let is_seated = |group: &Group| {
@@ -66,10 +76,11 @@ pub(crate) fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
             let bar = if share > 1.0 - 1e-9 { 1.0 } else { share };
             Share { text: format::whole_percent(bar), bar }
         };
-        let say =
+        let say: Vec<Share> =
             balances[..n_sides].iter().map(|it| share(it, |group| group.formal_power)).collect();
+        let can = describe_veto(baseline, start.world(), groups).filter(|_| say[0].bar < 0.5);
         let money = share(&balances[0], |group| group.money_given);
-        Row { label: capital(&label), subject, money, say, groups: Vec::new() }
+        Row { label: capital(&label), subject, money, say, can, groups: Vec::new() }
     };
     let single =
         |group: &Group| sum(draft.called(&group.name), in_sentence(draft, &group.name), &[group]);
@@ -94,9 +105,59 @@ pub(crate) fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
     [Role::Funder, Role::Committee, Role::Team, Role::Other].into_iter().flat_map(row).collect()
 }
 
+/// Says from which cost on some groups together can stop every request; `None` if they cannot.
+fn describe_veto(scenario: &Scenario, world: &World, groups: &[&Group]) -> Option<String> {
+    let (source, route) = (scenario.dearest_source()?, &main_kind(scenario)?.route);
+    let can_stop = |(at, stage): &(usize, &Stage)| {
+        let (mut all, mut own) = (Side::default(), Side::default());
+        let row = world.seats().row_of(source, StageId::at(*at));
+        for (_, party, weight) in world.seats().holders(row, world.parties().active()) {
+            let group = &scenario.groups[world.parties().group()[party.idx()].idx()];
+            all.add(weight);
+            groups.iter().filter(|it| it.name == group.name).for_each(|_| own.add(weight));
+        }
+        own.seats > 0 && !passes(&*stage.mechanism, all, all - own)
+    };
+    let is_final = |(at, stage): &(usize, &Stage)| {
+        route[..*at].iter().all(|earlier| earlier.on_pass == Next::Continue)
+            && matches!(
+                (stage.decider, stage.judge, stage.mechanism.play()),
+                (Decider::Body(_), Judge::Nobody, Ok(GameForm::Seats))
+            )
+            && stage.on_block == Next::Reject
+            && stage.optional.is_none()
+            && stage.guard.cost_at_most.is_none()
+            && !stage.guard.only_escalated
+    };
+    let stopping = route.iter().enumerate().filter(is_final).filter(can_stop);
+    let least = stopping.map(|(_, stage)| stage.guard.cost_above.unwrap_or(Money(0))).min()?;
+    let above = if least.0 > 0 {
+        format!(" above {}", format::money(&scenario.currency, least))
+    } else {
+        String::new()
+    };
+    let together = if groups.iter().map(|it| it.count).sum::<u32>() > 1 { "together " } else { "" };
+    Some(format!("{together}can stop every request{above}"))
+}
+
+/// Gives the reason for a shift of the say, if exactly one step needs another majority.
+fn describe_reason([baseline, draft]: [&Scenario; 2]) -> Option<String> {
+    let changed = usual_steps(draft).filter_map(|(stage, body)| {
+        let (old, _) = usual_steps(baseline).find(|(it, _)| it.name == stage.name)?;
+        let (old, new) = (describe_majority(baseline, old)?, describe_majority(draft, stage)?);
+        let name = with_article(&draft.called(&body.name));
+        (old != new).then(|| {
+            format!(
+                ", as the rule of {name} goes from \u{2018}{old}\u{2019} to \u{2018}{new}\u{2019}"
+            )
+        })
+    });
+    <[String; 1]>::try_from(Vec::from_iter(changed)).ok().map(|[only]| only)
+}
+
 /// Returns `the say of the funders rises from 3 % to 14 %` for the row that a proposal raises most, or
 /// else for the group; `None` if none moves by much.
-pub(crate) fn largest_shift(rows: &[Row]) -> Option<String> {
+pub(crate) fn largest_shift(rows: &[Row], found: &Comparison) -> Option<String> {
     let shift = |row: &Row| row.say.get(1).map_or(0.0, |after| after.bar - row.say[0].bar);
     let among = |all: Vec<&Row>, least: f64| {
         let moved = all.into_iter().filter(|row| shift(row).abs() >= least);
@@ -106,5 +167,6 @@ pub(crate) fn largest_shift(rows: &[Row]) -> Option<String> {
         Some(format!("the say of {} {verb} from {before} to {after}", row.subject))
     };
     let groups = rows.iter().flat_map(|row| &row.groups).collect();
-    among(rows.iter().collect(), 0.05).or_else(|| among(groups, 0.015))
+    let shift = among(rows.iter().collect(), 0.05).or_else(|| among(groups, 0.015))?;
+    Some(shift + &describe_reason(found.scenarios).unwrap_or_default())
 }

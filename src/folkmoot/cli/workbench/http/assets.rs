@@ -1,18 +1,14 @@
 //! The files of the page, which are embedded in the program. Nothing is served from the disk.
 
+use crate::cli::take_home::FILES;
 use crate::export::brief::FONTS;
 use axum::http::{StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 
-macro_rules! embedded {
-    ($($name:literal),*) => { [$(($name, include_bytes!(concat!("../web/", $name)).as_slice())),*] };
-}
-
-#[rustfmt::skip]
-const FILES: &[(&str, &[u8])] = &embedded![
-    "index.html", "icon.svg", "base.css", "editor.css", "results.css", "pages.css", "meeting.css", "main.js", "api.js", "dom.js", "store.js", "controls.js",
-    "editor.js", "route.js", "results.js", "panels.js", "story.js", "toolbar.js", "dialogs.js", "start.js",
-    "meeting.js", "map.js", "what_ifs.js", "figures.js", "watch.js", "forms.js", "jobs.js"
+/// What only the server's page has.
+const OWN_FILES: [(&str, &str); 2] = [
+    ("index.html", include_str!("../web/index.html")),
+    ("icon.svg", include_str!("../web/icon.svg")),
 ];
 
 pub(crate) async fn serve(uri: Uri) -> Response {
@@ -20,7 +16,8 @@ pub(crate) async fn serve(uri: Uri) -> Response {
         .filter(|name| !name.is_empty())
         .unwrap_or("index.html");
     let fonts = [("regular.ttf", FONTS[0].1), ("bold.ttf", FONTS[1].1)];
-    let Some((_, bytes)) = FILES.iter().chain(&fonts).find(|(known, _)| *known == name) else {
+    let texts = FILES.iter().chain(&OWN_FILES).map(|(name, text)| (*name, text.as_bytes()));
+    let Some((_, bytes)) = texts.chain(fonts).find(|(known, _)| *known == name) else {
         return StatusCode::NOT_FOUND.into_response();
     };
     let kind = match name.rsplit('.').next() {
@@ -30,5 +27,5 @@ pub(crate) async fn serve(uri: Uri) -> Response {
         Some("svg") => "image/svg+xml",
         _ => "font/ttf",
     };
-    ([(header::CONTENT_TYPE, kind)], *bytes).into_response()
+    ([(header::CONTENT_TYPE, kind)], bytes).into_response()
 }

@@ -4,14 +4,16 @@
 mod assets;
 mod guard;
 
-use super::api::{Reply, Workbench, parse};
+use super::api::{Reply, Workbench};
 use super::start;
+use crate::cli::library::library;
 use axum::Router;
 use axum::body::{Body, Bytes, to_bytes};
 use axum::extract::{Path, Request, State};
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
+use folkmoot_workbench::app::parse;
 use folkmoot_workbench::rejection::{Cause, Rejection};
 use guard::Guard;
 use hyper::server::conn::http1;
@@ -42,7 +44,7 @@ pub(crate) fn start(
     let link = guard.link();
     let router = Router::new()
         .route("/api/session", post(exchange_code).with_state(guard.clone()))
-        .route("/api/library", get(async || answer(|| Ok(Reply::Json(start::library()))).await))
+        .route("/api/library", get(async || answer(|| Ok(Reply::Json(library()))).await))
         .route("/api/files", get(async || answer(|| Ok(Reply::Json(start::files()))).await))
         .route(
             "/api/records",
@@ -124,9 +126,10 @@ async fn answer(
 }
 
 async fn stream_events(State(workbench): State<Arc<Workbench>>) -> Response {
-    let lines = futures_util::stream::unfold(workbench.board.subscribe(), async |mut reader| {
-        Some((Ok::<_, Infallible>(reader.next().await?), reader))
-    });
+    let lines =
+        futures_util::stream::unfold(workbench.app.host.board.subscribe(), async |mut reader| {
+            Some((Ok::<_, Infallible>(reader.next().await?), reader))
+        });
     ([(header::CONTENT_TYPE, "application/x-ndjson")], Body::from_stream(lines)).into_response()
 }
 

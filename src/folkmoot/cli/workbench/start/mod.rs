@@ -1,69 +1,24 @@
-//! The start page: the shipped examples, the scenarios and voting records of the folder, and the
-//! questions.
+//! What the start page finds on this computer: scenarios, saved meetings and voting records.
 
-mod questions;
 pub(crate) mod record;
-mod template;
-
-pub(crate) use questions::Answers;
-pub(crate) use template::scenario_text;
 
 use super::folder;
-use crate::cli::shipped::{self, Kind, SECTIONS};
-use crate::scenario::{Preset, Scenario};
-use crate::text::capital;
-use folkmoot_workbench::edit::{TextFile, Tree};
+use crate::cli::library::title;
+use crate::cli::shipped::{self, Kind};
+use crate::cli::take_home;
+use folkmoot_workbench::edit::TextFile;
 use folkmoot_workbench::rejection::Rejection;
+use folkmoot_workbench::take_home::is_page;
 use serde_json::{Value, json};
-
-/// The examples that get a card.
-const FEATURED: [&str; 4] = ["partnership", "funder_control", "board_approval", "token_vote"];
-
-/// Answers `GET /api/library`.
-pub(crate) fn library() -> Value {
-    let sections = SECTIONS
-        .into_iter()
-        .filter(|(folder, kind, _)| *kind == Kind::Scenario && !folder.starts_with("bench"));
-    let sections = sections.map(|(folder, _, heading)| {
-        json!([heading.replace('`', ""), Value::from_iter(shipped::in_folder(folder).map(entry))])
-    });
-    let featured = FEATURED.into_iter().filter_map(shipped::find_by_name).map(|file| {
-        let mut card = entry(&file.preset);
-        card["steps"] = Scenario::parse(file.preset.name, file.preset.text)
-            .map_or(Value::Null, |scenario| main_steps(&scenario));
-        card
-    });
-    json!({ "featured": Value::from_iter(featured), "sections": Value::from_iter(sections), "questions": questions::describe(), "answers": Answers::first() })
-}
-
-fn entry(preset: &Preset) -> Value {
-    let about = capital(preset.tag("# Shows").unwrap_or(preset.question())).replace('`', "");
-    json!({ "name": preset.name, "title": title(preset.name, preset.text), "about": about })
-}
-
-/// Returns the title of a scenario, or else its name in words.
-fn title(name: &str, text: &str) -> String {
-    let own =
-        Tree::parse(name, text).ok().and_then(|tree| Some(tree.at("title")?.plain().to_owned()));
-    own.filter(|title| !title.is_empty()).unwrap_or_else(|| capital(&name.replace(['_', '-'], " ")))
-}
-
-/// Names the steps that a large request takes on the route of most of the money.
-fn main_steps(scenario: &Scenario) -> Value {
-    let route = scenario
-        .dearest_source()
-        .into_iter()
-        .flat_map(|id| &scenario.kinds[scenario.sources[id.idx()].kind.idx()].route);
-    let usual =
-        route.filter(|stage| stage.guard.cost_at_most.is_none() && !stage.guard.only_escalated);
-    Value::from_iter(usual.map(|stage| capital(&scenario.called(&stage.name))))
-}
 
 /// Answers `GET /api/files`.
 pub(crate) fn files() -> Value {
-    Value::from_iter(folder::scenarios().into_iter().map(|path| {
-        let text = TextFile::read(&path).map(|file| file.text).unwrap_or_default();
-        json!({ "name": path, "title": title(&path.file_stem().unwrap_or_default().to_string_lossy(), &text) })
+    Value::from_iter(folder::scenarios().into_iter().filter_map(|path| {
+        let text = match is_page(&path) {
+            true => take_home::read(&path).ok()?.texts[0].clone(),
+            false => TextFile::read(&path).map(|file| file.text).unwrap_or_default(),
+        };
+        Some(json!({ "name": path, "title": title(&path.file_stem().unwrap_or_default().to_string_lossy(), &text) }))
     }))
 }
 

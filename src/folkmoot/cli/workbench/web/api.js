@@ -1,7 +1,12 @@
 // Calls to the server. Each carries the token that was exchanged for the code in the link.
 
-/** The server has refused a request, and the message says why. */
-export class Refusal extends Error {}
+import { Refusal, offerFile } from './refusal.js'
+
+/** What answers the page: a server, the workers of a file, or the stored results of a file. @type {'server' | 'workers' | 'stored'} */
+export const HOST = 'server'
+
+/** Whether a what-if can be given these values. @type {(id: string, values: string[] | null) => boolean} */
+export const isOffered = () => true
 
 /** Requests that may fit a record or run a simulation. */
 const SLOW = ['open', 'import', 'export', 'story']
@@ -112,7 +117,5 @@ async function readStream(receive, signal) {
  * @param {string} name
  */
 export async function download(format, name) {
-  const href = URL.createObjectURL(await (await request('export', { format })).blob())
-  Object.assign(document.createElement('a'), { href, download: name }).click()
-  setTimeout(() => URL.revokeObjectURL(href), 60_000)
+  offerFile(await (await request('export', { format })).blob(), name)
 }

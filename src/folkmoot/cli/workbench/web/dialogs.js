@@ -40,7 +40,7 @@ function content(dialog, editor) {
     case 'part': return partContent(dialog.path, editor)
     case 'add': return addContent(dialog.part)
     case 'keep': return keepContent()
-    case 'home': return homeContent(stemOf(editor))
+    case 'home': return homeContent(stemOf(editor), editor)
     default: return jobContent(dialog.kind)
   }
 }
@@ -70,7 +70,8 @@ function traceContent({ subject, request, lanes, traces = [] }) {
   const names = state.showsDetails ? SIDES : ['Now', 'Proposed']
   const sides = traces.slice(0, state.topics.editor?.rules?.changes.length || state.showsDetails ? 2 : 1)
   const days = sides.map((trace, side) => [h('h3', {}, mark(side), names[side], ', day by day'), h('pre', {}, trace)])
-  return [`Request ${subject.proposal} in run ${subject.replicate}`, [h('p', {}, request), sides.map((_, side) => laneView(lanes[side], side, names)), days]]
+  const title = `Request ${subject.proposal}${state.showsDetails ? ` in run ${subject.replicate}` : ''}`
+  return [title, [h('p', {}, request), sides.map((_, side) => laneView(lanes[side], side, names)), days]]
 }
 
 /** @param {Editor} editor */

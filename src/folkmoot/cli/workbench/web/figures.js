@@ -44,12 +44,14 @@ export function chartsView({ say, money, figures }) {
  * @param {boolean} isInner
  * @returns {Child}
  */
-function sayRows({ label, money, say, groups }, isInner) {
+function sayRows({ label, money, say, can, groups }, isInner) {
   const canUnfold = groups.length > 0 && !state.isPresenting
   const isOpen = canUnfold && state.unfolded.includes(label)
   return [
     h('tr', { class: isInner && 'inner', 'data-say': label },
-      h('th', { scope: 'row' }, canUnfold ? button(label, () => toggleUnfolded(label), { class: 'fold', 'aria-expanded': isOpen }) : label),
+      h('th', { scope: 'row' },
+        canUnfold ? button(label, () => toggleUnfolded(label), { class: 'fold', 'aria-expanded': isOpen }) : label,
+        can && !state.isPresenting && h('small', {}, can)),
       h('td', {}, h('p.share', {}, h('i.bar.money', { vars: { size: money.bar } }), money.text)),
       h('td', {}, say.map((share, side) => h('p.share', { class: side < say.length - 1 && 'before' }, bar(side, share.bar), share.text)))),
     isOpen && groups.map((group) => sayRows(group, true)),

@@ -1,10 +1,11 @@
-// The dialogs of the meeting view: a part of the map, a new part, the name of a proposal, and the page to take home.
+// The dialogs of the meeting view: a part of the map, a new part, the name of a proposal, and saving the meeting.
 
-/** @import { Editor, PartKind } from './types' */
+/** @import { BodyCard, Editor, PartKind } from './types' */
 /** @import { Content } from './dialogs.js' */
-import { download } from './api.js'
+import { HOST, call, download } from './api.js'
 import { factView } from './controls.js'
 import { button, closeDialog, h, withValue } from './dom.js'
+import { MAX_LINK_LENGTH, linkTo } from './link.js'
 import { attempt, change, send, state } from './store.js'
 
 /**
@@ -27,9 +28,31 @@ export function partContent(path, { card }) {
   const body = [
     field('Name', { value: card.name, onchange: rename }),
     card.controls.map(factView),
+    card.body && bodyView(path, card.body),
+    card.notes.map((note) => h('p.small', {}, note)),
     h('p.small', {}, 'An edit here corrects a fact, so it changes the present rules and the proposal. ', card.removal),
   ]
   return [card.name, body, button('Remove', remove)]
+}
+
+/**
+ * @param {string} path
+ * @param {BodyCard} body
+ */
+function bodyView(path, { seats, rules, rule, can_move: [canBeEarlier, canBeLater] }) {
+  const edit = (/** @type {object} */ operation) => send('edit', { path, ...operation })
+  const seat = (/** @type {BodyCard['seats'][0]} */ [group, name, sits]) =>
+    h('label', {}, h('input', { type: 'checkbox', checked: sits, onchange: () => edit({ op: 'seat', group, sits: !sits }) }), name)
+  const options = [!rule && h('option', { value: '' }, 'In another way'), rules.map(([value, label]) => h('option', { value }, label))]
+  const select = h('select', { id: 'rule', value: rule ?? '', onchange: withValue((chosen) => edit({ op: 'set_rule', rule: chosen })) }, options)
+  const move = (/** @type {string} */ label, /** @type {boolean} */ isEarlier, /** @type {boolean} */ can) =>
+    button(label, () => edit({ op: 'move_body', is_earlier: isEarlier }), { disabled: !can })
+  const line = (/** @type {import('./dom.js').Children} */ ...parts) => h('div.control', {}, h('div.line', {}, parts))
+  return [
+    rules.length > 0 && line(h('label', { for: 'rule' }, 'How it decides'), select),
+    line(h('label', {}, 'Who sits here'), h('span.boxes', { role: 'group', 'aria-label': 'Who sits here' }, seats.map(seat))),
+    (canBeEarlier || canBeLater) && line(h('label', {}, 'Its place on the way'), move('Earlier', true, canBeEarlier), move('Later', false, canBeLater)),
+  ]
 }
 
 /**
@@ -66,25 +89,38 @@ export function addContent(kind) {
 
 /** @returns {Content} */
 export function keepContent() {
-  const about = 'Up to three proposals are shown beside the present rules, and go into the brief. They last until the workbench stops.'
+  const about = 'Up to three proposals are shown beside the present rules, go into the brief, and are saved with the meeting.'
   return form('Keep this proposal', { op: 'keep_proposal' }, [field('Name', { name: 'name', autofocus: true }), h('p.small', {}, about)], 'Keep')
 }
 
 /**
  * @param {string} stem
+ * @param {Editor} editor
  * @returns {Content}
  */
-export function homeContent(stem) {
+export function homeContent(stem, { site: builtFor, has_engine: hasEngine }) {
+  const site = HOST === 'workers' && location.protocol !== 'file:' ? location.href.split('#')[0] : builtFor
   const write = async () => {
     change({ isExporting: true })
     const isWritten = await attempt(download('take_home', `${stem}.html`).then(() => true))
     change({ isExporting: false })
     if (isWritten) closeDialog()
   }
+  const copy = async () => {
+    const address = await linkTo(site ?? '', { stem, setup: await call('meeting', {}) })
+    if (address.length > MAX_LINK_LENGTH) return change({ notice: 'This meeting is too large for a link. Download the file instead.' })
+    const isCopied = await navigator.clipboard?.writeText(address).then(() => true, () => false)
+    if (isCopied) change({ notice: 'Copied.' })
+    else prompt('Copy this link:', address)
+  }
   const body = [
-    h('p', {}, 'One file with this view and its what-ifs. It opens in any browser, also on a phone and offline.'),
-    h('p', {}, h('b', {}, 'It contains all names and amounts'), ', and the whole text of the rules.'),
+    h('p', {}, 'One file with the rules, the proposals and the events. It opens in a browser, also on a phone and offline, and in the workbench.'),
+    !hasEngine && h('p', {}, 'This build has no engine for browsers, so readers can try only one further what-if at a time.'),
+    h('p', {},
+      h('b', {}, `${site ? 'The file and the link contain' : 'It contains'} all names and amounts`), ', and the text of the rules without its comments. ',
+      'That text still has the first name of anything that you have renamed.'),
     h('p.small', { role: 'status' }, state.isExporting ? 'Preparing the results, which can take a minute\u2026' : ''),
   ]
-  return ['Take home', body, button('Download', write, { class: 'primary', disabled: state.isExporting })]
+  const actions = [site && button('Copy link', () => attempt(copy())), button('Download', write, { class: 'primary', disabled: state.isExporting })]
+  return ['Save the meeting', body, actions]
 }

@@ -25,7 +25,7 @@ export function isCurrentJob(kind, job) {
 export async function startOrShow(kind) {
   const job = state.topics[kind]
   const isThere = job?.state === 'running' || (job?.state === 'done' && isCurrentJob(kind, job))
-  if (isThere || ((await send('jobs', { kind })) && kind === 'suggest')) change({ dialog: { kind } })
+  if (isThere || ((await send('jobs', { kind })) && (kind === 'suggest' || !state.showsDetails))) change({ dialog: { kind } })
 }
 
 /** @param {Job} job */
@@ -74,7 +74,7 @@ function cardsView(kind, { cards: { attacks, tactics, threats, changes }, state:
     section('Threats', threats, 'No bloc that was tried could do much harm by refusing all other work.'),
     kind === 'suggest' && h('p.small', {}, SEARCHED),
     !attacks && !tactics && !changes && h('p', {}, messages || (now === 'running' && 'The search takes a minute or two.')),
-    h('details', { open: now === 'failed' }, h('summary', {}, 'The full report'), h('pre', {}, output), h('pre', {}, messages)),
+    (output || messages) && h('details', { open: now === 'failed' }, h('summary', {}, 'The full report'), h('pre', {}, output), h('pre', {}, messages)),
   ]
 }
 
@@ -94,7 +94,7 @@ export function jobContent(kind) {
     !isCurrent && h('p.problem.warning', {}, 'This is about other rules than those on screen.'),
     isRunning && h('progress', { value: job.progress, 'aria-label': name }),
     kind === 'brief' ? brief() : cardsView(kind, job),
-    h('p.small', {}, h('code', {}, job.command)),
+    job.command && h('p.small', {}, h('code', {}, job.command)),
   ]
   const again = button(isCurrent ? 'Start again' : 'Start for the rules on screen', () => send('jobs', { kind }))
   const downloads = kind === 'brief' && isDone && job.file === state.topics.editor?.file && [get('html'), job.has_pdf && get('pdf')]

@@ -1,15 +1,23 @@
-// Connects to the server, and chooses the view.
+// Connects to the server or to the workers of a saved page, and chooses the view.
 
 /** @import { Editor } from './types' */
-import { Refusal, listen, logIn } from './api.js'
+import { HOST, listen, logIn } from './api.js'
 import { dialogView } from './dialogs.js'
 import { h, update } from './dom.js'
 import { editorView } from './editor.js'
 import { KEYS, meetingView } from './meeting.js'
+import { noted } from './memory.js'
+import { Refusal } from './refusal.js'
 import { resultsView } from './results.js'
 import { showStart, startView } from './start.js'
 import { change, fileState, noticeView, onChange, send, showDetails, state } from './store.js'
 import { conflictView, footerView, headerView, logo, proposalTools, setPresenting, warningsView } from './toolbar.js'
+
+const SOURCES = {
+  server: '',
+  workers: 'The simulation runs in this browser. Nothing is sent anywhere.',
+  stored: 'This file holds prepared settings only. To try others, ask its sender.',
+}
 
 function page() {
   const { editor } = state.topics
@@ -17,13 +25,14 @@ function page() {
   if (state.disconnected) return [plainHeader, h('main.start', {}, h('h1', {}, 'Not connected'), h('p.lead', {}, state.disconnected))]
   if (state.isAtStart || !editor) return [plainHeader, state.isAtStart && startView()]
   if (editor.meeting && (!state.showsDetails || state.isPresenting)) {
-    const extras = { tools: proposalTools(editor.meeting), notes: warningsView(editor), command: editor.rules?.command }
+    const extras = { tools: proposalTools(editor.meeting), source: SOURCES[HOST], notes: warningsView(editor), command: editor.rules?.command }
     return [!state.isPresenting && headerView(editor), meetingView(editor.meeting, extras)]
   }
   const bench = h('main.bench', { key: editor.file }, conflictView(editor), editorView(editor), resultsView(editor))
   return [headerView(editor), bench, footerView(editor)]
 }
 
+document.body.replaceChildren()
 onChange(() => {
   const { dialog, topics: { editor } } = state
   document.title = editor && !state.isAtStart ? `${editor.title ?? editor.file} \u00b7 Folkmoot` : 'Folkmoot'
@@ -49,7 +58,7 @@ addEventListener('change', () => (unconfirmed = null))
 addEventListener('keydown', (event) => {
   const hasModifier = event.ctrlKey || event.metaKey
   const isTyping = event.target instanceof Element && (event.target === unconfirmed || event.target.matches('textarea'))
-  const undo = hasModifier && event.key === 'z' && !isTyping && !state.isAtStart && !state.dialog && (() => send('edit', { op: 'undo' }))
+  const undo = HOST !== 'stored' && hasModifier && event.key === 'z' && !isTyping && !state.isAtStart && !state.dialog && (() => send('edit', { op: 'undo' }))
   const action = undo || (state.isPresenting && !state.dialog && !hasModifier && !event.altKey && KEYS[event.key.toLowerCase()])
   if (!action) return
   event.preventDefault()
@@ -64,6 +73,8 @@ addEventListener('hashchange', () => location.reload())
  * @param {unknown} data
  */
 function receive(topic, data) {
+  // A saved meeting is for its readers first, and may come with a warning.
+  if (topic === 'opened') return change({ isLocked: Boolean(state.topics.editor), .../** @type {{ notice: string }} */ (data) })
   if (topic === 'editor') {
     const editor = /** @type {Editor | null} */ (data)
     if (!editor) showStart()
@@ -87,7 +98,7 @@ function tabOf(editor) {
 }
 
 KEYS.escape = () => setPresenting(false)
-showDetails(Boolean(sessionStorage.getItem('details')))
+showDetails(HOST !== 'stored' && Boolean(noted('details')))
 
 const STOPPED = 'The workbench has been stopped. Start it again with \u2018folkmoot serve\u2019.'
 logIn().then(() => listen(receive)).then(

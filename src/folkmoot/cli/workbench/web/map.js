@@ -1,17 +1,20 @@
-// The map: the funders, the bodies that a request passes, and the teams. In the page to take home it cannot be changed.
+// The map: the funders, the bodies that a request passes, and the teams.
 
 /** @import { Part, PartKind, PartMap, PartRow, Step } from './types' */
 /** @import { Child } from './dom.js' */
+import { HOST } from './api.js'
 import { button, h, link } from './dom.js'
 import { change, send, state, toggleUnfolded } from './store.js'
 
 /** @param {PartMap} map */
-export function mapView({ heading, funders, steps, teams }) {
+export function mapView({ heading, funders, steps, teams, other_kinds }) {
+  const unlock = HOST !== 'stored' && link('Edit', () => change({ isLocked: false }))
   return h('section.side.map', {},
-    h('div.head', {}, h('h2', {}, heading), !state.isHome && h('small', {}, 'Click a part to change it')),
+    h('div.head', {}, h('h2', {}, heading), state.isLocked ? unlock : h('small', {}, 'Click a part to change it')),
     rowView(funders, 'funder'),
     steps.map(stepView),
-    rowView(teams, 'team'))
+    rowView(teams, 'team'),
+    other_kinds.map((kind) => h('p.small', {}, kind)))
 }
 
 /**
@@ -20,7 +23,7 @@ export function mapView({ heading, funders, steps, teams }) {
  * @param {Child} content
  */
 function partView({ path, name }, classes, content) {
-  if (!path || state.isHome) return h('p.part', { class: classes }, h('b', {}, name), content)
+  if (!path || state.isLocked) return h('p.part', { class: classes }, h('b', {}, name), content)
   const onclick = async () => (await send('select', { part: path })) && change({ dialog: { kind: 'part', path } })
   return h('button.part', { type: 'button', key: path, class: classes, onclick }, h('b', {}, name), content)
 }
@@ -40,20 +43,20 @@ function rowView({ parts, n_shown, more, can_add }, kind) {
   return h('div.parts', { class: `${kind}s` },
     parts.slice(0, isOpen ? undefined : n_shown).map((part) => partView(part, '', content(part))),
     more && button(isOpen ? 'fewer' : more, () => toggleUnfolded(kind), { class: 'add', 'aria-expanded': isOpen }),
-    can_add && !state.isHome && button('+', add(kind), { class: 'add', 'aria-label': `Add a ${kind}` }))
+    can_add && !state.isLocked && button('+', add(kind), { class: 'add', 'aria-label': `Add a ${kind}` }))
 }
 
 /**
  * @param {Step} step
  * @param {number} at
  */
-function stepView({ part, dots: [nDots, nNew], seats, condition, earlier_condition }, at) {
+function stepView({ part, dots: [nDots, nNew], seats, condition, earlier_condition, earlier_rule }, at) {
   const dots = Array.from({ length: nDots }, (_, dot) => h('i', { class: dot >= nDots - nNew && 'new' }))
   const seatsView = nDots > 0 ? h('span.seats', { role: 'img', 'aria-label': seats }, dots) : h('small.seats', {}, seats)
   return [
-    partView(part, 'body', [h('small', {}, part.detail), seatsView]),
+    partView(part, 'body', [h('small', {}, earlier_rule ? [h('ins', {}, part.detail), ` now: ${earlier_rule}`] : part.detail), seatsView]),
     h('p.passage', {},
       earlier_condition ? h('span', {}, h('ins', {}, condition), h('small', {}, ` now: ${earlier_condition.replace(/^requests |^then, /, '')}`)) : condition,
-      at === 0 && !state.isHome && link('Add a body', add('body'))),
+      at === 0 && !state.isLocked && link('Add a body', add('body'))),
   ]
 }

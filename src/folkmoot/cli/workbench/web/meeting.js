@@ -1,4 +1,4 @@
-// The meeting view, which the workbench and the page to take home share: the map and the what-ifs beside the results.
+// The meeting view: the map and the what-ifs beside the results.
 
 /** @import { Meeting } from './types' */
 /** @import { Child } from './dom.js' */
@@ -11,14 +11,15 @@ import { whatIfsView } from './what_ifs.js'
 
 /**
  * @param {Meeting} meeting
- * @param {{ tools?: Child, notes?: Child, command?: string | null }} extras What the page adds below the proposals and below the events.
+ * @param {{ tools?: Child, notes?: Child, source?: string, command?: string | null }} extras What stands below the proposals, the headline and the events.
  */
-export function meetingView(meeting, { tools, notes, command }) {
+export function meetingView(meeting, { tools, notes, source, command }) {
   const { summary, isPresenting, hidesResults, showsYear } = state
   const failure = current(state.topics.failure)?.message
   const props = { class: !current(summary) && 'stale', 'data-runs': summary?.n, 'data-checked': summary?.is_checked, 'data-command': command }
   const results = summary && !hidesResults && !failure && [
     ledeView(summary.headline),
+    !isPresenting && h('div.notes', {}, meeting.what_ifs.map(({ note }) => note && !summary.headline[1].includes(note) && h('p.small', {}, note)), notes),
     figuresView(summary),
     !(isPresenting && showsYear) && chartsView(summary),
     h('div.below.outcome', {},
@@ -28,7 +29,7 @@ export function meetingView(meeting, { tools, notes, command }) {
   ]
   const instead = hidesResults ? ['What do you expect?', 'Press H to reveal the result.'] : [failure ?? 'Running the first trials\u2026']
   return h('main.meeting', { class: [isPresenting && 'present', state.hidesBaseline && 'no-baseline'].filter(Boolean).join(' ') },
-    h('div.choices', {}, !isPresenting && mapView(meeting.map), whatIfsView(meeting, tools, notes)),
+    h('div.choices', {}, !isPresenting && mapView(meeting.map), whatIfsView(meeting, tools, source)),
     h('div.findings', props, results || ledeView(instead), isPresenting && keysView()))
 }
 

@@ -1,12 +1,13 @@
 // The start page: six questions, a voting record, the examples, and the scenarios of the folder.
 
 /** @import { Example, Field, Library, Rows } from './types' */
-import { call } from './api.js'
+import { HOST, call } from './api.js'
 import { button, h, link, withValue } from './dom.js'
+import { forget, keptNames } from './memory.js'
 import { attempt, change, send, showDetails, state } from './store.js'
 
 export async function showStart() {
-  change({ isAtStart: true, notice: '' })
+  change({ isAtStart: true, isLocked: false, notice: '' })
   const loaded = await attempt(Promise.all([state.library ?? call('library'), call('files'), call('records')]))
   if (!loaded) return
   const answers = state.topics.editor?.answers ?? (state.library ? state.answers : loaded[0].answers)
@@ -19,7 +20,7 @@ const MAX_UPLOAD_BYTES = 29_000_000
 /** @param {object} source */
 async function open(source, action = 'open') {
   const { editor } = state.topics
-  if (editor?.is_unsaved && !('revised_answers' in source) && !confirm(`Discard the unsaved edits of ${editor.file}?`)) return
+  if (HOST === 'server' && editor?.is_unsaved && !('revised_answers' in source) && !confirm(`Discard the unsaved edits of ${editor.file}?`)) return
   const answer = await send(action, source)
   if (answer) change({ isAtStart: false, tab: 'Rules', notice: answer.notice })
   if (answer && 'answers' in source) showDetails(false)
@@ -57,6 +58,23 @@ function upload(event) {
   }
 }
 
+/** The files and the kept meetings of a page that has no folder. */
+function ownView() {
+  const onchange = async (/** @type {Event} */ event) => {
+    const input = /** @type {HTMLInputElement} */ (event.target)
+    const [file] = input.files ?? []
+    if (file) await open({ upload: await encode(file) })
+    input.value = ''
+  }
+  const kept = (/** @type {string} */ name) => h('div.entry', { key: name },
+    link(`Continue ${name}`, () => open({ kept: name })), link('Forget it', () => (forget(name), change()), { 'aria-label': `Forget it: ${name}` }))
+  return h('div.record', {},
+    h('h2', {}, 'Or continue'),
+    keptNames().map(kept),
+    h('label', {}, h('small', {}, 'Open a scenario or a saved meeting.'), h('input', { type: 'file', accept: '.toml,.html', onchange })),
+    h('p.small', {}, 'Voting records and tables of members need the command \u2018folkmoot serve\u2019.'))
+}
+
 function recordView() {
   const fitRecord = (/** @type {string} */ record) => button(record, () => whileFitting(() => open({ record })), { class: 'link' })
   return h('div.record', {},
@@ -76,9 +94,9 @@ export function startView() {
     h('h1', {}, 'Try your rules before you adopt them'),
     h('p.lead', {}, 'See who really has the say, how much gets done, and what happens if a funder leaves.'),
     library && h('div.halves', {},
-      h('div', {}, questions(library), recordView()),
+      h('div', {}, questions(library), HOST === 'server' ? recordView() : ownView()),
       h('div', {},
-        h('div.line.head', {}, h('h2', {}, 'Or start from an example'), h('small', {}, 'You work on a copy in this folder.')),
+        h('div.line.head', {}, h('h2', {}, 'Or start from an example'), h('small', {}, `You work on a copy${HOST === 'server' ? ' in this folder' : ''}.`)),
         h('div.examples', {}, library.featured.map(card)),
         files.length > 0 && [h('h3', {}, 'In this folder'), files.map(({ name, title }) => entry(title, name, { file: name }))],
         catalogue(library))))
@@ -91,7 +109,8 @@ function questions(library) {
     event.preventDefault()
     open({ [revises ? 'revised_answers' : 'answers']: state.answers })
   }
-  const effect = revises ? `Corrects ${revises}, and keeps your other edits. ` : 'Creates our-rules.toml, a text file that you can keep and share. '
+  const creates = HOST === 'server' ? 'Creates our-rules.toml, a text file that you can keep and share. ' : 'It stays in this browser. '
+  const effect = revises ? `Corrects ${revises}, and keeps your other edits. ` : creates
   return h('form', { onsubmit },
     h('div.line.head', {}, h('h2', {}, 'Describe your organisation'), h('small', {}, 'Rough answers are enough.')),
     library.questions.map(({ question, rows, parts }) => h('fieldset', {}, h('legend', {}, question), rows && rowsView(rows), sentence(parts))),
@@ -112,11 +131,11 @@ function sentence(parts, row) {
 /** @param {Rows} rows */
 function rowsView({ noun, parts, most }) {
   const ids = parts.flatMap((part) => (typeof part === 'string' ? [] : [part.id]))
-  const numbers = Array.from({ length: most }, (_, at) => at + 1).filter((row) => `${ids[0]}_${row}` in state.answers)
+  const numbers = Array.from({ length: most }, (_, at) => at + 1).filter((row) => `${ids.at(-1)}_${row}` in state.answers)
   /** Makes the list consist of these rows; one that does not exist yet is blank. */
   const keep = (/** @type {number[]} */ kept) => {
     const others = Object.entries(state.answers).filter(([key]) => !ids.some((id) => key.startsWith(id)))
-    const own = kept.flatMap((row, at) => ids.map((id) => [`${id}_${at + 1}`, state.answers[`${id}_${row}`] ?? '']))
+    const own = kept.flatMap((row, at) => ids.map((id) => [`${id}_${at + 1}`, state.answers[`${id}_${row}`] ?? (id.endsWith('count') ? '1' : '')]))
     change({ answers: Object.fromEntries([...others, ...own]) })
   }
   const remove = (/** @type {number} */ row) => link('\u00d7', () => keep(numbers.filter((other) => other !== row)), { 'aria-label': `Remove ${noun} ${row}` })

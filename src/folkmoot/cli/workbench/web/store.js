@@ -1,8 +1,10 @@
 // The state of the page, and the queue that sends requests one at a time.
 
 /** @import { Answers, Dialog, Frame, Library, Story, Subject, Summary, Topics, Year } from './types' */
-import { Refusal, call } from './api.js'
+import { HOST, call } from './api.js'
 import { h, link } from './dom.js'
+import { note } from './memory.js'
+import { Refusal } from './refusal.js'
 
 /** What is forgotten when another file is opened. */
 export const fileState = () => ({
@@ -40,10 +42,8 @@ export const state = {
   disconnected: '',
   isAtStart: false,
   showsDetails: false,
-  /** Whether this is the page to take home. */
-  isHome: false,
-  /** Whether a what-if can be given these values. @type {(id: string, values: string[] | null) => boolean} */
-  isOffered: () => true,
+  /** Whether the map cannot be changed. */
+  isLocked: HOST === 'stored',
   isExporting: false,
   isPresenting: false,
   showsYear: false,
@@ -166,7 +166,7 @@ export function toggleUnfolded(name) {
  * @param {boolean} showsDetails
  */
 export function showDetails(showsDetails) {
-  sessionStorage.setItem('details', showsDetails ? 'yes' : '')
+  note('details', showsDetails ? 'yes' : '')
   change({ showsDetails })
 }
 
@@ -179,7 +179,7 @@ export function noticeView() {
 
 /** Returns what to tell the user while a request is taking long. The start page says so itself when it fits a record. */
 export function waitingText() {
-  return state.isWaiting && !state.isFitting ? `Waiting for the ${state.isHome ? 'simulation' : 'workbench'}\u2026` : ''
+  return state.isWaiting && !state.isFitting ? 'Waiting for the workbench\u2026' : ''
 }
 
 /** Returns the draft's errors, or its warnings; those that need pilot runs arrive a little later. */

@@ -1,6 +1,7 @@
 // What the workbench puts around a view: the header with its actions, the tools below the proposals, and the footer with the command.
 
 /** @import { Editor, Meeting, SavePreview } from './types' */
+import { HOST, download } from './api.js'
 import { problemView } from './controls.js'
 import { button, h, link } from './dom.js'
 import { jobStatus, startOrShow } from './jobs.js'
@@ -8,7 +9,7 @@ import { showStart } from './start.js'
 import { attempt, change, problems, send, showDetails, state } from './store.js'
 
 export function logo() {
-  return [h('img', { src: 'icon.svg', alt: '' }), h('b', {}, 'Folkmoot')]
+  return [HOST === 'server' && h('img', { src: 'icon.svg', alt: '' }), h('b', {}, 'Folkmoot')]
 }
 
 /**
@@ -32,23 +33,25 @@ export async function setPresenting(isPresenting) {
 
 /** @param {Editor} editor */
 export function headerView(editor) {
+  if (HOST === 'stored') return h('header', {}, h('span.logo', {}, logo()), h('b.title', {}, editor.title))
   const [disabled, { showsDetails }] = [!editor.is_valid, state]
+  const saveRules = HOST === 'server' ? () => save() : () => attempt(download('scenario', editor.file))
   return h('header', {},
     h('button.logo', { type: 'button', onclick: showStart, title: 'Start page' }, logo()),
     h('b.title', {}, editor.title),
-    h('span.small.file', {}, editor.file, editor.is_unsaved && ' \u00b7 unsaved'),
+    h('span.small.file', {}, editor.file, HOST === 'server' && editor.is_unsaved && ' \u00b7 unsaved'),
     editor.answers && !showsDetails && link('Revise the answers', showStart),
     editor.can_undo && link('Undo', () => send('edit', { op: 'undo' })),
     h('span.spacer'),
     jobStatus(),
-    showsDetails && button('Stress test', () => startOrShow('stress'), { disabled }),
+    button('Stress test', () => startOrShow('stress'), { disabled }),
     showsDetails && button('Tactics', () => startOrShow('tactics'), { disabled }),
     showsDetails && button('Make the brief', () => startOrShow('brief'), { disabled }),
     showsDetails && button('Export', () => change({ dialog: { kind: 'export' } }), { disabled }),
     button(showsDetails ? 'Meeting view' : 'Details', () => showDetails(!showsDetails), { disabled }),
     button('Present', () => setPresenting(true), { disabled, id: 'present' }),
-    button('Save', () => save(), { class: showsDetails && 'primary', disabled }),
-    !showsDetails && button('Take home', () => change({ dialog: { kind: 'home' } }), { class: 'primary' }))
+    button('Save the rules', saveRules, { class: showsDetails && 'primary', disabled }),
+    !showsDetails && button('Save the meeting', () => change({ dialog: { kind: 'home' } }), { class: 'primary' }))
 }
 
 /** @param {Meeting} meeting */
@@ -57,10 +60,13 @@ export function proposalTools({ changes, named, has_other_changes }) {
   const kept = named.map(([name, isDraft]) => h('span.kept', { key: name },
     button(name, edit('recall_proposal', name), { 'aria-pressed': isDraft }),
     button('\u00d7', edit('forget_proposal', name), { 'aria-label': `Remove the proposal ${name}` })))
+  const proposal = has_other_changes && h('p.small', {}, `The proposal: ${changes.join('; ')}.`)
+  if (HOST === 'stored') return proposal
   return [
-    has_other_changes && h('p.small', {}, `The proposal: ${changes.join('; ')}.`),
+    proposal,
     h('p.links', {},
       link('Suggest better rules', () => startOrShow('suggest')),
+      link('Make the brief', () => startOrShow('brief')),
       changes.length > 0 && link('Keep this proposal', () => change({ dialog: { kind: 'keep' } })),
       changes.length > 0 && link('Take all back', () => send('edit', { op: 'try', edits: [] }))),
     kept.length > 0 && h('p.links', {}, kept),

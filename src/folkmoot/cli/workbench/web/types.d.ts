@@ -23,15 +23,20 @@ export interface Rules {
 export interface Editor {
   revision: number, file: string, title: string | null, text: string, problems: Problem[], rules: Rules | null,
   is_valid: boolean, is_unsaved: boolean, has_conflict: boolean, can_undo: boolean, is_presenting?: boolean,
-  meeting: Meeting | null, card?: Card | null, answers: Answers | null,
+  meeting: Meeting | null, card?: Card | null, answers: Answers | null, site: string | null, has_engine: boolean,
 }
 
 export type PartKind = 'funder' | 'body' | 'team'
 export interface Part { path: string | null, name: string, detail: string, bar: number | null }
 export interface PartRow { parts: Part[], n_shown: number, more: string | null, can_add: boolean }
-export interface Step { part: Part, dots: [all: number, added: number], seats: string, condition: string, earlier_condition: string | null }
-export interface PartMap { heading: string, funders: PartRow, steps: Step[], teams: PartRow }
-export interface Card { path: string, name: string, controls: Control[], removal: string | null }
+export interface Step {
+  part: Part, dots: [all: number, added: number], seats: string, condition: string, earlier_condition: string | null, earlier_rule: string | null,
+}
+export interface PartMap { heading: string, funders: PartRow, steps: Step[], teams: PartRow, other_kinds: string[] }
+export interface BodyCard {
+  seats: [key: string, name: string, sits: boolean][], rules: [value: string, label: string][], rule: string | null, can_move: boolean[],
+}
+export interface Card { path: string, name: string, controls: Control[], body: BodyCard | null, notes: string[], removal: string | null }
 export interface WhatIf {
   id: string, texts: string[], label: string, is_event: boolean, is_chosen: boolean, values: string[], note: string | null,
   fields: { label: string, options: [value: string, label: string][], usual: string }[],
@@ -43,7 +48,7 @@ export interface Meeting {
 
 // Without a proposal, the lists of a summary have the baseline alone.
 export interface Figure { id: string, label: string, values: string[], means: (number | null)[], n_letters: number, note: string, verdict: string | null }
-export interface SayRow { label: string, money: Bar, say: Bar[], groups: SayRow[] }
+export interface SayRow { label: string, money: Bar, say: Bar[], can: string | null, groups: SayRow[] }
 export interface Label { at: number, text: string }
 export interface Chart {
   description: string, caption: string | null, n_letters: number, lines: string[], band: string, reference: [points: string, label: string] | null,
@@ -55,8 +60,9 @@ export interface Summary {
 }
 export interface Mark { name: string, lane: number, at: number, decided: number | null, size: number, kind: string, sentence: string }
 export interface Year { revision: number, replicate: number, lanes: string[], months: string[][], marks: Mark[][], note: string }
-export interface HomeState { meeting: Meeting, summary: Omit<Summary, 'revision'>, year: Omit<Year, 'revision'> }
-export interface HomeData { setup: { texts: string[] }, states: HomeState[], first_run: Record<string, number | null> }
+export interface StoredState { meeting: Meeting, summary: Omit<Summary, 'revision'>, year: Omit<Year, 'revision'> }
+export interface Saved { stem: string, setup: { texts: string[] } }
+export interface PageData { setup?: Saved['setup'], states?: StoredState[], first_run?: Record<string, number | null> }
 
 export interface Bar { text: string, bar: number }
 export interface Row {
@@ -73,7 +79,7 @@ export interface Subject { replicate: number, proposal: string }
 export interface Lane { outcome: string, detail: string, steps: { label: string, from: number, to: number }[], objections: number[] }
 export interface Story { revision: number, subject: Subject, request: string, caveat: string, span: string, lanes: Lane[], traces?: string[] }
 export interface Job {
-  id: number, state: 'running' | 'done' | 'cancelled' | 'failed', progress: number, file: string, fingerprint: string[],
+  id: number, state: 'running' | 'done' | 'cancelled' | 'failed', progress?: number, file: string, fingerprint: string[],
   subject: string, command: string, output: string, messages: string, has_pdf?: boolean,
   cards: { attacks?: JobCard[], tactics?: JobCard[], threats?: JobCard[], changes?: JobCard[] },
 }

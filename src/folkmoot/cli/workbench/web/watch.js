@@ -1,7 +1,7 @@
 // One year of a typical run: a lane for each team, and a mark for each request.
 
 /** @import { Mark, Year } from './types' */
-import { call } from './api.js'
+import { HOST, call } from './api.js'
 import { button, h } from './dom.js'
 import { attempt, change, state } from './store.js'
 
@@ -36,7 +36,7 @@ function play() {
  */
 async function open({ replicate }, { name }) {
   set({ name })
-  const story = !state.isHome && await attempt(call('story', { replicate, proposal: name, with_traces: true }))
+  const story = HOST !== 'stored' && await attempt(call('story', { replicate, proposal: name, with_traces: true }))
   if (story) change({ dialog: { kind: 'trace', story } })
 }
 

@@ -2,18 +2,22 @@
 
 /** @import { Meeting, WhatIf } from './types' */
 /** @import { Child } from './dom.js' */
+import { isOffered } from './api.js'
 import { h, link, mark, withValue } from './dom.js'
-import { attempt, change, send, state, toggleUnfolded } from './store.js'
+import { change, send, state, toggleUnfolded } from './store.js'
 
 const SLIDER = 'team_limit'
+const RARER = ['upper_limit', 'quorum', 'group_stays_away']
 
 /**
  * @param {Meeting} meeting
  * @param {Child} tools
- * @param {Child} notes
+ * @param {string | undefined} source Where the results come from.
  */
-export function whatIfsView({ what_ifs, settings }, tools, notes) {
-  const chips = (/** @type {boolean} */ areEvents) => what_ifs.filter(({ id, is_event }) => is_event === areEvents && id !== SLIDER).map(chipView)
+export function whatIfsView({ what_ifs }, tools, source) {
+  // A slide has no room for every list.
+  const fits = (/** @type {WhatIf} */ { id, is_chosen }) => id !== SLIDER && (is_chosen || !state.isPresenting || !RARER.includes(id))
+  const chips = (/** @type {boolean} */ areEvents) => what_ifs.filter((whatIf) => whatIf.is_event === areEvents && fits(whatIf)).map(chipView)
   const heading = (/** @type {string} */ text, /** @type {string} */ note) => h('h3.head', {}, text, h('small', {}, note))
   return h('section.side.what-ifs', {},
     h('h2', {}, 'What if\u2026'),
@@ -24,8 +28,7 @@ export function whatIfsView({ what_ifs, settings }, tools, notes) {
     !state.isPresenting && tools,
     heading('something happens?', 'under both rule sets'),
     h('div.chips', {}, chips(true)),
-    what_ifs.map(({ note }) => note && h('p.small', {}, note)),
-    !state.isPresenting && [settingsView(JSON.stringify(settings)), notes])
+    !state.isPresenting && [settingsView(), h('p.small.source', {}, source)])
 }
 
 /**
@@ -66,11 +69,11 @@ function chipView(whatIf) {
   const chosen = chosenValues(whatIf)
   const values = chosen ?? whatIf.values
   const next = chosen ? null : values
-  const box = h('input', { type: 'checkbox', checked: Boolean(chosen), disabled: !state.isOffered(id, next), onchange: () => choose(id, next) })
+  const box = h('input', { type: 'checkbox', checked: Boolean(chosen), disabled: !isOffered(id, next), onchange: () => choose(id, next) })
   const props = { key: id, class: is_event && 'event' }
   if (fields.length === 0) return h('label.chip', props, box, label)
   const select = (/** @type {number} */ at) => {
-    const option = (/** @type {string[]} */ [value, text]) => h('option', { value, disabled: !state.isOffered(id, values.with(at, value)) }, text)
+    const option = (/** @type {string[]} */ [value, text]) => h('option', { value, disabled: !isOffered(id, values.with(at, value)) }, text)
     const onchange = withValue((value) => choose(id, values.with(at, value)))
     return h('select', { value: values[at], onchange, 'aria-label': fields[at].label }, fields[at].options.map(option))
   }
@@ -79,17 +82,12 @@ function chipView(whatIf) {
     texts.map((text, at) => [text.trim() && h('label', { for: id }, text), at < fields.length && select(at)]))
 }
 
-/** @param {string} line */
-function settingsView(line) {
+/** Takes the lines of settings that version 0.2.0 gave. */
+function settingsView() {
   const isOpen = state.unfolded.includes('settings')
-  const copy = async () => {
-    const isCopied = await attempt(navigator.clipboard?.writeText(line).then(() => true, () => false))
-    if (!isCopied && !isOpen) toggleUnfolded('settings')
-    change({ notice: isCopied ? 'Copied. Others can paste this line under \u2018Paste settings\u2019.' : 'Copy the line from the field.' })
-  }
   return [
-    h('p.links', {}, link('Copy my settings', copy), link('Paste settings', () => toggleUnfolded('settings'), { 'aria-expanded': isOpen })),
-    isOpen && h('input.settings', { type: 'text', value: line, 'aria-label': 'Line of settings', onchange: withValue(paste) }),
+    h('p.links', {}, link('Paste settings', () => toggleUnfolded('settings'), { 'aria-expanded': isOpen })),
+    isOpen && h('input.settings', { type: 'text', 'aria-label': 'Line of settings', onchange: withValue(paste) }),
   ]
 }
 

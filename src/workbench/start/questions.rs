@@ -1,9 +1,9 @@
 //! The six questions of the start page, and how their answers are read.
 
+use crate::edit::read_amount;
+use crate::editor::checked_name;
+use crate::rejection::Rejection;
 use folkmoot_base::format;
-use folkmoot_workbench::edit::read_amount;
-use folkmoot_workbench::editor::checked_name;
-use folkmoot_workbench::rejection::Rejection;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -15,8 +15,8 @@ pub(crate) const MAX_ROWS: usize = 30;
 /// stands for a field; in row N its id is `ID_N`.
 #[rustfmt::skip]
 const QUESTIONS: [(&str, [&str; 2], &str); 6] = [
-    ("Who gives the money?", ["funder", "{funder_name} gives {funder_amount}"], "in {currency}, for {years} years"),
-    ("Who steers?", ["", ""], "{title} is steered by the {committee}, with {core} members who meet every {meets} days."),
+    ("Who gives the money?", ["funder", "{funder_count} \u{d7} {funder_name}, with {funder_amount} each"], "That is the whole sum, in {currency}, for {years} years. It is paid {pays}"),
+    ("Who steers?", ["", ""], "{title} is steered by the {committee}, with {core} members who meet every {meets} days. {rule}"),
     ("Who does the work?", ["team", "{team_name}"], "Together they make {requests} requests a month, of about {cost} each."),
     ("What counts as a small or a large request?", ["", ""], "A team may spend up to {small} alone. Above {large} a request is large."),
     ("What say do funders have on large requests?", ["", ""], "{say}"),
@@ -25,15 +25,18 @@ const QUESTIONS: [(&str, [&str; 2], &str); 6] = [
 
 /// The id of a field, its label, its first value in each row, and its choices if it has any.
 #[rustfmt::skip]
-pub(crate) const FIELDS: [(&str, &str, &[&str], &[&str]); 15] = [
+pub(crate) const FIELDS: [(&str, &str, &[&str], &[&str]); 18] = [
+    ("funder_count", "Number of funders in row", &["1", "1", "1"], &[]),
     ("funder_name", "Name of funder", &["Foundation", "City", "Company"], &[]),
     ("funder_amount", "Amount of funder", &["700 000", "200 000", "100 000"], &[]),
     ("currency", "Currency", &["€"], &[]),
     ("years", "Years", &["2"], &[]),
+    ("pays", "When the money is paid", &["0"], &["at the start", "in yearly parts", "in monthly parts"]),
     ("title", "Name of the partnership", &["Our partnership"], &[]),
     ("committee", "Name of the committee", &["Steering committee"], &[]),
     ("core", "Members of the committee", &["4"], &[]),
     ("meets", "Days between meetings", &["7"], &[]),
+    ("rule", "How the committee decides", &["0"], &["All must agree", "A majority decides"]),
     ("team_name", "Name of team", &["Projects", "Research", "Outreach"], &[]),
     ("requests", "Requests a month", &["6"], &[]),
     ("cost", "Typical cost of a request", &["6 000"], &[]),
@@ -44,7 +47,7 @@ pub(crate) const FIELDS: [(&str, &str, &[&str], &[&str]); 15] = [
 ];
 
 /// Describes the form: each question as a list of texts and fields, and the same for its rows.
-pub(crate) fn describe() -> Value {
+pub fn describe() -> Value {
     let part = |part: &str| match FIELDS.iter().find(|(id, ..)| part.strip_prefix('{') == Some(id))
     {
         Some((id, label, values, choices)) => {
@@ -65,11 +68,11 @@ pub(crate) fn describe() -> Value {
 
 /// Answers by the id of their field.
 #[derive(Clone, serde::Deserialize, serde::Serialize)]
-pub(crate) struct Answers(pub BTreeMap<String, String>);
+pub struct Answers(pub BTreeMap<String, String>);
 
 impl Answers {
     /// Returns those with which the form starts.
-    pub(crate) fn first() -> Answers {
+    pub fn first() -> Answers {
         let entries = FIELDS.into_iter().flat_map(|(id, _, values, _)| {
             let id = move |n| if values.len() > 1 { format!("{id}_{n}") } else { id.to_owned() };
             values.iter().zip(1..).map(move |(value, n)| (id(n), (*value).to_owned()))
@@ -110,6 +113,15 @@ impl Answers {
         count.ok_or_else(|| {
             self.invalid(id, &format!("a whole number from {} to {}", range.start(), range.end()))
         })
+    }
+
+    /// As [`Answers::count`], but the least value if the field is blank, or a program has left it out.
+    pub(crate) fn optional_count(
+        &self,
+        id: &str,
+        range: RangeInclusive<u32>,
+    ) -> Result<u32, Rejection> {
+        if self.text(id).is_empty() { Ok(*range.start()) } else { self.count(id, range) }
     }
 
     fn invalid(&self, id: &str, expected: &str) -> Rejection {

@@ -1,19 +1,21 @@
 //! Writes the scenario that the answers describe, as edits of a template.
 
 use super::questions::Answers;
-use crate::scenario::Scenario;
+use crate::edit::{amount_as_toml, apply, quoted};
+use crate::editor::free_key;
+use crate::rejection::Rejection;
+use crate::session::overcharging;
+use crate::session::what_ifs::usual_objections;
 use folkmoot_base::format;
-use folkmoot_workbench::edit::{amount_as_toml, apply, quoted};
-use folkmoot_workbench::editor::free_key;
-use folkmoot_workbench::rejection::Rejection;
-use folkmoot_workbench::session::what_ifs::overcharging_edits;
+use folkmoot_model::scenario::Scenario;
 
 const TEMPLATE: &str = include_str!("template.toml");
 const TEMPLATE_KEYS: [&str; 5] = ["core", "funders", "small", "large", "operational"];
 const ROUTE: &str = "decisions.operational.route";
 const MAX_AMOUNT: f64 = 1e11;
+const YEARS: std::ops::RangeInclusive<f64> = 0.25..=30.0;
 
-/// A row of the form. The keys of earlier versions give one row for many equal funders.
+/// A row of the form, for one funder or many equal ones.
 struct Funder {
     name: String,
     count: u32,
@@ -37,7 +39,8 @@ fn funders(answers: &Answers) -> Result<Vec<Funder>, Rejection> {
     }
     let funder = |n: usize| {
         let pledge = answers.number(&format!("funder_amount_{n}"), 1.0..=MAX_AMOUNT);
-        Ok(Funder { name: answers.name(&format!("funder_name_{n}"))?, count: 1, pledge: pledge? })
+        let count = answers.optional_count(&format!("funder_count_{n}"), 1..=10_000)?;
+        Ok(Funder { name: answers.name(&format!("funder_name_{n}"))?, count, pledge: pledge? })
     };
     answers.rows(&["funder_name", "funder_amount"]).into_iter().map(funder).collect()
 }
@@ -67,6 +70,7 @@ pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
     let (funder_keys, team_keys) = names.split_at(funders.len());
     let largest = funders.iter().map(|it| it.pledge).fold(0.0, f64::max);
     let first_largest = funders.iter().position(|it| it.pledge >= largest);
+    let tranches = tranches(answers)?;
     let funder_table = |(at, Funder { count, pledge, .. }): (usize, &Funder)| {
         let kind = if Some(at) == first_largest {
             "\"hands_off_funder\"    "
@@ -75,7 +79,7 @@ pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
         };
         let (key, pledge) = (&funder_keys[at].0, amount_as_toml(*pledge));
         format!(
-            "[people.{key}]\narchetype = {kind}      # assumed\ncount     = {count}\nseats     = [\"funders\"]\npledge    = {pledge}"
+            "[people.{key}]\narchetype = {kind}      # assumed\ncount     = {count}\nseats     = [\"funders\"]\npledge    = {pledge}{tranches}"
         )
     };
     let money = funders.iter().map(|it| f64::from(it.count) * it.pledge).sum();
@@ -97,6 +101,18 @@ pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
     Ok(text)
 }
 
+/// Returns the line of a funder's table that says when it pays; empty if all is paid at the start.
+fn tranches(answers: &Answers) -> Result<String, Rejection> {
+    let (a_year, every) = [(0.0, ""), (1.0, "1 year"), (12.0, "1 month")]
+        [answers.optional_count("pays", 0..=2)? as usize];
+    let count = (a_year * answers.number("years", YEARS)?).ceil();
+    Ok(if count > 1.0 {
+        format!("\ntranches  = {{ count = {count}, every = \"{every}\" }}")
+    } else {
+        String::new()
+    })
+}
+
 /// Returns the lines of a team's table. Its members earn enough to do the work that it asks for.
 fn team_settings(answers: &Answers, n_teams: usize, money: f64) -> Result<String, Rejection> {
     /// What five members do in a month at the default day rate, with time to spare.
@@ -111,7 +127,8 @@ fn team_settings(answers: &Answers, n_teams: usize, money: f64) -> Result<String
         }
     };
     let size = format!("{{ lognormal = {{ median = {}, sigma = 0.7 }} }}", amount_as_toml(cost));
-    let arrivals = format::plain(n_requests, 3);
+    // Three decimals could be mistaken for a group of thousands.
+    let arrivals = format::plain(n_requests, if n_requests < 1.0 { 3 } else { 2 });
     Ok(format!(
         "members = 5\nwork    = {{ arrivals = \"{arrivals} per month\", size = {size} }}{day_rate}"
     ))
@@ -126,12 +143,16 @@ fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>
     let currency = answers.text("currency");
     let gap = if currency.len() > 1 && currency.ends_with(char::is_alphabetic) { " " } else { "" };
     set("currency", &quoted(&format!("{currency}{gap}")));
-    set("horizon", &format!("{} days", (365.0 * answers.number("years", 0.25..=30.0)?).round()));
+    set("horizon", &format!("{} days", (365.0 * answers.number("years", YEARS)?).round()));
     set("people.core.count", &core.to_string());
     for (id, path) in [("title", "title"), ("committee", "names.core")] {
         if answers.has(id) {
             set(path, &quoted(&answers.name(id)?));
         }
+    }
+    if answers.optional_count("rule", 0..=1)? == 1 {
+        set("ROUTE.core.consent", "none");
+        set("ROUTE.core.vote", "{ body = \"core\" }");
     }
     // One person needs no meeting to decide.
     if core == 1 {
@@ -147,10 +168,12 @@ fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>
         &amount_as_toml(answers.number("large", small..=MAX_AMOUNT)?),
     );
     match answers.count("say", 0..=3)? {
-        0 => set("ROUTE.large.optimistic.objections.seats", if n_funders > 3 { "2" } else { "1" }),
+        0 => {
+            set("ROUTE.large.optimistic.objections.seats", &usual_objections(n_funders).to_string())
+        }
         3 => set("ROUTE.large", "none"),
         say => {
-            let period = if say == 2 || n_funders == 1 { ", period = \"14 days\"" } else { "" };
+            let period = if say == 2 { ", period = \"14 days\"" } else { "" };
             set("ROUTE.large.optimistic", "none");
             set("ROUTE.large.vote", &format!("{{ body = \"funders\"{period} }}"));
         }
@@ -163,9 +186,11 @@ fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>
     // The form no longer asks, but programs may still say so.
     match if answers.has("dishonest") { answers.count("dishonest", 0..=2)? } else { 0 } {
         0 => {}
-        choice => {
-            edits.extend(overcharging_edits("core", if choice == 1 { 1 } else { core / 2 + 1 }))
-        }
+        choice => edits.extend(overcharging::edits(
+            "core",
+            if choice == 1 { 1 } else { core / 2 + 1 },
+            &overcharging::monthly_theft("50%"),
+        )),
     }
     Ok(edits)
 }
@@ -174,7 +199,7 @@ fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>
 mod tests {
     use super::super::questions::FIELDS;
     use super::*;
-    use folkmoot_workbench::edit::Tree;
+    use crate::edit::Tree;
 
     fn written(changed: &[(&str, &str)]) -> Result<String, String> {
         let mut answers = Answers::first();
@@ -196,22 +221,37 @@ mod tests {
                 written(&[size, &[(id, at.to_string().as_str())][..]].concat()).expect(id)
             };
             let texts = format::distinct((0..choices.len()).map(text));
-            // A single funder has no meeting to vote at.
-            assert_eq!(
-                texts.len() + usize::from(id == "say" && *size == sizes[1]),
-                choices.len(),
-                "{id}"
-            );
+            assert_eq!(texts.len(), choices.len(), "{id}");
             for text in texts {
                 let (_, warnings, _) =
                     Scenario::review_with_tables("answers", &text, &[], &[]).expect(id);
+                // That one funder has to wait for a meeting is a flaw of the answer.
+                let warnings = warnings
+                    .iter()
+                    .filter(|it| it.flaw != Some(folkmoot_base::rules::Flaw::OfficeAtMeeting));
                 assert_eq!(
-                    Vec::from_iter(warnings.iter().map(|it| &it.message)),
+                    Vec::from_iter(warnings.map(|it| &it.message)),
                     [""; 0],
                     "{id} {size:?}"
                 );
             }
         }
+    }
+
+    #[test]
+    fn no_count_of_requests_and_teams_earns_a_warning_nor_does_a_limit_of_zero() {
+        for (requests, teams) in (1..=12).flat_map(|n| (1..=12).map(move |teams| (n, teams))) {
+            let text =
+                written(&[("requests", &requests.to_string()), ("teams", &teams.to_string())])
+                    .expect("valid answers");
+            let (_, warnings) =
+                Scenario::parse_with("answers", &text, &[]).expect("a valid scenario");
+            assert!(warnings.is_empty(), "{requests}, {teams}: {}", warnings[0].message);
+        }
+        let text = written(&[("small", "0")]).expect("valid answers");
+        let (_, warnings, _) =
+            Scenario::review_with_tables("answers", &text, &[], &[]).expect("a valid scenario");
+        assert!(warnings.is_empty(), "{}", warnings[0].message);
     }
 
     #[test]

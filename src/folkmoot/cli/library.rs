@@ -1,0 +1,59 @@
+//! What the start page of the workbench offers: the questions and the shipped examples.
+
+use super::shipped::{self, Kind, SECTIONS};
+use crate::scenario::{Preset, Scenario};
+use crate::text::capital;
+use folkmoot_workbench::edit::Tree;
+use folkmoot_workbench::start::{Answers, describe_questions};
+use serde_json::{Value, json};
+
+/// The examples that get a card.
+const FEATURED: [&str; 4] = ["partnership", "funder_control", "board_approval", "token_vote"];
+
+/// Returns the library with the text of each example, for a page that has no server to ask.
+pub(crate) fn library_with_texts() -> Value {
+    let examples = shipped::FILES.iter().filter(|file| file.kind() == Kind::Scenario);
+    let mut library = library();
+    library["texts"] = Value::from_iter(examples.map(|file| (file.preset.name, file.text())));
+    library
+}
+
+/// Answers `GET /api/library`.
+pub(crate) fn library() -> Value {
+    let sections = SECTIONS
+        .into_iter()
+        .filter(|(folder, kind, _)| *kind == Kind::Scenario && !folder.starts_with("bench"));
+    let sections = sections.map(|(folder, _, heading)| {
+        json!([heading.replace('`', ""), Value::from_iter(shipped::in_folder(folder).map(entry))])
+    });
+    let featured = FEATURED.into_iter().filter_map(shipped::find_by_name).map(|file| {
+        let mut card = entry(&file.preset);
+        card["steps"] = Scenario::parse(file.preset.name, file.preset.text)
+            .map_or(Value::Null, |scenario| main_steps(&scenario));
+        card
+    });
+    json!({ "featured": Value::from_iter(featured), "sections": Value::from_iter(sections), "questions": describe_questions(), "answers": Answers::first() })
+}
+
+fn entry(preset: &Preset) -> Value {
+    let about = capital(preset.tag("# Shows").unwrap_or(preset.question())).replace('`', "");
+    json!({ "name": preset.name, "title": title(preset.name, preset.text), "about": about })
+}
+
+/// Returns the title of a scenario, or else its name in words.
+pub(crate) fn title(name: &str, text: &str) -> String {
+    let own =
+        Tree::parse(name, text).ok().and_then(|tree| Some(tree.at("title")?.plain().to_owned()));
+    own.filter(|title| !title.is_empty()).unwrap_or_else(|| capital(&name.replace(['_', '-'], " ")))
+}
+
+/// Names the steps that a large request takes on the route of most of the money.
+fn main_steps(scenario: &Scenario) -> Value {
+    let route = scenario
+        .dearest_source()
+        .into_iter()
+        .flat_map(|id| &scenario.kinds[scenario.sources[id.idx()].kind.idx()].route);
+    let usual =
+        route.filter(|stage| stage.guard.cost_at_most.is_none() && !stage.guard.only_escalated);
+    Value::from_iter(usual.map(|stage| capital(&scenario.called(&stage.name))))
+}

@@ -1,0 +1,69 @@
+// The meetings that a page without a server keeps in the browser, if the browser allows that.
+
+/** @import { Saved } from './types' */
+
+const PREFIX = 'folkmoot meeting '
+
+/**
+ * @template T
+ * @param {() => T} use
+ */
+function ifAllowed(use) {
+  try {
+    return use()
+  } catch {
+    return undefined
+  }
+}
+
+/** Returns the names of the kept meetings. */
+export function keptNames() {
+  const keys = ifAllowed(() => Object.keys(localStorage)) ?? []
+  return keys.filter((key) => key.startsWith(PREFIX)).map((key) => key.slice(PREFIX.length)).sort()
+}
+
+/**
+ * Returns a name that no kept meeting has, so that none is overwritten unasked.
+ * @param {string} title
+ */
+export function freeName(title) {
+  const taken = keptNames()
+  return Array.from({ length: taken.length + 1 }, (_, at) => (at === 0 ? title : `${title} (${at + 1})`)).find((name) => !taken.includes(name)) ?? title
+}
+
+/**
+ * @param {string} name
+ * @param {Saved} saved
+ */
+export function keep(name, saved) {
+  ifAllowed(() => localStorage.setItem(PREFIX + name, JSON.stringify(saved)))
+}
+
+/**
+ * @param {string} name
+ * @returns {Saved | undefined}
+ */
+export function recall(name) {
+  return ifAllowed(() => JSON.parse(localStorage.getItem(PREFIX + name) ?? ''))
+}
+
+/** @param {string} name */
+export function forget(name) {
+  ifAllowed(() => localStorage.removeItem(PREFIX + name))
+}
+
+/**
+ * Returns what this tab has noted under a key, which outlasts a reload.
+ * @param {string} key
+ */
+export function noted(key) {
+  return ifAllowed(() => sessionStorage.getItem(key)) ?? ''
+}
+
+/**
+ * @param {string} key
+ * @param {string} value
+ */
+export function note(key, value) {
+  ifAllowed(() => sessionStorage.setItem(key, value))
+}

@@ -1,0 +1,189 @@
+//! The requests of the page that need no folder, which the server and the browser answer alike.
+
+use crate::edit::{Tree, transfer};
+use crate::editor::{self, Operation, Selection};
+use crate::rejection::{Cause, Rejection};
+use crate::results;
+use crate::session::Session;
+use crate::start::{Answers, scenario_text};
+use crate::take_home::Setup;
+use serde::Deserialize;
+use serde_json::{Value, json};
+use std::sync::atomic::AtomicBool;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+/// The address at which this build is published as a page, for links.
+const SITE: Option<&str> = option_env!("FOLKMOOT_SITE");
+
+/// Where the workbench runs.
+pub trait Host {
+    /// Whether the pages that it saves have the engine.
+    const HAS_ENGINE: bool;
+
+    fn publish(&self, topic: &'static str, data: &Value);
+    /// Replaces the running task with that of a new revision, which may be invalid.
+    fn simulate(&self, session: &Session);
+    /// Opens a new scenario with this text, in a file of its own if the host has files.
+    fn create(&self, stem: &str, text: &str, revision: u64) -> Result<Session, Rejection>;
+}
+
+/// The body of `POST /api/open`.
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Source {
+    Answers(Answers),
+    /// Other answers for the open scenario, which keeps what has been edited since.
+    RevisedAnswers(Answers),
+    Text {
+        stem: String,
+        text: String,
+    },
+    Meeting {
+        stem: String,
+        setup: Box<Setup>,
+    },
+}
+
+#[derive(Default)]
+struct State {
+    session: Option<Session>,
+    selection: Selection,
+    /// The revision that the host simulates.
+    dispatched: u64,
+}
+
+pub struct App<H> {
+    pub host: H,
+    state: Mutex<State>,
+}
+
+impl<H: Host> App<H> {
+    pub fn new(host: H) -> App<H> {
+        App { host, state: Mutex::default() }
+    }
+
+    /// Answers `POST /api/ACTION`.
+    pub fn post(&self, action: &str, body: &[u8], stop: &AtomicBool) -> Result<Value, Rejection> {
+        match action {
+            "open" => self.open(parse(body)?),
+            "edit" => self.change(|session, selection| {
+                parse::<Operation>(body)?.apply(session, selection).map(|()| json!({}))
+            }),
+            "select" => self.change(|_, selection| {
+                parse(body).map(|new| selection.update(new)).map(|()| json!({}))
+            }),
+            "pin" => self.change(|session, _| {
+                let draft = session.valid_pair()?.sides[1].text.clone();
+                session.change([draft.clone(), draft], None);
+                Ok(json!({}))
+            }),
+            "story" => {
+                let pair = self.read(|session| Ok(session.staged()?.pair.clone()))?;
+                results::story(&pair, &parse(body)?, stop)
+            }
+            "meeting" => self.read(|session| Ok(json!(Setup::of(session)?))),
+            _ => Err(Rejection(Cause::Unknown, "There is no such request.".to_owned())),
+        }
+    }
+
+    pub fn open(&self, source: Source) -> Result<Value, Rejection> {
+        match source {
+            Source::Text { stem, text } => {
+                self.start("", |revision| self.host.create(&stem, &text, revision))
+            }
+            Source::Answers(answers) => self.start("", |revision| {
+                let mut session =
+                    self.host.create("our-rules", &scenario_text(&answers)?, revision)?;
+                session.answers = Some(answers);
+                Ok(session)
+            }),
+            Source::Meeting { stem, setup } => self.start(&setup.notice()?, |revision| {
+                // No file is written for a meeting that cannot be opened.
+                setup.session(&stem, 0)?;
+                let mut session = self.host.create(&stem, &setup.texts[0], revision)?;
+                setup.put_into(&mut session).and(Ok(session))
+            }),
+            Source::RevisedAnswers(answers) => {
+                self.change(|session, _| revise(session, answers).and(Ok(json!({ "notice": "" }))))
+            }
+        }
+    }
+
+    /// Replaces the session with one that starts at the given revision, and answers with a notice about it.
+    pub fn start<E>(
+        &self,
+        notice: &str,
+        open: impl FnOnce(u64) -> Result<Session, E>,
+    ) -> Result<Value, E> {
+        let mut state = self.state();
+        *state = State { session: Some(open(state.dispatched)?), ..State::default() };
+        self.publish(&mut state);
+        Ok(json!({ "notice": notice, "revision": state.dispatched }))
+    }
+
+    pub fn read<T>(
+        &self,
+        read: impl FnOnce(&Session) -> Result<T, Rejection>,
+    ) -> Result<T, Rejection> {
+        read(self.state().session.as_ref().ok_or_else(no_file)?)
+    }
+
+    /// Changes the session, publishes the result, and adds the new revision to the answer.
+    pub fn change(
+        &self,
+        work: impl FnOnce(&mut Session, &mut Selection) -> Result<Value, Rejection>,
+    ) -> Result<Value, Rejection> {
+        let mut state = self.state();
+        let State { session, selection, .. } = &mut *state;
+        let mut answer = work(session.as_mut().ok_or_else(no_file)?, selection)?;
+        self.publish(&mut state);
+        answer["revision"] = state.dispatched.into();
+        Ok(answer)
+    }
+
+    /// Notices a change of the file on disk.
+    pub fn check_file(&self) {
+        let mut state = self.state();
+        if state.session.as_mut().is_some_and(Session::check_file) {
+            self.publish(&mut state);
+        }
+    }
+
+    /// A panic fails only its own request.
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Restarts whatever work a change has made obsolete, and publishes the editor.
+    fn publish(&self, State { session, selection, dispatched }: &mut State) {
+        let Some(session) = session else { return };
+        if std::mem::replace(dispatched, session.revision) != session.revision {
+            self.host.simulate(session);
+        }
+        let mut view = editor::view(session, selection);
+        view["answers"] = json!(session.answers);
+        (view["site"], view["has_engine"]) = (json!(SITE), json!(H::HAS_ENGINE));
+        self.host.publish("editor", &view);
+    }
+}
+
+/// Remembers answers, and corrects on both sides whatever differs from the earlier ones.
+fn revise(session: &mut Session, answers: Answers) -> Result<(), Rejection> {
+    let content = |answers| Ok::<_, Rejection>(Tree::parse("", &scenario_text(answers)?)?);
+    if let Some(earlier) = &session.answers {
+        let (old, new) = (content(earlier)?, content(&answers)?);
+        let refusal = "These answers do not fit the later edits. Start a new scenario with them.";
+        editor::correct(session, refusal, &|side| transfer(&side.text, &old, &new))?;
+    }
+    session.answers = Some(answers);
+    Ok(())
+}
+
+pub fn parse<'b, T: Deserialize<'b>>(body: &'b [u8]) -> Result<T, Rejection> {
+    serde_json::from_slice(body)
+        .map_err(|error| Rejection::invalid(format!("The request is malformed: {error}.")))
+}
+
+fn no_file() -> Rejection {
+    Rejection::invalid("Open a scenario first.")
+}

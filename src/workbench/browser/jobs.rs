@@ -1,0 +1,122 @@
+//! The jobs as a worker runs them: those of the commands with their defaults, but without files.
+
+use super::{NEVER, Publish};
+use crate::export::USUAL_EXTENT;
+use crate::jobs::{JobKind, brief_files, goal};
+use crate::rejection::{Cause, Rejection};
+use crate::session::Session;
+use crate::take_home::{Extent, Page, Setup, Shell};
+use folkmoot_model::scenario::Scenario;
+use folkmoot_study::experiment::brief::{BriefRequest, Priorities};
+use folkmoot_study::experiment::front::{self, FrontRequest, SCREENING_RUNS};
+use folkmoot_study::export::brief::html;
+use folkmoot_study::export::brief::report::{BriefReport, PageOptions};
+use folkmoot_study::stress::tactics::find_tactics;
+use folkmoot_study::stress::words::{Wording, tactics};
+use folkmoot_study::stress::{
+    Halt, PlanEvaluator, SearchOptions, holes_with_preview, remedies_with_preview,
+};
+use serde_json::{Value, json};
+
+/// The runs of each rule set in a brief.
+const BRIEF_RUNS: u64 = 1_000;
+
+/// Publishes each list of cards when it is known. Only the brief has an answer: its `output` and `html`.
+pub(super) fn run(
+    kind: JobKind,
+    setup: &Setup,
+    (shell, date): (&Shell, &str),
+    publish: Publish,
+) -> Result<Value, Rejection> {
+    let session = setup.session("rules.toml", 0)?;
+    let [baseline, draft] = session.valid_pair()?.scenarios();
+    let report = |name: &str, list: Value| publish("cards", &json!({ name: list }));
+    let searched = match kind {
+        JobKind::Brief => return brief(&session, shell, date),
+        JobKind::Stress => stress(draft, &report),
+        JobKind::Tactics => search_tactics(draft, &report),
+        JobKind::Suggest => suggest(baseline, &report),
+    };
+    searched.map(|()| json!({})).map_err(|halt| match halt {
+        Halt::Fault(error) => error.into(),
+        _ => interrupted(),
+    })
+}
+
+fn interrupted() -> Rejection {
+    Rejection(Cause::Failed, "It was interrupted.".to_owned())
+}
+
+fn stress(scenario: &Scenario, report: &dyn Fn(&str, Value)) -> Result<(), Halt> {
+    let terms = &SearchOptions { goal: goal(scenario), ..SearchOptions::short(scenario) };
+    terms.check(scenario)?;
+    let (words, lab) =
+        (Wording { scenario, terms }, &mut PlanEvaluator::new(scenario, 1, &NEVER, &|_| ())?);
+    let attacks = holes_with_preview(lab, scenario, terms, None)?;
+    report("attacks", words.attack_cards(&attacks, None));
+    if let Some(remedies) = remedies_with_preview(lab, scenario, terms, &attacks, None)? {
+        report("attacks", words.attack_cards(&attacks, Some(&remedies)));
+        report("changes", words.remedy_cards(&attacks, &remedies));
+    }
+    Ok(())
+}
+
+fn search_tactics(scenario: &Scenario, report: &dyn Fn(&str, Value)) -> Result<(), Halt> {
+    let lab = &mut PlanEvaluator::new(scenario, 1, &NEVER, &|_| ())?;
+    let found = find_tactics(lab, scenario, SearchOptions::usual(scenario).replicates, true)?;
+    tactics::cards(&found).into_iter().for_each(|(name, list)| report(name, list));
+    Ok(())
+}
+
+fn suggest(scenario: &Scenario, report: &dyn Fn(&str, Value)) -> Result<(), Halt> {
+    let request = FrontRequest {
+        scenario,
+        goals: &front::goals(scenario),
+        kept: &[],
+        replicates: SCREENING_RUNS,
+        threads: 1,
+    };
+    let found = front::search(&request, &NEVER, &mut |_| ())?.ok_or(Halt::Interruption)?;
+    report("changes", front::words::cards(&request, &found));
+    Ok(())
+}
+
+/// The brief of the present rules alone is their meeting view.
+fn brief(session: &Session, shell: &Shell, date: &str) -> Result<Value, Rejection> {
+    let files = brief_files(session)?;
+    if let [(_, only)] = &files[..] {
+        let extent = Extent { is_interactive: false, ..USUAL_EXTENT };
+        let Page { summary, html } =
+            Page::new(Setup::new([only, only], Vec::new()), extent, shell, 1, &NEVER)?;
+        return Ok(json!({ "output": summary.headline.join("\n"), "html": html }));
+    }
+    let scenarios =
+        files.iter().map(|(name, text)| Scenario::parse(name.trim_end_matches(".toml"), text));
+    let scenarios = &scenarios.collect::<Result<Vec<_>, _>>()?;
+    let organisation = scenarios[0].names.get("organisation").map(|name| format!("{name} \u{b7} "));
+    let options = PageOptions {
+        names: scenarios.iter().map(Scenario::display_name).collect(),
+        changes: vec![String::new(); scenarios.len()],
+        for_researchers: false,
+        command: String::new(),
+        heading: format!("{}Brief of {date}", organisation.unwrap_or_default()),
+    };
+    let request = BriefRequest {
+        scenarios,
+        numbers: &vec![Vec::new(); scenarios.len()],
+        trials: BRIEF_RUNS,
+        screened: 0,
+        threads: 1,
+    };
+    let report = BriefReport::compute_with(
+        &request,
+        (Priorities::default(), true),
+        &options,
+        &NEVER,
+        &mut |_| (),
+    )?;
+    let page = report.ok_or_else(interrupted)?.page;
+    Ok(
+        json!({ "output": ([&page.finding, &page.price, &page.sure].map(String::as_str).join("\n")), "html": html(&page) }),
+    )
+}

@@ -1,0 +1,208 @@
+//! The workbench without a server: what the workers of a saved page are asked, as JSON.
+//!
+//! ```text
+//!   page --post--> editor worker --task--> page --step, step, ...--> results worker
+//!            \--job, export--> a worker of its own
+//! ```
+//!
+//! A worker hears nothing while it computes. So results come in steps, and the page ends a worker whose
+//! work is obsolete and long.
+
+mod jobs;
+
+use crate::app::{App, Host, Source, parse};
+use crate::edit::Tree;
+use crate::editor::problems;
+use crate::export::{Format, Snapshot};
+use crate::jobs::{JobKind, first_status};
+use crate::rejection::Rejection;
+use crate::results::{Runner, Step};
+use crate::session::Session;
+use crate::take_home::{Setup, Shell, is_page, metrics, read_page};
+use base64::prelude::{BASE64_STANDARD, Engine};
+use folkmoot_base::format::count;
+use folkmoot_model::input::decode;
+use folkmoot_model::scenario::Scenario;
+use serde::Deserialize;
+use serde_json::{Value, json};
+use std::path::Path;
+use std::sync::atomic::AtomicBool;
+
+/// Nothing sets it: the page ends a worker instead.
+static NEVER: AtomicBool = AtomicBool::new(false);
+
+/// A link is opened unasked if one run needs no more memory than this.
+const MODEST_BYTES: f64 = 5e6;
+
+/// Hands a message to the page.
+pub type Publish = fn(&str, &Value);
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Request {
+    /// As `POST /api/ACTION`.
+    Post {
+        action: String,
+        body: Value,
+    },
+    /// Opens a scenario or a saved meeting, whose content is in Base64.
+    Upload {
+        name: String,
+        content: String,
+    },
+    /// What to ask before a meeting of unknown origin is run; null if nothing.
+    Question(Setup),
+    /// The first message about a job, with the meeting that it works on.
+    Prepare {
+        kind: JobKind,
+        id: u64,
+    },
+    /// Starts on the results of a revision.
+    Task {
+        setup: Setup,
+        revision: u64,
+    },
+    Step(Step),
+    /// The drafting checks of a text.
+    Warnings {
+        text: String,
+        revision: u64,
+    },
+    Job {
+        kind: JobKind,
+        setup: Setup,
+        shell: Shell,
+        date: String,
+    },
+    Export {
+        format: Format,
+        setup: Setup,
+        shell: Shell,
+    },
+    /// Every metric of one run.
+    Metrics {
+        text: String,
+        replicate: u64,
+    },
+}
+
+struct Page(Publish);
+
+impl Host for Page {
+    const HAS_ENGINE: bool = true;
+
+    fn publish(&self, topic: &'static str, data: &Value) {
+        (self.0)(topic, data);
+    }
+
+    fn simulate(&self, session: &Session) {
+        let stem = session.path.file_stem().unwrap_or_default().to_string_lossy();
+        let task = json!({ "revision": session.revision, "stem": stem, "text": session.texts[1], "setup": Setup::of(session).ok() });
+        self.publish("task", &task);
+    }
+
+    fn create(&self, stem: &str, text: &str, revision: u64) -> Result<Session, Rejection> {
+        let has_table = |tree: Tree| {
+            tree.at("people").is_some_and(|it| {
+                it.entries().iter().any(|(_, group)| group.child("table").is_some())
+            })
+        };
+        if Tree::parse("", text).is_ok_and(has_table) {
+            return Err(Rejection::invalid(format!(
+                "This page cannot read a table of members. The command \u{2018}folkmoot serve {stem}.toml --out {stem}.html\u{2019} writes a page that has it."
+            )));
+        }
+        Ok(Session::of_texts(&format!("{stem}.toml"), [text, text].map(str::to_owned), revision))
+    }
+}
+
+/// One worker. Each uses only the fields of its own work.
+pub struct Worker {
+    app: App<Page>,
+    runner: Runner,
+    /// The meeting of the latest task, and its revision on the page.
+    task: Option<(Session, u64)>,
+}
+
+impl Worker {
+    pub fn new(publish: Publish) -> Worker {
+        Worker { app: App::new(Page(publish)), runner: Runner::new(1), task: None }
+    }
+
+    /// Answers with `{"answer": VALUE}` or `{"error": MESSAGE}`.
+    pub fn answer(&mut self, request: &[u8]) -> String {
+        let answer = parse(request).and_then(|request| self.carry_out(request));
+        answer
+            .map_or_else(
+                |Rejection(_, message)| json!({ "error": message }),
+                |it| json!({ "answer": it }),
+            )
+            .to_string()
+    }
+
+    fn carry_out(&mut self, request: Request) -> Result<Value, Rejection> {
+        let publish = self.app.host.0;
+        match request {
+            Request::Post { action, body } => self.app.post(&action, body.to_string().as_bytes(), &NEVER),
+            Request::Upload { name, content } => self.app.open(uploaded(&name, &content)?),
+            Request::Question(setup) => question(&setup).map(Value::from),
+            Request::Prepare { kind, id } => self.app.read(|session| {
+                Ok(json!({ "status": first_status(kind, id, session.valid_pair()?, ""), "setup": Setup::of(session)? }))
+            }),
+            Request::Task { setup, revision } => {
+                // An earlier session has read the baseline already.
+                let session = match self.task.take() {
+                    Some((mut session, _)) => setup.put_into(&mut session).and(Ok(session))?,
+                    None => setup.session("rules.toml", 0)?,
+                };
+                self.task = Some((session, revision));
+                self.advance(Step::First)
+            }
+            Request::Step(step) => self.advance(step),
+            Request::Warnings { text, revision } => {
+                let (_, found, _) = Scenario::review_text(Path::new("rules.toml"), &text, &[])?;
+                Ok(json!({ "revision": revision, "problems": problems(&found, &text) }))
+            }
+            Request::Job { kind, setup, shell, date } => jobs::run(kind, &setup, (&shell, &date), publish),
+            Request::Export { format, setup, shell } => {
+                let bytes = Snapshot::of(&setup.session("rules.toml", 0)?)?.download(format, || shell, 1, &NEVER)?;
+                Ok(String::from_utf8_lossy(&bytes).into())
+            }
+            Request::Metrics { text, replicate } => metrics(&text, replicate),
+        }
+    }
+
+    /// Publishes the results of a step, and answers with the next, or null.
+    fn advance(&mut self, step: Step) -> Result<Value, Rejection> {
+        let (session, revision) =
+            self.task.as_ref().ok_or_else(|| Rejection::invalid("There is no task."))?;
+        let mut task = session.staged()?.clone();
+        task.pair.revision = *revision;
+        let next = self
+            .runner
+            .advance(&task, step, &NEVER, &|topic, data| self.app.host.publish(topic, &data));
+        Ok(json!(next.map(|step| json!({ "step": step, "is_long": step.is_long() }))))
+    }
+}
+
+fn uploaded(name: &str, content: &str) -> Result<Source, Rejection> {
+    let unreadable = |found| {
+        Rejection::invalid(format!(
+            "Expected a scenario or a saved meeting in {name}, found {found}."
+        ))
+    };
+    let bytes = BASE64_STANDARD.decode(content).map_err(|error| unreadable(error.to_string()))?;
+    let (text, _) = decode(bytes).map_err(unreadable)?;
+    let stem = Path::new(name).file_stem().unwrap_or_default().to_string_lossy().into_owned();
+    Ok(match is_page(Path::new(name)) {
+        true => Source::Meeting { stem, setup: Box::new(read_page(name, &text)?) },
+        false => Source::Text { stem, text },
+    })
+}
+
+fn question(setup: &Setup) -> Result<Option<String>, Rejection> {
+    let scenario = Scenario::parse("link", &setup.texts[1])?;
+    let n_members: u32 = scenario.groups.iter().map(|group| group.count).sum();
+    let is_large = scenario.demand.bytes() > MODEST_BYTES;
+    Ok(is_large.then(|| format!("This meeting is large, with {} members, and may keep the browser busy for long. Open it?", count(n_members))))
+}

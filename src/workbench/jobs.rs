@@ -1,0 +1,114 @@
+//! What each job of the background is about, whoever runs it.
+
+use crate::edit::{apply, quoted};
+use crate::editor;
+use crate::rejection::Rejection;
+use crate::session::{Pair, Session, Side};
+use folkmoot_model::scenario::{Scenario, portable};
+use folkmoot_study::command_line::with_seed;
+use folkmoot_study::export::brief::report::MAX_NAME_LENGTH;
+use folkmoot_study::stress::{Goal, SearchOptions};
+use serde_json::{Value, json};
+
+#[derive(Clone, Copy, PartialEq, Eq, serde::Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum JobKind {
+    Stress,
+    Brief,
+    Suggest,
+    Tactics,
+}
+
+impl JobKind {
+    /// The topic of its messages, and the name of the result folder.
+    pub fn name(self) -> &'static str {
+        match self {
+            JobKind::Stress => "stress",
+            JobKind::Brief => "brief",
+            JobKind::Suggest => "suggest",
+            JobKind::Tactics => "tactics",
+        }
+    }
+}
+
+/// Returns the first message about a job.
+pub fn first_status(kind: JobKind, id: u64, pair: &Pair, command: &str) -> Value {
+    let changes =
+        Vec::from_iter(editor::changes(pair).into_iter().map(|change| change.text)).join("; ");
+    json!({
+        "id": id,
+        "state": "running",
+        "progress": 0,
+        "file": pair.path,
+        "fingerprint": editor::fingerprint(pair),
+        "subject": if changes.is_empty() || kind == JobKind::Suggest { "The present rules".to_owned() } else { changes },
+        "command": command,
+        "output": "",
+        "messages": "",
+        "cards": {},
+    })
+}
+
+/// Returns a text that needs no other file.
+pub fn snapshot(side: &Side) -> String {
+    portable(&side.text, &side.scenario.resolved)
+}
+
+/// Returns what a stress test looks for: money, if there is any to take.
+pub fn goal(scenario: &Scenario) -> Goal {
+    if SearchOptions::usual(scenario).check(scenario).is_ok() { Goal::Money } else { Goal::Harm }
+}
+
+/// Returns the file name and the text of each rule set of the brief: the baseline, the named proposals, and
+/// the draft if it is none of those.
+pub fn brief_files(session: &Session) -> Result<Vec<(String, String)>, Rejection> {
+    let pair = session.valid_pair()?;
+    let ([baseline, draft], [mut now, proposed]) = (pair.sides.clone(), brief_titles(pair));
+    let named = session.named.iter().zip(1..).filter_map(|(proposal, n)| {
+        let [_, side] = session.named_sides(proposal)?;
+        Some((format!("proposal-{n}.toml"), side, proposal.name.clone()))
+    });
+    let mut sides = Vec::from_iter(named);
+    if !sides.is_empty() {
+        now = "Present rules".to_owned();
+    } else if pair.is_unchanged() {
+        now.clone_from(&baseline.scenario.title);
+    }
+    sides.insert(0, ("baseline.toml".to_owned(), baseline, now));
+    if sides.iter().all(|(_, side, _)| side.scenario.resolved != draft.scenario.resolved) {
+        sides.push(("draft.toml".to_owned(), draft, proposed));
+    }
+    let mut files = Vec::new();
+    for (name, side, title) in sides {
+        let edits = [&side.shared_defaults[..], &[("title".to_owned(), quoted(&title))]].concat();
+        let text = apply(&name, &snapshot(&side), &with_seed(&edits, Some(side.scenario.seed)))?;
+        files.push((name, text));
+    }
+    Ok(files)
+}
+
+/// Names the rule sets by their own titles, by the one value in which they differ, or by the common
+/// title: the first that is distinct and fits.
+fn brief_titles(pair: &Pair) -> [String; 2] {
+    let by_value = match &editor::changes(pair)[..] {
+        [only] => {
+            only.values.clone().map(|values| values.map(|value| format!("{}: {value}", only.label)))
+        }
+        _ => None,
+    };
+    let fit = |[one, other]: &[String; 2]| {
+        one != other
+            && [one, other]
+                .iter()
+                .all(|title| (1..=MAX_NAME_LENGTH).contains(&title.chars().count()))
+    };
+    let own = pair.scenarios().map(|scenario| scenario.title.clone());
+    let by_title = ["now", "proposed"].map(|when| format!("{}, {when}", own[1]));
+    let by_title = Some(by_title).filter(|_| !own[1].is_empty());
+    [own]
+        .into_iter()
+        .chain(by_value)
+        .chain(by_title)
+        .find(fit)
+        .unwrap_or_else(|| ["Current rules", "Proposed rules"].map(str::to_owned))
+}

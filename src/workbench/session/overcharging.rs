@@ -1,0 +1,89 @@
+//! The event in which one member overcharges: a few plain plans, of which the worst is shown.
+
+use super::Side;
+use crate::edit::quoted;
+use crate::roles::{committee, groups_of, in_sentence, pledged, usual_steps};
+use folkmoot_base::format;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_study::command_line::Edit;
+use folkmoot_study::runs::Worker;
+use std::sync::atomic::AtomicBool;
+
+/// The replicates by which the plans are ranked. The page shows none of them.
+const PILOT_RUNS: std::ops::Range<u64> = 100_000..100_006;
+
+/// The share of a request that is kept, and its words.
+const SHARES_KEPT: [(&str, &str); 2] = [("50%", "half"), ("25%", "a quarter")];
+
+#[derive(Clone)]
+pub(crate) struct Plan {
+    /// What follows "If".
+    pub clause: String,
+    pub edits: Vec<Edit>,
+}
+
+/// Lists the plans of one member of the committee or of a team: a request each month, or one each week just
+/// below a limit.
+pub(crate) fn plans(scenario: &Scenario) -> Vec<Plan> {
+    let seated = committee(scenario).into_iter().flat_map(|(_, body)| groups_of(scenario, body));
+    let team = scenario.cells.iter().map(|cell| &scenario.groups[cell.group.idx()]).take(1);
+    let limits = usual_steps(scenario)
+        .filter_map(|(stage, _)| Some((stage, stage.guard.cost_above.filter(|it| it.0 > 0)?)));
+    let limits = Vec::from_iter(limits.take(2));
+    let mut plans = Vec::new();
+    for group in seated.filter(|group| pledged(group) <= 0.0).take(1).chain(team) {
+        for (share, part) in SHARES_KEPT {
+            let below = limits.iter().map(|(stage, limit)| {
+                let theft = format!(r#"below_limit = {{ avoids = {}, requests = 1, diverted = "{share}", every = "7 days" }}"#, quoted(&stage.name));
+                (theft, format!("a weekly request just below {}", format::money(&scenario.currency, *limit)))
+            });
+            let thefts =
+                [(monthly_theft(share), "a monthly request".to_owned())].into_iter().chain(below);
+            plans.extend(thefts.map(|(theft, request)| Plan {
+                clause: format!(
+                    "one of {} keeps {part} of {request}",
+                    in_sentence(scenario, &group.name)
+                ),
+                edits: edits(&group.name, 1, &theft),
+            }));
+        }
+    }
+    plans
+}
+
+pub(crate) fn monthly_theft(share_kept: &str) -> String {
+    format!(
+        r#"self_deal = {{ share_of_pool = "5%", diverted = "{share_kept}", every = "30 days" }}"#
+    )
+}
+
+/// Returns the edits by which so many members of a group steal in this way.
+pub(crate) fn edits(group: &str, n_seats: u32, theft: &str) -> Vec<Edit> {
+    let insiders = format!("{{ group = {}, seats = {n_seats} }}", quoted(group));
+    vec![
+        ("adversary".to_owned(), format!("{{ insiders = {insiders}, plan = [{{ {theft} }}] }}")),
+        ("captured".to_owned(), r#"{ drained_above = "10%" }"#.to_owned()),
+    ]
+}
+
+impl Side {
+    /// Returns the plan that takes most from these rules; of equals, the first.
+    pub(crate) fn worst_plan(&self) -> Option<&Plan> {
+        let (never, metrics) = (AtomicBool::new(false), ["money_diverted".to_owned()]);
+        let with_takings = |plan: Plan| {
+            let (attacked, _) =
+                Scenario::parse_with(&self.scenario.name, &self.scenario.resolved, &plan.edits)
+                    .ok()?;
+            let mut worker = Worker::new(&attacked, &never).without_series().with_metrics(&metrics);
+            Some((
+                PILOT_RUNS.filter_map(|replicate| worker.run(replicate)?.metrics[0]).sum::<f64>(),
+                plan,
+            ))
+        };
+        let worst = || {
+            let tried = plans(&self.scenario).into_iter().rev().filter_map(with_takings);
+            tried.max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, plan)| plan)
+        };
+        self.worst_plan.get_or_init(worst).as_ref()
+    }
+}

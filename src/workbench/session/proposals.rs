@@ -1,0 +1,200 @@
+//! The edits of the what-ifs that propose a change of the rules.
+
+use super::Side;
+use super::what_ifs::Field;
+use crate::edit::{adjoining_limit, amount_as_toml, join, quoted, read_amount, stage_path};
+use crate::roles::{Step, committee, funders_step, groups_of, main_kind, pledged, usual_steps};
+use folkmoot_base::format;
+use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::weight::Basis;
+use folkmoot_model::scenario::{Body, Group, Scenario, number};
+use folkmoot_study::command_line::Edit;
+
+fn step_path(scenario: &Scenario, (stage, _): Step) -> Option<String> {
+    Some(stage_path(&main_kind(scenario)?.name, &stage.name))
+}
+
+/// Returns the path of the most that a team decides alone, and that sum.
+pub(crate) fn own_limit(scenario: &Scenario) -> Option<(String, f64)> {
+    let kind = main_kind(scenario)?;
+    let stage = kind.route.iter().find(|stage| stage.decider == Decider::OwnCell)?;
+    let path = stage_path(&kind.name, &stage.name) + ".when.cost_at_most";
+    Some((path, stage.guard.cost_at_most?.major()))
+}
+
+pub(super) fn limit_field(Side { scenario, .. }: &Side) -> Vec<Field> {
+    let Some(((_, now), source)) = own_limit(scenario).zip(scenario.dearest_source()) else {
+        return Vec::new();
+    };
+    let stops = if now > 0.0 {
+        [0.5, 1.0, 2.0, 3.0, 5.0].map(|times| times * now)
+    } else {
+        let typical = scenario.sources[source.idx()].cost.median();
+        [0.0, 0.25, 0.5, 1.0, 2.0].map(|times| (times * typical).round())
+    };
+    let options = stops.map(|stop| limit_option(scenario, stop)).into();
+    vec![Field { label: "A team may spend alone", options, usual: format::plain(now, 2) }]
+}
+
+pub(crate) fn limit_option(scenario: &Scenario, amount: f64) -> [String; 2] {
+    let label = format::with_currency(&scenario.currency, &format::trimmed(amount, 2));
+    [format::plain(amount, 2), label]
+}
+
+pub(super) fn team_limit(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
+    let ((path, now), amount) = (own_limit(&side.scenario)?, read_amount(values.first()?, "")?);
+    // Every step that begins at the limit moves with it, or the team would not decide alone.
+    let begins_there = |step: &Step| step.0.guard.cost_above.map(|it| it.major()) == Some(now);
+    let later = usual_steps(&side.scenario)
+        .filter(begins_there)
+        .filter_map(|it| upper_path(&side.scenario, it));
+    Some([path].into_iter().chain(later).map(|path| (path, amount_as_toml(amount))).collect())
+}
+
+/// One more seat means something only where seats count, and are neither elected nor drawn.
+pub(super) fn community_seat(
+    Side { scenario, resolved, .. }: &Side,
+    _: &[String],
+) -> Option<Vec<Edit>> {
+    let (stage, body) = committee(scenario)?;
+    let is_fit = stage.mechanism.weighting().basis == Basis::PerSeat
+        && body.elected.is_none()
+        && body.drawn.is_none()
+        && body.members(&scenario.groups) <= 50
+        && resolved.at("people.community_seat").is_none();
+    let seats = quoted(&body.name);
+    let group =
+        format!("{{ archetype = \"community_representative\", count = 1, seats = [{seats}] }}");
+    is_fit.then(|| {
+        vec![
+            ("people.community_seat".to_owned(), group),
+            ("names.community_seat".to_owned(), quoted("community")),
+        ]
+    })
+}
+
+pub(super) fn votes_follow_money(Side { scenario, .. }: &Side, _: &[String]) -> Option<Vec<Edit>> {
+    let step @ (stage, body) = funders_step(scenario)?;
+    let each =
+        Vec::from_iter(groups_of(scenario, body).map(|it| pledged(it) / f64::from(it.count)));
+    let varies =
+        |it: &Group| it.pledge.moments().1 > 0.0 || it.members.iter().any(|it| it.pledge.is_some());
+    let are_unequal = each.windows(2).any(|pair| (pair[0] - pair[1]).abs() > 0.005)
+        || groups_of(scenario, body).any(varies);
+    let is_fit = stage.mechanism.key() == "vote"
+        && stage.mechanism.weighting().basis != Basis::Contribution
+        && are_unequal;
+    let path = step_path(scenario, step)? + ".vote.weight";
+    is_fit.then(|| vec![(path, quoted("contribution"))])
+}
+
+pub(super) fn meet_twice(
+    Side { scenario, resolved, .. }: &Side,
+    _: &[String],
+) -> Option<Vec<Edit>> {
+    let (_, body) = committee(scenario).filter(|(stage, _)| stage.at_meeting)?;
+    let path = join("bodies", &body.name) + ".meets.every";
+    let days =
+        resolved.at(&path).and(body.meets.as_ref()).map(|it| scenario.clock.days(it.every))?;
+    (days >= 2.0).then(|| vec![(path, format!("{} days", (days / 2.0).round()))])
+}
+
+/// One of the committee's own members takes the role, so nobody's knowledge is added.
+pub(super) fn facilitator(Side { scenario, .. }: &Side, _: &[String]) -> Option<Vec<Edit>> {
+    let (stage, body) = committee(scenario)?;
+    let group = quoted(&groups_of(scenario, body).next()?.name);
+    (stage.at_meeting && body.facilitator.is_none() && body.members(&scenario.groups) > 2)
+        .then(|| vec![(join("bodies", &body.name) + ".facilitator", group)])
+}
+
+/// Returns the last step that only larger requests reach, unless its limit is the teams'.
+pub(super) fn upper_step(side: &Side) -> Option<Step<'_>> {
+    let is_own = |step| adjoining_limit(&upper_path(&side.scenario, step)?, &side.authored);
+    usual_steps(&side.scenario)
+        .rfind(|step| step.0.guard.cost_above.is_some_and(|it| it.0 > 0) && is_own(*step).is_none())
+}
+
+fn upper_path(scenario: &Scenario, step: Step) -> Option<String> {
+    Some(step_path(scenario, step)? + ".when.cost_above")
+}
+
+pub(super) fn upper_field(side: &Side) -> Vec<Field> {
+    let field = |now: f64| {
+        let options =
+            [0.25, 0.5, 2.0, 4.0].map(|times| limit_option(&side.scenario, (times * now).round()));
+        Field {
+            label: "Limit of the last step",
+            usual: options[1][0].clone(),
+            options: options.into(),
+        }
+    };
+    Vec::from_iter(
+        upper_step(side).and_then(|(stage, _)| Some(field(stage.guard.cost_above?.major()))),
+    )
+}
+
+pub(super) fn upper_limit(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
+    let amount = amount_as_toml(read_amount(values.first()?, "")?);
+    Some(vec![(upper_path(&side.scenario, upper_step(side)?)?, amount)])
+}
+
+/// Returns the last body whose meetings decide a step and have a quorum, with the path and the size of that.
+pub(super) fn quorum_of(side: &Side) -> Option<(&Body, String, f64)> {
+    usual_steps(&side.scenario).rev().filter(|(stage, _)| stage.at_meeting).find_map(|(_, body)| {
+        let path = join("bodies", &body.name) + ".meets.quorum";
+        let share = number(side.authored.at(&path)?.plain())?;
+        (body.seats(&side.scenario.groups) > 2).then_some((body, path, share))
+    })
+}
+
+pub(super) fn quorum_field(side: &Side) -> Vec<Field> {
+    let field = |(_, _, now): (_, _, f64)| {
+        let others =
+            || [10, 25, 50, 75].into_iter().filter(|it| (f64::from(*it) - 100.0 * now).abs() > 1.0);
+        let usual = others().rfind(|it| f64::from(*it) < 100.0 * now).or(others().next())?;
+        let options = others().map(|it| [format!("{it}%"), format!("{it} %")]).collect();
+        Some(Field { label: "Quorum", options, usual: format!("{usual}%") })
+    };
+    Vec::from_iter(quorum_of(side).and_then(field))
+}
+
+pub(super) fn quorum(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
+    Some(vec![(quorum_of(side)?.1, quoted(values.first()?))])
+}
+
+pub(super) fn funders_only_object(side: &Side, _: &[String]) -> Option<Vec<Edit>> {
+    let step = funders_step(&side.scenario).filter(|(stage, _)| stage.mechanism.key() == "vote")?;
+    replace_rule(side, step, &objection_rule(&side.scenario, step.1))
+}
+
+pub(super) fn funders_approve(side: &Side, _: &[String]) -> Option<Vec<Edit>> {
+    let step =
+        funders_step(&side.scenario).filter(|(stage, _)| stage.mechanism.key() == "optimistic")?;
+    replace_rule(side, step, &vote_rule(step.1))
+}
+
+/// Returns the objections that stop a request, where only the number of members is known.
+pub(crate) fn usual_objections(n_members: u32) -> u32 {
+    if n_members > 3 { 2 } else { 1 }
+}
+
+pub(crate) fn objection_rule(scenario: &Scenario, body: &Body) -> String {
+    let (name, n) = (quoted(&body.name), usual_objections(body.seats(&scenario.groups)));
+    format!("optimistic = {{ body = {name}, window = \"7 days\", objections = {{ seats = {n} }} }}")
+}
+
+pub(crate) fn vote_rule(body: &Body) -> String {
+    let period = if body.meets.is_some() { "" } else { ", period = \"7 days\"" };
+    format!("vote = {{ body = {}{period} }}", quoted(&body.name))
+}
+
+/// Gives a stage another mechanism, and drops the keys that only suit the old one.
+pub(crate) fn replace_rule(side: &Side, step: Step, rule: &str) -> Option<Vec<Edit>> {
+    const KEPT_KEYS: [&str; 3] = ["when", "recuse", "on_pass"];
+    let path = step_path(&side.scenario, step)?;
+    let mut keys = side.authored.at(&path)?.entries().to_vec();
+    keys.retain(|(key, _)| KEPT_KEYS.contains(&key.as_str()));
+    let kept = keys.iter().map(|(key, value)| format!("{key} = {}, ", value.inline()));
+    let (name, kept) = (quoted(&step.0.name), kept.collect::<String>());
+    Some(vec![(path, format!("{{ name = {name}, {kept}{rule} }}"))])
+}

@@ -1,0 +1,7 @@
+//! The questions of the start page, and the scenario that their answers describe.
+
+mod questions;
+mod template;
+
+pub use questions::{Answers, describe as describe_questions};
+pub(crate) use template::scenario_text;

@@ -1,0 +1,195 @@
+//! The questions and the map, on a fund and a co-operative that are unlike the partnership.
+
+use super::what_ifs::{edit, headline, meeting, open, run_texts};
+use folkmoot_workbench::browser::Worker;
+use folkmoot_workbench::editor::{Selection, view};
+use folkmoot_workbench::session::Session;
+use folkmoot_workbench::start::Answers;
+use folkmoot_workbench::take_home::{Presenter, Setup};
+use proptest::prelude::*;
+use serde_json::{Value, json};
+
+const LIMITS: [&str; 3] =
+    ["small.when.cost_at_most", "core.when.cost_above", "large.when.cost_above"];
+
+/// Returns a worker that has opened the first answers with these changed.
+pub(super) fn described(changed: &str) -> Worker {
+    let mut answers = Answers::first();
+    let pairs = changed.split(';').filter_map(|it| it.trim().split_once('='));
+    answers.0.extend(pairs.map(|(id, value)| (id.to_owned(), value.to_owned())));
+    let mut worker = Worker::new(|_, _| ());
+    post(&mut worker, "open", json!({ "answers": answers })).unwrap();
+    worker
+}
+
+pub(super) fn post(worker: &mut Worker, action: &str, body: Value) -> Result<Value, String> {
+    let request = json!({ "post": { "action": action, "body": body } }).to_string();
+    let mut answer: Value = serde_json::from_str(&worker.answer(request.as_bytes())).unwrap();
+    answer["error"].as_str().map(str::to_owned).map_or_else(|| Ok(answer["answer"].take()), Err)
+}
+
+fn session_of(changed: &str) -> Session {
+    let setup: Setup =
+        serde_json::from_value(post(&mut described(changed), "meeting", json!({})).unwrap())
+            .unwrap();
+    Session::of_texts("rules.toml", setup.texts, 0)
+}
+
+fn cooperative(more: &str) -> Session {
+    session_of(&format!(
+        "funder_count_1=60; funder_name_1=Households; funder_amount_1=9000; funder_name_2=; funder_amount_2=; funder_name_3=; \
+         funder_amount_3=; currency=£; years=3; committee=Management committee; core=7; meets=30; requests=4; cost=2500; small=500; \
+         large=5000; say=1; exit=2; {more}"
+    ))
+}
+
+fn fund(more: &str) -> Session {
+    session_of(&format!(
+        "funder_name_1=Northland; funder_amount_1=12m; funder_amount_2=8m; funder_amount_3=5m; funder_name_4=Union; funder_amount_4=3m; \
+         funder_name_5=Harbour; funder_amount_5=2m; currency=$; years=3; requests=3; cost=250k; small=0; large=500k; exit=2; {more}"
+    ))
+}
+
+fn headline_of(session: &Session, settings: Value) -> String {
+    headline(&mut Presenter::new(&Setup::of(session).unwrap(), 2).unwrap(), settings, 30)
+        .join(" | ")
+}
+
+fn steps(session: &Session) -> Vec<String> {
+    meeting(session)
+        .map
+        .steps
+        .iter()
+        .map(|it| format!("{}: {}", it.part.name, it.part.detail))
+        .collect()
+}
+
+fn card(session: &Session, path: &str) -> Value {
+    let mut selection: Selection = serde_json::from_value(json!({ "part": path })).unwrap();
+    view(session, &mut selection)["card"].take()
+}
+
+#[test]
+fn a_small_share_of_the_say_comes_with_what_the_group_can_stop() {
+    let found = headline_of(&cooperative(""), json!({}));
+    assert!(found.contains("together can stop every request above £5 000"), "{found}");
+    assert!(steps(&cooperative("rule=1"))[1].contains("four of seven carry a vote"));
+    let found = headline_of(&fund(""), json!({ "funders_approve": [] }));
+    assert!(found.contains("‘any two can stop it’ to ‘three of five carry a vote’"), "{found}");
+}
+
+#[test]
+fn overcharging_names_the_worst_of_its_plans() {
+    let found = headline_of(&cooperative(""), json!({ "overcharging": [] }));
+    assert!(
+        found.starts_with("If one of the Projects")
+            && found.contains("just below £500, the money lost rises"),
+        "{found}"
+    );
+}
+
+#[test]
+fn a_funder_who_leaves_costs_something_only_before_it_has_paid() {
+    let notice = json!({ "funder_leaves": ["northland", "182"] });
+    let found = headline_of(&fund(""), notice.clone());
+    assert!(found.contains("Northland has paid in full, and cannot take it back"), "{found}");
+    let found = headline_of(&fund("pays=1"), notice);
+    assert!(found.contains("out in month"), "{found}");
+}
+
+#[test]
+fn the_map_seats_orders_and_sets_the_rule_of_a_body_on_both_sides() {
+    let mut session = fund("");
+    let path = "bodies.advisers";
+    for operation in [
+        json!({ "op": "add_part", "kind": "body", "name": "Advisers" }),
+        json!({ "op": "seat", "path": path, "group": "northland", "sits": true }),
+        json!({ "op": "move_body", "path": path, "is_earlier": true }),
+    ] {
+        edit(&mut session, operation).unwrap();
+    }
+    assert_eq!(steps(&session)[1], "Advisers: four of six carry a vote; meets every month");
+    let before = session.texts.clone();
+    for (rule, words) in [
+        ("advises", "only advises"),
+        ("all_agree", "all must agree"),
+        ("can_object", "any two can stop it"),
+    ] {
+        edit(&mut session, json!({ "op": "set_rule", "path": path, "rule": rule })).unwrap();
+        assert!(
+            steps(&session)[1].contains(words) && card(&session, path)["body"]["rule"] == rule,
+            "{rule}"
+        );
+        assert!(meeting(&session).changes.is_empty());
+    }
+    edit(&mut session, json!({ "op": "set_rule", "path": path, "rule": "majority" })).unwrap();
+    assert_eq!(session.texts, before);
+}
+
+#[test]
+fn a_control_without_effect_is_left_out_and_one_that_moves_another_says_so() {
+    let has_quorum =
+        |session| card(session, "bodies.funders")["controls"].to_string().contains("meets.quorum");
+    let (at_meetings, online) = (cooperative(""), cooperative("say=2"));
+    assert!(has_quorum(&at_meetings) && !has_quorum(&online));
+    assert!(
+        card(&online, "bodies.funders")["notes"]
+            .to_string()
+            .contains("No request is decided at its meetings")
+    );
+    assert!(card(&online, "bodies.core")["notes"].to_string().contains("both move together"));
+    let offered = Vec::from_iter(meeting(&at_meetings).what_ifs.into_iter().map(|it| it.id));
+    assert!(
+        offered.contains(&"quorum")
+            && offered.contains(&"upper_limit")
+            && !offered.contains(&"votes_follow_money")
+    );
+}
+
+#[test]
+fn the_attack_of_a_file_is_an_event_that_starts_unticked() {
+    let mut session = open("scenarios/partnership.toml");
+    let has_attack =
+        |session: &Session| run_texts(session).map(|text| text.contains("[adversary]"));
+    assert_eq!(has_attack(&session), [false; 2]);
+    edit(&mut session, json!({ "op": "set", "path": "adversary.insiders.seats", "value": "2" }))
+        .unwrap();
+    assert!(
+        has_attack(&session) == [true; 2]
+            && meeting(&session).settings.contains_key("assumed_attack")
+    );
+}
+
+#[test]
+fn a_pasted_name_loses_the_invisible_characters_around_it() {
+    let mut session = fund("");
+    let mut rename =
+        |name| edit(&mut session, json!({ "op": "rename", "path": "people.city", "name": name }));
+    assert!(rename("Har\u{200b}bour").unwrap_err().contains("Har\\u200bbour"));
+    rename("\u{202a}Harbour Trust\u{202c} ").unwrap();
+    assert_eq!(meeting(&session).map.funders.parts[1].name, "Harbour Trust");
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 24, failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn setting_any_value_and_setting_it_back_restores_the_text(
+        at in any::<prop::sample::Index>(),
+        values in prop::collection::vec(prop::sample::select(&["0", "3", "500", "5000", "9000", "20%", "9 days"][..]), 1..4),
+        op in prop::sample::select(&["set", "set_fact"][..]),
+    ) {
+        let mut session = cooperative("");
+        let cards = ["bodies.funders", "bodies.core", "people.households", "cells.projects"].map(|path| card(&session, path));
+        let controls = cards.iter().flat_map(|card| card["controls"].as_array().unwrap());
+        let limits = LIMITS.iter().zip(["500", "500", "5000"]).map(|(path, value)| (json!(format!("decisions.operational.route.{path}")), json!(value)));
+        let all = Vec::from_iter(controls.map(|it| (it["path"].clone(), it["text"].clone())).chain(limits.cycle().take(12)));
+        let ((path, own), before) = (at.get(&all), session.texts.clone());
+        for value in values {
+            // A value of another kind is refused, or gives an invalid draft.
+            _ = edit(&mut session, json!({ "op": op, "path": path, "value": value }));
+        }
+        edit(&mut session, json!({ "op": op, "path": path, "value": own })).unwrap();
+        prop_assert_eq!(&session.texts, &before, "{}", path);
+    }
+}

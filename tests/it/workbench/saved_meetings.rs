@@ -1,0 +1,100 @@
+//! A meeting as one value: what it holds, and that it opens again.
+
+use super::map::{described, post};
+use crate::support::{Place, code, stderr, stdout};
+use folkmoot_workbench::browser::Worker;
+use folkmoot_workbench::take_home::read_page;
+use serde_json::{Value, json};
+
+/// A page that 0.2.0 wrote, without its styles, scripts and results.
+const RELEASED_PAGE: &str = include_str!("released_page.html");
+
+fn edited(worker: &mut Worker, edits: Value) -> Value {
+    for edit in edits.as_array().unwrap() {
+        post(worker, "edit", edit.clone()).unwrap();
+    }
+    post(worker, "meeting", json!({})).unwrap()
+}
+
+fn opened(setup: &Value) -> Result<(Worker, Value), String> {
+    let mut worker = Worker::new(|_, _| ());
+    let answer =
+        post(&mut worker, "open", json!({ "meeting": { "stem": "again", "setup": setup } }))?;
+    Ok((worker, answer))
+}
+
+#[test]
+fn a_meeting_opens_as_it_was_saved() {
+    let setup = edited(
+        &mut described(""),
+        json!([
+            { "op": "what_if", "id": "meet_twice", "values": [] },
+            { "op": "keep_proposal", "name": "</script>" },
+            { "op": "settings", "settings": { "team_limit": ["4000"], "half_stay_away": [] } },
+        ]),
+    );
+    assert!(
+        setup["answers"].is_object()
+            && setup["named"][0]["name"] == "</script>"
+            && setup["format"] == 1
+    );
+    let (mut worker, answer) = opened(&setup).unwrap();
+    assert!(answer["notice"] == "" && edited(&mut worker, json!([])) == setup);
+    let mut later = setup.clone();
+    later["format"] = 2.into();
+    assert!(opened(&later).is_err_and(|message| message.contains("a newer Folkmoot")));
+}
+
+#[test]
+fn it_holds_no_comment_and_nothing_that_was_removed_or_corrected() {
+    let mut worker =
+        described("funder_name_2=Harbour Trust; funder_amount_2=123456; funder_amount_3=98765");
+    let setup = edited(
+        &mut worker,
+        json!([
+            { "op": "set", "path": "people.harbour_trust.count", "value": "2" },
+            { "op": "keep_proposal", "name": "Two" },
+            { "op": "try", "edits": [["people.core.count", "5"]] },
+            { "op": "keep_proposal", "name": "Five" },
+            { "op": "remove_part", "path": "people.harbour_trust" },
+            { "op": "set_fact", "path": "people.company.pledge", "value": "50000" },
+        ]),
+    );
+    let text = setup.to_string().replace('_', "");
+    assert!(["arbour", "123456", "98765", "#"].iter().all(|trace| !text.contains(trace)), "{text}");
+    assert!(setup["named"].as_array().unwrap().len() == 1 && setup["named"][0]["name"] == "Five");
+}
+
+#[test]
+fn a_released_page_opens_with_its_proposals() {
+    let (mut worker, answer) =
+        opened(&json!(read_page("page.html", RELEASED_PAGE).unwrap())).unwrap();
+    assert!(answer["notice"].as_str().unwrap().contains("may differ"));
+    let setup = edited(&mut worker, json!([]));
+    assert!(
+        setup["texts"][0] != setup["texts"][1] && setup["named"].as_array().unwrap().len() == 2
+    );
+}
+
+#[test]
+fn check_reads_a_finished_page_and_refuses_a_spoilt_one() {
+    let place = Place::new();
+    let line = "brief small.toml --with more:people.core.count=5 --interactive --quick --replicates 3 --out home";
+    let brief = place.folkmoot(&Vec::from_iter(line.split(' ')));
+    let page = place.read("home/brief.html");
+    assert!(
+        !stdout(&brief).contains("on their way") && stdout(&brief).contains("3 runs are too few"),
+        "{}",
+        stdout(&brief)
+    );
+    assert!(stdout(&place.folkmoot(&["check", "home/brief.html"])).contains("is valid"));
+    let start = page.find("id=\"data\"").unwrap();
+    for (text, found) in [(&page[..start + 500], "cut off"), (&page[..start], "a page without one")]
+    {
+        place.write("spoilt.html", text);
+        for command in ["check", "serve"] {
+            let output = place.folkmoot(&[command, "spoilt.html"]);
+            assert!(code(&output) == 2 && stderr(&output).contains(found), "{}", stderr(&output));
+        }
+    }
+}
