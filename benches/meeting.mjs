@@ -1,4 +1,4 @@
-// The meeting view against the workbench of another program, the engine as WebAssembly against this program, and the page to take home:
+// The meeting view against the workbench of another program, the engine as WebAssembly against this program, and a saved meeting:
 //   export FOLKMOOT_WEB_ENGINE=$(src/web/build.sh); cargo build --release --locked && .ci/tools browser && node benches/meeting.mjs OTHER_PROGRAM
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, statSync } from 'node:fs'
@@ -33,7 +33,7 @@ async function firstFigures(page, limit) {
 }
 
 const browser = await launchBrowser()
-const benches = [await openWorkbench(browser, PARTNERSHIP, { showsDetails: false }), await openWorkbench(browser, PARTNERSHIP, { serves: process.argv[2] })]
+const benches = [await openWorkbench(browser, PARTNERSHIP), await openWorkbench(browser, PARTNERSHIP, { serves: process.argv[2] })]
 for (const { page } of benches) await page.waitForSelector('[data-runs="1000"]')
 const firsts = []
 for (let round = 0; round < N_EDITS; round++) {
@@ -43,14 +43,15 @@ const [own, other] = [0, 1].map((at) => median(firsts.map((times) => times[at]))
 console.log(`first figures: ${own.toFixed(0)} ms, ${(own / other).toFixed(2)} times the other program's`)
 for (const bench of benches) await bench.close()
 
-/** Both make 1 000 runs of the present rules on one thread, and the results of the meeting view. */
+/** Both make 200 runs of the present rules on one thread, and the results of the meeting view. */
 const { ask } = loadEngine()
 const ratios = Array.from({ length: N_ROUNDS }, (_, round) => {
   const text = PARTNERSHIP.replace(/^seed .*/m, `seed = ${round}`)
-  const options = ['--seed', `${round}`, '--replicates', '1000', '--quick', '--threads', '1', '--out', out]
+  const options = ['--seed', `${round}`, '--replicates', '200', '--quick', '--threads', '1', '--out', out]
   const env = { ...process.env, FOLKMOOT_BROWSER: 'none' }
   const native = timed(() => execFileSync(program, ['brief', 'scenarios/partnership.toml', ...options], { env, stdio: 'pipe' }))
-  return native / timed(() => ask({ state: { setup: { texts: [text, text], events: {}, named: [] }, settings: {}, n: 1000, checks: false } }))
+  const task = { setup: { texts: [text, text], events: {}, named: [] }, revision: round }
+  return native / timed(() => (ask({ task }), ask({ step: { Look: 200 } })))
 })
 console.log(`WebAssembly runs at ${median(ratios).toFixed(2)} times the native speed`)
 

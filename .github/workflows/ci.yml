@@ -28,6 +28,30 @@ jobs:
       - run: rustup update --no-self-update stable && rustup default stable
       - run: cargo test --locked
 
+  # The whole workbench as one page. The repository variable FOLKMOOT_SITE, its address on GitHub Pages, has it published.
+  site:
+    if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    permissions:
+      contents: read
+      id-token: write
+      pages: write
+    env:
+      FOLKMOOT_SITE: ${{ vars.FOLKMOOT_SITE }}
+    steps:
+      - uses: actions/checkout@v5
+      - run: rustup update --no-self-update stable && rustup default stable
+      - run: rustup target add wasm32-unknown-unknown
+      - run: FOLKMOOT_WEB_ENGINE=$(src/web/build.sh) cargo build --release --locked
+      - run: .ci/tools browser && node --test tests/browser/file.mjs
+      - run: target/release/folkmoot serve --out site/index.html
+      - uses: actions/upload-pages-artifact@v4
+        with:
+          path: site
+      - if: vars.FOLKMOOT_SITE != ''
+        uses: actions/deploy-pages@v4
+
   release:
     if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
     strategy:

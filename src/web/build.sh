@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the engine as WebAssembly, and prints the path of the module. A program that is built with that path in FOLKMOOT_WEB_ENGINE
-# puts the engine into every page to take home:
+# puts the engine into every saved meeting, and can write the workbench as one file:
 #   rustup target add wasm32-unknown-unknown
 #   FOLKMOOT_WEB_ENGINE=$(src/web/build.sh) cargo install --path . --locked
 set -euo pipefail

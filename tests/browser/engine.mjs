@@ -10,8 +10,8 @@ import { loadEngine, program } from './harness.mjs'
 
 const { module, ask } = loadEngine()
 
-test('the module imports nothing, and is not in the repository', () => {
-  assert.deepEqual(WebAssembly.Module.imports(module), [])
+test('the module imports one function, and is not in the repository', () => {
+  assert.deepEqual(WebAssembly.Module.imports(module).map(({ name }) => name), ['publish'])
   assert.equal(execFileSync('git', ['ls-files', '*.wasm*'], { encoding: 'utf8' }), '')
 })
 

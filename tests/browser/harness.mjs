@@ -76,6 +76,10 @@ export async function openWorkbench(browser, text = PARTNERSHIP, { showsDetails 
       await tab.goto(next)
       return tab
     },
+    /** Ticks the attack that the file assumes, in the meeting view, and returns to the details. */
+    async tickAttack() {
+      for (const step of [page.getByText('Meeting view'), page.getByLabel('The attack that the file assumes'), page.getByText('Details')]) await step.click()
+    },
     write: (name, content) => writeFileSync(join(folder, name), content),
     /** Returns the process ids of the jobs. */
     jobs: () => execFileSync('sh', ['-c', `grep -ls "^PPid:.${server.pid}$" /proc/[0-9]*/status || true`], { encoding: 'utf8' }).match(/\d+/g) ?? [],
@@ -87,14 +91,15 @@ export async function openWorkbench(browser, text = PARTNERSHIP, { showsDetails 
   }
 }
 
-/** Opens a page from the disk, offline, and adds its errors and its requests to `faults`. */
+/** Opens a page from the disk, offline, or from its address, and adds its errors and its requests to `faults`. */
 export async function openFile(browser, file, faults, options) {
-  const context = await browser.newContext({ offline: true, ...options })
-  const [page, url] = [await context.newPage(), pathToFileURL(file).href]
+  const url = file.startsWith('http') ? file : pathToFileURL(file).href
+  const context = await browser.newContext({ offline: url !== file, ...options })
+  const page = await context.newPage()
   context.setDefaultTimeout(WAIT_MS)
   page.on('pageerror', (error) => faults.push(error.stack))
   page.on('console', (message) => message.type() === 'error' && faults.push(message.text()))
-  page.on('request', (request) => request.url() === url || /^(data|blob):/.test(request.url()) || faults.push(`asks for ${request.url()}`))
+  page.on('request', (request) => request.isNavigationRequest() || /^(data|blob):/.test(request.url()) || faults.push(`asks for ${request.url()}`))
   await page.goto(url)
   return page
 }
@@ -140,12 +145,13 @@ export async function describeValley({ page, click }) {
 /** Starts the module that FOLKMOOT_WEB_ENGINE names. */
 export function loadEngine() {
   const module = new WebAssembly.Module(gunzipSync(readFileSync(process.env.FOLKMOOT_WEB_ENGINE)))
-  const { memory, buffer, call } = new WebAssembly.Instance(module).exports
+  const { memory, buffer, call } = new WebAssembly.Instance(module, { page: { publish() {} } }).exports
   const view = (length) => ((start) => Buffer.from(memory.buffer, start, length))(buffer(length) >>> 0)
   const ask = (request) => {
     const bytes = Buffer.from(JSON.stringify(request))
     view(bytes.length).set(bytes)
-    return JSON.parse(view(call()).toString())
+    const { answer, error } = JSON.parse(view(call()).toString())
+    return error ? { error } : answer
   }
   return { module, ask }
 }

@@ -1,4 +1,4 @@
-// The meeting view as a facilitator uses it, and the page to take home: node --test tests/browser/meeting.mjs
+// The meeting view as a facilitator uses it, and a saved meeting: node --test tests/browser/meeting.mjs
 // FOLKMOOT_HAS_ENGINE says that the program was built with the engine as WebAssembly.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
@@ -24,7 +24,7 @@ function task(name, text, steps) {
 }
 
 const text = async (page, selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ')
-const settled = (page, runs = 1000, checked = '[data-checked=true]') => page.waitForSelector(`.findings:not(.stale)[data-runs="${runs}"]${checked}`)
+const settled = (page, runs = 200, checked = '[data-checked=true]') => page.waitForSelector(`.findings:not(.stale)[data-runs="${runs}"]${checked}`)
 const means = (page) => page.$$eval('.figure', (all) => Object.fromEntries(all.map(({ dataset }) => [dataset.figure, JSON.parse(dataset.means)])))
 const number = (words, pattern) => Number(words.match(pattern)?.[1].replaceAll(' ', ''))
 
@@ -50,7 +50,7 @@ async function moveLimit(page, stop) {
 }
 
 async function takeHome({ page, click, folder }) {
-  await click('Take home')
+  await click('Save the meeting')
   assert.match(await text(page, 'dialog'), /contains all names and amounts/)
   const [download] = await Promise.all([page.waitForEvent('download', JOB_WAIT), click('Download')])
   await download.saveAs(join(folder, 'home.html'))
@@ -68,7 +68,7 @@ async function addAndRemove({ page, click }, noun, name, check) {
   if (noun === 'funder') await page.getByLabel('Amount').fill('100 000')
   await click('Add')
   await page.locator('.map').getByText(name).waitFor()
-  await settled(page, 1000, '')
+  await settled(page, 200, '')
   await check()
   await page.locator('.map').getByText(name).click()
   await click('Remove')
@@ -122,7 +122,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await page.getByLabel('A community seat').click()
   await settled(page)
   const [title, command] = [await text(page, 'h1'), await page.locator('.findings').getAttribute('data-command')]
-  await assertAsCompare(bench, page, command, 1000)
+  await assertAsCompare(bench, page, command, 200)
 
   await bench.click('Year 2')
   await inspect(bench, page, 'event')
@@ -130,10 +130,9 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   const places = await crosses.evaluateAll((all) => all.map(({ style }) => Number(style.getPropertyValue('--at'))))
   assert.ok(places.length >= 3 && places.every((at) => at > 0.3), `${places}`)
   await crosses.last().click()
-  const [, proposal, replicate] = (await text(page, 'dialog h2')).match(/Request (\S+) in run (\d+)/)
   assert.match(await text(page, 'dialog .lane.s1'), /over budget/)
-  const trace = command.replace(' compare ', ' trace ').replace(/--with ('?)draft:/g, '--set $1')
-  assert.equal(await page.locator('dialog pre').last().textContent(), bench.shell(`${trace} --replicate ${replicate} --proposal ${proposal}`))
+  assert.match(await page.locator('dialog pre').last().textContent(), /^Day \d+\. [^]*Steering committee/)
+  assert.doesNotMatch(await text(page, 'dialog'), /\bcore\b|seed|replicate/)
   await bench.click('Close')
 
   await bench.click('Present')
@@ -157,7 +156,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   for (let n = 0; n < 2; n++) await bench.click('Undo')
   await page.locator('.passage ins').getByText('4 000').waitFor()
   const original = readFileSync(join(bench.folder, 'our-rules.toml'))
-  await bench.click('Save')
+  await bench.click('Save the rules')
   await bench.click('Save the file')
   await page.getByText('Saved.').waitFor()
   const saved = readFileSync(join(bench.folder, 'our-rules.toml'), 'utf8')
@@ -172,9 +171,9 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   assert.ok(statSync(home).size < 5_000_000)
   const phone = await openFile(browser, home, bench.faults, PHONE)
   context.after(() => phone.context().close())
-  await settled(phone, 200)
+  await settled(phone)
   assert.equal((await text(phone, 'h1')).replace(/\d+ of/, ''), title.replace(/\d+ of/, ''))
-  assert.match(await text(phone, '.source:not(:empty)'), HAS_ENGINE ? /runs in this browser/ : /holds \d+ prepared settings/)
+  assert.match(await text(phone, '.source:not(:empty)'), HAS_ENGINE ? /runs in this browser/ : /holds prepared settings/)
   await assertAsCompare(bench, phone, command, 200)
   await inspect(bench, phone, 'home')
   await moveLimit(phone, 3)
@@ -312,10 +311,8 @@ task('jobs: suggestions become proposals, and the present rules get a brief', re
 })
 
 task('jobs: a stress test runs to its end, with an attack to watch and a change to try', PARTNERSHIP.replace('"2 years"', '"90 days"'), async (bench, page) => {
-  await bench.click('Details')
   await bench.click('Stress test')
   await finishJob(page)
-  await bench.click('Show')
   assert.doesNotMatch(await text(page, 'dialog'), /First attack found|folkmoot trace/)
   await inspect(bench, page, 'stress')
   await page.getByRole('button', { name: 'Watch it' }).first().click()
@@ -324,13 +321,13 @@ task('jobs: a stress test runs to its end, with an attack to watch and a change 
   await bench.click('Show')
   await page.getByRole('button', { name: 'Try it' }).first().click()
   await page.locator('.figure .before').first().waitFor()
-  await settled(page, 1000, '')
+  await settled(page, 200, '')
   assert.match(await text(page, '.what-ifs'), /The proposal: /)
 })
 
 task('a window that is too short is explained, and a button lengthens it', PARTNERSHIP.replace('"72 hours"', '"1 day"'), async (bench, page) => {
-  assert.match(await text(page, '.what-ifs .problem:has(button:not(.link))'), /After 1 day too few members of ‘stakeholders’ have read a request/)
+  assert.match(await text(page, '.notes .problem:has(button:not(.link))'), /After 1 day too few members of ‘stakeholders’ have read a request/)
   await page.getByRole('button', { name: /^Allow \d+ days/ }).click()
   await page.locator('.figure .before').first().waitFor()
-  await page.locator('.what-ifs .problem').waitFor({ state: 'detached' })
+  await page.locator('.notes .problem').waitFor({ state: 'detached' })
 })

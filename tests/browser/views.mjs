@@ -20,11 +20,12 @@ test('the views of a comparison are accessible', async (context) => {
   const bench = await openWorkbench(browser)
   const { page } = bench
   context.after(bench.close)
+  await bench.tickAttack()
   await bench.type(WINDOW, '7')
   await page.waitForSelector('.robustness b')
   await page.locator('h1').click()
   await inspect(bench, 'rules')
-  for (const [opener, view] of [['Save', 'save'], ['Export', 'export'], ['Add a step', 'steps'], ['Read day by day', 'trace']]) {
+  for (const [opener, view] of [['Save the rules', 'save'], ['Export', 'export'], ['Add a step', 'steps'], ['Read day by day', 'trace']]) {
     await inspectDialog(bench, opener, view)
   }
   await bench.click('All settings')

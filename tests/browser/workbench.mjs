@@ -33,6 +33,7 @@ async function downloaded({ page }, button) {
 }
 
 task('a week: the page shows the numbers of the command in its footer', PARTNERSHIP, async (bench, page) => {
+  await bench.tickAttack()
   await bench.type(WINDOW, '7 days')
   await bench.results(1000)
   assert.match(await page.locator('h1').innerText(), /^Under the baseline the money runs out/)
@@ -92,7 +93,7 @@ task('drag and undo: no stale results, and a pinned baseline', PARTNERSHIP, asyn
 
 task('save: one changed line, and a question if the file has changed', PARTNERSHIP, async (bench, page) => {
   await bench.type(WINDOW, '7')
-  await bench.click('Save')
+  await bench.click('Save the rules')
   assert.match(await page.locator('dialog ins').innerText(), /window {5}= "7 days" +# SuperBenefit's/)
   assert.match(await page.locator('dialog').innerText(), /the question in line \d+ still mentions 72 hours/)
   await bench.click('Save the file')
@@ -103,7 +104,7 @@ task('save: one changed line, and a question if the file has changed', PARTNERSH
   writeFileSync(bench.file, theirs)
   await page.locator('header').getByText('Their title').waitFor()
   await bench.type(WINDOW, '10')
-  await bench.click('Save')
+  await bench.click('Save the rules')
   await page.locator('dialog ins').waitFor()
   writeFileSync(bench.file, `${theirs}# a late change\n`)
   await bench.click('Save the file')
@@ -120,7 +121,7 @@ task('tabs: seven show the same draft, and each can save', PARTNERSHIP, async (b
   const saveIn = async (tab, days) => {
     await bench.type(WINDOW, days)
     for (const other of tabs) await other.locator('header').getByText('unsaved').waitFor()
-    await tab.getByRole('button', { name: 'Save', exact: true }).click()
+    await tab.getByRole('button', { name: 'Save the rules', exact: true }).click()
     await tab.getByRole('button', { name: 'Save the file' }).click()
     for (const other of tabs) await other.locator('header').getByText('unsaved').waitFor({ state: 'detached' })
     assert.match(readFileSync(bench.file, 'utf8'), new RegExp(`window +=  ?"${days}"`))
@@ -146,11 +147,11 @@ task('waiting: the page says that an answer is late, and gives up', PARTNERSHIP,
     globalThis.expire = () => limit.abort(new DOMException('', 'TimeoutError'))
   })
   await page.route('**/api/save', () => {}, { times: 1 })
-  await bench.click('Save')
+  await bench.click('Save the rules')
   await page.getByText('Waiting for the workbench').waitFor()
   await page.evaluate(() => globalThis.expire())
   await page.getByText('did not answer in time').waitFor()
-  await bench.click('Save')
+  await bench.click('Save the rules')
   await bench.click('Save the file')
   await page.getByText('Saved.').waitFor()
 })
@@ -208,7 +209,8 @@ task('every example opens, and every kind of step can be added', PARTNERSHIP, as
   }
 })
 
-task('story: one request is told as `trace` tells it', PARTNERSHIP, async (bench, page) => {
+task('story: one request is told on the days of `trace`', PARTNERSHIP, async (bench, page) => {
+  await bench.tickAttack()
   await bench.type(WINDOW, '7')
   await bench.results(1000)
   assert.match(await page.locator('.story').innerText(), /would be stolen[^]*Baseline: Paid after[^]*Draft: Rejected after/)
@@ -220,7 +222,8 @@ task('story: one request is told as `trace` tells it', PARTNERSHIP, async (bench
   await bench.press('Read day by day')
   await page.locator('dialog').getByText('Request adversary-2 in run 1').waitFor()
   const trace = (edit) => bench.shell(`folkmoot trace partnership.toml --replicate 1 --proposal adversary-2 ${edit}`)
-  assert.deepEqual(await page.locator('dialog pre').allTextContents(), [trace(''), trace(`--set '${WINDOW}="7 days"'`)])
+  const days = (text) => text.match(/^Day \d+/gm)
+  assert.deepEqual((await page.locator('dialog pre').allTextContents()).map(days), [trace(''), trace(`--set '${WINDOW}="7 days"'`)].map(days))
 })
 
 task('jobs: a stress test survives a reload and is cancelled; the brief is that of the command', PARTNERSHIP, async (bench, page) => {

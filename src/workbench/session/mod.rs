@@ -12,12 +12,12 @@ pub use what_ifs::Settings;
 use crate::edit::{Preview, TextFile, Tree};
 use crate::opened_folder::{self, Stamps};
 use crate::rejection::Rejection;
-use crate::start::Answers;
+
 use folkmoot_model::scenario::{Problem, Problems, Scenario};
 use folkmoot_study::command_line::{Edit, with_seed};
 use folkmoot_study::runs::sha256;
 use serde_json::{Value, json};
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 use what_ifs::Offer;
@@ -65,6 +65,10 @@ impl Pair {
         self.sides[0].scenario.resolved == self.sides[1].scenario.resolved
     }
 }
+
+/// The answers to the questions of the start page, by the id of their field.
+#[derive(Clone, serde::Deserialize, serde::Serialize)]
+pub struct Answers(pub BTreeMap<String, String>);
 
 pub struct Session {
     pub path: PathBuf,

@@ -3,5 +3,6 @@
 mod questions;
 mod template;
 
-pub use questions::{Answers, describe as describe_questions};
+pub use crate::session::Answers;
+pub use questions::describe as describe_questions;
 pub(crate) use template::scenario_text;

@@ -3,9 +3,10 @@
 use crate::edit::read_amount;
 use crate::editor::checked_name;
 use crate::rejection::Rejection;
+use crate::session::Answers;
 use folkmoot_base::format;
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
+
 use std::ops::RangeInclusive;
 
 /// The most rows of a list.
@@ -65,10 +66,6 @@ pub fn describe() -> Value {
         json!({ "question": question, "rows": rows, "parts": parts(sentence) })
     }))
 }
-
-/// Answers by the id of their field.
-#[derive(Clone, serde::Deserialize, serde::Serialize)]
-pub struct Answers(pub BTreeMap<String, String>);
 
 impl Answers {
     /// Returns those with which the form starts.

@@ -1,6 +1,6 @@
 //! Writes the scenario that the answers describe, as edits of a template.
 
-use super::questions::Answers;
+use super::Answers;
 use crate::edit::{amount_as_toml, apply, quoted};
 use crate::editor::free_key;
 use crate::rejection::Rejection;
@@ -150,7 +150,7 @@ fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>
             set(path, &quoted(&answers.name(id)?));
         }
     }
-    if answers.optional_count("rule", 0..=1)? == 1 {
+    if answers.optional_count("rule", 0..=1)? == 1 && core > 1 {
         set("ROUTE.core.consent", "none");
         set("ROUTE.core.vote", "{ body = \"core\" }");
     }
@@ -221,7 +221,12 @@ mod tests {
                 written(&[size, &[(id, at.to_string().as_str())][..]].concat()).expect(id)
             };
             let texts = format::distinct((0..choices.len()).map(text));
-            assert_eq!(texts.len(), choices.len(), "{id}");
+            // A committee of one needs no majority.
+            assert_eq!(
+                texts.len() + usize::from(id == "rule" && *size == sizes[1]),
+                choices.len(),
+                "{id}"
+            );
             for text in texts {
                 let (_, warnings, _) =
                     Scenario::review_with_tables("answers", &text, &[], &[]).expect(id);

@@ -110,8 +110,8 @@ fn no_public_item_is_added_by_accident() {
         base 1764
         parser 1292
         engine 1284
-        model 203
-        study 1926
+        model 204
+        study 1927
         records 199
         validate 59
         folkmoot 432

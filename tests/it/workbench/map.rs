@@ -82,8 +82,10 @@ fn a_small_share_of_the_say_comes_with_what_the_group_can_stop() {
 fn overcharging_names_the_worst_of_its_plans() {
     let found = headline_of(&cooperative(""), json!({ "overcharging": [] }));
     assert!(
-        found.starts_with("If one of the Projects")
-            && found.contains("just below £500, the money lost rises"),
+        found.starts_with("If one of the ")
+            && found.contains(" keeps a quarter of a ")
+            && found.contains("the money lost rises")
+            && found.contains("the stress test"),
         "{found}"
     );
 }

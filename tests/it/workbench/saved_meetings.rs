@@ -6,8 +6,7 @@ use folkmoot_workbench::browser::Worker;
 use folkmoot_workbench::take_home::read_page;
 use serde_json::{Value, json};
 
-/// A page that 0.2.0 wrote, without its styles, scripts and results.
-const RELEASED_PAGE: &str = include_str!("released_page.html");
+const RELEASED_PAGE: &str = include_str!("../../releases/8ca13560/workbench/take-home.html");
 
 fn edited(worker: &mut Worker, edits: Value) -> Value {
     for edit in edits.as_array().unwrap() {
@@ -66,14 +65,12 @@ fn it_holds_no_comment_and_nothing_that_was_removed_or_corrected() {
 }
 
 #[test]
-fn a_released_page_opens_with_its_proposals() {
-    let (mut worker, answer) =
-        opened(&json!(read_page("page.html", RELEASED_PAGE).unwrap())).unwrap();
+fn a_released_page_opens_with_its_proposal_and_events() {
+    let released = json!(read_page("page.html", RELEASED_PAGE).unwrap());
+    let (mut worker, answer) = opened(&released).unwrap();
     assert!(answer["notice"].as_str().unwrap().contains("may differ"));
     let setup = edited(&mut worker, json!([]));
-    assert!(
-        setup["texts"][0] != setup["texts"][1] && setup["named"].as_array().unwrap().len() == 2
-    );
+    assert!(setup["texts"][0] != setup["texts"][1] && setup["events"] == released["events"]);
 }
 
 #[test]

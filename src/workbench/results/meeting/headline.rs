@@ -68,12 +68,13 @@ fn of_event(look: &Look, event: &Comparison) -> [String; 3] {
         look.event_noun()
     );
     let rest = proposal.map_or(spending, in_brief);
-    if let Some(run_out) = event.sooner_run_out(1) {
+    // The requests of a thief change the waits and the money left too, but the question is what it takes.
+    let is_theft = look.task.is_only_an_attack();
+    if let Some(run_out) = event.sooner_run_out(1).filter(|_| !is_theft) {
         let lead = proposal.map_or_else(|| frequency(run_out), effect_on_run_out);
         return [format!("{condition}, {}", describe(run_out)), lead, rest];
     }
-    // The requests of a thief change the waits too, but the question is what it takes.
-    let is_theft = look.task.is_only_an_attack();
+
     if is_theft && event.trials.typical(1, Criterion::Paid) == Some(0.0) {
         let lead = format!("None of these dishonest requests is paid. {OTHER_PLANS}");
         return [format!("{condition}, this attempt takes nothing"), lead, rest];

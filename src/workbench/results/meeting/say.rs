@@ -167,6 +167,6 @@ pub(crate) fn largest_shift(rows: &[Row], found: &Comparison) -> Option<String> 
         Some(format!("the say of {} {verb} from {before} to {after}", row.subject))
     };
     let groups = rows.iter().flat_map(|row| &row.groups).collect();
-    let shift = among(rows.iter().collect(), 0.05).or_else(|| among(groups, 0.015))?;
+    let shift = among(rows.iter().collect(), 0.03).or_else(|| among(groups, 0.015))?;
     Some(shift + &describe_reason(found.scenarios).unwrap_or_default())
 }

@@ -1,0 +1,147 @@
+// The whole workbench in one file, from the disk and from a static host: node --test tests/browser/file.mjs
+// The program must have been built with the engine as WebAssembly.
+import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { readFileSync, statSync } from 'node:fs'
+import { createServer } from 'node:http'
+import { join } from 'node:path'
+import { after } from 'node:test'
+import { deflateSync } from 'node:zlib'
+import { JOB_WAIT, PARTNERSHIP, describeValley, inspect, launchBrowser, openFile, openWorkbench, test } from './harness.mjs'
+
+const browser = await launchBrowser()
+const bench = await openWorkbench(browser, null, { showsDetails: false })
+bench.shell('folkmoot serve --out folkmoot.html')
+const file = join(bench.folder, 'folkmoot.html')
+const host = createServer((_request, response) => response.setHeader('content-type', 'text/html').end(readFileSync(file))).listen(0, '127.0.0.1')
+await once(host, 'listening')
+const site = `http://127.0.0.1:${host.address().port}/tools/folkmoot/`
+after(() => Promise.all([bench.close().then(() => browser.close()), host.close()]))
+
+const MARKUP = '</script><b>'
+const text = async (page, selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ')
+const settled = (page) => page.waitForSelector('.findings:not(.stale)[data-runs="200"][data-checked=true]')
+const tools = (page) => ({ page, click: (name) => page.getByRole('button', { name, exact: true }).click() })
+
+/** Gives the steps a function that opens a page in a fresh profile. */
+function task(name, steps) {
+  test(name, async (context) => {
+    const faults = []
+    await steps(async (address, options) => {
+      const page = await openFile(browser, address, faults, options)
+      context.after(() => page.context().close())
+      return page
+    }, { faults })
+    assert.deepEqual(faults, [])
+  })
+}
+
+/** Returns all that the meeting view says. */
+async function screen(page) {
+  await settled(page)
+  const parts = ['.lede', '.figures', '.charts', '.named', '.lanes', '.funders', '.lever'].map((selector) => text(page, selector))
+  return [...(await Promise.all(parts)), await page.locator('.figure').evaluateAll((all) => all.map(({ dataset }) => dataset.means))]
+}
+
+async function prepare({ page, click }) {
+  await page.getByLabel('Years').fill('1')
+  await describeValley({ page, click })
+  await click('Foundation €600 000')
+  await page.getByLabel('Name', { exact: true }).fill(MARKUP)
+  await click('Close')
+  for (const [label, name] of [['Votes follow money', 'By money'], ['Meet twice as often', 'Often']]) {
+    await page.getByLabel(label).click()
+    await click('Keep this proposal')
+    await page.getByLabel('Name', { exact: true }).fill(name)
+    await click('Keep')
+    await page.locator('.named').getByText(name).waitFor()
+  }
+  await page.getByLabel('Half stay away').click()
+  await page.locator('h1', { hasText: 'If half stay away' }).waitFor()
+}
+
+async function saveAs({ page, click }, name) {
+  await click('Save the meeting')
+  const [download] = await Promise.all([page.waitForEvent('download', JOB_WAIT), click('Download')])
+  await download.saveAs(join(bench.folder, name))
+  return join(bench.folder, name)
+}
+
+task('a meeting is the same under serve, on a host, by link, after a reload and in files', async (open, report) => {
+  await prepare(bench)
+  const expected = await screen(bench.page)
+  const page = await open(site, { permissions: ['clipboard-read', 'clipboard-write'] })
+  await page.getByText('Describe your organisation').waitFor()
+  await inspect(report, page, 'file-start')
+  await prepare(tools(page))
+  assert.deepEqual(await screen(page), expected)
+  await inspect(report, page, 'file-meeting')
+  await tools(page).click('Save the meeting')
+  await tools(page).click('Copy link')
+  await page.getByText('Copied.').waitFor()
+  const link = await page.evaluate(() => navigator.clipboard.readText())
+  await page.reload()
+  assert.deepEqual(await screen(page), expected)
+  const saved = await saveAs(tools(page), 'saved.html')
+  await tools(page).click('Folkmoot')
+  await page.getByText('Continue our-rules').waitFor()
+  await page.close()
+
+  const linked = await open(link)
+  assert.deepEqual(await screen(linked), expected)
+  await linked.close()
+  const second = await open(saved)
+  assert.deepEqual(await screen(second), expected)
+  const twice = await saveAs(tools(second), 'twice.html')
+  await second.close()
+  assert.deepEqual(await screen(await open(twice)), expected)
+  assert.ok([file, twice].every((it) => statSync(it).size < 5_000_000), `${statSync(twice).size} bytes`)
+  await bench.click('Folkmoot')
+  bench.page.once('dialog', (question) => question.accept())
+  await bench.page.locator('.entry', { hasText: 'twice.html' }).getByRole('button').click()
+  assert.deepEqual(await screen(bench.page), expected)
+})
+
+task('a link that is cut off, empty or too large gives a message', async (open) => {
+  const packed = (content) => deflateSync(JSON.stringify(content)).toString('base64url')
+  const whole = packed({ texts: [PARTNERSHIP, PARTNERSHIP], events: {}, named: [] })
+  for (const [fragment, message] of [[whole.slice(0, -40), /cut off/], ['', /cut off/], [packed({ texts: ' '.repeat(2e6) }), /more than 1 MB/]]) {
+    const page = await open(`${site}#m=${fragment}`)
+    assert.match(await text(page, '.notice'), message)
+    await page.getByText('Describe your organisation').waitFor()
+    await page.close()
+  }
+})
+
+task('a released page opens, and a job leaves the page free and ends when it is cancelled', async (open) => {
+  const page = await open(file)
+  await page.locator('[type=file]').setInputFiles('tests/releases/8ca13560/workbench/take-home.html')
+  assert.match(await text(page, '.notice'), /figures may differ/)
+  await page.locator('.figure .before').first().waitFor()
+  const { click } = tools(page)
+  await click('Stress test')
+  await click('Close')
+  await page.getByLabel('Twice the requests').click()
+  await page.waitForSelector('.findings:not(.stale)')
+  await click('Cancel')
+  await page.waitForSelector('.job[data-state=cancelled]', { timeout: 1000 })
+})
+
+task('the cards of a stress test and the brief are those of the server', async (open) => {
+  const short = PARTNERSHIP.replace('"2 years"', '"60 days"')
+  const served = await openWorkbench(browser, short, { showsDetails: false })
+  const page = await open(file)
+  await page.locator('[type=file]').setInputFiles(served.file)
+  const answers = async ({ page, click }) => {
+    await page.getByLabel('Funders must approve').click()
+    await click('Make the brief')
+    await page.waitForSelector('.job[data-state=done]', JOB_WAIT)
+    const finding = await page.locator('dialog .body p').nth(1).innerText()
+    await click('Close')
+    await click('Stress test')
+    await page.locator('.finding').first().waitFor(JOB_WAIT)
+    return [finding, await page.locator('.finding').first().innerText()]
+  }
+  const expected = await answers(served).finally(served.close)
+  assert.deepEqual(await answers(tools(page)), expected)
+})
