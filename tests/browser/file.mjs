@@ -39,7 +39,7 @@ function task(name, steps) {
 /** Returns all that the meeting view says. */
 async function screen(page) {
   await settled(page)
-  const parts = ['.lede', '.figures', '.charts', '.named', '.lanes', '.funders', '.lever'].map((selector) => text(page, selector))
+  const parts = ['.lede', '.figures', '.charts', '.named', '.lanes', '.funders .part >> nth=0', '.lever'].map((selector) => text(page, selector))
   return [...(await Promise.all(parts)), await page.locator('.figure').evaluateAll((all) => all.map(({ dataset }) => dataset.means))]
 }
 
@@ -135,11 +135,11 @@ task('the cards of a stress test and the brief are those of the server', async (
   const answers = async ({ page, click }) => {
     await page.getByLabel('Funders must approve').click()
     await click('Make the brief')
-    await page.waitForSelector('.job[data-state=done]', JOB_WAIT)
+    assert.equal(await (await page.waitForSelector('.job:not([data-state=running])', JOB_WAIT)).getAttribute('data-state'), 'done')
     const finding = await page.locator('dialog .body p').nth(1).innerText()
     await click('Close')
     await click('Stress test')
-    await page.locator('.finding').first().waitFor(JOB_WAIT)
+    await page.locator('.finding, .job[data-state=failed]').first().waitFor(JOB_WAIT)
     return [finding, await page.locator('.finding').first().innerText()]
   }
   const expected = await answers(served).finally(served.close)

@@ -95,6 +95,11 @@ impl<'a> Pool<'a> {
     pub fn threads(&self) -> &ThreadPool {
         &self.threads
     }
+
+    /// Does work whose parallel iterators use these threads, or in a browser the calling one.
+    pub(crate) fn install<T: Send>(&self, work: impl FnOnce() -> T + Send) -> T {
+        if machine::HAS_THREADS { self.threads.install(work) } else { work() }
+    }
 }
 
 /// Works off `jobs`: each thread makes a worker, which answers a job or gives it up with `None`;

@@ -246,7 +246,7 @@ impl<'a> PlanEvaluator<'a> {
         items: &'t [T],
         map: impl Fn(&'t T) -> U + Sync + Send,
     ) -> Vec<U> {
-        self.pool.threads().install(|| items.par_iter().with_max_len(1).map(map).collect())
+        self.pool.install(|| items.par_iter().with_max_len(1).map(map).collect())
     }
 
     /// What damage is measured against: see [`Episode::damage`].

@@ -237,7 +237,7 @@ pub(crate) fn analyse_rule_sets(
             Vec::new()
         }
     };
-    let questions = pool.threads().install(ask);
+    let questions = pool.install(ask);
     let all = questions.len() + 1 + if checks_ranges { SampleSize::USUAL.n_worlds } else { 0 };
     seen(all);
     let trials = runner.run(request.scenarios, 0..request.trials, PowerDetail::ByGroup)?;
