@@ -33,6 +33,11 @@ const MAX_STEPS: usize = 10_000;
 /// # Errors
 /// When the text is not TOML, or a path leads nowhere.
 pub fn apply(name: &str, text: &str, edits: &[Edit]) -> Result<String, Problems> {
+    // A name can only be set in a table that is there.
+    let lacks_names = edits.iter().any(|(path, _)| path.starts_with("names."))
+        && Tree::parse(name, text)?.child("names").is_none();
+    let edits =
+        &[lacks_names.then(|| ("names".to_owned(), "{}".to_owned())).as_slice(), edits].concat();
     // The spans of the edits point behind the text, into their own words.
     let source = edits
         .iter()
@@ -124,6 +129,7 @@ mod tests {
         let cases = [
             ("seed   = 7  # lucky\r\ntick = 1\n", "seed=1_000", "seed   = 1_000  # lucky\r\ntick = 1\n"),
             ("seed = 0x10\n", "seed=0x10", "seed = 0x10\n"),
+            ("seed = 1\n", "names.a='A'", "seed = 1\n\n[names]\na = 'A'\n"),
             ("title = 'a'", "title=it's \"new\"", "title = \"\"\"it's \"new\"\"\"\""),
             ("[exit] # why\r\ntakes = 'a'\r\n", "exit.lock_up=3 days", "[exit] # why\r\ntakes = 'a'\r\nlock_up = \"3 days\"\r\n"),
             ("[exit]\nnotice = { length = 1 } # c\n", "exit.notice.retractable=true", "[exit]\nnotice = { length = 1, retractable = true } # c\n"),
