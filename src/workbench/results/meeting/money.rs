@@ -117,16 +117,15 @@ pub(crate) fn chart(look: &Look) -> Option<Chart> {
 
 fn caption(look: &Look) -> String {
     let (found, last) = (&look.proposal, look.n_sides() - 1);
-    let amount = |of| {
+    let amount = |of: fn(&Course) -> Option<f64>| {
         let (mean, half) = found.estimate(last, of).unwrap_or_default();
         money(&found.scenarios[last].currency, mean, half)
     };
-    let withdrawals = match &look.event {
-        Some(event) => event
-            .describe_withdrawals()
-            .map(|it| format!(" Even without the {}, {it}", look.event_noun())),
-        None => found.describe_withdrawals().map(|it| format!(" Under the present rules, {it}")),
-    };
+    let is_noticeable = found
+        .estimate(last, |it| it.withdrawn)
+        .is_some_and(|(mean, _)| mean > 0.02 * found.trials.paid_in(last));
+    let withdrawals = is_noticeable
+        .then(|| format!(" Funders who leave take back {}.", amount(|it| it.withdrawn)));
     format!(
         "At the end{}, on average: {} spent, {} promised, {} left.{}",
         if found.differs { ", with the proposal" } else { "" },
