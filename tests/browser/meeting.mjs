@@ -33,10 +33,10 @@ function assertNear(found, expected, margin) {
 }
 
 /** The figures on a page must be the means of `compare`, for this command of the workbench. */
-async function assertAsCompare(bench, page, command, runs) {
+async function assertAsCompare(bench, page, command, runs, committee = 'Steering committee') {
   const { pairs: [{ metrics }], scenarios } = JSON.parse(bench.shell(`${command} --replicates ${runs} --no-verdicts --json`))
   const say = scenarios.map(({ power_balance }) => Math.round(100 * power_balance.groups.find(({ group }) => group === 'core').formal_power))
-  assert.equal(await text(page, '[data-say="Steering committee"] td:last-child'), `${say[0]} % ${say[1]} %`)
+  assert.equal(await text(page, `[data-say="${committee}"] td:last-child`), `${say[0]} % ${say[1]} %`)
   const shown = Object.entries(await means(page))
   assert.equal(shown.length, 4)
   for (const [id, [a, b]] of shown) [[a, metrics[id].a], [b, metrics[id].b]].forEach(([own, theirs]) => assertNear(own, theirs, 1e-9 * theirs))
@@ -131,7 +131,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   assert.ok(places.length >= 3 && places.every((at) => at > 0.3), `${places}`)
   await crosses.last().click()
   assert.match(await text(page, 'dialog .lane.s1'), /over budget/)
-  assert.match(await page.locator('dialog pre').last().textContent(), /^Day \d+\. [^]*Steering committee/)
+  assert.match(await page.locator('dialog pre').last().textContent(), /^Day \d+\. Cell [A-Z]/)
   assert.doesNotMatch(await text(page, 'dialog'), /\bcore\b|seed|replicate/)
   await bench.click('Close')
 
@@ -293,6 +293,61 @@ task('proposals: three are kept beside the present rules, and settings travel as
   await bench.click('Make the brief')
   await finishJob(page)
   assert.match(bench.shell('cat output/workbench/our-rules/brief/brief.html'), /Present rules[^]*By money[^]*Object[^]*Led/)
+})
+
+/** Fills in fields by their labels, and clicks choices. */
+async function answer(page, fields, choices = []) {
+  for (const [label, value] of Object.entries(fields)) await page.getByLabel(label, { exact: true }).fill(value).then(() => page.keyboard.press('Tab'))
+  for (const choice of choices) await page.getByLabel(choice, { exact: true }).click()
+}
+
+async function assertProposalAsCompare(bench, page, committee) {
+  await page.locator('.figure .before').first().waitFor()
+  await settled(page, 200, '')
+  await assertAsCompare(bench, page, await page.locator('.findings').getAttribute('data-command'), 200, committee)
+}
+
+task('shapes: a fund of five donors with an advisory board, by mouse', null, async (bench, page) => {
+  for (const noun of ['funder', 'funder', 'team', 'team']) await bench.click(`Add a ${noun}`)
+  const donors = [['Northland', '12m'], ['Westmark', '8m'], ['Eastport', '5m'], ['Regional Union', '3m'], ['Harbour Foundation', '2m']]
+  for (const [at, [name, amount]] of donors.entries()) await answer(page, { [`Name of funder ${at + 1}`]: name, [`Amount of funder ${at + 1}`]: amount })
+  await answer(page, {
+    'Currency': '$', 'Years': '3', 'Name of the committee': 'Secretariat', 'Name of team 4': 'Health', 'Name of team 5': 'Water', 'Requests a month': '3',
+    'Typical cost of a request': '250k', 'Most that a team spends alone': '0', 'Cost above which a request is large': '500k',
+  }, ['in yearly parts', 'No'])
+  await bench.click('Show what happens')
+  await bench.click('Add a body')
+  await answer(page, { Name: 'Advisory Board' })
+  await bench.click('Add')
+  await page.locator('.map').getByText('Advisory Board').click()
+  await page.getByLabel('How it decides').selectOption('It only advises')
+  await page.getByRole('group', { name: 'Who sits here' }).getByLabel('Northland').click()
+  await bench.click('Earlier')
+  await inspect(bench, page, 'body')
+  await bench.click('Close')
+  await page.getByLabel('Funders must approve').click()
+  await assertProposalAsCompare(bench, page, 'Secretariat')
+  assert.match(await text(page, '.map'), /three of five carry a vote.* now: any two can stop it.* Advisory Board only advises.* Secretariat/)
+})
+
+task('shapes: a co-operative of sixty households, by mouse', null, async (bench, page) => {
+  for (const row of [3, 2]) await bench.click(`Remove funder ${row}`)
+  await answer(page, {
+    'Number of funders in row 1': '60', 'Name of funder 1': 'Households', 'Amount of funder 1': '9 000', 'Currency': '£', 'Years': '3',
+    'Name of the committee': 'Management committee', 'Members of the committee': '7', 'Days between meetings': '30', 'Requests a month': '4',
+    'Typical cost of a request': '2 500', 'Most that a team spends alone': '500', 'Cost above which a request is large': '5 000',
+  }, ['in monthly parts', 'A majority decides', 'They vote at meetings', 'No'])
+  await bench.click('Show what happens')
+  await page.locator('.map').getByText('Funders’ meeting').click()
+  await answer(page, { Name: 'General meeting' })
+  for (const [key, value] of [['every', '3 months'], ['attendance', '30%'], ['quorum', '25%']]) {
+    await page.locator(`[id="bodies.funders.meets.${key}"]`).fill(value).then(() => page.keyboard.press('Tab'))
+  }
+  await bench.click('Close')
+  await page.getByRole('checkbox', { name: 'General meeting: a quorum of' }).click()
+  await assertProposalAsCompare(bench, page, 'Management committee')
+  assert.match(await text(page, '[data-say=Households]'), /together can stop every request above £5 000/)
+  await inspect(bench, page, 'cooperative')
 })
 
 task('jobs: suggestions become proposals, and the present rules get a brief', readFileSync('scenarios/funder_control.toml', 'utf8'), async (bench, page) => {
