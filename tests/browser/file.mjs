@@ -6,8 +6,9 @@ import { readFileSync, statSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { after } from 'node:test'
+import { pathToFileURL } from 'node:url'
 import { deflateSync } from 'node:zlib'
-import { JOB_WAIT, PARTNERSHIP, describeValley, inspect, launchBrowser, openFile, openWorkbench, test } from './harness.mjs'
+import { JOB_WAIT, PARTNERSHIP, WAIT_MS, describeValley, inspect, launchBrowser, launchFirefox, openFile, openWorkbench, test } from './harness.mjs'
 
 const browser = await launchBrowser()
 const bench = await openWorkbench(browser, null, { showsDetails: false })
@@ -67,6 +68,9 @@ async function saveAs({ page, click }, name) {
   return join(bench.folder, name)
 }
 
+/** What Chromium has shown, and where. */
+let shown
+
 task('a meeting is the same under serve, on a host, by link, after a reload and in files', async (open, report) => {
   await prepare(bench)
   const expected = await screen(bench.page)
@@ -96,10 +100,24 @@ task('a meeting is the same under serve, on a host, by link, after a reload and 
   await second.close()
   assert.deepEqual(await screen(await open(twice)), expected)
   assert.ok([file, twice].every((it) => statSync(it).size < 5_000_000), `${statSync(twice).size} bytes`)
+  shown = { expected, link, saved }
   await bench.click('Folkmoot')
   bench.page.once('dialog', (question) => question.accept())
   await bench.page.locator('.entry', { hasText: 'twice.html' }).getByRole('button').click()
   assert.deepEqual(await screen(bench.page), expected)
+})
+
+test('Firefox shows the same for a description, a reload, the link and the file', async (context) => {
+  const firefox = await launchFirefox()
+  context.after(() => firefox.close())
+  const page = await firefox.newPage({ viewport: { width: 1440, height: 900 } })
+  page.setDefaultTimeout(WAIT_MS)
+  await page.goto(pathToFileURL(file).href)
+  await prepare(tools(page))
+  for (const open of [() => {}, () => page.reload(), () => page.goto(shown.link), () => page.goto(pathToFileURL(shown.saved).href)]) {
+    await open()
+    assert.deepEqual(await screen(page), shown.expected)
+  }
 })
 
 task('a link that is cut off, empty or too large gives a message', async (open) => {

@@ -16,7 +16,7 @@ const env = { ...process.env, PATH: `${dirname(program)}:${process.env.PATH}` }
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8')
 
 /** The limits only end a test that hangs: one wait, and a whole test, which a job may take nearly all of. */
-const WAIT_MS = Number(process.env.FOLKMOOT_WAIT_MS ?? 180_000)
+export const WAIT_MS = Number(process.env.FOLKMOOT_WAIT_MS ?? 180_000)
 const TEST_MS = Math.max(300_000, WAIT_MS)
 export const JOB_WAIT = { timeout: TEST_MS }
 
@@ -31,6 +31,11 @@ export const PARTNERSHIP = readFileSync('scenarios/partnership.toml', 'utf8')
 export function launchBrowser() {
   const executablePath = execFileSync('sh', ['-c', 'command -v chromium'], { encoding: 'utf8' }).trim()
   return require('playwright-core').chromium.launch({ executablePath })
+}
+
+export function launchFirefox() {
+  const executablePath = execFileSync('sh', ['-c', 'command -v firefox'], { encoding: 'utf8' }).trim()
+  return require('playwright-core').firefox.launch({ channel: 'moz-firefox', executablePath })
 }
 
 /** Opens `partnership.toml` with this text, or an empty folder if the text is null. Call `close` at the end. */

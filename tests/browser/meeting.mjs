@@ -344,7 +344,7 @@ task('shapes: a co-operative of sixty households, by mouse', null, async (bench,
     await page.locator(`[id="bodies.funders.meets.${key}"]`).fill(value).then(() => page.keyboard.press('Tab'))
   }
   await bench.click('Close')
-  await page.getByRole('checkbox', { name: 'General meeting: a quorum of' }).click()
+  await page.getByRole('checkbox', { name: 'General meeting: a quorum of 10 %' }).click()
   await assertProposalAsCompare(bench, page, 'Management committee')
   assert.match(await text(page, '[data-say=Households]'), /together can stop every request above £5 000/)
   await inspect(bench, page, 'cooperative')
