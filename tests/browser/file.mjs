@@ -110,7 +110,8 @@ task('a meeting is the same under serve, on a host, by link, after a reload and 
 test('Firefox shows the same for a description, a reload, the link and the file', async (context) => {
   const firefox = await launchFirefox()
   context.after(() => firefox.close())
-  const page = await firefox.newPage({ viewport: { width: 1440, height: 900 } })
+  // Firefox cannot be told to emulate these.
+  const page = await firefox.newPage({ colorScheme: null, contrast: null, forcedColors: null, reducedMotion: null })
   page.setDefaultTimeout(WAIT_MS)
   await page.goto(pathToFileURL(file).href)
   await prepare(tools(page))
@@ -134,7 +135,7 @@ task('a link that is cut off, empty or too large gives a message', async (open) 
 task('a released page opens, and a job leaves the page free and ends when it is cancelled', async (open) => {
   const page = await open(file)
   await page.locator('[type=file]').setInputFiles('tests/releases/8ca13560/workbench/take-home.html')
-  assert.match(await text(page, '.notice'), /figures may differ/)
+  await page.getByText('figures may differ').waitFor()
   await page.locator('.figure .before').first().waitFor()
   const { click } = tools(page)
   await click('Stress test')

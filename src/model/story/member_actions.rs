@@ -125,7 +125,6 @@ pub(crate) fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<Stri
     for (choice, verb) in verbs {
         say(verb, on(&|event| matches!(event, Event::Voted(_, _, cast) if *cast == choice)));
     }
-    let money = |amount| scene.names.fmt_money(amount);
     said.extend(events.iter().filter_map(|event| match *event {
         Event::Joined(newcomer) if newcomer == party => Some("joins".to_owned()),
         Event::Transferred(from, to) if from == party => {
@@ -136,83 +135,77 @@ pub(crate) fn lines(scene: &Scene, party: PartyId, events: &[Event]) -> Vec<Stri
         }
         _ => None,
     }));
-    for event in own() {
-        let about = super::event_grouping::proposal(event)
-            .map(|p| scene.names.proposal(scene.world, p))
-            .unwrap_or_default();
-        match *event {
-            Event::Objected(_, _, ground) => {
-                said.push(format!("objects to {about} ({})", words::ground(ground)))
-            }
-            Event::Marked(_, _, mark) => said.push(format!("{} ({about})", words::mark(mark, "s"))),
-            Event::Judged(_, _, true, _) => {
-                said.push(format!("has its objection to {about} upheld"))
-            }
-            Event::Judged(_, _, false, _) => {
-                said.push(format!("has its objection to {about} dismissed"))
-            }
-            Event::GaveNotice(_, reason) => {
-                said.push(format!("gives notice: {}", words::reason(reason)))
-            }
-            Event::TookBack(_) => said.push("withdraws its notice".to_owned()),
-            // A dismissal is told with its case.
-            Event::Left(_, Reason::Dismissed, _) => {}
-            Event::Left(_, reason, amount) => {
-                said.push(format!("leaves with {}: {}", money(amount), words::reason(reason)))
-            }
-            Event::Skipped(_) => said.push("withholds a payment that is due".to_owned()),
-            Event::DuesPaid(_, amount) => said.push(format!("pays dues of {}", money(amount))),
-            Event::DuesMissed(_, owed) => {
-                said.push(format!("fails to pay dues, and is {} in arrears", money(owed)))
-            }
-            Event::ArrearsPaid(_, amount) => {
-                said.push(format!("pays up arrears of {}", money(amount)))
-            }
-            Event::BecameInactive(_, body, _) => {
-                said.push(format!("becomes inactive in {}", scene.names.body(body)))
-            }
-            Event::BecameActive(_, body) => {
-                said.push(format!("is active again in {}", scene.names.body(body)))
-            }
-            Event::Facilitated(..) => said.push(format!("facilitates the discussion of {about}")),
-            Event::Spoke(_, _, Speech::Lie) => said.push(format!("lies about {about}")),
-            Event::Spoke(..) => said.push(format!("speaks on {about}")),
-            Event::Persuaded(_, _, true) => said.push(format!("is moved in favour of {about}")),
-            Event::Persuaded(_, _, false) => said.push(format!("is turned against {about}")),
-            Event::FollowedBloc(_, _, true) => {
-                said.push(format!("backs {about} only for its bloc"))
-            }
-            Event::FollowedBloc(_, _, false) => {
-                said.push(format!("turns against {about} only for its bloc"))
-            }
-            Event::Boycotted(..) => said.push(format!("boycotts the vote on {about}")),
-            Event::StayedAway(_, body) => {
-                said.push(format!("boycotts the meeting of {}", scene.names.body(body)))
-            }
-            Event::AliasCreated(_, owner) => {
-                said.push(format!("appears, as a further name of {}", scene.names.party(owner)))
-            }
-            Event::Drawn(..) => said.push(format!("is drawn for {about}")),
-            Event::Rallied(..) => {
-                said.push(format!("turns out because {about} is short of its quorum"))
-            }
-            Event::Warned(..) => {
-                said.push(format!("warns others that money from {about} would be diverted"))
-            }
-            Event::Elected(_, body) => {
-                said.push(format!("is elected to {}", scene.names.body(body)))
-            }
-            Event::Decisive(..) => said.push(format!("is decisive for {about}")),
-            Event::Staked(_, _, amount) => {
-                said.push(format!("stakes {} on {about}", money(amount)))
-            }
-            Event::PaidBack(_, _, amount) => {
-                said.push(format!("is paid {} for what it staked on {about}", money(amount)))
-            }
-            // What it read and voted is told above.
-            _ => {}
-        }
-    }
+    own().for_each(|event| add_action(scene, event, &mut said));
     let name = scene.names.party(party);
     if said.is_empty() { Vec::new() } else { vec![format!("{name} {}.", said.join("; "))] }
+}
+
+/// Adds what the party of an event does in it.
+fn add_action(scene: &Scene, event: &Event, said: &mut Vec<String>) {
+    let about = super::event_grouping::proposal(event)
+        .map(|p| scene.names.proposal(scene.world, p))
+        .unwrap_or_default();
+    let money = |amount| scene.names.fmt_money(amount);
+    match *event {
+        Event::Objected(_, _, ground) => {
+            said.push(format!("objects to {about} ({})", words::ground(ground)))
+        }
+        Event::Marked(_, _, mark) => said.push(format!("{} ({about})", words::mark(mark, "s"))),
+        Event::Judged(_, _, true, _) => said.push(format!("has its objection to {about} upheld")),
+        Event::Judged(_, _, false, _) => {
+            said.push(format!("has its objection to {about} dismissed"))
+        }
+        Event::GaveNotice(_, reason) => {
+            said.push(format!("gives notice: {}", words::reason(reason)))
+        }
+        Event::TookBack(_) => said.push("withdraws its notice".to_owned()),
+        // A dismissal is told with its case.
+        Event::Left(_, Reason::Dismissed, _) => {}
+        Event::Left(_, reason, amount) => {
+            said.push(format!("leaves with {}: {}", money(amount), words::reason(reason)))
+        }
+        Event::Skipped(_) => said.push("withholds a payment that is due".to_owned()),
+        Event::DuesPaid(_, amount) => said.push(format!("pays dues of {}", money(amount))),
+        Event::DuesMissed(_, owed) => {
+            said.push(format!("fails to pay dues, and is {} in arrears", money(owed)))
+        }
+        Event::ArrearsPaid(_, amount) => said.push(format!("pays up arrears of {}", money(amount))),
+        Event::BecameInactive(_, body, _) => {
+            said.push(format!("becomes inactive in {}", scene.names.body(body)))
+        }
+        Event::BecameActive(_, body) => {
+            said.push(format!("is active again in {}", scene.names.body(body)))
+        }
+        Event::Facilitated(..) => said.push(format!("facilitates the discussion of {about}")),
+        Event::Spoke(_, _, Speech::Lie) => said.push(format!("lies about {about}")),
+        Event::Spoke(..) => said.push(format!("speaks on {about}")),
+        Event::Persuaded(_, _, true) => said.push(format!("is moved in favour of {about}")),
+        Event::Persuaded(_, _, false) => said.push(format!("is turned against {about}")),
+        Event::FollowedBloc(_, _, true) => said.push(format!("backs {about} only for its bloc")),
+        Event::FollowedBloc(_, _, false) => {
+            said.push(format!("turns against {about} only for its bloc"))
+        }
+        Event::Boycotted(..) => said.push(format!("boycotts the vote on {about}")),
+        Event::StayedAway(_, body) => {
+            said.push(format!("boycotts the meeting of {}", scene.names.body(body)))
+        }
+        Event::AliasCreated(_, owner) => {
+            said.push(format!("appears, as a further name of {}", scene.names.party(owner)))
+        }
+        Event::Drawn(..) => said.push(format!("is drawn for {about}")),
+        Event::Rallied(..) => {
+            said.push(format!("turns out because {about} is short of its quorum"))
+        }
+        Event::Warned(..) => {
+            said.push(format!("warns others that money from {about} would be diverted"))
+        }
+        Event::Elected(_, body) => said.push(format!("is elected to {}", scene.names.body(body))),
+        Event::Decisive(..) => said.push(format!("is decisive for {about}")),
+        Event::Staked(_, _, amount) => said.push(format!("stakes {} on {about}", money(amount))),
+        Event::PaidBack(_, _, amount) => {
+            said.push(format!("is paid {} for what it staked on {about}", money(amount)))
+        }
+        // What it read and voted is told above.
+        _ => {}
+    }
 }

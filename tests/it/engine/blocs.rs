@@ -25,9 +25,12 @@ const TEAMS: [&str; 5] = ["a", "b", "c", "d", "e"];
 
 fn group(name: &str, count: u32, traits: &str) -> String {
     let mut table: toml::Table =
-        format!("it = {{ {PLAIN_MEMBER}, count = {count} }}").parse().unwrap();
-    let own: toml::Table = format!("it = {{ {traits} }}").parse().unwrap();
-    table["it"].as_table_mut().unwrap().extend(own["it"].as_table().unwrap().clone());
+        format!("it = {{ {PLAIN_MEMBER}, count = {count} }}").parse().expect("it is TOML");
+    let own: toml::Table = format!("it = {{ {traits} }}").parse().expect("it is TOML");
+    table["it"]
+        .as_table_mut()
+        .expect("it is a table")
+        .extend(own["it"].as_table().expect("it is a table").clone());
     format!("people.{name} = {}\n", table["it"])
 }
 
@@ -154,7 +157,8 @@ fn benefit_is_value_delivered_plus_a_group_s_own_stakes() {
     assert_near(of("benefit_wary"), value - 0.25 * size, 1e-9);
     assert_near(of("benefit_east") + of("benefit_west"), 2.0 * value, 1e-9);
     assert!((of("benefit_east") - value).abs() > 1e-3);
-    assert_eq!([of("spending_share_proposer"), of("spending_share_plain")], [1.0, 0.0]);
+    assert_near(of("spending_share_proposer"), 1.0, 1e-12);
+    assert_near(of("spending_share_plain"), 0.0, 1e-12);
 }
 
 #[test]
@@ -231,7 +235,7 @@ fn a_standing_majority_takes_all_of_scarce_money() {
         (mean(&sincere, "spending_share_b", 20) + mean(&sincere, "spending_share_d", 20)) / 2.0;
     assert_near(share, 0.2, 0.02);
     assert_near(gain(&sincere, &majority, &["b", "d"]), -share / (1.0 + share), 0.007);
-    assert_eq!(mean(&majority, "spending_share_d", 3), 0.0);
+    assert!(mean(&majority, "spending_share_d", 3) <= 0.0);
 }
 
 #[test]

@@ -15,8 +15,8 @@ fn search(scenario: &Scenario, days: &str, tries_remedies: bool) -> Tactics {
         edited(&scenario.resolved, &[("horizon", days), ("report_every", days)]),
         AtomicBool::new(false),
     );
-    let mut lab = PlanEvaluator::new(&scenario, 2, &stop, &|_| ()).unwrap();
-    find_tactics(&mut lab, &scenario, 60, tries_remedies).unwrap()
+    let mut lab = PlanEvaluator::new(&scenario, 2, &stop, &|_| ()).expect("a thread starts");
+    find_tactics(&mut lab, &scenario, 60, tries_remedies).expect("every run ends")
 }
 
 fn assert_nothing_pays(found: &Tactics) {

@@ -18,20 +18,22 @@ pub(super) fn described(changed: &str) -> Worker {
     let pairs = changed.split(';').filter_map(|it| it.trim().split_once('='));
     answers.0.extend(pairs.map(|(id, value)| (id.to_owned(), value.to_owned())));
     let mut worker = Worker::new(|_, _| ());
-    post(&mut worker, "open", json!({ "answers": answers })).unwrap();
+    post(&mut worker, "open", json!({ "answers": answers })).expect("the answers are valid");
     worker
 }
 
 pub(super) fn post(worker: &mut Worker, action: &str, body: Value) -> Result<Value, String> {
     let request = json!({ "post": { "action": action, "body": body } }).to_string();
-    let mut answer: Value = serde_json::from_str(&worker.answer(request.as_bytes())).unwrap();
+    let mut answer: Value =
+        serde_json::from_str(&worker.answer(request.as_bytes())).expect("it is JSON");
     answer["error"].as_str().map(str::to_owned).map_or_else(|| Ok(answer["answer"].take()), Err)
 }
 
 fn session_of(changed: &str) -> Session {
-    let setup: Setup =
-        serde_json::from_value(post(&mut described(changed), "meeting", json!({})).unwrap())
-            .unwrap();
+    let setup: Setup = serde_json::from_value(
+        post(&mut described(changed), "meeting", json!({})).expect("it is a meeting"),
+    )
+    .unwrap();
     Session::of_texts("rules.toml", setup.texts, 0)
 }
 
@@ -51,8 +53,13 @@ fn fund(more: &str) -> Session {
 }
 
 fn headline_of(session: &Session, settings: Value) -> String {
-    headline(&mut Presenter::new(&Setup::of(session).unwrap(), 2).unwrap(), settings, 30)
-        .join(" | ")
+    headline(
+        &mut Presenter::new(&Setup::of(session).expect("the rules are valid"), 2)
+            .expect("the rules are valid"),
+        settings,
+        30,
+    )
+    .join(" | ")
 }
 
 fn steps(session: &Session) -> Vec<String> {
@@ -65,7 +72,8 @@ fn steps(session: &Session) -> Vec<String> {
 }
 
 fn card(session: &Session, path: &str) -> Value {
-    let mut selection: Selection = serde_json::from_value(json!({ "part": path })).unwrap();
+    let mut selection: Selection =
+        serde_json::from_value(json!({ "part": path })).expect("it is a selection");
     view(session, &mut selection)["card"].take()
 }
 

@@ -9,10 +9,10 @@ use serde_json::{Value, json};
 const RELEASED_PAGE: &str = include_str!("../../releases/8ca13560/workbench/take-home.html");
 
 fn edited(worker: &mut Worker, edits: Value) -> Value {
-    for edit in edits.as_array().unwrap() {
-        post(worker, "edit", edit.clone()).unwrap();
+    for edit in edits.as_array().expect("it is a list") {
+        post(worker, "edit", edit.clone()).expect("the edit fits");
     }
-    post(worker, "meeting", json!({})).unwrap()
+    post(worker, "meeting", json!({})).expect("the rules are valid")
 }
 
 fn opened(setup: &Value) -> Result<(Worker, Value), String> {

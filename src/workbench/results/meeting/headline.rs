@@ -28,7 +28,7 @@ pub(crate) fn headline(look: &Look, say: &[say::Row]) -> [String; 3] {
         return [title, format!("{} {now}.", frequency(run_out)), in_brief(proposal)];
     }
     let [title, lead, rest] = if proposal.differs {
-        of_proposal(look, say::largest_shift(say, proposal))
+        of_proposal(look, say::largest_shift(say))
     } else {
         of_say(proposal, say)
     };
@@ -95,8 +95,12 @@ fn of_event(look: &Look, event: &Comparison) -> [String; 3] {
         ];
     };
     let (title, assurance) = (format!("{condition}, {}", loss.clause()), loss.assurance());
-    let assurance =
-        if is_theft { format!("{assurance} {OTHER_PLANS}") } else { assurance.to_owned() };
+    let assurance = if is_theft {
+        let run_out = event.sooner_run_out(1).map(|it| format!("{}. ", capital(&describe(it))));
+        format!("{assurance} {}{OTHER_PLANS}", run_out.unwrap_or_default())
+    } else {
+        assurance.to_owned()
+    };
     let Some(proposal) = proposal else { return [title, assurance, rest] };
     let lead = match proposal.findings.get(&loss.quantity.id).filter(|it| it.counts()) {
         Some(it) => with_proposal(proposal, it),
@@ -144,14 +148,13 @@ fn of_proposal(look: &Look, shift: Option<String>) -> [String; 3] {
         ],
         false => answer(&proposal.findings, look.is_last),
     };
+    let reason = say::describe_reason(proposal.scenarios).unwrap_or_default();
     match shift.map(|shift| capital(&shift)) {
-        Some(shift) if has_finding => [title, lead, format!("{rest} {shift}.")],
+        Some(shift) if has_finding => [title, lead, format!("{rest} {shift}. {reason}")],
         Some(shift) if is_too_few => {
-            [shift, format!("{n} runs are too few to tell what else differs."), rest]
+            [shift, format!("{n} runs are too few to tell what else differs."), reason]
         }
-        Some(shift) => {
-            [shift, "Nothing else differs by enough to count.".to_owned(), String::new()]
-        }
+        Some(shift) => [shift, "Nothing else differs by enough to count.".to_owned(), reason],
         None => [title, lead, rest],
     }
 }

@@ -141,15 +141,13 @@ fn describe_veto(scenario: &Scenario, world: &World, groups: &[&Group]) -> Optio
 }
 
 /// Gives the reason for a shift of the say, if exactly one step needs another majority.
-fn describe_reason([baseline, draft]: [&Scenario; 2]) -> Option<String> {
+pub(super) fn describe_reason([baseline, draft]: [&Scenario; 2]) -> Option<String> {
     let changed = usual_steps(draft).filter_map(|(stage, body)| {
         let (old, _) = usual_steps(baseline).find(|(it, _)| it.name == stage.name)?;
         let (old, new) = (describe_majority(baseline, old)?, describe_majority(draft, stage)?);
         let name = with_article(&draft.called(&body.name));
         (old != new).then(|| {
-            format!(
-                ", as the rule of {name} goes from \u{2018}{old}\u{2019} to \u{2018}{new}\u{2019}"
-            )
+            format!("The rule of {name} goes from \u{2018}{old}\u{2019} to \u{2018}{new}\u{2019}.")
         })
     });
     <[String; 1]>::try_from(Vec::from_iter(changed)).ok().map(|[only]| only)
@@ -157,7 +155,7 @@ fn describe_reason([baseline, draft]: [&Scenario; 2]) -> Option<String> {
 
 /// Returns `the say of the funders rises from 3 % to 14 %` for the row that a proposal raises most, or
 /// else for the group; `None` if none moves by much.
-pub(crate) fn largest_shift(rows: &[Row], found: &Comparison) -> Option<String> {
+pub(crate) fn largest_shift(rows: &[Row]) -> Option<String> {
     let shift = |row: &Row| row.say.get(1).map_or(0.0, |after| after.bar - row.say[0].bar);
     let among = |all: Vec<&Row>, least: f64| {
         let moved = all.into_iter().filter(|row| shift(row).abs() >= least);
@@ -167,6 +165,5 @@ pub(crate) fn largest_shift(rows: &[Row], found: &Comparison) -> Option<String> 
         Some(format!("the say of {} {verb} from {before} to {after}", row.subject))
     };
     let groups = rows.iter().flat_map(|row| &row.groups).collect();
-    let shift = among(rows.iter().collect(), 0.03).or_else(|| among(groups, 0.015))?;
-    Some(shift + &describe_reason(found.scenarios).unwrap_or_default())
+    among(rows.iter().collect(), 0.03).or_else(|| among(groups, 0.015))
 }

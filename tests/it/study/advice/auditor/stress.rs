@@ -26,7 +26,8 @@ fn weakness(shape: &Shape) -> (&'static str, &'static str, f64) {
         "charity" => ("--budget 30000 --moves self_deal,quit,pace", r#""kinds":["#, 0.11),
         "token_community" => (CHALLENGERS, "_weight", 0.5),
         "open_source" => ("--goal standstill", "obstruct", 0.5),
-        _ => ("", r#""group":"core""#, 0.5),
+        // The core team is the insiders' own group, or the body from which they recruit.
+        _ => ("", r#":"core""#, 0.5),
     }
 }
 
@@ -40,6 +41,11 @@ fn holes(report: &Value) -> &[Value] {
 
 fn largest_loss(report: &Value) -> f64 {
     holes(report).iter().map(|hole| mean(&hole["damage"])).fold(0.0, f64::max)
+}
+
+/// The search ranks by the gain. Two plans that pay alike can differ much in the loss.
+fn largest_gain(report: &Value) -> f64 {
+    holes(report).iter().map(|hole| mean(&hole["gain"])).fold(0.0, f64::max)
 }
 
 /// Returns the shares in a text, in percent.
@@ -145,7 +151,7 @@ fn each_shape_gets_one_readable_screen_with_one_loss() {
 
 #[test]
 #[ignore = "slow: four searches for each shape"]
-fn names_and_units_leave_the_largest_loss_alone_and_a_budget_never_raises_it() {
+fn names_and_units_leave_the_best_gain_alone_and_a_budget_never_raises_the_loss() {
     let is_cosmetic =
         |(name, _): &&(&str, Change)| ["other names", "a thousand times the money"].contains(name);
     assert_silent(SHAPES.iter().map(|shape| {
@@ -153,9 +159,10 @@ fn names_and_units_leave_the_largest_loss_alone_and_a_budget_never_raises_it() {
         let report = audit.attacks("");
         let (loss, own) = (largest_loss(&report), &report["attacks"]["own"]);
         for (name, change) in CHANGES.iter().filter(is_cosmetic) {
-            let other = largest_loss(&Audit::new(shape, *change).attacks(""));
+            let [gain, other] =
+                [&report, &Audit::new(shape, *change).attacks("")].map(largest_gain);
             faults.extend(
-                ((other - loss).abs() > NOISE).then(|| format!("{name}: {other}, not {loss}")),
+                ((other - gain).abs() > NOISE).then(|| format!("{name}: {other}, not {gain}")),
             );
         }
         let budget = 0.05 * report["attacks"]["funds"].as_f64().expect("it is a sum");
