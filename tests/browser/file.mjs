@@ -37,11 +37,13 @@ function task(name, steps) {
   })
 }
 
-/** Returns all that the meeting view says. */
+/** Returns all that the meeting view says, and the means behind its figures. */
 async function screen(page) {
   await settled(page)
-  const parts = ['.lede', '.figures', '.charts', '.named', '.lanes', '.funders .part >> nth=0', '.lever'].map((selector) => text(page, selector))
-  return [...(await Promise.all(parts)), await page.locator('.figure').evaluateAll((all) => all.map(({ dataset }) => dataset.means))]
+  return page.evaluate(() => [
+    ...['.lede', '.figures', '.charts', '.named', '.lanes', '.funders .part', '.lever'].map((selector) => document.querySelector(selector).textContent),
+    ...[...document.querySelectorAll('.figure')].map(({ dataset }) => dataset.means),
+  ])
 }
 
 async function prepare({ page, click }) {
@@ -107,18 +109,20 @@ task('a meeting is the same under serve, on a host, by link, after a reload and 
   assert.deepEqual(await screen(bench.page), expected)
 })
 
-test('Firefox shows the same for a description, a reload, the link and the file', async (context) => {
+test('Firefox shows the same for the link and the file, and after an edit and a reload', async (context) => {
   const firefox = await launchFirefox()
   context.after(() => firefox.close())
-  // Firefox cannot be told to emulate these.
-  const page = await firefox.newPage({ colorScheme: null, contrast: null, forcedColors: null, reducedMotion: null })
+  const page = await firefox.newPage()
   page.setDefaultTimeout(WAIT_MS)
-  await page.goto(pathToFileURL(file).href)
-  await prepare(tools(page))
-  for (const open of [() => {}, () => page.reload(), () => page.goto(shown.link), () => page.goto(pathToFileURL(shown.saved).href)]) {
-    await open()
+  for (const address of [shown.link, pathToFileURL(shown.saved).href]) {
+    await page.goto(address)
     assert.deepEqual(await screen(page), shown.expected)
   }
+  await page.locator('::-p-text(Twice the requests)').click()
+  await page.waitForSelector('h1::-p-text(With these events)')
+  await page.reload()
+  await page.waitForSelector('header ::-p-text(Stress test)')
+  await page.waitForSelector('h1::-p-text(With these events)')
 })
 
 task('a link that is cut off, empty or too large gives a message', async (open) => {

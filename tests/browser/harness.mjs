@@ -35,7 +35,7 @@ export function launchBrowser() {
 
 export function launchFirefox() {
   const executablePath = execFileSync('sh', ['-c', 'command -v firefox'], { encoding: 'utf8' }).trim()
-  return require('playwright-core').firefox.launch({ channel: 'moz-firefox', executablePath })
+  return createRequire(resolve('target/tools/firefox/package.json'))('puppeteer-core').launch({ browser: 'firefox', executablePath })
 }
 
 /** Opens `partnership.toml` with this text, or an empty folder if the text is null. Call `close` at the end. */

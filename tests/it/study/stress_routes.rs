@@ -143,6 +143,9 @@ fn a_reconvened_meeting_is_offered_against_a_boycott() {
 #[ignore = "slow: searches for remedies"]
 fn no_remedy_lets_one_further_member_halt_the_work() {
     let edits = [
+        // A stage for the largest requests then has most of the money.
+        ("cells.office.work.size", "{ lognormal = { median = 20, sigma = 1.8 } }"),
+        ("horizon", "1 year"),
         ("people.board.count", "1"),
         ("decisions.operational.route", "[{ executive.body = 'office' }]"),
         ("cells.office.members", "1"),
