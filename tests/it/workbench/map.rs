@@ -33,7 +33,7 @@ fn session_of(changed: &str) -> Session {
     let setup: Setup = serde_json::from_value(
         post(&mut described(changed), "meeting", json!({})).expect("it is a meeting"),
     )
-    .unwrap();
+    .expect("it can be read");
     Session::of_texts("rules.toml", setup.texts, 0)
 }
 

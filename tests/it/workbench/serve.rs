@@ -285,6 +285,20 @@ fn a_table_that_changes_on_disk_changes_on_both_sides() {
 }
 
 #[test]
+#[ignore = "slow: reads 30 000 members several times"]
+fn a_job_accepts_its_copy_of_a_large_table() {
+    let server = start();
+    let rows = (0..30_000).map(|n| format!("{n:060},1\n"));
+    server.place.write("opened/members.csv", "name,pledge\n".to_owned() + &String::from_iter(rows));
+    server.set("people.holders", "{ archetype = 'hands_off_funder', table = 'members.csv' }");
+    assert_eq!(server.post("jobs", &json!({ "kind": "stress" })).0, 200);
+    let job = server
+        .message("stress", |job| job["state"] != "running" || job["progress"].as_f64() > Some(0.0));
+    let copy = server.place.read("opened/output/workbench/small/stressed.toml");
+    assert!(copy.len() > 2_000_000 && job["state"] == "running", "{}", job["messages"]);
+}
+
+#[test]
 fn a_missing_path_or_a_busy_port_is_an_ordinary_error() {
     let (place, busy) = (Place::new(), std::net::TcpListener::bind("127.0.0.1:0").unwrap());
     let port = busy.local_addr().unwrap().port().to_string();

@@ -221,3 +221,15 @@ def test_invalid_input_is_refused(base, call, place, words):
 def test_an_unknown_option_is_refused(base):
     with pytest.raises(TypeError, match="`threads`"):
         base.run(2, thread=1)
+
+
+def test_a_report_accepts_a_large_table_and_long_edits(tmp_path):
+    rows = "".join(f"{n:060},1\n" for n in range(30_000))
+    (tmp_path / "holders.csv").write_text("name,pledge\n" + rows)
+    base = fm.load("partnership")
+    group = '\n[people.holders]\narchetype = "hands_off_funder"\ntable = "holders.csv"\n'
+    (tmp_path / "large.toml").write_text(base.to_toml() + group)
+    members = [{"name": f"{n:060}"} for n in range(2_500)]
+    edited = base.set({"people.holders": {"archetype": "hands_off_funder", "members": members}})
+    for scenario in [fm.load(tmp_path / "large.toml"), edited]:
+        assert fm.explain(scenario).text
