@@ -290,10 +290,10 @@ fn a_job_accepts_its_copy_of_a_large_table() {
     let server = start();
     let rows = (0..30_000).map(|n| format!("{n:060},1\n"));
     server.place.write("opened/members.csv", "name,pledge\n".to_owned() + &String::from_iter(rows));
-    server.set("people.holders", "{ archetype = 'hands_off_funder', table = 'members.csv' }");
+    let holders = "{ archetype = 'hands_off_funder', table = 'members.csv' }";
+    server.edit(&json!({ "op": "try", "edits": [["people.holders", holders]] }));
     assert_eq!(server.post("jobs", &json!({ "kind": "stress" })).0, 200);
-    let job = server
-        .message("stress", |job| job["state"] != "running" || job["progress"].as_f64() > Some(0.0));
+    let job = server.message("stress", |job| job["state"] != "running" || job["progress"].is_f64());
     let copy = server.place.read("opened/output/workbench/small/stressed.toml");
     assert!(copy.len() > 2_000_000 && job["state"] == "running", "{}", job["messages"]);
 }

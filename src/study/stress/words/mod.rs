@@ -12,6 +12,9 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Money;
 use folkmoot_model::scenario::Scenario;
 
+/// A plan from the search for remedies, which may cost far more, leads only if it does this much more damage.
+const MIN_LEAD: f64 = 0.01;
+
 const NO_PRICE: &str = "no rise in the wait and no loss of work was found";
 
 /// What the sentences of one search are about.
@@ -136,9 +139,7 @@ pub fn ranked<'f>(
     goal: Goal,
 ) -> Vec<&'f Attack> {
     let later = remedies.and_then(|it| it.baseline.new_plans[1].as_ref());
-    let is_less = |Attack { damage: one, .. }: &Attack, Attack { damage: other, .. }: &Attack| {
-        one.mean < other.mean && percent(one.mean) != percent(other.mean)
-    };
+    let is_less = |one: &Attack, other: &Attack| one.damage.mean + MIN_LEAD < other.damage.mean;
     let is_worst =
         |it: &&Attack| it.is_hole(goal) && found.holes.iter().all(|hole| is_less(hole, it));
     let later = later.filter(is_worst);
