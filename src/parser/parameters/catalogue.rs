@@ -288,11 +288,11 @@ mod tests {
     /// Values of a term in which each form of it, and of all below it, stands once.
     fn values(term: &Term, forms: &[String]) -> Vec<toml::Value> {
         let read = |form: &String| {
-            // The one text that is parsed as it is read.
-            let form = if term.name == "year_starts" {
-                form.replace("TEXT", "\"6 April\"")
-            } else {
-                form.clone()
+            // These texts are parsed as they are read.
+            let form = match term.name.as_str() {
+                "year_starts" => form.replace("TEXT", "\"6 April\""),
+                "demands" | "favours" => form.replace("TEXT", "\"all\""),
+                _ => form.clone(),
             };
             let filled =
                 PLACEHOLDERS.iter().fold(form, |form, (name, value, _)| form.replace(name, value));
