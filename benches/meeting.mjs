@@ -68,6 +68,6 @@ for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight']) {
   await page.waitForSelector('.findings:not(.stale):not([data-runs="200"])')
   times.push(performance.now() - start)
 }
-console.log(`first figures for a setting that is not stored: ${median(times).toFixed(0)} ms`)
+console.log(`first figures after an edit: ${median(times).toFixed(0)} ms`)
 await browser.close()
 rmSync(out, { recursive: true })
