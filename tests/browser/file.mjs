@@ -150,6 +150,27 @@ task('a released page opens, and a job leaves the page free and ends when it is 
   await page.waitForSelector('.job[data-state=cancelled]', { timeout: 1000 })
 })
 
+/** Checks that the page shows the meeting that 0.3.0 stored as a link and in a browser. */
+async function assertShowsStoredMeeting(page) {
+  await page.waitForSelector('h1:has-text("With these events")')
+  await page.locator('.named').getByText('Meet more often').waitFor()
+  assert.match(await text(page, '.lanes'), /4\s000/)
+}
+
+task('a link of 0.3.0 opens with its proposals and events', async (open) => {
+  const fragment = readFileSync('tests/releases/5ecc6b15/workbench/link.txt', 'utf8').trim()
+  await assertShowsStoredMeeting(await open(site + fragment))
+})
+
+task('a meeting that 0.3.0 kept in the browser is continued', async (open) => {
+  const stored = JSON.parse(readFileSync('tests/releases/5ecc6b15/workbench/local_storage.json', 'utf8'))
+  const localStorage = Object.entries(stored).map(([name, value]) => ({ name, value }))
+  const page = await open(site, { storageState: { cookies: [], origins: [{ origin: new URL(site).origin, localStorage }] } })
+
+  await page.getByText('Continue our-rules').click()
+  await assertShowsStoredMeeting(page)
+})
+
 task('the cards of a stress test and the brief are those of the server', async (open) => {
   const short = PARTNERSHIP.replace('"2 years"', '"60 days"')
   const served = await openWorkbench(browser, short, { showsDetails: false })

@@ -1,32 +1,40 @@
 //! A checkpoint of `compare` or `stress` is resumed by the model that wrote it, and by no other.
 
 use super::json_keys::words;
-use super::stored::{LATEST, is_current, release};
+use super::stored::{V0_2, V0_3, is_current, release};
 use crate::support::{Place, assert_same, code, stderr};
 use std::fs::{self, File};
 
 /// A subcommand that writes checkpoints.
 struct Study {
     name: &'static str,
+    /// The folder of its finished samples. That of the interrupted ones ends in `_interrupted`.
+    folder: &'static str,
     /// A short command line for the samples of any release.
     short: &'static str,
     /// Its main table.
     table: &'static str,
     /// Each release, and the command line that its checkpoint is of.
-    stored: [(&'static str, &'static str); 2],
+    stored: &'static [(&'static str, &'static str)],
 }
 
 const COMPARE: Study = Study {
     name: "compare",
+    folder: "compare",
     short: "compare small.toml --with slow:decisions.operational.route.board.vote.period=28days \
         --replicates 10 --no-verdicts",
     table: "contrasts.csv",
-    stored: [
+    stored: &[
         ("4d92d106", "compare partnership.toml board_approval.toml --replicates 60"),
         (
-            "8ca13560",
+            V0_2,
             "compare ranged.toml --replicates 100 \
             --with 'slow:decisions.operational.route.board.vote.period=\"28 days\"'",
+        ),
+        (
+            V0_3,
+            "compare camps.toml --tactics --replicates 40 \
+            --with 'slow:decisions.purchase.route.council.vote.period=\"21 days\"'",
         ),
     ],
 };
@@ -36,9 +44,18 @@ const SEARCH: &str =
 
 const STRESS: Study = Study {
     name: "stress",
+    folder: "stress",
     short: SEARCH,
     table: "attacks.csv",
-    stored: [("4d92d106", SEARCH), ("8ca13560", SEARCH)],
+    stored: &[("4d92d106", SEARCH), (V0_2, SEARCH), (V0_3, SEARCH)],
+};
+
+const TACTICS: Study = Study {
+    name: "stress",
+    folder: "tactics",
+    short: "stress camps.toml --goal tactics --replicates 20",
+    table: "tactics.csv",
+    stored: &[(V0_3, "stress camps.toml --goal tactics --replicates 40")],
 };
 
 impl Study {
@@ -66,7 +83,7 @@ impl Study {
 
     #[track_caller]
     fn assert_resumes_its_own_checkpoint(&self) {
-        let place = release(LATEST);
+        let place = release(V0_2);
         let whole = self.resume(&place, self.short, "out", &[]);
         assert!(whole.len() >= 4, "half of the checkpoint has no step");
         let uninterrupted = place.results("out");
@@ -78,8 +95,8 @@ impl Study {
 
     #[track_caller]
     fn assert_resumes_only_its_own_model(&self) {
-        let folder = &format!("{}_interrupted", self.name);
-        for (commit, line) in self.stored {
+        let folder = &format!("{}_interrupted", self.folder);
+        for &(commit, line) in self.stored {
             let place = release(commit);
             let table = format!("{folder}/{}", self.table);
             if is_current(&place) {
@@ -87,7 +104,7 @@ impl Study {
                 let earlier = Vec::from_iter(checkpoint.lines().map(str::to_owned));
                 self.resume(&place, line, folder, &earlier);
                 // The stored search has further rows, for its mitigations.
-                let whole = place.rows(&format!("{}/{}", self.name, self.table));
+                let whole = place.rows(&format!("{}/{}", self.folder, self.table));
                 for (new, old) in place.rows(&table).iter().zip(&whole) {
                     assert!(old.iter().all(|(name, cell)| new.get(name) == Some(cell)), "{new:?}");
                 }
@@ -122,4 +139,9 @@ fn stored_comparisons_are_resumed_only_by_their_own_model() {
 #[test]
 fn stored_attack_searches_are_resumed_only_by_their_own_model() {
     STRESS.assert_resumes_only_its_own_model();
+}
+
+#[test]
+fn a_stored_search_for_tactics_is_resumed_only_by_its_own_model() {
+    TACTICS.assert_resumes_only_its_own_model();
 }

@@ -1,7 +1,7 @@
-//! The commands that wrote the samples of commits 4d92d106 and 8ca13560 still write every
-//! table, with every column.
+//! The commands that wrote the samples of earlier releases still write every table, with
+//! every column.
 
-use super::stored::{LATEST, release};
+use super::stored::{V0_2, V0_3, release};
 use super::stored_formats::EARLIER;
 use crate::support::{Place, copy};
 use std::collections::BTreeSet;
@@ -63,14 +63,27 @@ fn runs_and_comparisons_keep_their_columns() {
 }
 
 #[test]
-fn runs_and_comparisons_with_verdicts_keep_the_columns_of_the_latest_release() {
+fn runs_and_comparisons_with_verdicts_keep_the_columns_of_0_2() {
     let slow = "slow:decisions.operational.route.board.vote.period=28days";
     assert_columns_are_kept(
-        LATEST,
+        V0_2,
         &[
             ("run", "run small.toml --plots none"),
             ("sweep", "sweep w.toml --plots none"),
             ("compare", &format!("compare ranged.toml --with {slow} --replicates 10 --plots none")),
+        ],
+    );
+}
+
+#[test]
+fn runs_with_an_attack_and_tactics_keep_the_columns_of_0_3() {
+    let slow = "slow:decisions.purchase.route.council.vote.period=21days";
+    assert_columns_are_kept(
+        V0_3,
+        &[
+            ("run", "run new_keys.toml --plots none"),
+            ("compare", &format!("compare camps.toml --with {slow} --replicates 10 --plots none")),
+            ("tactics", "stress camps.toml --goal tactics --replicates 20 --plots none"),
         ],
     );
 }
@@ -113,7 +126,7 @@ fn imported_records_keep_their_columns() {
         ("records/election", "import records/election.blt"),
         ("records/budget", "import records/budget.pb"),
     ];
-    assert_columns_are_kept(LATEST, &[&of_both[..], &newer].concat());
+    assert_columns_are_kept(V0_2, &[&of_both[..], &newer].concat());
 }
 
 #[test]
@@ -136,10 +149,12 @@ fn briefs_and_gates_keep_their_columns() {
 #[test]
 #[ignore = "slow: searches for mitigations"]
 fn attack_searches_keep_their_columns() {
-    let place = release(LATEST);
+    let place = release(V0_2);
     let search = "stress small.toml --runs 600 --replicates 20 --moves self_deal --plots none";
     place.exits(&format!("{search} --out new"), 0);
     assert_has_columns_of(&place, "stress");
-    copy(&release(EARLIER).path("stress"), &place.path("earlier"));
-    assert_has_columns_of(&place, "earlier");
+    for commit in [EARLIER, V0_3] {
+        copy(&release(commit).path("stress"), &place.path(commit));
+        assert_has_columns_of(&place, commit);
+    }
 }

@@ -1,7 +1,7 @@
-//! Commands still print every key that they printed with `--json` at commit 8ca13560.
+//! Commands still print every key that they printed with `--json` in versions 0.2.0 and 0.3.0.
 
 use super::keys::Keys;
-use super::stored::{LATEST, release};
+use super::stored::{V0_2, V0_3, release};
 use std::collections::BTreeMap;
 
 /// The commands that make many runs. Each has a test of its own, so that they run side by side.
@@ -22,33 +22,37 @@ pub fn words(line: &str) -> Vec<&str> {
 
 /// Runs the stored command lines of some subcommands, of which there must be so many.
 #[track_caller]
-fn assert_keys_are_kept(is_chosen: &dyn Fn(&str) -> bool, n_lines: usize) {
-    let place = release(LATEST);
+fn assert_keys_are_kept(commit: &str, is_chosen: &dyn Fn(&str) -> bool, n_lines: usize) {
+    let place = release(commit);
     let mut stored: BTreeMap<String, String> =
         serde_json::from_str(&place.read("json_keys.json")).expect("it has paths by command line");
     stored.retain(|line, _| is_chosen(words(line)[0]));
     assert_eq!(stored.len(), n_lines);
     for (line, paths) in stored {
-        Keys::of(&place.json(&words(&line))).assert_keeps(&paths, &line);
+        Keys::of(&place.json(&words(&line))).assert_keeps(commit, &paths, &line);
     }
 }
 
 #[test]
 fn short_commands_keep_their_keys() {
-    assert_keys_are_kept(&|subcommand| !LONGER.contains(&subcommand), 9);
+    assert_keys_are_kept(V0_2, &|subcommand| !LONGER.contains(&subcommand), 9);
+    assert_keys_are_kept(V0_3, &|subcommand| !LONGER.contains(&subcommand), 5);
 }
 
 #[test]
 fn briefs_keep_their_keys() {
-    assert_keys_are_kept(&|subcommand| subcommand == "brief", 2);
+    assert_keys_are_kept(V0_2, &|subcommand| subcommand == "brief", 2);
+    assert_keys_are_kept(V0_3, &|subcommand| subcommand == "brief", 1);
 }
 
 #[test]
 fn comparisons_keep_their_keys() {
-    assert_keys_are_kept(&|subcommand| subcommand == "compare", 1);
+    assert_keys_are_kept(V0_2, &|subcommand| subcommand == "compare", 1);
+    assert_keys_are_kept(V0_3, &|subcommand| subcommand == "compare", 1);
 }
 
 #[test]
 fn attack_searches_keep_their_keys() {
-    assert_keys_are_kept(&|subcommand| subcommand == "stress", 1);
+    assert_keys_are_kept(V0_2, &|subcommand| subcommand == "stress", 1);
+    assert_keys_are_kept(V0_3, &|subcommand| subcommand == "stress", 2);
 }

@@ -1,11 +1,12 @@
 //! Compares the keys of JSON values with a stored list of their paths, such as `.rows[].id`.
 
+use super::stored::{V0_2, V0_3};
 use folkmoot::runs::MODEL_VERSION;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// The model with which the lists were made.
-const MODEL_OF_LISTS: &str = "0.6.2";
+/// Each release that has lists of keys, and the model with which they were made.
+const MODELS: [(&str, &str); 2] = [(V0_2, "0.6.2"), (V0_3, "0.7.0")];
 
 /// The ends of the paths that only some results have: a plan names its sum in one of two ways.
 const ALTERNATIVES: [&str; 2] = [".self_deal.sum", ".self_deal.share_of_pool"];
@@ -56,11 +57,11 @@ impl Keys {
         missing
     }
 
-    /// Checks that there is every path of a list, which has spaces between them.
+    /// Checks that there is every path of a release's list, which has spaces between them.
     #[track_caller]
-    pub fn assert_keeps(&self, stored: &str, subject: &str) {
-        let lost = self.lost(stored, MODEL_VERSION != MODEL_OF_LISTS);
-        assert!(lost.is_empty(), "{subject} lost the keys {lost:?}");
+    pub fn assert_keeps(&self, commit: &str, stored: &str, subject: &str) {
+        let lost = self.lost(stored, !MODELS.contains(&(commit, MODEL_VERSION)));
+        assert!(lost.is_empty(), "{subject} lost the keys {lost:?} of {commit}");
     }
 }
 

@@ -1,23 +1,27 @@
 //! A client of the workbench's server that compares its requests and the replies with the lists of
-//! commit 8ca13560.
+//! versions 0.2.0 and 0.3.0.
 
 use super::keys::Keys;
-use super::stored::{LATEST, release};
+use super::stored::{V0_2, V0_3, release};
 use crate::support::server::Server;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// By test, and by route or topic, the paths of the keys that commit 8ca13560 answered with. Those
+/// By test, and by route or topic, the paths of the keys that a release answered with. Those
 /// of the topic `editor` are divided among the tests.
 type StoredKeys = BTreeMap<String, BTreeMap<String, String>>;
 
-fn stored_keys() -> StoredKeys {
-    serde_json::from_str(include_str!("route-keys-8ca13560.json")).expect("the list is valid")
+fn stored_keys() -> [(&'static str, StoredKeys); 2] {
+    let parse = |list| serde_json::from_str(list).expect("the list is valid");
+    [
+        (V0_2, parse(include_str!("route-keys-8ca13560.json"))),
+        (V0_3, parse(include_str!("route-keys-5ecc6b15.json"))),
+    ]
 }
 
 /// Returns each released route, with the keys and the listed values of its requests.
 fn released_routes() -> BTreeMap<&'static str, BTreeSet<&'static str>> {
-    let lines = include_str!("routes-8ca13560.txt").lines().filter(|line| !line.starts_with('#'));
+    let lines = include_str!("routes-5ecc6b15.txt").lines().filter(|line| !line.starts_with('#'));
     let routes = lines.map(|line| {
         let (route, body) = line.split_once("  ").unwrap_or((line, ""));
         let words = body.split(|letter: char| letter != '_' && !letter.is_ascii_lowercase());
@@ -30,9 +34,10 @@ fn released_routes() -> BTreeMap<&'static str, BTreeSet<&'static str>> {
 fn add_words(body: &Value, words: &mut BTreeSet<String>) {
     for (key, value) in body.as_object().into_iter().flatten() {
         words.insert(key.clone());
-        if ["op", "format", "kind"].contains(&key.as_str()) {
+        if ["op", "format", "kind", "rule"].contains(&key.as_str()) {
             words.extend(value.as_str().map(str::to_owned));
         }
+        add_words(value, words);
         for entry in value.as_array().into_iter().flatten() {
             add_words(entry, words);
         }
@@ -50,7 +55,7 @@ pub struct Client {
 impl Client {
     /// Serves a file or a folder among the samples of the release.
     pub fn start(path: &str) -> Client {
-        let server = Server::open(release(LATEST), &format!("{path} --threads 1"));
+        let server = Server::open(release(V0_2), &format!("{path} --threads 1"));
         let mut client = Client { server, sent: BTreeMap::new(), received: BTreeMap::new() };
         // The server is opened with this request, which works only once.
         let (code, token) = (client.server.code.clone(), client.server.token.clone());
@@ -98,12 +103,17 @@ impl Client {
     #[track_caller]
     pub fn assert_keeps_keys(&self, test: &str) {
         let routes = released_routes();
-        for (subject, paths) in &stored_keys()[test] {
-            let keys = self.received.get(subject).unwrap_or_else(|| panic!("{subject} is unused"));
-            keys.assert_keeps(paths, subject);
-            let listed = routes.get(subject.as_str()).into_iter().flatten();
-            let unsent = Vec::from_iter(listed.filter(|it| !self.sent[subject].contains(**it)));
-            assert!(unsent.is_empty(), "{subject} was not sent with {unsent:?}");
+        for (commit, stored) in stored_keys() {
+            for (subject, paths) in &stored[test] {
+                let keys = self.received.get(subject);
+                let keys = keys.unwrap_or_else(|| panic!("{subject} is unused"));
+                keys.assert_keeps(commit, paths, subject);
+
+                let listed = routes.get(subject.as_str()).into_iter().flatten();
+                let unsent: Vec<_> =
+                    listed.filter(|it| !self.sent[subject].contains(**it)).collect();
+                assert!(unsent.is_empty(), "{subject} was not sent with {unsent:?}");
+            }
         }
     }
 }
@@ -111,12 +121,13 @@ impl Client {
 #[test]
 fn every_released_route_and_topic_has_a_test() {
     let mut routes = released_routes();
-    assert_eq!(routes.len(), 17);
+    assert_eq!(routes.len(), 18);
     let mut topics = routes.remove("GET /api/events").expect("it is listed");
     // Only a machine that is short of memory publishes a failure.
     topics.retain(|word| !["topic", "failure"].contains(word));
     let routes = routes.into_keys().map(str::to_owned);
-    let tested = BTreeSet::from_iter(stored_keys().into_values().flat_map(BTreeMap::into_keys));
+    let [.., (_, latest)] = stored_keys();
+    let tested: BTreeSet<_> = latest.into_values().flat_map(BTreeMap::into_keys).collect();
     for subject in routes.chain(topics.iter().map(|topic| format!("topic {topic}"))) {
         assert!(tested.contains(&subject), "{subject}");
     }

@@ -1,8 +1,9 @@
-//! The server of the workbench still carries out every request of commit 8ca13560, and replies with
+//! The server of the workbench still carries out every request of commit 5ecc6b15, and replies with
 //! the same keys. It ignores a key that it does not know, so the tests check what each key does.
 
 use super::route_client::Client;
 use base64::prelude::{BASE64_STANDARD, Engine};
+use folkmoot_workbench::session::what_ifs;
 use serde_json::{Value, json};
 
 const OUR_RULES: &str = "workbench/our-rules.toml";
@@ -48,6 +49,17 @@ fn the_start_page_lists_and_opens_scenarios() {
         (json!({ "example": "partnership" }), json!({ "/file": "partnership.toml" })),
         (json!({ "answers": answers }), json!({ "/answers/core": "4" })),
         (json!({ "revised_answers": revised }), json!({ "/draft/people/core/count": 6 })),
+    ];
+    assert_effects(&mut client, "open", &cases);
+
+    let setup = client.post("meeting", &json!({}));
+    let text = client.server.place.read("workbench/short.toml");
+    let cases = [
+        (json!({ "text": { "stem": "pasted", "text": text } }), json!({ "/text": text })),
+        (
+            json!({ "meeting": { "stem": "again", "setup": setup } }),
+            json!({ "/draft/people/core/count": 6 }),
+        ),
     ];
     assert_effects(&mut client, "open", &cases);
 
@@ -101,6 +113,31 @@ fn edits_of_values_and_parts() -> Vec<(Value, Value)> {
             json!({ "/draft/names/trust": "Old trust" }),
         ),
         (json!({ "op": "remove_part", "path": trust }), json!({ "/draft/people/trust": null })),
+    ]
+}
+
+/// Edits the body that [`edits_of_values_and_parts`] adds.
+fn edits_of_the_map() -> Vec<(Value, Value)> {
+    let path = "bodies.panel";
+    let set_rule = |rule: &str| {
+        (
+            json!({ "op": "set_rule", "path": path, "rule": rule }),
+            json!({ "/card/body/rule": rule }),
+        )
+    };
+    vec![
+        (
+            json!({ "op": "seat", "path": path, "group": "community_seat", "sits": true }),
+            json!({ "/draft/people/community_seat/seats": ["core", "panel"] }),
+        ),
+        (
+            json!({ "op": "move_body", "path": path, "is_earlier": true }),
+            json!({ "/draft/decisions/operational/route/2/name": "panel" }),
+        ),
+        set_rule("all_agree"),
+        set_rule("can_object"),
+        set_rule("advises"),
+        set_rule("majority"),
     ]
 }
 
@@ -161,6 +198,8 @@ fn every_edit_has_its_effect() {
     let restored = json!({ "op": "set_fact", "path": "people.core.count", "value": "4" });
     client.post("edit", &restored);
     assert_effects(&mut client, "edit", &edits_of_values_and_parts());
+    client.post("select", &json!({ "part": "bodies.panel" }));
+    assert_effects(&mut client, "edit", &edits_of_the_map());
     assert_effects(&mut client, "edit", &edits_of_the_route_and_the_text(&text));
     client.assert_keeps_keys("edit");
 }
@@ -200,7 +239,7 @@ fn results_are_published_and_a_request_is_told() {
     let is_of_draft = |data: &Value| data["revision"] == revision;
     // It is the last, so the other topics have their final messages.
     client.event("robustness", &is_of_draft);
-    for topic in ["warnings", "summary", "year", "results", "flow"] {
+    for topic in ["warnings", "summary", "meeting", "year", "results", "flow"] {
         client.event(topic, &is_of_draft);
     }
     assert_eq!(
@@ -251,7 +290,7 @@ fn every_job_answers_and_every_format_is_exported() {
     let id = start_job(&mut client, "stress");
     client.event("stress", &|it| it["cards"]["attacks"].is_array() || it["state"] != "running");
     cancel_stress_test(&mut client, &id);
-    for kind in ["suggest", "brief"] {
+    for kind in ["suggest", "tactics", "brief"] {
         start_job(&mut client, kind);
         assert_ends(&mut client, kind, "done");
     }
@@ -269,4 +308,16 @@ fn every_job_answers_and_every_format_is_exported() {
         assert!(file.contains(part), "{format}");
     }
     client.assert_keeps_keys("jobs");
+}
+
+#[test]
+fn every_released_what_if_keeps_its_id() {
+    let lines = include_str!("routes-5ecc6b15.txt").lines();
+    let lists = lines.filter_map(|line| line.strip_prefix("#   ")?.split_once(": "));
+    let ids: Vec<&str> = lists.flat_map(|(_, ids)| ids.split(' ')).collect();
+
+    assert_eq!(ids.len(), 18);
+    for id in ids {
+        assert!(what_ifs::find(id).is_some(), "{id}");
+    }
 }

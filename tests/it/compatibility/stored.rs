@@ -18,11 +18,14 @@ const RELEASES: [(&str, Option<&str>, u32); 5] = [
     ("867b4b4", Some("0.1.0"), 3),
     ("4d92d106", Some("0.3.0"), 2),
     ("c1e13eb9", Some("0.6.2"), 44),
-    (LATEST, Some("0.6.2"), 13),
+    (V0_2, Some("0.6.2"), 13),
 ];
 
 /// Version 0.2.0.
-pub const LATEST: &str = "8ca13560";
+pub const V0_2: &str = "8ca13560";
+
+/// Version 0.3.0. It has samples only of what was new in it, and so no sweep.
+pub const V0_3: &str = "5ecc6b15";
 
 pub fn release(commit: &str) -> Place {
     let place = Place::new();
@@ -67,6 +70,20 @@ fn the_tables_of_every_release_are_read_and_its_shards_merged() {
         if cfg!(feature = "plots") {
             place.exits("plot sweep --kind intervals", 0);
         }
+    }
+}
+
+#[test]
+fn the_run_of_0_3_is_read_and_repeated_by_its_own_model() {
+    let place = release(V0_3);
+    assert!(!place.exits("summarize run", 0).contains("warning"));
+
+    place.exits("run run/scenario.toml --plots none --out fresh", 0);
+    if are_reproduced(&place, "run", "fresh").contains(&false) {
+        assert!(!is_current(&place), "results changed within a model version");
+        assert_asks_for_release(&place, "verify run", V0_3);
+    } else {
+        place.exits("verify run", 0);
     }
 }
 

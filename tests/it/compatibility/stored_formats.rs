@@ -1,7 +1,7 @@
-//! Every format that commits 4d92d106 and 8ca13560 store still opens. Result folders, checkpoints
-//! and pages have modules of their own.
+//! Every format that earlier releases store still opens. Result folders, checkpoints and pages
+//! have modules of their own.
 
-use super::stored::{LATEST, release};
+use super::stored::{V0_2, V0_3, release};
 use crate::support::Place;
 use folkmoot::engine::Simulation;
 use folkmoot::plan::{Overrides, Plan};
@@ -12,7 +12,7 @@ use folkmoot::scenario::Scenario;
 pub const EARLIER: &str = "4d92d106";
 
 /// The samples that are TOML but no scenario, by the end of their paths.
-const OTHER_TOML: [&str; 9] = [
+const OTHER_TOML: [&str; 12] = [
     "w.toml",
     "sampled.toml",
     "rule_sets.toml",
@@ -22,6 +22,9 @@ const OTHER_TOML: [&str; 9] = [
     "minutes.toml",
     "rule.toml",
     "stricter.toml",
+    "ranks.toml",
+    "scores.toml",
+    "ticks.toml",
 ];
 
 #[track_caller]
@@ -46,7 +49,8 @@ fn assert_scenarios_run(commit: &str, n_scenarios: usize) {
 #[test]
 fn every_stored_scenario_and_attack_plan_runs() {
     assert_scenarios_run(EARLIER, 33);
-    assert_scenarios_run(LATEST, 28);
+    assert_scenarios_run(V0_2, 28);
+    assert_scenarios_run(V0_3, 29);
 }
 
 fn plan(place: &Place, file: &str) -> Plan {
@@ -76,7 +80,8 @@ fn assert_keep_their_ids(place: &Place, runs: &[&str], sweeps: &[(&str, &str)]) 
 #[test]
 fn stored_inputs_keep_their_ids() {
     let sweeps = [("w.toml", "sweep"), ("w.toml", "interrupted"), ("sampled.toml", "sampled")];
-    assert_keep_their_ids(&release(LATEST), &["run"], &sweeps[..2]);
+    assert_keep_their_ids(&release(V0_2), &["run"], &sweeps[..2]);
+    assert_keep_their_ids(&release(V0_3), &["run"], &[]);
     let place = release(EARLIER);
     assert_keep_their_ids(&place, &["run", "shock"], &sweeps);
     let rule_sets = plan(&place, "rule_sets.toml");
@@ -130,7 +135,7 @@ fn stored_records_are_recounted_to_the_same_tables_and_fitted() {
         ("records/election", "records/election_recount"),
         ("records/budget", "records/budget_recount"),
     ];
-    assert_recounts_and_fits(LATEST, &recounts);
+    assert_recounts_and_fits(V0_2, &recounts);
 }
 
 /// Checks that a folder has the tables of the stored record `minutes`.
@@ -143,7 +148,7 @@ fn assert_has_the_minutes(place: &Place, folder: &str) {
 
 #[test]
 fn a_stored_mapping_gives_the_same_record_under_both_flags() {
-    for place in [EARLIER, LATEST].map(release) {
+    for place in [EARLIER, V0_2].map(release) {
         for flag in ["map", "mapping"] {
             let files = "records/minutes.csv records/motions.csv records/register.csv";
             place.exits(&format!("import {files} --{flag} records/minutes.toml --out {flag}"), 0);
@@ -154,7 +159,7 @@ fn a_stored_mapping_gives_the_same_record_under_both_flags() {
 
 #[test]
 fn a_stored_election_and_a_budget_give_the_same_ballots() {
-    let place = release(LATEST);
+    let place = release(V0_2);
     for (name, extension) in [("election", "blt"), ("budget", "pb")] {
         place.exits(&format!("import records/{name}.{extension} --out {name}"), 0);
         let table = format!("{name}/ballots.csv");
@@ -163,8 +168,26 @@ fn a_stored_election_and_a_budget_give_the_same_ballots() {
 }
 
 #[test]
+fn stored_ballots_in_several_columns_give_the_same_record_and_recount() {
+    let place = release(V0_3);
+    for name in ["ranks", "scores", "ticks"] {
+        place
+            .exits(&format!("import records/{name}.csv --map records/{name}.toml --out {name}"), 0);
+        for table in ["ballots.csv", "proposals.csv"] {
+            assert_keeps(&place, &format!("records/{name}/{table}"), &format!("{name}/{table}"));
+        }
+
+        place.exits(&format!("recount records/{name} --plots none --out {name}_recount"), 0);
+        for table in ["decisions.csv", "decisive.csv", "polls.csv"] {
+            let new = format!("{name}_recount/{table}");
+            assert_keeps(&place, &format!("records/{new}"), &new);
+        }
+    }
+}
+
+#[test]
 fn a_stored_write_that_was_killed_is_not_read_and_the_next_writer_undoes_it() {
-    let place = release(LATEST);
+    let place = release(V0_2);
     place.exits("recount records/killed --plots none --out again", 2);
     // The earlier record is back, and is not replaced without `--force`.
     place.exits("import records/votes.csv --out records/killed", 2);

@@ -1,6 +1,6 @@
-//! The scenarios and settings in a page to take home of commit 8ca13560 open in the workbench.
+//! The pages to take home of 0.2.0 and the saved meetings of 0.3.0 open in the workbench.
 
-use super::stored::{LATEST, release};
+use super::stored::{V0_2, V0_3, release};
 use crate::support::server::Server;
 use crate::support::{Place, succeeded};
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -30,14 +30,14 @@ fn open(texts: &Value) -> Server {
 
 #[test]
 fn the_proposals_of_a_stored_page_open() {
-    let data = data_of(&release(LATEST), "workbench/take-home.html");
+    let data = data_of(&release(V0_2), "workbench/take-home.html");
     assert_eq!(data["setup"]["named"].as_array().map(Vec::len), Some(1));
     open(&data["setup"]["named"][0]["texts"]);
 }
 
 #[test]
 fn the_rules_of_a_stored_page_open_with_each_of_its_settings() {
-    let data = data_of(&release(LATEST), "workbench/take-home.html");
+    let data = data_of(&release(V0_2), "workbench/take-home.html");
     let (server, states) = (open(&data["setup"]["texts"]), &data["states"]);
     assert!(states[1].is_object());
     for state in states.as_array().expect("a list") {
@@ -45,4 +45,50 @@ fn the_rules_of_a_stored_page_open_with_each_of_its_settings() {
         server.edit(&json!({ "op": "settings", "settings": settings }));
         assert_eq!(server.editor()["meeting"]["settings"], *settings);
     }
+}
+
+/// Returns what users have put into a setup. Its rules are parsed, because their layout may change.
+fn content_of(setup: &Value) -> Value {
+    let parse = |text: &Value| -> Value {
+        toml::from_str(text.as_str().expect("rules are text")).expect("they are TOML")
+    };
+
+    let mut proposals = Vec::new();
+    for proposal in setup["named"].as_array().expect("a list") {
+        proposals.push(json!([proposal["name"], parse(&proposal["texts"][1])]));
+    }
+    assert!(!proposals.is_empty());
+
+    json!({
+        "rules": [parse(&setup["texts"][0]), parse(&setup["texts"][1])],
+        "proposals": proposals,
+        "events": setup["events"],
+        "answers": setup["answers"],
+    })
+}
+
+/// Opens a meeting among the samples of 0.3.0, and checks that saving it again loses nothing.
+#[track_caller]
+fn assert_opens_whole(request: &Value, stored: &Value) {
+    let server = Server::open(release(V0_3), "workbench --threads 1");
+    let (status, reply) = server.post("open", request);
+    assert_eq!(status, 200, "{reply}");
+
+    let (_, saved) = server.post("meeting", &json!({}));
+    assert_eq!(content_of(&saved), content_of(stored));
+}
+
+#[test]
+fn a_saved_meeting_opens_whole() {
+    let data = data_of(&release(V0_3), "workbench/meeting.html");
+    assert_opens_whole(&json!({ "file": "meeting.html" }), &data["setup"]);
+}
+
+#[test]
+fn a_meeting_from_the_storage_of_a_browser_opens_whole() {
+    let text = release(V0_3).read("workbench/local_storage.json");
+    let storage: Value = serde_json::from_str(&text).expect("it is JSON");
+    let entry = storage["folkmoot meeting our-rules"].as_str().expect("the meeting is there");
+    let meeting: Value = serde_json::from_str(entry).expect("it is JSON");
+    assert_opens_whole(&json!({ "meeting": meeting }), &meeting["setup"]);
 }

@@ -1,4 +1,4 @@
-"""The package keeps the interface of 0.2.0, and may only add to it. It needs NumPy only.
+"""The package keeps the interface of 0.3.0, and may only add to it. It needs NumPy only.
 
 Fix a failure here in the package, not in the list.
 """
@@ -15,7 +15,7 @@ import pytest
 
 import folkmoot as fm
 
-TEXT = Path(__file__).with_name("python-8ca13560.txt").read_text(encoding="utf-8")
+TEXT = Path(__file__).with_name("python-5ecc6b15.txt").read_text(encoding="utf-8")
 INTERFACE, WORDS = (
     [line for line in part.splitlines() if line and not line.startswith("#")]
     for part in TEXT.split("# Columns and words")
@@ -84,7 +84,7 @@ def objects(short):
         readings.append(it)
         return it["response"]
 
-    record = short.record(voters={"core": voter})
+    record = short.record(voters={"core": voter}, series=True)
     with pytest.raises(fm.ScenarioError) as caught:
         short.set({"people.core.contxt": 0.5})
     return {
@@ -102,7 +102,7 @@ def objects(short):
 
 def test_the_whole_list_is_read():
     counts = [len(lines) for lines in (CLASSES, OPTIONS, FUNCTIONS, ATTRIBUTES, LISTS)]
-    assert counts == [9, 7, 26, 22, 10]
+    assert counts == [9, 7, 35, 29, 15]
 
 
 def test_every_name_is_exported():
@@ -164,14 +164,29 @@ def test_runs_keep_their_keys_and_the_paths_of_a_sweep(short):
     assert summary | {LEVER} <= set(runs.summary().columns)
 
 
+def test_the_lists_of_scenarios_and_assumptions_keep_their_columns(short):
+    assert listed("shipped()") <= set(fm.shipped().columns)
+    assert listed("Scenario.assumptions()") <= set(short.assumptions().columns)
+
+
+def test_the_series_of_a_record_keeps_its_columns(objects):
+    assert listed("Record.members") | {"day"} <= set(objects["Record"].series.columns)
+
+
 def test_runs_and_series_keep_the_columns_of_the_stored_tables(root):
     def header(table):
         with (root / "tests/releases" / table).open(encoding="utf-8") as file:
             return set(next(csv.reader(file)))
 
-    runs = fm.load(root / "tests/releases/8ca13560/small.toml").run(1, series=True)
+    scenario = fm.load(root / "tests/releases/8ca13560/small.toml")
+    runs = scenario.run(1, series=True)
     assert header("8ca13560/run/runs.csv") <= set(runs.columns)
     assert header("4d92d106/shock/series_raw.csv") <= set(runs.series.columns)
+    assert header("5ecc6b15/run/columns.csv") <= set(scenario.columns().columns)
+    assert header("5ecc6b15/run/series.csv") <= set(runs.summary(series=True).columns)
+
+    with_new_keys = fm.load(root / "tests/releases/5ecc6b15/new_keys.toml").run(1)
+    assert header("5ecc6b15/run/runs.csv") <= set(with_new_keys.columns)
 
 
 def test_readings_keep_their_columns(objects):
