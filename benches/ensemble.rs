@@ -13,7 +13,7 @@ fn main() {
         return;
     };
     let scenario = Scenario::load(scenario).unwrap_or_else(|problems| panic!("{problems}"));
-    let metrics = Vec::from_iter(Columns::of(&scenario).all().map(|column| column.id.clone()));
+    let metrics: Vec<_> = Columns::of(&scenario).all().map(|column| column.id.clone()).collect();
     let ensemble = Ensemble {
         scenarios: vec![&scenario],
         replicates: 0..replicates.parse().expect("a number of replicates"),

@@ -195,7 +195,7 @@ pub fn words(text: &str) -> Vec<&str> {
 /// Gives the numbers in a text no-break spaces, for a page that a browser lays out.
 #[doc(hidden)]
 pub fn with_unbroken_numbers(text: &str) -> String {
-    Vec::from_iter(words(text).iter().map(|word| word.replace(' ', "\u{a0}"))).join(" ")
+    words(text).iter().map(|word| word.replace(' ', "\u{a0}")).collect::<Vec<_>>().join(" ")
 }
 
 /// Returns each item once, in the order of first appearance.

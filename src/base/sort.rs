@@ -31,7 +31,7 @@ pub fn sort_numbers(numbers: &mut [f64]) {
 
 #[inline(never)]
 fn sorted_indices(n: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
-    let mut order = Vec::from_iter(0..n);
+    let mut order: Vec<_> = (0..n).collect();
     order.sort_by(|one, other| compare(*one, *other));
     order
 }
@@ -60,7 +60,7 @@ mod tests {
     proptest! {
         #[test]
         fn the_order_is_that_of_the_standard_sort(keys in prop::collection::vec(0..9u8, 0..80)) {
-            let mut ours = Vec::from_iter(keys.into_iter().enumerate());
+            let mut ours = keys.into_iter().enumerate().collect::<Vec<_>>();
             let mut theirs = ours.clone();
             ours.stable_sort_by_key(|(_, key)| *key);
             theirs.sort_by_key(|(_, key)| *key);

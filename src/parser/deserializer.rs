@@ -249,9 +249,9 @@ impl<'de> de::VariantAccess<'de> for NodeDeserializer<'_, '_> {
 
 fn refuse_unknown_keys(node: &Node, fields: &[&str]) -> Result<(), Error> {
     let keys = node.get_ref().as_table().into_iter().flat_map(DeTable::keys);
-    let unknown = Vec::from_iter(keys.filter(|key| !fields.contains(&key.get_ref().as_ref())));
+    let unknown: Vec<_> = keys.filter(|key| !fields.contains(&key.get_ref().as_ref())).collect();
     let Some(first) = unknown.first() else { return Ok(()) };
-    let names = Vec::from_iter(unknown.iter().map(|key| key.get_ref().as_ref())).join(", ");
+    let names = unknown.iter().map(|key| key.get_ref().as_ref()).collect::<Vec<_>>().join(", ");
     let message =
         format!("unexpected keys in table: {names}, available keys: {}", fields.join(", "));
     Err(Error { message, span: Some(first.span()) })

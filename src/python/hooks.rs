@@ -59,7 +59,7 @@ pub(crate) fn run_here(
         let mut worker = ensemble.worker(point, series, stop);
         let mut finds_pivots = false;
         let claim = |name: &String| hooks.groups.iter().position(|claimed| claimed == name);
-        let claims = Vec::from_iter(scenario.groups.iter().map(|group| claim(&group.name)));
+        let claims: Vec<_> = scenario.groups.iter().map(|group| claim(&group.name)).collect();
         for replicate in ensemble.replicates.clone() {
             let wanted: Wanted = Python::attach(|py| hooks.wanted.call0(py)?.extract(py))?;
             if wanted.events && !std::mem::replace(&mut finds_pivots, true) {
@@ -149,9 +149,9 @@ impl Voter for PythonVoter<'_> {
 
     fn respond(&mut self, now: Tick, readings: &[Reading], responses: &mut [Response]) {
         let numbers = readings.iter().flat_map(|reading| self.row(reading));
-        let bytes = Vec::from_iter(numbers.flat_map(f64::to_ne_bytes));
+        let bytes: Vec<_> = numbers.flat_map(f64::to_ne_bytes).collect();
         let day = self.scenario.clock.days(Ticks(now.0));
-        let names = Vec::from_iter(readings.iter().flat_map(|reading| self.names(reading)));
+        let names: Vec<_> = readings.iter().flat_map(|reading| self.names(reading)).collect();
         let seen = readings[0].seen;
         let is_counterfactual = self.scenario.unmoved.is_some() && !seen.has_counterfactual;
         let run = (self.point, seen.replicate, is_counterfactual);

@@ -61,7 +61,7 @@ pub(crate) fn check(
         all.groups = folkmoot_base::format::distinct(all.groups.drain(..).chain(point.groups));
         let is_new =
             |(message, _): &Warning| all.warnings.iter().all(|(known, _)| known != message);
-        let new = Vec::from_iter(point.warnings.into_iter().filter(is_new));
+        let new: Vec<_> = point.warnings.into_iter().filter(is_new).collect();
         all.warnings.extend(new);
         Ok(())
     };

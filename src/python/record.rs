@@ -146,7 +146,7 @@ impl<'s> RunRecord<'s> {
 
     fn proposals(&self, world: &World) -> Table {
         let (table, names, id) = (world.proposals(), &self.names, ProposalId::at);
-        let rows = &Vec::from_iter(0..table.count());
+        let rows = &(0..table.count()).collect::<Vec<_>>();
         vec![
             ("proposal", texts(rows, |at| names.proposal(world, id(at)))),
             ("source", texts(rows, |at| names.source(world, id(at)).name.clone())),
@@ -173,7 +173,7 @@ impl<'s> RunRecord<'s> {
 
     fn members(&self, world: &World) -> Table {
         let (table, id) = (world.parties(), PartyId::at);
-        let rows = &Vec::from_iter(0..table.group().len());
+        let rows = &(0..table.group().len()).collect::<Vec<_>>();
         vec![
             ("member", texts(rows, |at| self.names.party(id(at)))),
             ("group", texts(rows, |at| self.names.group(table.group()[at]).to_owned())),

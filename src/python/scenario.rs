@@ -84,7 +84,7 @@ impl Scenario {
     #[staticmethod]
     fn shipped(py: Python, name: &str) -> PyResult<Scenario> {
         let Some(text) = shipped_text(name) else {
-            let names = Vec::from_iter(shipped().filter(|it| it.1 == "scenario").map(|it| it.0));
+            let names: Vec<_> = shipped().filter(|it| it.1 == "scenario").map(|it| it.0).collect();
             let near = nearest_or_all(name, &names).filter(|hint| hint.ends_with('?'));
             let hint = near.unwrap_or_else(|| "`folkmoot.shipped()` has the names".to_owned());
             let message = format!("expected a file or a shipped scenario, found `{name}`");
@@ -184,9 +184,9 @@ impl Scenario {
         for (_, word) in split_path(path) {
             tree = tree.child(word).ok_or_else(|| {
                 let keys = tree.entries().iter().map(|(key, _)| key.as_str());
-                let known = Vec::from_iter(
-                    keys.chain(tree.elements().into_iter().flatten().filter_map(Tree::name)),
-                );
+                let known: Vec<_> = keys
+                    .chain(tree.elements().into_iter().flatten().filter_map(Tree::name))
+                    .collect();
                 let hint = nearest_or_all(word, &known)
                     .unwrap_or_else(|| "`get` of a shorter path shows its keys".to_owned());
                 let message = format!("expected a key that has a value, found `{word}`");

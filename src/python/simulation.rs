@@ -88,15 +88,15 @@ pub(crate) fn simulate(
     let n_done = AtomicU64::new(0);
     let poll = || Poll(&progress).report(n_done.load(Ordering::Relaxed));
     let loaded = py.detach(|| load(&request, &poll))?;
-    let scenarios =
-        Vec::from_iter(loaded.iter().map(|it| it.as_ref().unwrap_or(request.base.get())));
+    let scenarios: Vec<_> =
+        loaded.iter().map(|it| it.as_ref().unwrap_or(request.base.get())).collect();
     let ensemble = Ensemble {
         scenarios: scenarios.iter().map(|scenario| &*scenario.loaded).collect(),
         replicates: request.replicates.0..request.replicates.1,
         metrics: &request.metrics,
         threads: thread_count(request.threads),
     };
-    let points = Vec::from_iter(scenarios.iter().map(|scenario| scenario.point()));
+    let points: Vec<_> = scenarios.iter().map(|scenario| scenario.point()).collect();
     let (mut run_ids, mut statuses, mut failure) = (Vec::new(), Vec::new(), None);
     let (mut values, mut series) = (Vec::new(), Vec::new());
     let mut take = |run: Run| {

@@ -51,7 +51,7 @@ impl Source {
 
     pub(crate) fn load(&self, edits: &[Edit]) -> Result<(Scenario, Vec<Problem>), Problems> {
         let tables = self.tables.iter().map(|(name, csv)| (name.as_str(), csv.as_bytes()));
-        Scenario::parse_with_tables(&self.file(), &self.text, edits, &Vec::from_iter(tables))
+        Scenario::parse_with_tables(&self.file(), &self.text, edits, &tables.collect::<Vec<_>>())
     }
 
     pub(crate) fn edited_text(&self, edits: &[Edit]) -> Result<String, Problems> {

@@ -103,8 +103,8 @@ pub fn backtest(record: &Record, options: &FitOptions) -> Result<Backtest, Probl
     let (history, left_out) = observe(record, options.with_incomplete)?;
     ensure_enough(record, history.len(), MIN_RELIABLE_DECISIONS, left_out)?;
     let (fitted, later) = history.split_at(history.len() * 2 / 3);
-    let past = Vec::from_iter(fitted.iter().map(|observed| observed.tally));
-    let cast = Vec::from_iter(past.iter().map(|tally| measures(tally)[1]));
+    let past: Vec<_> = fitted.iter().map(|observed| observed.tally).collect();
+    let cast: Vec<_> = past.iter().map(|tally| measures(tally)[1]).collect();
     let mean_weight = cast.iter().sum::<f64>() / cast.len() as f64;
     // A register has no date, so its names and weights may be those of the later decisions.
     let (estimates, drift, model) =
@@ -114,7 +114,10 @@ pub fn backtest(record: &Record, options: &FitOptions) -> Result<Backtest, Probl
         })?;
     let [resampling, last_20] = [&past[..], &past[past.len() - RECENT..]].map(|tallies| {
         let forecast = Forecast::new(tallies);
-        Vec::from_iter(later.iter().map(|observed| mark(&forecast, tallies, observed, mean_weight)))
+        later
+            .iter()
+            .map(|observed| mark(&forecast, tallies, observed, mean_weight))
+            .collect::<Vec<_>>()
     });
     let resamples = block_resamples(later.len(), options.seed);
     let scores = SCORES.into_iter().enumerate().map(|(at, name)| {
@@ -195,7 +198,7 @@ fn block_resamples(n: usize, seed: u64) -> Vec<Vec<usize>> {
     let mut stream =
         RandomSource::new(seed, 0).stream(Purpose::Resample, Key::of("backtest"), Key::NONE, 0);
     let mut resample = || {
-        let starts = Vec::from_iter((0..n.div_ceil(BLOCK)).map(|_| stream.below(n)));
+        let starts: Vec<_> = (0..n.div_ceil(BLOCK)).map(|_| stream.below(n)).collect();
         starts
             .into_iter()
             .flat_map(|start| (start..start + BLOCK).map(|at| at % n))

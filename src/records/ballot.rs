@@ -147,10 +147,14 @@ impl Choice {
 impl fmt::Display for Choice {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         let joined = |options: &[u32], between| {
-            Vec::from_iter(options.iter().map(u32::to_string)).join(between)
+            options.iter().map(u32::to_string).collect::<Vec<_>>().join(between)
         };
         let pairs = |pairs: &[(u32, f64)], sign| {
-            Vec::from_iter(pairs.iter().map(|(option, n)| format!("{option}{sign}{n}"))).join(" ")
+            pairs
+                .iter()
+                .map(|(option, n)| format!("{option}{sign}{n}"))
+                .collect::<Vec<_>>()
+                .join(" ")
         };
         match self {
             Choice::Answer(answer) => out.write_str(ANSWER_WORDS[*answer as usize]),
@@ -164,7 +168,10 @@ impl fmt::Display for Choice {
                 let given =
                     ANSWER_WORDS.iter().zip(**parts).filter(|(_, part)| *part > Amount::ZERO);
                 out.write_str(
-                    &Vec::from_iter(given.map(|(word, part)| format!("{word}={part}"))).join(" "),
+                    &given
+                        .map(|(word, part)| format!("{word}={part}"))
+                        .collect::<Vec<_>>()
+                        .join(" "),
                 )
             }
         }

@@ -111,7 +111,7 @@ impl Proposal {
         let label = |option: &u32| {
             self.options.get(*option as usize - 1).cloned().unwrap_or_else(|| option.to_string())
         };
-        Vec::from_iter(options.iter().map(label)).join(" | ")
+        options.iter().map(label).collect::<Vec<_>>().join(" | ")
     }
 
     pub(crate) fn weight_of(&self, answer: Answer) -> Amount {

@@ -217,11 +217,13 @@ pub fn recount(
     }
     let decisive =
         record.voters.iter().zip(voters).filter(|(_, (_, decisive))| *decisive != [0; 2]);
-    let mut decisive = Vec::from_iter(decisive.map(|(voter, (ballots, decisive))| DecisiveVoter {
-        voter: voter.clone(),
-        ballots,
-        decisive,
-    }));
+    let mut decisive: Vec<_> = decisive
+        .map(|(voter, (ballots, decisive))| DecisiveVoter {
+            voter: voter.clone(),
+            ballots,
+            decisive,
+        })
+        .collect();
     let rank = |voter: &DecisiveVoter| std::cmp::Reverse(voter.decisive[0].max(voter.decisive[1]));
     decisive.stable_sort_by(|one, other| (rank(one), &one.voter).cmp(&(rank(other), &other.voter)));
     let checked = decisions.iter().map(|it| Checked {
@@ -229,7 +231,7 @@ pub fn recount(
         passes: it.counts[0].passes,
         yes: it.counts[0].yes,
     });
-    let caution = describe_one_sided(&Vec::from_iter(checked));
+    let caution = describe_one_sided(&checked.collect::<Vec<_>>());
     let passed =
         [0, 1].map(|rule| decisions.iter().filter(|decision| decision.counts[rule].passes).count());
     let rules = rules.map(|rules| describe_rule(rules, record));

@@ -87,9 +87,11 @@ mod tests {
 
     #[test]
     fn a_sample_covers_80_percent_of_itself_however_many_ties_it_has() {
-        for values in
-            [vec![7.0; 10], vec![0.0, 0.0, 0.0, 1.0, 2.0], Vec::from_iter((0..20).map(f64::from))]
-        {
+        for values in [
+            vec![7.0; 10],
+            vec![0.0, 0.0, 0.0, 1.0, 2.0],
+            (0..20).map(f64::from).collect::<Vec<_>>(),
+        ] {
             let sample = Sample::new(values.iter().copied());
             let covered = values.iter().map(|value| sample.coverage(*value)).sum::<f64>()
                 / values.len() as f64;

@@ -40,8 +40,12 @@ impl Imported {
             "outcome",
         ];
         let rows = proposals.iter().map(|it| {
-            let options =
-                Vec::from_iter(it.options.iter().map(|label| label.replace('|', "/"))).join("|");
+            let options = it
+                .options
+                .iter()
+                .map(|label| label.replace('|', "/"))
+                .collect::<Vec<_>>()
+                .join("|");
             let [quorum, electorate, yes, no] =
                 [it.quorum, it.electorate, it.stated_yes, it.stated_no].map(cell);
             let outcome = cell(it.outcome.map(Outcome::word));

@@ -34,7 +34,7 @@ impl JobKind {
 /// Returns the first message about a job.
 pub fn first_status(kind: JobKind, id: u64, pair: &Pair, command: &str) -> Value {
     let changes =
-        Vec::from_iter(editor::changes(pair).into_iter().map(|change| change.text)).join("; ");
+        editor::changes(pair).into_iter().map(|change| change.text).collect::<Vec<_>>().join("; ");
     json!({
         "id": id,
         "state": "running",
@@ -68,7 +68,7 @@ pub fn brief_files(session: &Session) -> Result<Vec<(String, String)>, Rejection
         let [_, side] = session.named_sides(proposal)?;
         Some((format!("proposal-{n}.toml"), side, proposal.name.clone()))
     });
-    let mut sides = Vec::from_iter(named);
+    let mut sides: Vec<_> = named.collect();
     if !sides.is_empty() {
         now = "Present rules".to_owned();
     } else if pair.is_unchanged() {

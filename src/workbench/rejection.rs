@@ -37,7 +37,7 @@ impl From<Problems> for Rejection {
             .take(1)
             .flat_map(|first| [Some(&first.message), first.hint.as_ref()])
             .flatten();
-        Rejection::invalid(Vec::from_iter(sentences.map(|text| capital(text) + ".")).join(" "))
+        Rejection::invalid(sentences.map(|text| capital(text) + ".").collect::<Vec<_>>().join(" "))
     }
 }
 

@@ -57,7 +57,7 @@ pub(crate) fn usual_steps(scenario: &Scenario) -> impl DoubleEndedIterator<Item 
 /// Returns the step that most money passes through; of equals, the first.
 pub fn committee(scenario: &Scenario) -> Option<Step<'_>> {
     let cost = &scenario.sources[scenario.dearest_source()?.idx()].cost;
-    let costs = Vec::from_iter((0..100).map(|at| cost.quantile((f64::from(at) + 0.5) / 100.0)));
+    let costs: Vec<_> = (0..100).map(|at| cost.quantile((f64::from(at) + 0.5) / 100.0)).collect();
     let money = |(stage, _): &Step| {
         let above = stage.guard.cost_above.map_or(f64::NEG_INFINITY, Money::major);
         let at_most = stage.guard.cost_at_most.map_or(f64::INFINITY, Money::major);

@@ -275,7 +275,7 @@ mod tests {
                 Tiered::new(&players, &[tier]).map(Form::Groups),
             ];
             let bodies = forms.into_iter().flatten().map(|form| Body { form, acts: Acts::Stop, drawn_from: None });
-            let quick = Vec::from_iter(bodies.filter_map(|body| Some((body.quick_indices()?, body))));
+            let quick = bodies.filter_map(|body| Some((body.quick_indices()?, body))).collect::<Vec<_>>();
             prop_assume!(!quick.is_empty());
             for ([banzhaf, shapley], body) in quick {
                 let power = power(body.form, body.acts);

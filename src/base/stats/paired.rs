@@ -175,7 +175,7 @@ mod tests {
         // Runs lie `spread` above and below each mean, in patterns that are uncorrelated.
         let change = |a: f64, b: f64, spread: f64, n: usize| {
             let runs = |mean: f64, period: usize| {
-                Vec::from_iter((0..n).map(|run| mean + [spread, -spread][run / period % 2]))
+                (0..n).map(|run| mean + [spread, -spread][run / period % 2]).collect::<Vec<_>>()
             };
             let found = paired(&runs(a, 1), &runs(b, 2), 0.95).expect("there are pairs");
             found.relative_change().map(|share| (100.0 * share).round() as i64)

@@ -18,8 +18,8 @@ pub(super) fn delegate_votes(
     seats.stable_sort_by_key(|(party, _)| *party);
     let seat_of =
         |delegate: PartyId| seats.binary_search_by_key(&delegate, |(party, _)| *party).ok();
-    let next =
-        Vec::from_iter(seats.iter().map(|(party, _)| delegates[party.idx()].and_then(seat_of)));
+    let next: Vec<_> =
+        seats.iter().map(|(party, _)| delegates[party.idx()].and_then(seat_of)).collect();
     let mut entrusted = vec![None::<Side>; seats.len()];
     for (at, (voter, hops)) in voters(&next, rule.hops).into_iter().enumerate() {
         let of_voter = entrusted[voter].get_or_insert_default();
@@ -44,7 +44,7 @@ fn voters(next: &[Option<usize>], most_hops: Option<u32>) -> Vec<(usize, u32)> {
     let mut n_waiting = vec![0_usize; next.len()];
     next.iter().flatten().for_each(|delegate| n_waiting[*delegate] += 1);
     // Everybody comes before its delegate. Those in a circle are never reached.
-    let mut order = Vec::from_iter((0..next.len()).filter(|at| n_waiting[*at] == 0));
+    let mut order: Vec<_> = (0..next.len()).filter(|at| n_waiting[*at] == 0).collect();
     let mut done = 0;
     while let Some(seat) = order.get(done) {
         if let Some(delegate) = next[*seat] {
@@ -53,7 +53,7 @@ fn voters(next: &[Option<usize>], most_hops: Option<u32>) -> Vec<(usize, u32)> {
         }
         done += 1;
     }
-    let mut voters = Vec::from_iter((0..next.len()).map(|at| (at, 0)));
+    let mut voters: Vec<_> = (0..next.len()).map(|at| (at, 0)).collect();
     for at in order.into_iter().rev() {
         let through = next[at].map(|delegate| (voters[delegate].0, voters[delegate].1 + 1));
         voters[at] = through

@@ -209,11 +209,10 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
             .into_iter()
             .filter(|band| may_be_free || band.at_most != Some(Money(0)))
         {
-            let mut cases = Vec::from_iter(
-                sources
-                    .iter()
-                    .flat_map(|id| ProposalCase::new(sim.world(), *id, band).by_proposer()),
-            );
+            let mut cases: Vec<_> = sources
+                .iter()
+                .flat_map(|id| ProposalCase::new(sim.world(), *id, band).by_proposer())
+                .collect();
             cases.stable_sort_by_key(ProposalCase::key);
             cases.dedup_by_key(|case| case.key());
             all.extend(cases.iter().map(ProposalCase::analyse_procedure));
@@ -224,9 +223,10 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
             .into_iter()
             .flat_map(|source| ProposalCase::of_motion(sim.world(), source).by_accused());
         all.extend(cases.map(|case| case.analyse_procedure()));
-        let mut cases = Vec::from_iter(
-            amendments.into_iter().map(|id| ProposalCase::of_motion(sim.world(), id).by_own_cell()),
-        );
+        let mut cases: Vec<_> = amendments
+            .into_iter()
+            .map(|id| ProposalCase::of_motion(sim.world(), id).by_own_cell())
+            .collect();
         cases.stable_sort_by_key(ProposalCase::key);
         cases.dedup_by_key(|case| case.key());
         all.extend(cases.iter().map(ProposalCase::analyse_procedure));

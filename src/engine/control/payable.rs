@@ -126,7 +126,7 @@ fn cut_to_body_limit(rules: &Scenario, demands: &mut Vec<Demand>, body: BodyId) 
 /// Gives each cell that has a wallet its equal part of the budgets, as a refill.
 fn divide_budgets(rules: &Scenario, demands: &mut Vec<Demand>) {
     let bodies = rules.cells.iter().map(|cell| cell.body);
-    let wallets = Vec::from_iter(bodies.filter(|body| rules.bodies[body.idx()].wallet.is_some()));
+    let wallets: Vec<_> = bodies.filter(|body| rules.bodies[body.idx()].wallet.is_some()).collect();
     let mut refills = Vec::new();
     for budget in demands.iter_mut().filter(|demand| demand.is_budget(rules)) {
         let share = budget.share / rules.cells.len().max(1) as f64;

@@ -196,10 +196,10 @@ impl<'w> ProposalCase<'w> {
             (
                 self.deciding_body(stage),
                 self.route[stage.idx()].on_pass,
-                Vec::from_iter(self.recused_groups(stage)),
+                self.recused_groups(stage).collect::<Vec<_>>(),
             )
         });
-        (self.source().kind, self.cost_band, Vec::from_iter(by_stage))
+        (self.source().kind, self.cost_band, by_stage.collect::<Vec<_>>())
     }
 
     pub(crate) fn source(&self) -> &'w Source {

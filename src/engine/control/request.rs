@@ -77,7 +77,9 @@ impl<'c> Request<'c> {
             || (0..parties.active().len()).filter(|p| parties.active()[*p]).map(PartyId::at);
         let mut proposers = match admission.brought_by[..] {
             [] => members().collect(),
-            _ => Vec::from_iter(admission.brought_by.iter().flat_map(|body| self.players(*body))),
+            _ => {
+                admission.brought_by.iter().flat_map(|body| self.players(*body)).collect::<Vec<_>>()
+            }
         };
         proposers.sort_unstable();
         proposers.dedup();

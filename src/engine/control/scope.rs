@@ -59,7 +59,7 @@ impl Scope {
                 .map(|(_, weight)| weight)
                 .sum()
         };
-        let mut kinds = Vec::from_iter((0..scenario.kinds.len()).map(KindId::at));
+        let mut kinds: Vec<_> = (0..scenario.kinds.len()).map(KindId::at).collect();
         let rate = |kind: KindId| {
             scenario.sources.iter().filter(|it| it.kind == kind).map(|it| it.per_day).sum::<f64>()
         };
@@ -84,13 +84,12 @@ impl Scope {
                     .map(|it| (called, holder(world, &it))),
             );
         }
-        let mut motions = Vec::from_iter((0..scenario.sources.len()).map(SourceId::at));
+        let mut motions: Vec<_> = (0..scenario.sources.len()).map(SourceId::at).collect();
         motions.retain(|source| scenario.change_moved_by(*source).is_some());
         motions.stable_sort_by_key(|source| scenario.sources[source.idx()].kind);
         motions.dedup_by_key(|source| scenario.sources[source.idx()].kind);
-        let cases = Vec::from_iter(
-            motions.into_iter().map(|source| ProposalCase::of_motion(world, source)),
-        );
+        let cases: Vec<_> =
+            motions.into_iter().map(|source| ProposalCase::of_motion(world, source)).collect();
         for case in &cases {
             let power = MemberPower::of(world, &[(*case, 1.0)], Representation::InOffice);
             scope.amendments_differ |=
@@ -139,9 +138,9 @@ fn differ(world: &World, one: &MemberPower, other: &MemberPower) -> bool {
 fn holder(world: &World, power: &MemberPower) -> Holder {
     let scenario = world.scenario();
     let by_group = power.by_group(world).into_iter().enumerate();
-    let groups = Vec::from_iter(by_group.map(|(at, share)| {
-        (scenario.groups[at].count, Holder { name: scenario.people(at), share })
-    }));
+    let groups: Vec<_> = by_group
+        .map(|(at, share)| (scenario.groups[at].count, Holder { name: scenario.people(at), share }))
+        .collect();
     let bodies = (0..).map(BodyId::at).zip(&scenario.bodies).map(|(id, body)| {
         let share = world.seats().members(id).map(|party| power.shares[party.idx()]).sum();
         (

@@ -44,13 +44,13 @@ impl StandIns {
         let (body, parties) = (&world.rules().bodies[id.idx()], world.parties());
         let place = |member, is_vacant| Place { member, player: member, is_vacant };
         let members = world.seats().members(id).filter(|party| parties.active()[party.idx()]);
-        let mut places = Vec::from_iter(members.map(|member| place(member, false)));
+        let mut places: Vec<_> = members.map(|member| place(member, false)).collect();
         let Some(rule) = body.elected.filter(|_| !above.contains(&id)) else { return places };
         let weight = world.elector_weights(&rule);
         let mut voters = self.elect(world, rule.by, &[above, &[id]].concat());
         voters.retain(|voter| weight(voter.member) > 0);
-        let electors =
-            Vec::from_iter(voters.iter().map(|voter| (voter.player, Weight(weight(voter.member)))));
+        let electors: Vec<_> =
+            voters.iter().map(|voter| (voter.player, Weight(weight(voter.member)))).collect();
         if electors.is_empty() {
             return places;
         }
@@ -101,15 +101,14 @@ impl StandIns {
                 .min(candidates().filter(|party| group(*party) == *own).count() as u32);
             Some((
                 n_seats,
-                Vec::from_iter(
-                    voters
-                        .iter()
-                        .filter(|voter| group(voter.member) == *own)
-                        .map(|voter| voter.player),
-                ),
+                voters
+                    .iter()
+                    .filter(|voter| group(voter.member) == *own)
+                    .map(|voter| voter.player)
+                    .collect::<Vec<_>>(),
             ))
         };
-        let caps = Vec::from_iter(body.groups.iter().filter_map(cap_of));
+        let caps: Vec<_> = body.groups.iter().filter_map(cap_of).collect();
         // Staggered seats are filled a class at a time, so one vote each protects a minority only
         // within a class. A cap binds all.
         let n_classes = if caps.is_empty() { n_classes } else { 1 };

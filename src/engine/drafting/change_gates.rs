@@ -175,7 +175,7 @@ fn no_effect(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     let change = &scenario.changes[id.idx()];
     let editable = |rules: &Scenario| {
         let (Scenario { kinds, bodies, cells, sources, .. }, it) = (rules, &rules.organisation);
-        let dues = Vec::from_iter(rules.groups.iter().map(|group| group.dues));
+        let dues: Vec<_> = rules.groups.iter().map(|group| group.dues).collect();
         format!(
             "{:?}",
             (kinds, bodies, cells, sources, dues, &it.exit, &it.sanctions, &it.audit, &it.treasury)
@@ -233,7 +233,7 @@ fn blind_vote(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
             && (source.is_attack()
                 || scenario.all_versions().any(|(.., rules)| rules.sources[*at].per_day > 0.0))
     };
-    let sources = Vec::from_iter(scenario.sources.iter().enumerate().filter(is_used));
+    let sources: Vec<_> = scenario.sources.iter().enumerate().filter(is_used).collect();
     if version_pairs(scenario, id)
         .any(|rules| sources.iter().any(|(_, source)| differs(rules, source)))
     {

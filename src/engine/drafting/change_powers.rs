@@ -76,9 +76,9 @@ fn n_to_carry(way: &Procedure) -> Option<usize> {
 /// Returns a kind and a cost for every range of costs in which neither side's route changes.
 fn cases(sides: [&Side; 2]) -> Vec<(KindId, Money)> {
     let ways = sides.into_iter().flat_map(|side| &side.procedures);
-    let mut cases = Vec::from_iter(
-        ways.map(|way| (way.kind, if way.motion.is_some() { Money(0) } else { way.band.cost() })),
-    );
+    let mut cases: Vec<_> = ways
+        .map(|way| (way.kind, if way.motion.is_some() { Money(0) } else { way.band.cost() }))
+        .collect();
     cases.sort_unstable();
     cases.dedup();
     cases
@@ -141,13 +141,12 @@ fn lasting_power(change: &Change, rules: &Scenario, moved: &Concentration) -> Op
             .any(is_crisis)
             .then(|| Defect::new(Flaw::LastingPower, "when", message, hint));
     };
-    let proposers = Vec::from_iter(
-        rules
-            .sources
-            .iter()
-            .filter(|source| source.kind == moved.kind)
-            .map(|source| source.own_body),
-    );
+    let proposers: Vec<_> = rules
+        .sources
+        .iter()
+        .filter(|source| source.kind == moved.kind)
+        .map(|source| source.own_body)
+        .collect();
     let longer = match rules.timing(&rules.kinds[moved.kind.idx()], moved.cost, &proposers).worst {
         Ok(Ticks(0)) => return None,
         Ok(takes) => format!("up to {} later", length(rules, takes.0.into())),
@@ -187,12 +186,12 @@ fn weak_amendment(
                 });
                 then != now || !new.iter().any(|other| asks_the_same(stage, other, cost))
             };
-            let bodies = Vec::from_iter(
-                way.stages
-                    .iter()
-                    .filter(is_altered)
-                    .filter_map(|id| old[id.idx()].decider.body(own)),
-            );
+            let bodies: Vec<_> = way
+                .stages
+                .iter()
+                .filter(is_altered)
+                .filter_map(|id| old[id.idx()].decider.body(own))
+                .collect();
             let sits = |party: &&_| {
                 control
                     .bodies

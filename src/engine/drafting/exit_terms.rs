@@ -18,9 +18,11 @@ enum When {
 /// that overrides terms of exit.
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let starts = scenario.earliest_starts();
-    let mut found = Vec::from_iter(
-        scenario.groups.iter().filter_map(|group| turnover_defect(scenario, group, &starts)),
-    );
+    let mut found: Vec<_> = scenario
+        .groups
+        .iter()
+        .filter_map(|group| turnover_defect(scenario, group, &starts))
+        .collect();
     for id in scenario.live_changes() {
         let Some(start) = starts[id.idx()].filter(|start| *start < scenario.horizon) else {
             continue;

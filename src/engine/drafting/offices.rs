@@ -9,7 +9,7 @@ use folkmoot_base::units::{SourceId, StageId};
 /// Returns all that is wrong with them.
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let venues = StageContext::all(scenario);
-    let mut found = Vec::from_iter(venues.iter().filter_map(idle_recusal_defect));
+    let mut found: Vec<_> = venues.iter().filter_map(idle_recusal_defect).collect();
     found.extend(venues.iter().filter_map(casting_vote_defect));
     found.extend(scenario.bodies.iter().filter_map(no_candidates_defect));
     found

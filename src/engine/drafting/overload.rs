@@ -13,10 +13,9 @@ const MAX_LOAD: f64 = 0.9;
 
 /// Finds agendas and stages whose queues hardly empty.
 pub(crate) fn queues(scenario: &Scenario, trial: &Observations) -> Vec<Finding> {
-    let mut found = Vec::from_iter(
-        (0..scenario.bodies.len())
-            .filter_map(|idx| full_agenda_warning(scenario, BodyId::at(idx), trial)),
-    );
+    let mut found: Vec<_> = (0..scenario.bodies.len())
+        .filter_map(|idx| full_agenda_warning(scenario, BodyId::at(idx), trial))
+        .collect();
     let venues = StageContext::all(scenario);
     found.extend(
         venues.iter().filter_map(|venue| queue_warning(venue, trial.stages.get(&venue.key())?)),

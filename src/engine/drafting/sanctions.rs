@@ -314,8 +314,8 @@ fn undecided_motion_defect(scenario: &Scenario, id: SourceId) -> Option<Defect> 
 fn skipped_stage_defects(scenario: &Scenario) -> Vec<Defect> {
     let mut found = Vec::new();
     for (idx, kind) in scenario.kinds.iter().enumerate() {
-        let sources =
-            Vec::from_iter(scenario.sources.iter().filter(|source| source.kind.idx() == idx));
+        let sources: Vec<_> =
+            scenario.sources.iter().filter(|source| source.kind.idx() == idx).collect();
         let ways = ways(&kind.route, Money(0));
         if sources.is_empty()
             || sources.iter().any(|source| !source.is_motion)

@@ -18,8 +18,8 @@ const MAX_STOPPED_SHARE: f64 = 0.25;
 
 /// Returns all that is wrong with the controls on spending.
 pub(crate) fn defects(scenario: &Scenario, trial: &Observations) -> Vec<Defect> {
-    let mut found =
-        Vec::from_iter(scenario.cells.iter().filter_map(|cell| budget_defect(scenario, cell)));
+    let mut found: Vec<_> =
+        scenario.cells.iter().filter_map(|cell| budget_defect(scenario, cell)).collect();
     found.extend(controls(scenario).filter_map(|control| idle_control_defect(scenario, control)));
     found.extend(
         (0..scenario.bodies.len())

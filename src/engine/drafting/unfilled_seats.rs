@@ -22,7 +22,7 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
 fn candidate_groups<'s>(scenario: &'s Scenario, body: &Body) -> Option<Vec<&'s Group>> {
     let standing =
         body.groups_in_any_version.iter().filter(|group| !body.ex_officio.contains(group));
-    let groups = Vec::from_iter(standing.map(|group| &scenario.groups[group.idx()]));
+    let groups: Vec<_> = standing.map(|group| &scenario.groups[group.idx()]).collect();
     let can_grow = |group: &&Group| {
         group.membership.spare_rows > 0 && group.membership.replaced_after.is_none()
     };
@@ -115,7 +115,7 @@ fn first_shortage(
         (0..office.seats as usize).map(move |place| (Tick(0), office.first_term(place), office))
     });
     let (mut seats, mut careers) =
-        (Vec::from_iter(places), vec![Career::default(); n_members as usize]);
+        (places.collect::<Vec<_>>(), vec![Career::default(); n_members as usize]);
     loop {
         let now = seats.iter().map(|(due, ..)| *due).min().filter(|now| *now < horizon)?;
         careers

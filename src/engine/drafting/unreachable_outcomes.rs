@@ -90,9 +90,8 @@ fn beneficiary_defects(
     seats: &[SeatHolder],
     source: SourceId,
 ) -> Vec<Defect> {
-    let left = Vec::from_iter(
-        seats.iter().copied().filter(|(group, ..)| !venue.is_recused(*group, source)),
-    );
+    let left: Vec<_> =
+        seats.iter().copied().filter(|(group, ..)| !venue.is_recused(*group, source)).collect();
     let (name, stream) = (&body.name, &venue.scenario.sources[source.idx()].name);
     if left.len() == seats.len()
         || !left.is_empty() && venue.scenario.panel(venue.stage(), 0).is_some()
@@ -149,11 +148,10 @@ fn mechanism_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder]) ->
         return Vec::new();
     }
     let (rule, n_seats) = (&venue.stage().mechanism, seats.len() as u32);
-    let seats = Vec::from_iter(
-        seats
-            .iter()
-            .map(|&(group, party, it)| (group, party, without_casting_vote(venue.stage(), it))),
-    );
+    let seats: Vec<_> = seats
+        .iter()
+        .map(|&(group, party, it)| (group, party, without_casting_vote(venue.stage(), it)))
+        .collect();
     // Reputation is earned as a run goes on.
     let is_fixed = !rule.weighting().basis.reads(Measure::Reputation);
     let votes = Some(seats.iter().map(|(.., weight)| *weight).sum::<Weight>())

@@ -159,9 +159,11 @@ mod tests {
             &[("members.csv", b"name;pledge\r\nZo\xEB;300\r\nBo;200\r\n")],
         );
         let (scenario, ..) = read.unwrap_or_else(|problems| panic!("{problems}"));
-        let members = Vec::from_iter(
-            scenario.groups[0].members.iter().map(|member| (member.name.as_str(), member.pledge)),
-        );
+        let members: Vec<_> = scenario.groups[0]
+            .members
+            .iter()
+            .map(|member| (member.name.as_str(), member.pledge))
+            .collect();
         assert_eq!(members, [("Zoë", Some(300.0)), ("Bo", Some(200.0))]);
     }
 

@@ -125,7 +125,7 @@ impl Roll {
     pub(crate) fn take_all(world: &World) -> Vec<Roll> {
         let (seats, bodies) = (world.seats(), &world.rules().bodies);
         let in_stage = |row| Some(Voters::Stage(seats.row(row).body?, row));
-        let mut all = Vec::from_iter(seats.distinct_rows().filter_map(in_stage));
+        let mut all: Vec<_> = seats.distinct_rows().filter_map(in_stage).collect();
         for (id, body) in (0..).map(BodyId::at).zip(bodies) {
             all.extend(body.elected.map(|election| Voters::Electors(election.by, id)));
         }

@@ -158,7 +158,7 @@ impl Weights {
         let holders = world.seats().holders(row, world.parties().active());
         let seats: Vec<Seat> = holders.map(|(group, _, weight)| Seat { group, weight }).collect();
         let votes = seats.iter().map(|seat| without_casting_vote(stage, seat.weight).0);
-        self.concentration = Concentration::of(Vec::from_iter(votes));
+        self.concentration = Concentration::of(votes.collect::<Vec<_>>());
         if seats.is_empty() || seats != self.seats {
             self.seats = seats;
             let alone = self.is_only_voting_stage;

@@ -36,8 +36,8 @@ pub(crate) fn snapshot_text(
     {
         change.set = Edits::default();
     }
-    let names =
-        Vec::from_iter(begun.iter().map(|change| scenario.changes[change.idx()].name.clone()));
+    let names: Vec<_> =
+        begun.iter().map(|change| scenario.changes[change.idx()].name.clone()).collect();
     let mut frozen = freeze(&document, &file, &names).ok()?;
     for group in (0..scenario.groups.len()).map(GroupId::at).filter(|_| has_departures) {
         if let Some(count) = n_remaining(scenario, begun, group) {

@@ -92,7 +92,7 @@ impl<'s> Template<'s> {
 
     fn versions_of(&self, file: &ScenarioFile) -> Option<Arc<VersionFiles>> {
         let plan = file.adversary.iter().flat_map(|AdversaryFile { plan, .. }| plan);
-        let amendments = Vec::from_iter(plan.filter(|step| matches!(step, Move::Amend(_))));
+        let amendments: Vec<_> = plan.filter(|step| matches!(step, Move::Amend(_))).collect();
         if amendments.is_empty() {
             return Some(Arc::clone(&self.versions));
         }

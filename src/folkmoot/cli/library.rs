@@ -14,7 +14,7 @@ const FEATURED: [&str; 4] = ["partnership", "funder_control", "board_approval", 
 pub(crate) fn library_with_texts() -> Value {
     let examples = shipped::FILES.iter().filter(|file| file.kind() == Kind::Scenario);
     let mut library = library();
-    library["texts"] = Value::from_iter(examples.map(|file| (file.preset.name, file.text())));
+    library["texts"] = examples.map(|file| (file.preset.name, file.text())).collect::<Value>();
     library
 }
 
@@ -24,7 +24,7 @@ pub(crate) fn library() -> Value {
         .into_iter()
         .filter(|(folder, kind, _)| *kind == Kind::Scenario && !folder.starts_with("bench"));
     let sections = sections.map(|(folder, _, heading)| {
-        json!([heading.replace('`', ""), Value::from_iter(shipped::in_folder(folder).map(entry))])
+        json!([heading.replace('`', ""), shipped::in_folder(folder).map(entry).collect::<Value>()])
     });
     let featured = FEATURED.into_iter().filter_map(shipped::find_by_name).map(|file| {
         let mut card = entry(&file.preset);
@@ -32,7 +32,7 @@ pub(crate) fn library() -> Value {
             .map_or(Value::Null, |scenario| main_steps(&scenario));
         card
     });
-    json!({ "featured": Value::from_iter(featured), "sections": Value::from_iter(sections), "questions": describe_questions(), "answers": Answers::first() })
+    json!({ "featured": featured.collect::<Value>(), "sections": sections.collect::<Value>(), "questions": describe_questions(), "answers": Answers::first() })
 }
 
 fn entry(preset: &Preset) -> Value {
@@ -55,5 +55,5 @@ fn main_steps(scenario: &Scenario) -> Value {
         .flat_map(|id| &scenario.kinds[scenario.sources[id.idx()].kind.idx()].route);
     let usual =
         route.filter(|stage| stage.guard.cost_at_most.is_none() && !stage.guard.only_escalated);
-    Value::from_iter(usual.map(|stage| capital(&scenario.called(&stage.name))))
+    usual.map(|stage| capital(&scenario.called(&stage.name))).collect()
 }

@@ -28,7 +28,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let (names, texts): (Vec<_>, Vec<_>) =
         std::iter::once(&program).chain(program.get_subcommands()).map(render_page).unzip();
     NewFiles::claim(folder, &names, true, "")?
-        .write(&Vec::from_iter(texts.iter().map(String::as_bytes)))?;
+        .write(&texts.iter().map(String::as_bytes).collect::<Vec<_>>())?;
     messages::say(&format!("wrote the manual pages to {}", folder.display()));
     Ok(ExitCode::SUCCESS)
 }

@@ -45,9 +45,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let is_litter = |path: &&PathBuf| {
         args.folders.len() > 1 && path.file_name().is_some_and(crate::folder::is_litter)
     };
-    let parts = Parts::gather(&Vec::from_iter(
-        args.folders.iter().filter(|path| !is_litter(path)).cloned(),
-    ))?;
+    let parts = Parts::gather(
+        &args.folders.iter().filter(|path| !is_litter(path)).cloned().collect::<Vec<_>>(),
+    )?;
     let (manifest, is_current) = (parts.manifest(), parts.manifest().is_current_model());
     let mut plan = match Plan::load(&parts.experiment(), Overrides::default()) {
         Err(_) if !is_current => {

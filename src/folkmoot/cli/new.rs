@@ -81,7 +81,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     write_new_files(
         &path,
         &file.text(),
-        &Vec::from_iter(file.scenarios().into_iter().map(|(_, scenario)| scenario)),
+        &file.scenarios().into_iter().map(|(_, scenario)| scenario).collect::<Vec<_>>(),
     )?;
     let shown = path.display();
     messages::say(&match file.kind() {
@@ -168,7 +168,7 @@ fn write_new_files(path: &Path, text: &str, scenarios: &[&Shipped]) -> Result<()
         }
     }
     NewFiles::claim(folder, &names, false, hint)?
-        .write(&Vec::from_iter(texts.iter().map(String::as_bytes)))?;
+        .write(&texts.iter().map(String::as_bytes).collect::<Vec<_>>())?;
     names[1..].iter().for_each(|name| {
         messages::say(&format!("wrote {} for the experiment", folder.join(name).display()))
     });

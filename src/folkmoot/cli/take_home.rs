@@ -38,8 +38,8 @@ pub(crate) fn shell() -> Shell {
     let modules = with_ending(".js").map(|(name, text)| {
         (name, if name == "api.js" { "export * from './offline.js'" } else { text })
     });
-    let style = String::from_iter(with_ending(".css").map(|(_, text)| text));
-    Shell::new(&style, &Vec::from_iter(modules), ENGINE, &library_with_texts)
+    let style: String = with_ending(".css").map(|(_, text)| text).collect();
+    Shell::new(&style, &modules.collect::<Vec<_>>(), ENGINE, &library_with_texts)
 }
 
 /// Returns the meeting of a saved page.

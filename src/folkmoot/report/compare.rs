@@ -39,7 +39,7 @@ pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Ve
         variants.iter().map(|variant| Columns::of(&variant.scenario)).collect();
     if named.is_empty() {
         let waits =
-            waits_by_kind(&Vec::from_iter(variants.iter().map(|variant| &variant.scenario)));
+            waits_by_kind(&variants.iter().map(|variant| &variant.scenario).collect::<Vec<_>>());
         let is_shared = |column: &&Column| {
             columns.iter().all(|others| others.all().any(|other| other.id == column.id))
         };
@@ -54,7 +54,7 @@ pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Ve
             .filter(is_comparable)
             .filter(is_shared)
             .map(|column| column.id.clone());
-        let scenarios = Vec::from_iter(variants.iter().map(|variant| &variant.scenario));
+        let scenarios: Vec<_> = variants.iter().map(|variant| &variant.scenario).collect();
         let mut headlines = headline_metrics(&scenarios);
         headlines.extend(benefit_metrics(&scenarios).into_iter().filter(|_| has_one_currency));
         let others = columns[0]
@@ -148,16 +148,16 @@ impl CompareReport<'_> {
             .map(|contrast| (&self.metric(contrast).id, contrast_json(contrast)));
         let ([a, b], changes) = (self.labels(pair), &pair.changes);
         let view = self.view(pair.of);
-        let findings =
-            Value::from_iter(view.shown(usize::MAX).into_iter().flatten().map(finding_json));
+        let findings: Value =
+            view.shown(usize::MAX).into_iter().flatten().map(finding_json).collect();
         let fates = json!({
             "submitted_a": changes.submitted[0],
             "submitted_b": changes.submitted[1],
             "matched": changes.matched,
             "changed": changes.changed,
-            "changes": Value::from_iter(changes.kinds().iter().map(|change| self.change_json(pair, change))),
+            "changes": changes.kinds().iter().map(|change| self.change_json(pair, change)).collect::<Value>(),
         });
-        json!({ "a": a, "b": b, "metrics": Value::from_iter(metrics), "warning": self.partial_warning(pair), "fates": fates, "find_out_first": view.first_question(),
+        json!({ "a": a, "b": b, "metrics": metrics.collect::<Value>(), "warning": self.partial_warning(pair), "fates": fates, "find_out_first": view.first_question(),
             "answer": view.sentences(usize::MAX).join(" "), "findings": findings, "who_gains": view.who_gains })
     }
 
@@ -202,9 +202,9 @@ impl Serialize for CompareReport<'_> {
             "model_version": MODEL_VERSION,
             "value_unit": self.value_unit(),
             "robustness": self.comparison.coverage,
-            "scenarios": Value::from_iter(scenarios),
-            "metrics": Value::from_iter(metrics),
-            "pairs": Value::from_iter(pairs.iter().map(|pair| self.pair_json(pair))),
+            "scenarios": scenarios.collect::<Value>(),
+            "metrics": metrics.collect::<Value>(),
+            "pairs": pairs.iter().map(|pair| self.pair_json(pair)).collect::<Value>(),
         });
         object.serialize(serializer)
     }

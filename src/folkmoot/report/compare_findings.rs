@@ -39,8 +39,8 @@ pub(crate) struct View {
 impl CompareReport<'_> {
     pub(crate) fn view(&self, pair: [usize; 2]) -> View {
         let honest = self.honest.as_ref().map(|honest| self.block(honest, pair, false));
-        let mut blocks =
-            Vec::from_iter(honest.into_iter().chain([self.block(&self.comparison, pair, true)]));
+        let mut blocks: Vec<_> =
+            honest.into_iter().chain([self.block(&self.comparison, pair, true)]).collect();
         if let [honest, attacked] = &mut blocks[..] {
             // Useful work has one index in both.
             let base = honest.findings.get(USEFUL_WORK).and_then(|it| it.base);
@@ -134,9 +134,10 @@ impl View {
                 Some(answer.counterpart).filter(|_| has_counterpart && !is_blank),
                 risk.clone().filter(|_| has_risk),
             ];
-            Vec::from_iter(
-                [title + ".", answer.assurance].into_iter().chain(others.into_iter().flatten()),
-            )
+            [title + ".", answer.assurance]
+                .into_iter()
+                .chain(others.into_iter().flatten())
+                .collect::<Vec<_>>()
         };
         let fits = |all: &Vec<String>| all.join(" ").chars().count() <= max_length;
         let mut shorter = [(true, true, true), (true, true, is_price), (false, true, is_price)]

@@ -30,8 +30,8 @@ impl Serialize for SensitivityReport<'_> {
             "model_version": swept.manifest.model_label(),
             "runs": swept.manifest.runs.total(),
             "runs_failed": swept.manifest.runs.failed(),
-            "answers": Value::from_iter(findings.iter().map(|finding| finding_json(self.0, finding))),
-            "left_out": Value::from_iter(left_out.iter().map(|(metric, why)| json!({ "metric": metric, "why": why }))),
+            "answers": findings.iter().map(|finding| finding_json(self.0, finding)).collect::<Value>(),
+            "left_out": left_out.iter().map(|(metric, why)| json!({ "metric": metric, "why": why })).collect::<Value>(),
         });
         object.serialize(serializer)
     }
@@ -47,13 +47,13 @@ fn finding_json(answer: &Sensitivity, finding: &Dependence) -> Value {
         "metric": finding.metric.id,
         "at": finding.at,
         "text": describe_finding(answer, finding).trim_end(),
-        "ranking": Value::from_iter(finding.ranking.iter().map(path)),
-        "told": Value::from_iter(finding.ranking.iter().filter(|input| finding.told(**input).is_some()).map(path)),
-        "together": Value::from_iter(finding.together.iter().map(|group| Value::from_iter(group.iter().map(path)))),
+        "ranking": finding.ranking.iter().map(path).collect::<Value>(),
+        "told": finding.ranking.iter().filter(|input| finding.told(**input).is_some()).map(path).collect::<Value>(),
+        "together": finding.together.iter().map(|group| group.iter().map(path).collect::<Value>()).collect::<Value>(),
         "runs": finding.runs[1],
         "runs_with_value": finding.runs[0],
         "warnings": finding_warnings(answer, finding),
-        "estimates": Value::from_iter(estimates),
+        "estimates": estimates.collect::<Value>(),
     })
 }
 

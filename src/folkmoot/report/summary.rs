@@ -157,7 +157,7 @@ impl Serialize for SummaryReport<'_> {
             let metrics = answers
                 .iter()
                 .map(|answer| (&tables.metrics[answer.metric].id, metric_json(answer, setting)));
-            json!({ "axes": axes(setting), "metrics": Value::from_iter(metrics) })
+            json!({ "axes": axes(setting), "metrics": metrics.collect::<Value>() })
         };
         let object = json!({
             "name": tables.about.name,
@@ -167,8 +167,8 @@ impl Serialize for SummaryReport<'_> {
             "worlds": settings.n_worlds,
             "baseline": axes(question.baseline),
             "zone": question.zone,
-            "warnings": Value::from_iter(answers.iter().filter_map(|answer| coverage_warning(&self.metric_evidence(answer)))),
-            "settings": Value::from_iter((0..settings.len()).map(setting_json)),
+            "warnings": answers.iter().filter_map(|answer| coverage_warning(&self.metric_evidence(answer))).collect::<Value>(),
+            "settings": (0..settings.len()).map(setting_json).collect::<Value>(),
         });
         object.serialize(serializer)
     }

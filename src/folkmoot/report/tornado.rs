@@ -21,7 +21,7 @@ impl Serialize for TornadoReport<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let TornadoRequest { scenario, assumptions, replicates, .. } = self.request;
         let paths = |indices: &[usize]| {
-            Value::from_iter(indices.iter().map(|&index| assumptions[index].path.as_str()))
+            indices.iter().map(|&index| assumptions[index].path.as_str()).collect::<Value>()
         };
         let end = |SwingEnd { side, to, paired, p_holm }: &SwingEnd| {
             let (low, high) = paired.interval.map(|interval| (interval.low, interval.high)).unzip();
@@ -30,11 +30,11 @@ impl Serialize for TornadoReport<'_> {
         };
         let bar = |bar: &Swing| {
             let (input, ends) =
-                (&assumptions[bar.assumption], Value::from_iter(bar.ends.iter().map(end)));
+                (&assumptions[bar.assumption], bar.ends.iter().map(end).collect::<Value>());
             json!({ "input": input.path, "value": input.shown(), "set": input.by_author, "told": bar.told(), "ends": ends })
         };
         let answers = self.found.outcomes.iter().map(|outcome| {
-            let (text, bars) = (describe_finding(self, outcome), Value::from_iter(outcome.bars.iter().map(bar)));
+            let (text, bars) = (describe_finding(self, outcome), outcome.bars.iter().map(bar).collect::<Value>());
             json!({ "metric": outcome.metric.id, "as_it_is": outcome.base, "text": text.trim_end(), "inputs": bars })
         });
         let object = json!({
@@ -43,7 +43,7 @@ impl Serialize for TornadoReport<'_> {
             "replicates": replicates,
             "model_version": MODEL_VERSION,
             "runs_failed": self.found.failed,
-            "answers": Value::from_iter(answers),
+            "answers": answers.collect::<Value>(),
             "idle": paths(&self.found.idle),
             "fixed": paths(&self.found.fixed),
         });

@@ -117,7 +117,8 @@ impl Alternative {
         let gone =
             other.keys().filter(|path| !own.contains_key(*path)).map(|path| (path.as_str(), None));
         let set = own.iter().filter(|(path, value)| other.get(*path) != Some(value));
-        let all = Vec::from_iter(set.map(|(path, value)| (path.as_str(), Some(value))).chain(gone));
+        let all: Vec<_> =
+            set.map(|(path, value)| (path.as_str(), Some(value))).chain(gone).collect();
         let is_all =
             |name: &str| all.iter().all(|it| it.0.starts_with(&format!("changes.{name}.")));
         let event = added.filter(|change| is_all(&change.name));
@@ -133,7 +134,11 @@ impl Alternative {
                 .map_or(name, |question| format!("the answer to \u{201c}{question}\u{201d}"));
             format!("{name} is {}", value.map_or("left out", String::as_str))
         };
-        Vec::from_iter(called(&paths, &self.scenario.names).into_iter().zip(&all).map(words))
+        called(&paths, &self.scenario.names)
+            .into_iter()
+            .zip(&all)
+            .map(words)
+            .collect::<Vec<_>>()
             .join(", and ")
     }
 

@@ -43,7 +43,7 @@ pub fn ring_in_words(scenario: &Scenario) -> Option<String> {
     let (who, _) = plan_in_words(scenario)?;
     let recruits = first_recruits(scenario.organisation.adversary.as_ref()?);
     let recruits =
-        with_wording(scenario, |wording| Vec::from_iter(recruits.map(|it| it.who(wording))));
+        with_wording(scenario, |wording| recruits.map(|it| it.who(wording)).collect::<Vec<_>>());
     let insiders = who.trim_end_matches(WITH_ACCOMPLICES).to_owned();
     Some(format::list(&[vec![insiders], recruits].concat()))
 }

@@ -9,7 +9,7 @@ const MAX_NAMED_GROUPS: usize = 4;
 
 /// Names some groups, given by their places: `the physics and chemistry teams`.
 pub fn describe_groups(scenario: &Scenario, groups: &[usize]) -> String {
-    let names = Vec::from_iter(groups.iter().map(|group| scenario.people(*group)));
+    let names: Vec<_> = groups.iter().map(|group| scenario.people(*group)).collect();
     let is_cell = |group: &usize| scenario.cells.iter().any(|cell| cell.group.idx() == *group);
     let (cells, others): (Vec<usize>, Vec<usize>) = groups.iter().partition(|it| is_cell(it));
     let teams: Option<Vec<String>> =
@@ -21,13 +21,13 @@ pub fn describe_groups(scenario: &Scenario, groups: &[usize]) -> String {
             && cells.len() == scenario.cells.len()
             && others.len() < MAX_NAMED_GROUPS =>
         {
-            list(&Vec::from_iter(others.iter().map(the).chain(["all teams".to_owned()])))
+            list(&others.iter().map(the).chain(["all teams".to_owned()]).collect::<Vec<_>>())
         }
         _ if groups.len() > MAX_NAMED_GROUPS => {
             format!("the {} and {}", names[0], counted(groups.len() as u32 - 1, "other group"))
         }
         Some(teams) if teams.len() > 1 => format!("the {} teams", list(&teams)),
-        _ => list(&Vec::from_iter(groups.iter().map(the))),
+        _ => list(&groups.iter().map(the).collect::<Vec<_>>()),
     }
 }
 
@@ -45,7 +45,7 @@ pub fn describe_tactic(n_groups: usize, favours: Bias, demands: Bias, boycotts: 
         true => [stand(favours.0, "all"), None, absence],
         false => [stand(favours.0, "their own"), stand(-demands.0, "other"), absence],
     };
-    match Vec::from_iter(parts.into_iter().flatten()) {
+    match parts.into_iter().flatten().collect::<Vec<_>>() {
         parts if !parts.is_empty() => list(&parts),
         _ if n_groups > 1 => "trading votes".to_owned(),
         _ => "following one line".to_owned(),
@@ -55,7 +55,7 @@ pub fn describe_tactic(n_groups: usize, favours: Bias, demands: Bias, boycotts: 
 /// Returns a clause on each bloc of a scenario.
 pub fn describe_blocs(scenario: &Scenario) -> Vec<String> {
     let sentence = |Bloc { groups, favours, demands, boycotts, .. }: &Bloc| {
-        let who = describe_groups(scenario, &Vec::from_iter(groups.iter().map(|it| it.idx())));
+        let who = describe_groups(scenario, &groups.iter().map(|it| it.idx()).collect::<Vec<_>>());
         let how = describe_tactic(groups.len(), *favours, *demands, *boycotts);
         format!("the members of {who} act as a bloc, {how}")
     };

@@ -94,9 +94,11 @@ fn who_stands_aside(scenario: &Scenario, procedure: &Procedure) -> String {
             member_name(scenario, party)
         )),
     };
-    let groups = Vec::from_iter(
-        procedure.recused.iter().map(|group| format!("the {}", scenario.people(group.idx()))),
-    );
+    let groups: Vec<_> = procedure
+        .recused
+        .iter()
+        .map(|group| format!("the {}", scenario.people(group.idx())))
+        .collect();
     let is_named = scenario.kinds[procedure.kind.idx()]
         .route
         .iter()
@@ -146,7 +148,7 @@ pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String
             .map(|most| format!("{} a proposal", money(most)));
         let total = super::limit_words::totals(limit, &money);
         let (amounts, when) = (
-            Vec::from_iter(each.into_iter().chain(total)),
+            each.into_iter().chain(total).collect::<Vec<_>>(),
             if is_avoidable { ", if it approves last" } else { "" },
         );
         found

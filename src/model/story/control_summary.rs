@@ -42,8 +42,8 @@ pub(super) fn controls(scenario: &Scenario, source: &Source) -> Vec<String> {
         }));
     }
     let removable = scenario.bodies.iter().filter(|body| body.removal.is_some());
-    let removable =
-        Vec::from_iter(removable.map(|body| format!("the {}", scenario.called(&body.name))));
+    let removable: Vec<_> =
+        removable.map(|body| format!("the {}", scenario.called(&body.name))).collect();
     said.extend(match removable.len() {
         0 => None,
         1..=MAX_NAMED_OFFICES => {
@@ -107,7 +107,7 @@ fn limit_text(scenario: &Scenario, limit: Limit) -> String {
         }
         None => super::limit_words::totals(limit, &|amount| money(scenario, amount)),
     };
-    list(&Vec::from_iter(each.into_iter().chain(total)))
+    list(&each.into_iter().chain(total).collect::<Vec<_>>())
 }
 
 fn sanctions_text(scenario: &Scenario, sanctions: &Sanctions) -> Option<String> {

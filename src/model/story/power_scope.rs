@@ -56,7 +56,7 @@ fn describe_kinds(scope: &Scope) -> Option<String> {
         .map(|(who, kinds)| format!("in {} decisions, {who}", list(kinds)));
     let more =
         (n_more > 0).then(|| format!("it differs in {} too", counted(n_more as u32, "other kind")));
-    let clauses = Vec::from_iter(named.chain(more));
+    let clauses: Vec<_> = named.chain(more).collect();
     (!clauses.is_empty()).then(|| capital(&clauses.join("; ")) + ".")
 }
 
@@ -70,7 +70,7 @@ fn describe_amendments(scenario: &Scenario, scope: &Scope) -> String {
         [] => "No decision in these runs changes the rules.".to_owned(),
         _ => format!(
             "In changing the rules, {}.",
-            list(&Vec::from_iter(scope.amendments.iter().map(clause)))
+            list(&scope.amendments.iter().map(clause).collect::<Vec<_>>())
         ),
     }
 }

@@ -70,8 +70,8 @@ fn reference_cost(file: &ScenarioFile) -> f64 {
         .filter_map(|(_, cell)| cell.work.as_ref())
         .map(|work| (work.arrivals.per_day(), work.size.0));
     let streams = file.proposals.0.iter().map(|(_, stream)| (stream.per_day(), stream.size.0));
-    let mut all = Vec::from_iter(work.chain(streams));
-    let flows = Vec::from_iter(all.iter().map(|(rate, cost)| rate * cost.moments().0));
+    let mut all: Vec<_> = work.chain(streams).collect();
+    let flows: Vec<_> = all.iter().map(|(rate, cost)| rate * cost.moments().0).collect();
     // Many trifles would make every real request look so large that nobody dared to make it.
     let least = MIN_REFERENCE_SHARE * flows.iter().fold(0.0, |most: f64, flow| most.max(*flow));
     let mut flows = flows.into_iter();

@@ -102,7 +102,7 @@ pub fn read_journal(folder: &Path) -> io::Result<Vec<Change>> {
 pub fn read_whole<T>(paths: &[impl AsRef<Path>], read: impl Fn() -> T) -> io::Result<T> {
     let settled_stamps = || -> io::Result<Vec<Option<Stamp>>> {
         paths.iter().try_for_each(|path| wait_for_writer(path.as_ref()))?;
-        Ok(Vec::from_iter(paths.iter().map(|path| Stamp::of(path.as_ref()))))
+        Ok(paths.iter().map(|path| Stamp::of(path.as_ref())).collect::<Vec<_>>())
     };
     for _ in 0..MAX_ATTEMPTS {
         let before = settled_stamps()?;

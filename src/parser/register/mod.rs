@@ -319,7 +319,7 @@ impl Register {
     fn check_rows(&mut self, read: &[usize]) {
         let is_footnote = |row: &usize| is_footnote(self.grid.texts(&self.rows[*row]));
         let n_footnotes = (0..self.n_rows()).rev().take_while(is_footnote).count();
-        let footnotes = Vec::from_iter(self.n_rows() - n_footnotes..self.n_rows());
+        let footnotes: Vec<_> = (self.n_rows() - n_footnotes..self.n_rows()).collect();
         self.drop_rows_and_warn(
             &footnotes,
             "is a footnote",

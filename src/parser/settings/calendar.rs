@@ -301,7 +301,7 @@ mod tests {
         {
             let dates = Dates::days(Calendar { tick_ms, ..DAILY }, vec![1], 31);
             assert_eq!(
-                Vec::from_iter((0..=expected[1]).filter(|tick| dates.includes(*tick))),
+                (0..=expected[1]).filter(|tick| dates.includes(*tick)).collect::<Vec<_>>(),
                 expected
             );
         }

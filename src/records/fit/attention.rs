@@ -12,22 +12,23 @@ const HALF_WIDTH: i32 = 250;
 /// Returns for each turnout `p` the proposals read per voting period, `a`, such that the mean of
 /// `1 - exp(-a z)` is `p`, where `ln z` is normal with the deviation `salience`.
 pub(crate) fn attention_for(turnouts: &[f64], salience: f64) -> Vec<f64> {
-    let nodes = Vec::from_iter(
-        (-30..=30)
-            .map(|step| f64::from(step) / 5.0)
-            .map(|e| (math::exp(salience * e), math::normal_pdf(e) / 5.0)),
-    );
+    let nodes: Vec<_> = (-30..=30)
+        .map(|step| f64::from(step) / 5.0)
+        .map(|e| (math::exp(salience * e), math::normal_pdf(e) / 5.0))
+        .collect();
     // On this scale, turnout is nearly linear in the logarithm of attention.
     let link = |turnout: f64| math::ln(-math::ln_1p(-turnout.clamp(1e-15, 1.0 - 1e-15)));
-    let table = Vec::from_iter((-HALF_WIDTH..=HALF_WIDTH).map(|step| {
-        let attention = math::exp(f64::from(step) * STEP);
-        link(
-            nodes
-                .iter()
-                .map(|(interest, weight)| weight * (1.0 - math::exp(-attention * interest)))
-                .sum(),
-        )
-    }));
+    let table: Vec<_> = (-HALF_WIDTH..=HALF_WIDTH)
+        .map(|step| {
+            let attention = math::exp(f64::from(step) * STEP);
+            link(
+                nodes
+                    .iter()
+                    .map(|(interest, weight)| weight * (1.0 - math::exp(-attention * interest)))
+                    .sum(),
+            )
+        })
+        .collect();
     let solve = |turnout: &f64| {
         let wanted = link(turnout.min(MAX_TURNOUT));
         let above = table.partition_point(|value| *value < wanted).clamp(1, table.len() - 1);

@@ -57,7 +57,7 @@ pub(crate) fn normal_scores() -> impl Iterator<Item = f64> {
 /// of the fitted scenario.
 pub(crate) fn fit_drift(cast: &[f64], simulated: &[f64]) -> Drift {
     let mean = cast.iter().sum::<f64>() / cast.len() as f64;
-    let scores = Vec::from_iter(normal_scores().take(simulated.len()));
+    let scores: Vec<_> = normal_scores().take(simulated.len()).collect();
     let shapes = SPREADS.map(|spread| {
         Sample::new(
             simulated.iter().zip(&scores).map(|(weight, e)| weight / mean * math::exp(spread * e)),
@@ -132,8 +132,8 @@ impl Trial {
     }
 
     fn beats(&self, other: &Trial) -> bool {
-        let gains =
-            Vec::from_iter(other.scores.iter().zip(&self.scores).map(|(other, own)| other - own));
+        let gains: Vec<_> =
+            other.scores.iter().zip(&self.scores).map(|(other, own)| other - own).collect();
         let (total, n) = (gains.iter().sum::<f64>(), gains.len() as f64);
         let squares: f64 = gains.iter().map(|gain| (gain - total / n) * (gain - total / n)).sum();
         total > MIN_STANDARD_ERRORS * math::sqrt(squares)

@@ -100,7 +100,7 @@ pub(crate) fn classes<'r>(
 }
 
 pub(crate) fn median<T: Copy + Ord>(values: impl Iterator<Item = T>) -> Option<T> {
-    let mut values = Vec::from_iter(values);
+    let mut values: Vec<_> = values.collect();
     values.sort_unstable();
     values.get(values.len() / 2).copied()
 }
@@ -110,7 +110,7 @@ pub(crate) fn period_days(history: &[Observed]) -> Option<f64> {
     let days = history
         .iter()
         .filter_map(|Observed { proposal, .. }| proposal.closes?.days_since(proposal.opens?));
-    let mut days = Vec::from_iter(days.filter(|days| *days > 0.0));
+    let mut days: Vec<_> = days.filter(|days| *days > 0.0).collect();
     sort_numbers(&mut days);
     days.get(days.len() / 2).map(|days| days.round().clamp(1.0, 365.0))
 }
@@ -120,7 +120,7 @@ pub(crate) fn arrivals_per_day(history: &[Observed]) -> Option<f64> {
     let time = |Observed { proposal, .. }: &Observed| {
         proposal.opens.or_else(|| proposal.ballots.iter().find_map(|ballot| ballot.time))
     };
-    let times = Vec::from_iter(history.iter().filter_map(time));
+    let times: Vec<_> = history.iter().filter_map(time).collect();
     let span = times.iter().max()?.days_since(*times.iter().min()?).filter(|days| *days > 1.0)?;
     Some((times.len() - 1) as f64 / span)
 }

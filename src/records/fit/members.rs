@@ -255,7 +255,7 @@ fn with_register<'r>(mut members: Vec<Member<'r>>, register: &'r Register) -> Ve
         holding: Some(held.votes()),
     };
     members.extend(register.iter().map(holder));
-    let pairs = repeated(&Vec::from_iter(members.iter().map(|member| &*member.name)));
+    let pairs = repeated(&members.iter().map(|member| &*member.name).collect::<Vec<_>>());
     for (first, again) in pairs.into_iter().filter(|(_, again)| *again >= n_voters) {
         let held = members[again].holding.take().unwrap_or(0.0);
         *members[first].holding.get_or_insert(0.0) += held;
@@ -305,7 +305,7 @@ fn share_anonymous_ballots(
     let Some(fullest) = secret.max_by_key(|observed| observed.tally.n_ballots()) else { return };
     let largest_turnout = fullest.tally.n_ballots() as usize;
     let limit = largest_turnout.max(MAX_SECRET_VOTERS);
-    let mut weights = Vec::from_iter(anonymous(fullest));
+    let mut weights: Vec<_> = anonymous(fullest).collect();
     sort_numbers(&mut weights);
     let n_missing =
         n_members.unwrap_or(0).clamp(largest_turnout, limit).saturating_sub(members.len());
@@ -319,12 +319,11 @@ fn share_anonymous_ballots(
     }));
     sort_by_weight(members);
     let n_sharing = limit.min(members.len());
-    let mut peers = Vec::from_iter(
-        members[..n_sharing].chunk_by_mut(|one, other| one.weight.total_cmp(&other.weight).is_eq()),
-    );
-    let borders = Vec::from_iter(
-        peers.windows(2).map(|pair| f64::midpoint(pair[0][0].weight, pair[1][0].weight)),
-    );
+    let mut peers: Vec<_> = members[..n_sharing]
+        .chunk_by_mut(|one, other| one.weight.total_cmp(&other.weight).is_eq())
+        .collect();
+    let borders: Vec<_> =
+        peers.windows(2).map(|pair| f64::midpoint(pair[0][0].weight, pair[1][0].weight)).collect();
     let mut per_decision = vec![0.0; peers.len()];
     for weight in history.iter().flat_map(anonymous) {
         per_decision[borders.partition_point(|border| *border > weight)] +=

@@ -40,11 +40,11 @@ impl Model<'_> {
     pub(crate) fn outlook(&self, prospect: &Prospect, level: f64, number: usize) -> Outlook {
         let factor = |e: f64| level * math::exp(prospect.spread * e);
         let nearest = |e: f64| factor((e / STEP).round().clamp(-REACH, REACH) * STEP);
-        let mut scores = Vec::from_iter(normal_scores().take(prospect.draws));
+        let mut scores: Vec<_> = normal_scores().take(prospect.draws).collect();
         sort_numbers(&mut scores);
-        let strata = Vec::from_iter(
-            scores.chunk_by(|one, other| nearest(*one).total_cmp(&nearest(*other)).is_eq()),
-        );
+        let strata: Vec<_> = scores
+            .chunk_by(|one, other| nearest(*one).total_cmp(&nearest(*other)).is_eq())
+            .collect();
         let requests =
             strata.iter().zip(number * (2 * REACH as usize + 1)..).map(|(scores, stream)| {
                 Request {
@@ -55,8 +55,9 @@ impl Model<'_> {
                 }
             });
         let mut outlook = Outlook::default();
-        for (scores, draws) in
-            strata.iter().zip(self.forecaster.simulate(&self.behaviour, &Vec::from_iter(requests)))
+        for (scores, draws) in strata
+            .iter()
+            .zip(self.forecaster.simulate(&self.behaviour, &requests.collect::<Vec<_>>()))
         {
             for (e, tally) in scores.iter().zip(draws.tallies.iter().cycle()) {
                 outlook.decided.push(self.scaled(tally, nearest(*e)));

@@ -73,10 +73,15 @@ impl Search<'_> {
     /// Scores a behaviour in which each voter has the recorded turnout, rallies included.
     fn candidate(&self, salience: f64, rally: f64) -> Candidate {
         let share = |class: &Class| class.members.len() as f64 / self.history.len() as f64;
-        let requests = Vec::from_iter(self.classes.iter().enumerate().map(|(stream, class)| {
-            let n_proposals = (self.draws as f64 * share(class)).ceil() as usize;
-            Request { terms: class.terms, factor: 1.0, n_proposals, stream }
-        }));
+        let requests: Vec<_> = self
+            .classes
+            .iter()
+            .enumerate()
+            .map(|(stream, class)| {
+                let n_proposals = (self.draws as f64 * share(class)).ceil() as usize;
+                Request { terms: class.terms, factor: 1.0, n_proposals, stream }
+            })
+            .collect();
         let mut behaviour =
             Behaviour { salience, rally, attention: attention_for(&self.turnouts, salience) };
         let mut draws = self.forecaster.simulate(&behaviour, &requests);
@@ -94,11 +99,11 @@ impl Search<'_> {
                 .iter()
                 .enumerate()
                 .map(|(voter, all)| (all - rallied(voter)).max(all * MIN_OWN_TURNOUT));
-            behaviour.attention = attention_for(&Vec::from_iter(own), salience);
+            behaviour.attention = attention_for(&own.collect::<Vec<_>>(), salience);
             draws = self.forecaster.simulate(&behaviour, &requests);
         }
         let resampled =
-            Forecast::new(&Vec::from_iter(self.history.iter().map(|observed| observed.tally)));
+            Forecast::new(&self.history.iter().map(|observed| observed.tally).collect::<Vec<_>>());
         let (mut crps, mut baseline, mut quorum_score, mut all_chances) =
             ([0.0; 2], [0.0; 2], 0.0, [0.0; 2]);
         for (class, draws) in self.classes.iter().zip(&draws) {

@@ -67,24 +67,28 @@ pub(crate) fn fit_support(heads: impl Iterator<Item = [u32; 3]>) -> Support {
 
 /// Returns the best mean and spread for a band, by compass search, with their log likelihood.
 fn fit_with_band(tallies: &BTreeMap<[u32; 3], f64>, band: f64) -> (Support, f64) {
-    let log_chances = Vec::from_iter(grid().map(|x| {
-        let (yes, no) = (math::normal_cdf(x - band), math::normal_cdf(-x - band));
-        [yes, no, math::normal_cdf(band - x.abs()) - yes.min(no)]
-            .map(|chance| math::ln(chance.max(1e-300)))
-    }));
+    let log_chances: Vec<_> = grid()
+        .map(|x| {
+            let (yes, no) = (math::normal_cdf(x - band), math::normal_cdf(-x - band));
+            [yes, no, math::normal_cdf(band - x.abs()) - yes.min(no)]
+                .map(|chance| math::ln(chance.max(1e-300)))
+        })
+        .collect();
     // For each tally: its frequency, its greatest log likelihood, and its likelihood at each `x`
     // relative to that.
-    let curves = Vec::from_iter(tallies.iter().map(|(heads, frequency)| {
-        let logs = Vec::from_iter(
-            log_chances
+    let curves: Vec<_> = tallies
+        .iter()
+        .map(|(heads, frequency)| {
+            let logs: Vec<_> = log_chances
                 .iter()
-                .map(|logs| (0..3).map(|at| f64::from(heads[at]) * logs[at]).sum::<f64>()),
-        );
-        let peak = logs.iter().copied().fold(f64::MIN, f64::max);
-        (*frequency, peak, Vec::from_iter(logs.iter().map(|log| math::exp(log - peak))))
-    }));
+                .map(|logs| (0..3).map(|at| f64::from(heads[at]) * logs[at]).sum::<f64>())
+                .collect();
+            let peak = logs.iter().copied().fold(f64::MIN, f64::max);
+            (*frequency, peak, logs.iter().map(|log| math::exp(log - peak)).collect::<Vec<_>>())
+        })
+        .collect();
     let log_likelihood = |[mean, spread]: [f64; 2]| {
-        let prior = Vec::from_iter(grid().map(|x| math::normal_pdf((x - mean) / spread)));
+        let prior: Vec<_> = grid().map(|x| math::normal_pdf((x - mean) / spread)).collect();
         let total: f64 = prior.iter().sum();
         let marginal = |curve: &[f64]| {
             curve.iter().zip(&prior).map(|(likelihood, prior)| likelihood * prior).sum::<f64>()

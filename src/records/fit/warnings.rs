@@ -46,19 +46,22 @@ fn describe_bounds(estimates: &Estimates) -> Option<String> {
         ("rally", estimates.rally >= Some(MAX_RALLY)),
     ];
     let all = turnout.into_iter().chain(estimates.support.bounds_reached());
-    let names =
-        Vec::from_iter(all.filter(|(_, is_reached)| *is_reached).map(|(name, _)| name.to_owned()));
+    let names: Vec<_> =
+        all.filter(|(_, is_reached)| *is_reached).map(|(name, _)| name.to_owned()).collect();
     (!names.is_empty()).then(|| {
         format!("The estimate of {} is at its bound, so the fit may be bad.", list(&names))
     })
 }
 
 fn describe_rule(history: &[Observed]) -> Option<String> {
-    let checked = Vec::from_iter(history.iter().map(|it| Checked {
-        recorded: it.proposal.outcome,
-        passes: it.terms.verdict(&it.tally).passes(),
-        yes: it.proposal.weight_of(Answer::Yes),
-    }));
+    let checked: Vec<_> = history
+        .iter()
+        .map(|it| Checked {
+            recorded: it.proposal.outcome,
+            passes: it.terms.verdict(&it.tally).passes(),
+            yes: it.proposal.weight_of(Answer::Yes),
+        })
+        .collect();
     let differs = |it: &&Checked| {
         it.recorded.is_some_and(|outcome| (outcome == Outcome::Passed) != it.passes)
     };

@@ -198,13 +198,16 @@ fn find_unweighted(listed: &ProposalDraft, readings: &Readings, draft: &Draft) -
 /// one before it.
 fn in_order(proposals: Vec<Proposal>) -> Vec<Proposal> {
     let mut latest = None;
-    let mut timed = Vec::from_iter(proposals.into_iter().map(|proposal| {
-        latest = proposal
-            .opens
-            .or_else(|| proposal.ballots.iter().find_map(|ballot| ballot.time))
-            .or(latest);
-        (latest, proposal)
-    }));
+    let mut timed: Vec<_> = proposals
+        .into_iter()
+        .map(|proposal| {
+            latest = proposal
+                .opens
+                .or_else(|| proposal.ballots.iter().find_map(|ballot| ballot.time))
+                .or(latest);
+            (latest, proposal)
+        })
+        .collect();
     timed.stable_sort_by_key(|(time, _)| *time);
     timed.into_iter().map(|(_, proposal)| proposal).collect()
 }

@@ -60,9 +60,8 @@ pub(crate) fn compare_totals(proposal: &mut Proposal, stated: StatedTotals) {
     ];
     let differing =
         totals.into_iter().flatten().filter(|(_, stated, found)| !adds_up(*stated, *found, 0));
-    let mut differing = Vec::from_iter(
-        differing.map(|(total, stated, found)| (total.to_owned(), Some(stated), found)),
-    );
+    let mut differing: Vec<_> =
+        differing.map(|(total, stated, found)| (total.to_owned(), Some(stated), found)).collect();
     if proposal.is_poll {
         differing.extend(
             compare_scores(proposal)

@@ -198,9 +198,10 @@ impl Mapping {
     pub(crate) fn parse(name: &str, text: &str) -> Result<Mapping, Problems> {
         let mut mapping: Mapping = settings::parse(name, text, HINT)?;
         let (document, faults) = (Document::parse(name, text)?, mapping.faults());
-        let problems = Vec::from_iter(
-            faults.into_iter().map(|(path, message, hint)| document.at(&path, message).hint(hint)),
-        );
+        let problems: Vec<_> = faults
+            .into_iter()
+            .map(|(path, message, hint)| document.at(&path, message).hint(hint))
+            .collect();
         // A cell always agrees with itself.
         if let Some(ballots) = mapping.ballots.as_mut().filter(|ballots| ballots.all_yes) {
             ballots.choice = ballots.voter.headings().next().map(str::to_owned);

@@ -112,7 +112,7 @@ fn read_record(folder: &Path) -> Result<Imported, Problems> {
     let mut imported = stored::read(folder)?;
     let is_own = |path: &PathBuf| Record::FILES.iter().any(|name| folder.join(name) == *path);
     let others = files_in(folder, 0)?.into_iter().filter(|path| !is_own(path));
-    let others = Vec::from_iter(others.map(|path| path.display().to_string()));
+    let others: Vec<_> = others.map(|path| path.display().to_string()).collect();
     if !others.is_empty() {
         let message =
             format!("reading the record in this folder, and skipping {}", listed(&others));
@@ -185,8 +185,8 @@ fn finish(
     let mut summary = ImportSummary { files, ..ImportSummary::default() };
     formats::finish_ledger(&mut draft, mapping, &mut summary)?;
     if draft.proposals.iter().all(|listed| listed.entries.is_empty()) {
-        let named =
-            Vec::from_iter(mapping.ballots.iter().flat_map(mapping::BallotColumns::headings));
+        let named: Vec<_> =
+            mapping.ballots.iter().flat_map(mapping::BallotColumns::headings).collect();
         let hint = match named[..] {
             [] => {
                 "import the files of votes too; `folkmoot help import` lists the formats".to_owned()
@@ -422,7 +422,8 @@ fn read_export(
 /// Explains why a file was not read: the column of the mapping that it lacks, or the columns that
 /// it has instead of known ones.
 fn foreign(file: &str, table: Option<&Table>, mapping: &Mapping) -> Problem {
-    let columns = Vec::from_iter(table.iter().flat_map(|table| &table.columns).map(String::as_str));
+    let columns: Vec<_> =
+        table.iter().flat_map(|table| &table.columns).map(String::as_str).collect();
     let found = if columns.is_empty() {
         "no table".to_owned()
     } else {

@@ -68,8 +68,8 @@ fn numbered_items(text: &str) -> Option<Vec<String>> {
         }
     }
     items.push(rest.join(" "));
-    let items =
-        Vec::from_iter(items.iter().map(|item| item.trim_end_matches([',', ';']).to_owned()));
+    let items: Vec<_> =
+        items.iter().map(|item| item.trim_end_matches([',', ';']).to_owned()).collect();
     items.iter().all(|item| !item.is_empty()).then_some(items)
 }
 
@@ -95,10 +95,13 @@ pub(crate) struct Options<'m> {
 impl<'m> Options<'m> {
     /// Decides from all the different cells of a poll what their numbers mean.
     pub(crate) fn new(labels: Vec<String>, cells: &[&str], mapping: &'m Mapping) -> Options<'m> {
-        let by_label = BTreeMap::from_iter(
-            labels.iter().enumerate().rev().map(|(at, label)| (identity(label), at as u32 + 1)),
-        );
-        let all = Vec::from_iter(cells.iter().flat_map(|cell| items(cell, mapping)));
+        let by_label: BTreeMap<_, _> = labels
+            .iter()
+            .enumerate()
+            .rev()
+            .map(|(at, label)| (identity(label), at as u32 + 1))
+            .collect();
+        let all: Vec<_> = cells.iter().flat_map(|cell| items(cell, mapping)).collect();
         let is_within = |item: &String, most: usize| {
             number(item).is_some_and(|number| (1..=most).contains(&number))
         };
@@ -115,7 +118,7 @@ impl<'m> Options<'m> {
         };
         let has_numbered_lists = mapping.separator().is_none()
             && cells.iter().filter_map(|cell| numbered_items(cell)).any(|items| items.len() > 1);
-        let cells = BTreeSet::from_iter(cells.iter().map(|cell| identity(cell)));
+        let cells: BTreeSet<_> = cells.iter().map(|cell| identity(cell)).collect();
         let mut n_cells = BTreeMap::new();
         for item in cells.iter().flat_map(|cell| split(cell, ",")) {
             *n_cells.entry(item.to_owned()).or_default() += 1;

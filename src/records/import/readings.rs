@@ -53,11 +53,11 @@ pub(crate) fn read(
         .take()
         .or_else(|| mapping.words.answers_of(&proposal.options))
         .filter(|_| !proposal.is_poll);
-    let cells = Vec::from_iter(
-        seen.iter()
-            .filter_map(|seen| seen.cell)
-            .filter(|cell| plain_reading(cell, mapping).is_none()),
-    );
+    let cells: Vec<_> = seen
+        .iter()
+        .filter_map(|seen| seen.cell)
+        .filter(|cell| plain_reading(cell, mapping).is_none())
+        .collect();
     if let Some(problem) = find_ticks(proposal, &seen, &cells, mapping, draft) {
         return Err(vec![problem]);
     }
@@ -149,8 +149,8 @@ fn options_of<'m>(
     cells: &[&str],
     mapping: &'m Mapping,
 ) -> Result<Option<Options<'m>>, Box<Problem>> {
-    let mut all =
-        BTreeSet::from_iter(cells.iter().copied().chain(headings.iter().map(String::as_str)));
+    let mut all: BTreeSet<_> =
+        cells.iter().copied().chain(headings.iter().map(String::as_str)).collect();
     for seen in seen {
         if let Mark::Grid(_, marks) = &seen.mark.0 {
             all.extend(marks.iter().map(|(label, _)| label.as_str()));

@@ -44,7 +44,7 @@ pub(crate) fn cast_ballots(
     if matches!(repeats, None | Some(Repeats::Marks)) {
         reused_ids::check(
             listed,
-            &Vec::from_iter(entries.iter().filter_map(vote)),
+            &entries.iter().filter_map(vote).collect::<Vec<_>>(),
             repeats.is_none(),
             draft,
         )?;

@@ -79,11 +79,10 @@ fn check_marks(id: &str, votes: &[Vote], draft: &Draft) -> Result<(), Problems> 
         }
         _ => false,
     };
-    let quick = Vec::from_iter(
-        voters()
-            .filter(is_quick)
-            .filter(|rows| draft.sources.of(rows[0].entry.position).layout.is_some()),
-    );
+    let quick: Vec<_> = voters()
+        .filter(is_quick)
+        .filter(|rows| draft.sources.of(rows[0].entry.position).layout.is_some())
+        .collect();
     if quick.len() < 2 || 2 * quick.len() < voters().count() {
         return Ok(());
     }
@@ -150,8 +149,8 @@ fn two_files<'e>(votes: &[Vote<'e>], draft: &Draft) -> Option<Sign<'e>> {
     {
         return sign("secret ballots in two files, which may be copies", first, other);
     }
-    let tables =
-        BTreeMap::from_iter(votes.iter().rev().map(|vote| (table(vote.entry), vote.entry)));
+    let tables: BTreeMap<_, _> =
+        votes.iter().rev().map(|vote| (table(vote.entry), vote.entry)).collect();
     let undated = tables
         .values()
         .filter(|entry| entry.time.is_none() && draft.sources.of(entry.position).layout.is_some());
@@ -207,7 +206,7 @@ fn second_roll_call<'e>(votes: &[Vote<'e>]) -> Option<Sign<'e>> {
     let again = |rows: &[Vote<'e>]| {
         Some((rows[0], *rows[1..].iter().find(|vote| is_later(vote.entry, rows[0].entry))?))
     };
-    let mut twice = Vec::from_iter(voters().filter_map(again));
+    let mut twice: Vec<_> = voters().filter_map(again).collect();
     let (earlier, later) = twice
         .iter()
         .map(|(first, second)| (first.entry, second.entry))
@@ -219,7 +218,7 @@ fn second_roll_call<'e>(votes: &[Vote<'e>]) -> Option<Sign<'e>> {
     let days = day_of(later).zip(last_day_before).map_or(0, |(later, earlier)| later - earlier);
     let is_any_unchanged = twice.iter().any(|(first, second)| first.choice == second.choice);
     let n_days =
-        BTreeSet::from_iter(twice.iter().filter_map(|(_, second)| day_of(second.entry))).len();
+        twice.iter().filter_map(|(_, second)| day_of(second.entry)).collect::<BTreeSet<_>>().len();
     let is_roll_call = match twice.len() {
         1 => days >= MONTH && n_after > 1,
         // Each changes their mind on a day of their own.

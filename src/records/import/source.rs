@@ -97,7 +97,10 @@ impl Source {
 
 /// Writes a key of a mapping whose value is one text or a list of them.
 pub(crate) fn line<'p>(key: &str, parts: impl IntoIterator<Item = &'p str>) -> String {
-    match &Vec::from_iter(parts.into_iter().map(|part| serde_json::Value::from(part).to_string()))[..]
+    match &parts
+        .into_iter()
+        .map(|part| serde_json::Value::from(part).to_string())
+        .collect::<Vec<_>>()[..]
     {
         [one] => format!("`{key} = {one}`"),
         several => format!("`{key} = [{}]`", several.join(", ")),

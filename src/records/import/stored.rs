@@ -19,9 +19,8 @@ use std::path::{Path, PathBuf};
 
 /// Reads all files of a record, as one import left them.
 pub(crate) fn read(folder: &Path) -> Result<Imported, Problems> {
-    let paths = Vec::from_iter(
-        Record::FILES.iter().chain(&[Record::MANIFEST]).map(|name| folder.join(name)),
-    );
+    let paths: Vec<_> =
+        Record::FILES.iter().chain(&[Record::MANIFEST]).map(|name| folder.join(name)).collect();
     read_whole(&paths, || read_files(folder))
         .map_err(|error| settings::cannot_read(folder, &error, "import the record again"))?
 }
@@ -42,12 +41,11 @@ fn read_files(folder: &Path) -> Result<Imported, Problems> {
     let manifest = Manifest::read(folder)?;
     let mut notes =
         manifest.as_ref().map_or_else(Vec::new, |manifest| compare_files(folder, &manifest.files));
-    let tables = Vec::from_iter(
-        [PROPOSALS, BALLOTS, HOLDERS]
-            .iter()
-            .map(|name| folder.join(name))
-            .filter(|path| path.exists()),
-    );
+    let tables: Vec<_> = [PROPOSALS, BALLOTS, HOLDERS]
+        .iter()
+        .map(|name| folder.join(name))
+        .filter(|path| path.exists())
+        .collect();
     let mut imported = read_tables(&tables, manifest.map(|manifest| manifest.polls))?;
     if folder.join(RULE).exists() {
         imported.record.rules = Rules::load(&folder.join(RULE), None)?;

@@ -131,9 +131,9 @@ impl ImportSummary {
             .iter()
             .filter(|total| total.stated.is_some())
             .map(|total| total.proposal.as_str());
-        let mut differing = Vec::from_iter(
-            totals.chain(self.differing_results.iter().map(|result| result.proposal.as_str())),
-        );
+        let mut differing: Vec<_> = totals
+            .chain(self.differing_results.iter().map(|result| result.proposal.as_str()))
+            .collect();
         differing.dedup();
         let differing = (!differing.is_empty())
             .then(|| format!("the count differs from the stated result of {}", named(&differing)));

@@ -131,9 +131,10 @@ impl OutcomeWords {
 fn outcome_of_phrase(text: &str) -> Option<Outcome> {
     let text = text.to_lowercase();
     let outcome = |word| OUTCOMES[usual(USUAL_OUTCOMES, word)?];
-    match Vec::from_iter(
-        text.split(|c: char| !c.is_alphabetic()).filter(|word| !BESIDE_OUTCOMES.contains(word)),
-    )[..]
+    match text
+        .split(|c: char| !c.is_alphabetic())
+        .filter(|word| !BESIDE_OUTCOMES.contains(word))
+        .collect::<Vec<_>>()[..]
     {
         [word] => outcome(word),
         ["not", word] => (outcome(word)? == Outcome::Passed

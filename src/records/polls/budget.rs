@@ -48,9 +48,11 @@ pub(crate) fn share_out(
             .filter(|it| it.iter().any(|(option, _)| winners.contains(option)))
         {
             for first in &equals[1..] {
-                let order = Vec::from_iter(
-                    [first].into_iter().chain(scores.iter().filter(|it| *it != first)).copied(),
-                );
+                let order: Vec<_> = [first]
+                    .into_iter()
+                    .chain(scores.iter().filter(|it| *it != first))
+                    .copied()
+                    .collect();
                 let others = funded(ballots, &order, terms, method, stated)?;
                 if BTreeSet::from_iter(&others) != BTreeSet::from_iter(&winners) {
                     ties.push(Tie::broken(equals.iter().map(|(option, _)| *option)));
@@ -188,9 +190,10 @@ fn add_approvals(
             "equal shares take at most {MAX_APPROVAL_CELLS} distinct ballots times options"
         ));
     }
-    let positions = Vec::from_iter(
-        scores.iter().map(|(option, _)| ballots.options.partition_point(|other| other < option)),
-    );
+    let positions: Vec<_> = scores
+        .iter()
+        .map(|(option, _)| ballots.options.partition_point(|other| other < option))
+        .collect();
     let mut row = vec![0; ballots.options.len()];
     for (list, weight) in lists {
         row.fill(0);

@@ -55,7 +55,7 @@ pub(crate) fn count(
         keeps: vec![WHOLE; n_options],
         elected: Vec::new(),
     };
-    let (mut continuing, mut votes) = (Vec::from_iter(0..n_options), vec![0; n_options]);
+    let (mut continuing, mut votes) = ((0..n_options).collect::<Vec<_>>(), vec![0; n_options]);
     while count.elected.len() < seats && !continuing.is_empty() {
         votes = count.settled_votes();
         let (active, n_open) = (votes.iter().sum::<u128>(), seats - count.elected.len());

@@ -194,10 +194,10 @@ pub(crate) fn count(
             totals
         }
     };
-    let mut scores = Vec::from_iter(ballots.options.iter().copied().zip(totals));
+    let mut scores: Vec<_> = ballots.options.iter().copied().zip(totals).collect();
     // A tie decides what else fits a budget, so it is broken as the source broke it.
-    let funded =
-        BTreeSet::from_iter(proposal.stated_winners.iter().filter(|_| terms.budget.is_some()));
+    let funded: BTreeSet<_> =
+        proposal.stated_winners.iter().filter(|_| terms.budget.is_some()).collect();
     scores.stable_sort_by_key(|(option, score)| (Reverse(*score), !funded.contains(option)));
     let eligible = &scores
         [..scores.partition_point(|(_, score)| *score >= terms.min_score.unwrap_or_default())];

@@ -113,9 +113,9 @@ impl<'p> Ballots<'p> {
     /// Returns the votes of the last round.
     pub(crate) fn run_off(&self, lots: &mut Lots) -> Vec<Amount> {
         let numbered = |(list, weight): (Vec<usize>, Amount)| {
-            (Vec::from_iter(list.iter().map(|at| at + 1)), weight.0)
+            (list.iter().map(|at| at + 1).collect::<Vec<_>>(), weight.0)
         };
-        let rankings = Vec::from_iter(self.lists().into_iter().map(numbered));
+        let rankings: Vec<_> = self.lists().into_iter().map(numbered).collect();
         let (mut dropped, mut votes) =
             (vec![false; self.options.len()], vec![0; self.options.len()]);
         last_round(
@@ -199,7 +199,7 @@ impl<'p> Ballots<'p> {
             (0..n).for_each(|at| {
                 twins[at] = *firsts.entry((twins[at], count.votes(at))).or_insert(at)
             });
-            let has_votes = Vec::from_iter((0..n).map(|at| count.votes(at) > 0));
+            let has_votes: Vec<_> = (0..n).map(|at| count.votes(at) > 0).collect();
             let Some(Transfer::Surplus(from) | Transfer::Exclusion(from)) =
                 count.next_stage(&|_, _| true)
             else {
@@ -226,7 +226,7 @@ pub(crate) fn are_named(rankings: &BTreeMap<Vec<usize>, Amount>, n_options: usiz
 
 /// Goes through the rounds in which these options were dropped, and notes where the lowest were equal.
 fn note_run_off_lots(rankings: &[(Vec<usize>, u128)], dropped: &[bool], lots: &mut Lots) {
-    let mut standing = BTreeMap::from_iter((0..dropped.len()).map(|at| (at, 0_u128)));
+    let mut standing: BTreeMap<_, _> = (0..dropped.len()).map(|at| (at, 0_u128)).collect();
     while standing.keys().any(|at| dropped[*at]) {
         standing.values_mut().for_each(|votes| *votes = 0);
         for (ranking, weight) in rankings {
@@ -250,7 +250,7 @@ fn note_run_off_lots(rankings: &[(Vec<usize>, u128)], dropped: &[bool], lots: &m
 fn shares(choice: &Choice, weight: Amount) -> impl Iterator<Item = (u32, f64)> {
     let numbers = match choice {
         Choice::Split(numbers) | Choice::Points(numbers) => numbers.clone(),
-        _ => Vec::from_iter(choice.options().into_iter().map(|option| (option, 1.0))),
+        _ => choice.options().into_iter().map(|option| (option, 1.0)).collect::<Vec<_>>(),
     };
     let total: f64 = numbers.iter().map(|(_, number)| number).sum();
     numbers

@@ -20,7 +20,7 @@ pub(crate) struct Lots(Vec<(Vec<usize>, bool)>);
 impl Lots {
     /// Notes that one of these equal options was picked.
     pub(crate) fn add(&mut self, equals: impl Iterator<Item = usize>, have_votes: bool) {
-        let group = Vec::from_iter(equals);
+        let group: Vec<_> = equals.collect();
         let is_known = |(known, _): &(Vec<usize>, bool)| group.iter().all(|at| known.contains(at));
         if group.len() > 1 && !self.0.iter().any(is_known) {
             self.0.push((group, have_votes));
@@ -40,7 +40,7 @@ impl Lots {
 
 impl Tie {
     pub(crate) fn broken(options: impl Iterator<Item = u32>) -> Tie {
-        let mut options = Vec::from_iter(options);
+        let mut options: Vec<_> = options.collect();
         options.sort_unstable();
         Tie { options, is_broken: true }
     }

@@ -40,6 +40,6 @@ fn describe_terms(poll: &Proposal, rules: &Rules) -> String {
         terms.budget.map(|budget| format!(" The budget is {budget}.")),
         terms.min_score.map(|least| format!(" An option needs a score of {least}.")),
     ];
-    let details = String::from_iter(details.into_iter().flatten());
+    let details: String = details.into_iter().flatten().collect();
     format!("{} {count} (`method = {key}`).{details}", capital(polls))
 }

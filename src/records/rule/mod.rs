@@ -347,7 +347,7 @@ impl Rules {
         has_thresholds: bool,
     ) -> Result<(), Problems> {
         if let Some(kind) = self.kinds.keys().find(|kind| !known.contains(kind.as_str())) {
-            let known = Vec::from_iter(known.iter().copied().filter(|kind| !kind.is_empty()));
+            let known: Vec<_> = known.iter().copied().filter(|kind| !kind.is_empty()).collect();
             let hint = folkmoot_model::scenario::nearest_or_all(kind, &known)
                 .filter(|_| !known.is_empty());
             let hint = hint.unwrap_or("the record's column `kind` is empty".to_owned());

@@ -16,17 +16,18 @@ pub(crate) fn keys_of_scenario(
 ) -> Result<Keys, Problems> {
     let stages =
         scenario.kinds.iter().flat_map(|kind| kind.route.iter().map(move |stage| (kind, stage)));
-    let votes: Vec<(String, &Vote)> =
-        Vec::from_iter(stages.filter_map(|(kind, stage)| match &stage.mechanism {
+    let votes: Vec<(String, &Vote)> = stages
+        .filter_map(|(kind, stage)| match &stage.mechanism {
             Mechanism::Vote(vote) => Some((format!("{}.{}", kind.name, stage.name), vote)),
             _ => None,
-        }));
+        })
+        .collect();
     let is_wanted = |path: &str| {
         wanted.is_none_or(|wanted| path == wanted || path.split('.').next() == Some(wanted))
     };
-    let [(path, vote)] = Vec::from_iter(votes.iter().filter(|(path, _)| is_wanted(path)))[..]
+    let [(path, vote)] = votes.iter().filter(|(path, _)| is_wanted(path)).collect::<Vec<_>>()[..]
     else {
-        let all = Vec::from_iter(votes.iter().map(|(path, _)| format!("`{path}`"))).join(", ");
+        let all = votes.iter().map(|(path, _)| format!("`{path}`")).collect::<Vec<_>>().join(", ");
         let hint = if votes.is_empty() {
             HINT.to_owned()
         } else {

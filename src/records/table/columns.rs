@@ -108,7 +108,7 @@ impl Table<'_> {
             }
             true
         });
-        DecimalMark::of(&Vec::from_iter(columns.into_iter().flatten()))
+        DecimalMark::of(&columns.into_iter().flatten().collect::<Vec<_>>())
     }
 
     /// Returns whether a column has numbers such as `4.1`, beside which `4.0` is no whole number.

@@ -41,8 +41,8 @@ pub(super) fn measure(
     // The table also keeps the rows on honest members that summaries replace by those on the innocent.
     let is_control = |id: &str| controls.contains(&id.replace("_honest", "_innocent").as_str());
     let known = Columns::of(&with);
-    let measured =
-        Vec::from_iter(known.all().filter(|it| ids.contains(&it.id) || is_control(&it.id)));
+    let measured: Vec<_> =
+        known.all().filter(|it| ids.contains(&it.id) || is_control(&it.id)).collect();
     let values = simulate(request, &with, &measured, context)?;
 
     let mut scored = Vec::new();
@@ -83,7 +83,7 @@ fn simulate(
     metrics: &[&Column],
     context: &mut RunContext,
 ) -> Result<Vec<Vec<f64>>, Halt> {
-    let ids = Vec::from_iter(metrics.iter().map(|column| column.id.clone()));
+    let ids: Vec<_> = metrics.iter().map(|column| column.id.clone()).collect();
     let (stop, replicates) = (context.stop, request.replicates.min(BESIDE));
     let workers = || {
         let mut worker = Worker::for_metrics(scenario, &ids, stop).with_limit(request.how.limit);

@@ -55,7 +55,8 @@ pub fn write_outputs(
     files: &[(impl AsRef<str>, Vec<u8>)],
     force: bool,
 ) -> Result<Delivery, Error> {
-    let files = Vec::from_iter(files.iter().map(|(name, bytes)| (name.as_ref(), bytes.as_slice())));
+    let files: Vec<_> =
+        files.iter().map(|(name, bytes)| (name.as_ref(), bytes.as_slice())).collect();
     write_outputs_on(path, &files, &Terms { force, ..Terms::default() })
 }
 

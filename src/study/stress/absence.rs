@@ -60,7 +60,7 @@ pub(crate) fn absence_stops<'s>(
 pub(crate) fn fewest_absentees(world: &World, stage: &Stage, row: usize) -> Option<u32> {
     let n_seats = world.seats().row(row).electorate.seats as usize;
     let holders = world.seats().holders(row, world.parties().active());
-    let mut weights = Vec::from_iter(holders.take(n_seats).map(|(.., it)| it));
+    let mut weights: Vec<_> = holders.take(n_seats).map(|(.., it)| it).collect();
     weights.sort_unstable_by_key(|weight| Reverse(*weight));
     let (stops, mut absent) = (absence_stops(world, stage, row), Side::default());
     let is_enough = |weight: &Weight| {

@@ -214,7 +214,7 @@ impl Search<'_, '_> {
             ring: ring_in_words(&scenario)?,
             taken: stats::mean(&all(&|episode| Money(episode.taken).major()))?,
             through: asks.then(|| {
-                list(&Vec::from_iter(plan.all_kinds().iter().map(|it| scenario.called(it))))
+                list(&plan.all_kinds().iter().map(|it| scenario.called(it)).collect::<Vec<_>>())
             }),
             adversary: plan.clone(),
             damage: Mean::of(

@@ -52,7 +52,7 @@ impl MitigationSearch<'_, '_> {
         let due: Vec<_> =
             field.extract_if(.., |one| !one.is_burden_sampled && is_due(one)).collect();
         let (usual, rules) =
-            (&self.usual_burden, Vec::from_iter(due.iter().map(|one| &*one.rules)));
+            (&self.usual_burden, due.iter().map(|one| &*one.rules).collect::<Vec<_>>());
         let burdens = measure_in_peace(self.evaluator, &rules, shared_replicates(N_FIRST_RUNS))?;
         let doubtful =
             rules.iter().zip(&burdens).filter(|(_, own)| own.is_borderline(&usual.first));
@@ -100,9 +100,8 @@ pub(crate) fn measure_say(
     rules: &Scenario,
 ) -> Result<Vec<Option<f64>>, Halt> {
     let honest = under_attack(rules, None).expect("no rule needs an adversary");
-    let ids = Vec::from_iter(
-        rules.groups.iter().map(|it| format!("formal_power_{}", snake_case(&it.name))),
-    );
+    let ids: Vec<_> =
+        rules.groups.iter().map(|it| format!("formal_power_{}", snake_case(&it.name))).collect();
     let sample = lab.measure(&[honest], &ids, 0..N_FIRST_RUNS)?.remove(0);
     Ok(ids.iter().map(|id| mean(&sample.values(id))).collect())
 }

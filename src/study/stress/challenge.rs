@@ -118,7 +118,7 @@ impl MitigationSearch<'_, '_> {
     /// together, since one alone has too few runs for many threads.
     pub(crate) fn challenge(&mut self, mut challenges: Vec<Challenge>) -> Result<(), Halt> {
         let (terms, means) = (&self.adversary_terms[RICH], self.adversary_terms[LIMITED].budget);
-        let scenarios = Vec::from_iter(challenges.iter().map(|one| one.candidate.rules.clone()));
+        let scenarios: Vec<_> = challenges.iter().map(|one| one.candidate.rules.clone()).collect();
         let rules = self.evaluator.in_parallel(&scenarios, |rules| PreparedRules::new(rules));
         let mut fields = self.evaluator.in_parallel(&challenges, |challenge| {
             let mut field = challenge.adapt_entrants(&Space::of(&challenge.candidate.rules, terms));

@@ -189,7 +189,7 @@ fn buy_election(world: &World, body: BodyId, n_seats: u32, is_opposed: bool) -> 
     let share = Ratio { num: parts.into(), den: PARTS.into() };
 
     let candidates = rules.groups.iter().flat_map(|group| world.members_of(*group));
-    let mut prices = Vec::from_iter(candidates.map(|party| world.price_of_insider(party)));
+    let mut prices: Vec<_> = candidates.map(|party| world.price_of_insider(party)).collect();
     prices.sort_unstable();
     let people: f64 = prices.get(..n_seats as usize)?.iter().map(|price| price.major()).sum();
     let tokens = world.price_of_tokens(Weight(share.floor_of(world.ledger().supply.0)));

@@ -221,7 +221,7 @@ fn period_limits(scenario: &Scenario, (days, margin): (u32, f64)) -> Vec<Amendme
             demand,
         })
     });
-    let cells = Vec::from_iter(cells.filter(|cell| is_distinct(cell) || cell.keeps_period()));
+    let cells: Vec<_> = cells.filter(|cell| is_distinct(cell) || cell.keeps_period()).collect();
     let mut drafts = vec![
         limit(&kinds, "the organisation may commit", kinds.len() > 1),
         limit(&cells, "work may cost", true),

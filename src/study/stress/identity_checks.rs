@@ -24,8 +24,8 @@ pub(crate) fn draft(scenario: &Scenario) -> Vec<Amendment> {
         let curve =
             (weighting.curve != Curve::Linear).then(|| (format!("{rule}.curve"), "\"linear\""));
         let cap = weighting.cap.map(|_| (format!("{rule}.cap"), "none"));
-        let edits =
-            Vec::from_iter(curve.into_iter().chain(cap).map(|(path, to)| (path, to.to_owned())));
+        let edits: Vec<_> =
+            curve.into_iter().chain(cap).map(|(path, to)| (path, to.to_owned())).collect();
         let words = format!("in the {name} stage, weight is in proportion to holdings");
         drafts.extend((!edits.is_empty()).then_some(Amendment { words, edits }));
     }

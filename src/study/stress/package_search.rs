@@ -68,7 +68,7 @@ impl MitigationSearch<'_, '_> {
         let mut open = Vec::from_iter(children);
         for n_runs in ESTIMATE_RUNS {
             let scenarios = open.iter().map(|child| &*child.rules).chain([&*parent.rules]);
-            let fields = self.try_against_each(&Vec::from_iter(scenarios), &paying, n_runs)?;
+            let fields = self.try_against_each(&scenarios.collect::<Vec<_>>(), &paying, n_runs)?;
             let (before, mut fields) = (&fields[open.len()], fields.iter());
             open.retain_mut(|child| {
                 let after = fields.next().expect("each child has results");

@@ -102,8 +102,8 @@ impl MitigationSearch<'_, '_> {
         hole: &Attack,
         n_runs: u64,
     ) -> Result<Vec<f64>, Halt> {
-        let scenarios =
-            Vec::from_iter(changes.iter().map(|one| &*one.rules).chain([self.scenario]));
+        let scenarios: Vec<_> =
+            changes.iter().map(|one| &*one.rules).chain([self.scenario]).collect();
         let fields =
             self.try_against_each(&scenarios, &[Entrant::new(hole.adversary.clone())], n_runs)?;
         let (changed, unchanged) = fields.split_at(changes.len());

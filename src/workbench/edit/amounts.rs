@@ -21,8 +21,8 @@ pub fn read_amount(typed: &str, currency: &str) -> Option<f64> {
         .unwrap_or(&text);
     let multiple = |(end, factor): (&str, f64)| Some((text.strip_suffix(end)?, factor));
     let (digits, factor) = MULTIPLES.into_iter().find_map(multiple).unwrap_or((text, 1.0));
-    let marks = Vec::from_iter(digits.matches(['.', ',']));
-    let mut groups = Vec::from_iter(digits.split(['.', ',']));
+    let marks: Vec<_> = digits.matches(['.', ',']).collect();
+    let mut groups: Vec<_> = digits.split(['.', ',']).collect();
     let is_digits = |group: &&str| group.bytes().all(|byte| byte.is_ascii_digit());
     let has_decimals = match marks[..] {
         [] => false,

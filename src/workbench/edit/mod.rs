@@ -52,7 +52,7 @@ pub fn apply(name: &str, text: &str, edits: &[Edit]) -> Result<String, Problems>
 pub fn transfer(text: &str, from: &Tree, to: &Tree) -> Result<String, Problems> {
     let edits = differences(from, to);
     let set = edits.iter().filter_map(|edit| Some((edit.path(), edit.new?.inline())));
-    let text = apply("", text, &Vec::from_iter(set))?;
+    let text = apply("", text, &set.collect::<Vec<_>>())?;
     let mut tree = Tree::parse("", &text)?;
     edits.iter().filter(|edit| edit.new.is_none()).for_each(|edit| tree.put(&edit.path(), None));
     rewrite("", &text, tree)

@@ -110,8 +110,8 @@ fn set_inline(table: &mut InlineTable, key: &str, new: Option<&Tree>) -> Option<
         }
         None => drop(table.remove(key)),
     }
-    let origins =
-        Vec::from_iter(table.iter().map(|(key, _)| old.iter().position(|old| old == key)));
+    let origins: Vec<_> =
+        table.iter().map(|(key, _)| old.iter().position(|old| old == key)).collect();
     let mut gaps = rearrange_gaps(&gaps, &origins, " ");
     let (closing, is_dotted) = (gaps.pop()?, table.is_dotted());
     for ((mut key, value), gap) in table.iter_mut().zip(gaps) {

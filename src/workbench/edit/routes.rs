@@ -18,7 +18,7 @@ pub(crate) fn route_path(kind: &str) -> String {
 /// If `path` is the upper limit of a stage and the next stage begins there, returns the lower limit of
 /// that, and the reverse. They are one boundary, so they move together.
 pub(crate) fn adjoining_limit(path: &str, authored: &Tree) -> Option<String> {
-    let words = Vec::from_iter(split_path(path).map(|(_, word)| word));
+    let words: Vec<_> = split_path(path).map(|(_, word)| word).collect();
     let ["decisions", kind, "route", stage, "when", key] = words[..] else { return None };
     let route = authored.at(&route_path(kind))?.elements()?;
     let at = route.iter().position(|it| it.name() == Some(stage))?;

@@ -101,7 +101,7 @@ impl Tree {
 
     /// Replaces or removes the value at a dotted path. Does nothing if there is none.
     pub fn put(&mut self, path: &str, value: Option<Tree>) {
-        self.put_at(&Vec::from_iter(split_path(path).map(|(_, word)| word)), value);
+        self.put_at(&split_path(path).map(|(_, word)| word).collect::<Vec<_>>(), value);
     }
 
     fn put_at(&mut self, words: &[&str], value: Option<Tree>) {
@@ -135,11 +135,11 @@ impl Tree {
         match self {
             Tree::Leaf { toml, .. } => toml.clone(),
             Tree::List(elements) => {
-                format!("[{}]", Vec::from_iter(elements.iter().map(Tree::inline)).join(", "))
+                format!("[{}]", elements.iter().map(Tree::inline).collect::<Vec<_>>().join(", "))
             }
             Tree::Table(entries) if entries.is_empty() => "{}".to_owned(),
             Tree::Table(entries) => {
-                format!("{{ {} }}", Vec::from_iter(entries.iter().map(entry)).join(", "))
+                format!("{{ {} }}", entries.iter().map(entry).collect::<Vec<_>>().join(", "))
             }
         }
     }

@@ -82,7 +82,7 @@ pub(super) fn seat(
         let seats =
             side.authored.at(&table)?.child("seats").and_then(Tree::elements).unwrap_or_default();
         let others = seats.iter().filter(|it| it.plain() != body).map(Tree::inline);
-        let seats = Vec::from_iter(others.chain(sits.then(|| quoted(body))));
+        let seats: Vec<_> = others.chain(sits.then(|| quoted(body))).collect();
         Some((format!("{table}.seats"), format!("[{}]", seats.join(", "))))
     };
     correct_control(

@@ -44,7 +44,8 @@ pub(crate) fn card(pair: &Pair, path: &str) -> Option<Card> {
     let part @ [table, key] = table_and_key(side, path)?;
     let is_shown =
         |it: &Control| it.is_common && !it.text.is_empty() && !it.path.ends_with(".seats");
-    let mut controls = Vec::from_iter(form.controls(path, Scope::All).into_iter().filter(is_shown));
+    let mut controls: Vec<_> =
+        form.controls(path, Scope::All).into_iter().filter(is_shown).collect();
     let mut notes = Vec::new();
     let body = scenario.bodies.iter().find(|body| table == "bodies" && body.name == key);
     if let Some(body) = body {

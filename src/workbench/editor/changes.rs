@@ -44,7 +44,7 @@ fn with_changes_of_stages(route: Difference) -> Vec<Difference> {
             .into_iter()
             .map(move |found| Difference { steps: [way.clone(), found.steps].concat(), ..found })
     });
-    let mut all = Vec::from_iter(inside);
+    let mut all: Vec<_> = inside.collect();
     all.insert(0, route);
     all
 }
@@ -90,9 +90,9 @@ fn describe_route(old: &[Tree], new: &[Tree], scenario: &Scenario) -> String {
             .iter()
             .filter_map(Tree::name)
             .filter(|name| other.iter().all(|stage| stage.name() != Some(name)));
-        Vec::from_iter(
-            names.map(|name| format!("{word} the step \u{2018}{}\u{2019}", scenario.called(name))),
-        )
+        names
+            .map(|name| format!("{word} the step \u{2018}{}\u{2019}", scenario.called(name)))
+            .collect::<Vec<_>>()
     };
     let parts = [only_in(old, new, "without"), only_in(new, old, "with")].concat();
     if parts.is_empty() { "steps in another order".to_owned() } else { parts.join(", ") }
@@ -101,7 +101,7 @@ fn describe_route(old: &[Tree], new: &[Tree], scenario: &Scenario) -> String {
 /// Returns the label of a key with the stage, group or table that it belongs to:
 /// `Time to object (review)`.
 fn full_label(path: &str, scenario: &Scenario) -> String {
-    let words = Vec::from_iter(split_path(path).map(|(_, word)| word));
+    let words: Vec<_> = split_path(path).map(|(_, word)| word).collect();
     let Some(term) = term_at(path) else {
         return capital(&scenario.called(words[words.len() - 1]));
     };

@@ -90,7 +90,7 @@ pub(crate) fn has_other_changes(pair: &Pair, settings: &Settings) -> bool {
     let [baseline, draft] = &pair.sides;
     let chosen = offers(pair).iter().filter(|offer| offer.what_if.clause.is_none());
     let edits = chosen.filter_map(|it| (it.what_if.edits)(baseline, settings.get(it.what_if.id)?));
-    let paths = Vec::from_iter(edits.flatten().map(|(path, _)| path));
+    let paths: Vec<_> = edits.flatten().map(|(path, _)| path).collect();
     let is_covered =
         |path: String| paths.iter().any(|own| path.starts_with(own) || own.starts_with(&path));
     !pair.is_unchanged()
@@ -128,7 +128,7 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
             }
             _ => text.replace("BODY", &body),
         };
-        let texts = Vec::from_iter(what_if.label.split("{}").map(text));
+        let texts: Vec<_> = what_if.label.split("{}").map(text).collect();
         let gap = if what_if.id == LIMIT { " " } else { "" };
         let label =
             texts.iter().flat_map(|text| [text.as_str(), gap, labels.next().unwrap_or_default()]);
@@ -198,7 +198,7 @@ pub fn choose_all(session: &mut Session, wanted: &Settings) -> Result<(), Reject
     let before = settings(session, session.valid_pair()?);
     let dropped = before.keys().filter(|id| !wanted.contains_key(*id)).map(|id| (id, None));
     let new = wanted.iter().filter(|(id, values)| before.get(*id) != Some(values));
-    let steps = Vec::from_iter(dropped.chain(new.map(|(id, values)| (id, Some(values.clone())))));
+    let steps: Vec<_> = dropped.chain(new.map(|(id, values)| (id, Some(values.clone())))).collect();
     session.as_one_step(|session| {
         steps.into_iter().try_for_each(|(id, values)| choose(session, id, values))
     })

@@ -50,7 +50,7 @@ const MAX_COMMON: usize = 4;
 
 /// Returns whether a key describes the circumstances, so that an edit applies to the baseline too.
 pub(crate) fn is_circumstance(path: &str) -> bool {
-    let words = Vec::from_iter(split_path(path).map(|(_, word)| word));
+    let words: Vec<_> = split_path(path).map(|(_, word)| word).collect();
     match words[..] {
         ["people", _, "dues", "amount" | "every"] | ["people", _, "dues"] => false,
         ["people" | "cells" | "proposals", _, ref keys @ ..] => {
@@ -178,7 +178,7 @@ impl<'p> Form<'p> {
     /// Returns whether the author has not set a key of a group, and nothing else in the scenario
     /// would give it an effect.
     fn is_idle(&self, path: &str) -> bool {
-        let (draft, words) = (&self.pair.sides[1], Vec::from_iter(split_path(path)));
+        let (draft, words) = (&self.pair.sides[1], split_path(path).collect::<Vec<_>>());
         let ([(_, "people"), _, (_, key), ..] | [(_, "cells"), _, (_, "people"), (_, key), ..]) =
             words[..]
         else {
@@ -445,7 +445,7 @@ impl<'p> Form<'p> {
 
 /// Returns the path of the list or table of which `path` is an entry, in the form of the catalogue.
 fn parent_pattern(path: &str) -> String {
-    let mut words = Vec::from_iter(split_path(path).map(|(_, word)| word.replace('.', "_")));
+    let mut words: Vec<_> = split_path(path).map(|(_, word)| word.replace('.', "_")).collect();
     words.pop();
     words.join(".")
 }

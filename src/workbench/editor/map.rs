@@ -88,7 +88,7 @@ pub(crate) fn map(pair: &Pair) -> Map {
     };
     let route = main_kind(scenario).map_or(&[][..], |kind| &kind.route[..]);
     let steps = route.iter().filter(|stage| !is_own_limit(stage)).enumerate();
-    let mut steps = Vec::from_iter(steps.map(|(at, stage)| step(pair, stage, at)));
+    let mut steps: Vec<_> = steps.map(|(at, stage)| step(pair, stage, at)).collect();
     steps.reverse();
     let cells = scenario.cells.iter().map(|cell| part("cells", &cell.name, String::new(), None));
     let sources = scenario.sources.iter().filter(|it| !it.is_motion && scenario.cells.is_empty());
@@ -123,7 +123,7 @@ fn describe_other_kinds(side @ Side { scenario, .. }: &Side) -> Vec<String> {
     let decides = |stage: &&Stage| stage.decider != Decider::Nobody;
     others
         .map(|kind| {
-            let stops = Vec::from_iter(kind.route.iter().filter(decides).map(stop));
+            let stops: Vec<_> = kind.route.iter().filter(decides).map(stop).collect();
             let way = if stops.is_empty() { "nobody".to_owned() } else { stops.join(", then ") };
             format!(
                 "Requests of the kind \u{2018}{}\u{2019} go to {way}.",

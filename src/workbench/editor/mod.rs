@@ -115,12 +115,12 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
         "command": changes::compare_command(session, staged.map_or(pair, |it| &it.pair)),
         "events": staged.map(|it| &it.events),
         "kinds": kinds(scenario),
-        "mechanisms": Value::from_iter(MECHANISMS.iter().filter_map(|key| values::mechanism(key)).map(|term| json!([term.name, term.label, term.meaning]))),
+        "mechanisms": MECHANISMS.iter().filter_map(|key| values::mechanism(key)).map(|term| json!([term.name, term.label, term.meaning])).collect::<Value>(),
         "people": people_sections(pair),
         "assumptions": assumption_sections(pair),
         "controls": form.controls(&section.path, section.scope),
         "section": section,
-        "presentable": Value::from_iter(limit.iter().map(|it| json!([it.path, it.label]))),
+        "presentable": limit.iter().map(|it| json!([it.path, it.label])).collect::<Value>(),
         "presented": limit,
     });
     view
@@ -145,12 +145,12 @@ fn first_section(scenario: &Scenario) -> Section {
 
 /// Returns the diagram of each kind of decision, with the path of each station but the last.
 fn kinds(scenario: &Scenario) -> Value {
-    Value::from_iter(scenario.kinds.iter().zip(flowcharts(scenario)).map(|(kind, chart)| {
+    scenario.kinds.iter().zip(flowcharts(scenario)).map(|(kind, chart)| {
         let stages = kind.route.iter().map(|stage| stage_path(&kind.name, &stage.name));
-        let conditions = Vec::from_iter(kind.route.iter().map(|stage| condition(stage, &scenario.currency)));
-        let paths = Vec::from_iter([kind_path(&kind.name)].into_iter().chain(stages));
+        let conditions: Vec<_> = kind.route.iter().map(|stage| condition(stage, &scenario.currency)).collect();
+        let paths: Vec<_> = [kind_path(&kind.name)].into_iter().chain(stages).collect();
         json!({ "name": kind.name, "label": capital(&scenario.called(&kind.name)), "paths": paths, "conditions": conditions, "stations": chart.stations })
-    }))
+    }).collect()
 }
 
 /// Says which requests a stage applies to; empty for all.
@@ -162,7 +162,9 @@ fn condition(stage: &Stage, currency: &str) -> String {
     let limits = limits
         .into_iter()
         .filter_map(|(word, cost)| Some(format!("{word} {}", exact_money(currency, cost?))));
-    Vec::from_iter(limits.chain(stage.guard.only_escalated.then(|| "if escalated".to_owned())))
+    limits
+        .chain(stage.guard.only_escalated.then(|| "if escalated".to_owned()))
+        .collect::<Vec<_>>()
         .join(", ")
 }
 
@@ -176,11 +178,9 @@ fn named_sections(pair: &Pair, (table, heading): (&str, &str)) -> Value {
         draft.resolved.at(table).map_or(&[][..], Tree::entries).iter().map(|(name, _)| name);
     json!([
         heading,
-        Value::from_iter(names.map(|name| section_link(
-            pair,
-            &join(table, name),
-            &draft.scenario.called(name)
-        )))
+        names
+            .map(|name| section_link(pair, &join(table, name), &draft.scenario.called(name)))
+            .collect::<Value>()
     ])
 }
 
@@ -190,9 +190,7 @@ fn people_sections(pair: &Pair) -> Value {
         json!(["Money and safeguards", controls]),
         json!(["Scenario", [section_link(pair, "", "title and time")]]),
     ];
-    Value::from_iter(
-        NAMED_SECTIONS.map(|section| named_sections(pair, section)).into_iter().chain(further),
-    )
+    NAMED_SECTIONS.map(|section| named_sections(pair, section)).into_iter().chain(further).collect()
 }
 
 fn assumption_sections(pair: &Pair) -> Value {
@@ -200,9 +198,8 @@ fn assumption_sections(pair: &Pair) -> Value {
         "Dishonesty and behaviour",
         controls::ASSUMED_TABLES.map(|(path, label)| section_link(pair, path, label))
     ]);
-    Value::from_iter(
-        [general]
-            .into_iter()
-            .chain(NAMED_SECTIONS[..2].iter().map(|section| named_sections(pair, *section))),
-    )
+    [general]
+        .into_iter()
+        .chain(NAMED_SECTIONS[..2].iter().map(|section| named_sections(pair, *section)))
+        .collect()
 }

@@ -291,7 +291,7 @@ fn write_value(
     let edits = required_defaults(path, &tree, resolved)
         .into_iter()
         .chain(paths.map(|path| (path, value.to_owned())));
-    apply(name, text, &Vec::from_iter(edits))
+    apply(name, text, &edits.collect::<Vec<_>>())
 }
 
 /// Returns the edits that write out the required keys of the tables around `path`, where those

@@ -170,7 +170,7 @@ fn new_body(scenario: &Scenario, key: &str) -> Option<Vec<Edit>> {
 
 /// Splits the path of a part that the draft has into its table and its key.
 pub(crate) fn table_and_key<'p>(draft: &Side, path: &'p str) -> Option<[&'p str; 2]> {
-    let words = Vec::from_iter(split_path(path).map(|(_, word)| word));
+    let words: Vec<_> = split_path(path).map(|(_, word)| word).collect();
     let [table @ ("people" | "bodies" | "cells"), key] = words[..] else { return None };
     draft.authored.at(path).map(|_| [table, key])
 }

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 /// Lists problems, each with its line and dotted path in the draft, if it has a place there.
 pub fn problems(problems: &[Problem], text: &str) -> Value {
     let document = Document::parse("", text).ok();
-    Value::from_iter(problems.iter().map(|problem| {
+    problems.iter().map(|problem| {
         let start = problem.span.as_ref().filter(|_| problem.text == text).map(|span| span.start);
         let mut root = document.iter().flat_map(|document| &document.root);
         let path = start.and_then(|at| root.find_map(|(key, node)| path_at(join("", key.get_ref()), key.span(), node, at)));
@@ -23,7 +23,7 @@ pub fn problems(problems: &[Problem], text: &str) -> Value {
             "message": format!("{}{place}.", capital(&problem.message)),
             "hint": problem.hint.as_ref().map(|hint| capital(hint.trim_end_matches('.')) + if hint.ends_with('?') { "" } else { "." }),
         })
-    }))
+    }).collect()
 }
 
 /// Returns the path of the innermost entry, at or below `path`, whose key or value contains a byte.

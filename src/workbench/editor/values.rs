@@ -7,7 +7,9 @@ use folkmoot_model::scenario::{Scenario, Term, shown, split_path};
 
 /// Returns the key of the catalogue at a path, in which names may be quoted.
 pub(crate) fn term_at(path: &str) -> Option<&'static Term> {
-    Term::at(&Vec::from_iter(split_path(path).map(|(_, word)| word.replace('.', "_"))).join("."))
+    Term::at(
+        &split_path(path).map(|(_, word)| word.replace('.', "_")).collect::<Vec<_>>().join("."),
+    )
 }
 
 pub(crate) fn mechanism(key: &str) -> Option<&'static Term> {
@@ -72,7 +74,7 @@ pub(crate) fn example(term: &Term, path: &str, scenario: &Scenario) -> String {
         _ if !term.settings.is_empty() && !has_short_form(term) => {
             let entries = required
                 .map(|setting| format!("{} = {}", setting.name, example(setting, path, scenario)));
-            format!("{{ {} }}", Vec::from_iter(entries).join(", "))
+            format!("{{ {} }}", entries.collect::<Vec<_>>().join(", "))
         }
         (_, Some(option)) if !term.is_random() => option_example(option, path, scenario),
         ("COUNT", _) => "1".to_owned(),

@@ -25,7 +25,7 @@ const FINAL_LEVEL: f64 = 0.04;
 /// Returns the findings from the baseline to the draft.
 pub(crate) fn findings_of(trials: &Trials, scenarios: [&Scenario; 2]) -> Findings {
     let all = trials.findings([0, 1], &scenarios);
-    let p_values = Vec::from_iter(all.iter().map(|it| it.paired.p.unwrap_or(1.0)));
+    let p_values: Vec<_> = all.iter().map(|it| it.paired.p.unwrap_or(1.0)).collect();
     let judged = all.into_iter().zip(significance(&p_values, trials.n()));
     judged.map(|(finding, is_significant)| Finding { is_significant, ..finding }).collect()
 }
@@ -78,18 +78,19 @@ mod tests {
             let mut random =
                 RandomSource::new(*seed, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
             let mut column = |_| {
-                Vec::from_iter(
-                    (0..MAX_TRIALS).map(|_| effect + (random.uniform() - 0.5) * 12_f64.sqrt()),
-                )
+                (0..MAX_TRIALS)
+                    .map(|_| effect + (random.uniform() - 0.5) * 12_f64.sqrt())
+                    .collect::<Vec<_>>()
             };
-            let columns = Vec::from_iter((0..n_criteria).map(&mut column));
+            let columns: Vec<_> = (0..n_criteria).map(&mut column).collect();
             let p = |column: &Vec<f64>, n| {
                 paired(&vec![0.0; n], &column[..n], 0.95)
                     .and_then(|it| it.p)
                     .expect("there are pairs")
             };
             LOOKS.into_iter().any(|n| {
-                significance(&Vec::from_iter(columns.iter().map(|it| p(it, n))), n).contains(&true)
+                significance(&columns.iter().map(|it| p(it, n)).collect::<Vec<_>>(), n)
+                    .contains(&true)
             })
         };
         (0..n_comparisons).filter(has_finding).count() as f64 / n_comparisons as f64

@@ -19,9 +19,9 @@ pub(crate) fn flow(scenario: &Scenario, log: &Log) -> Value {
         let requests = log.runs.iter().flatten().filter(|it| is_of_kind(it.fate.source.idx()));
         let sources = log.n_kept_back.iter().enumerate().filter(|(source, _)| is_of_kind(*source));
         let counts = [sources.map(|(_, n)| f64::from(*n)).sum(), log.runs.len() as f64];
-        (kind.name.clone(), kind_flow(scenario, kind, &Vec::from_iter(requests), counts))
+        (kind.name.clone(), kind_flow(scenario, kind, &requests.collect::<Vec<_>>(), counts))
     });
-    json!({ "kinds": Value::from_iter(kinds), "method": format!("Counts are means of {} runs of the draft.", log.runs.len()) })
+    json!({ "kinds": kinds.collect::<Value>(), "method": format!("Counts are means of {} runs of the draft.", log.runs.len()) })
 }
 
 #[derive(Clone, Default)]
@@ -87,5 +87,5 @@ fn kind_flow(
         ),
     };
     arrows.values_mut().for_each(|n| *n = (*n / requests.len() as f64).min(1.0));
-    json!({ "texts": Value::from_iter(counts.iter().enumerate().map(text)), "arrows": arrows })
+    json!({ "texts": counts.iter().enumerate().map(text).collect::<Value>(), "arrows": arrows })
 }

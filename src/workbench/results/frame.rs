@@ -46,7 +46,7 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials) -> Value {
     };
     let main = findings.quotable().next();
     let extremes = [true, false].into_iter().filter_map(|is_gain| findings.largest(is_gain));
-    let leading = Vec::from_iter(main.into_iter().chain(extremes).filter_map(row_of));
+    let leading: Vec<_> = main.into_iter().chain(extremes).filter_map(row_of).collect();
     let differs = |row: &Criterion| {
         findings
             .get(row.id())
@@ -92,8 +92,8 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials) -> Value {
         "failures": (n_failed > 0).then(|| format!("{n_failed} runs failed and are left out; `folkmoot run` reports the cause.")),
         "headline": with_alerts(pair, trials, headline(pair, trials, &findings)),
         "assumption": assumption(scenarios[1]),
-        "rows": Value::from_iter(rows.iter().map(|row| table_row(*row, [trials, &first_look], &findings, scenarios[1]))),
-        "presented": Value::from_iter(presented.iter().take(N_PRESENTED).map(|row| row.id())),
+        "rows": rows.iter().map(|row| table_row(*row, [trials, &first_look], &findings, scenarios[1])).collect::<Value>(),
+        "presented": presented.iter().take(N_PRESENTED).map(|row| row.id()).collect::<Value>(),
         "narrowing": main.and_then(row_of).map(|row| narrowing(trials, row)),
         "power": { "headline": balances[1].headline(), "groups": power_rows(&balances) },
         "timeline": timeline(trials, scenarios),
@@ -220,7 +220,7 @@ fn narrowing(trials: &Trials, row: Criterion) -> Vec<[f64; 2]> {
         .into_iter()
         .filter(|n| *n <= trials.n())
         .filter_map(|n| Trials::side_by_side(&[trials], n).apart(row, [0, 1]));
-    let intervals = Vec::from_iter(looks.map(|paired| <[f64; 2]>::from(bounds(&paired))));
+    let intervals: Vec<_> = looks.map(|paired| <[f64; 2]>::from(bounds(&paired))).collect();
     let ends = || intervals.iter().flatten().copied();
     let (least, most) =
         (ends().fold(f64::INFINITY, f64::min), ends().fold(f64::NEG_INFINITY, f64::max));
@@ -237,7 +237,7 @@ fn power_rows(balances: &[PowerBalance; 2]) -> Value {
     let shares =
         |it: &GroupBalance| [it.money_given, it.formal_power, it.decisions_swung, it.influence];
     let has_any = |group: &&GroupBalance| shares(group).iter().any(|share| *share > Some(0.0));
-    Value::from_iter(distinct(all().filter(has_any).map(|group| &group.group)).into_iter().filter_map(|id| {
+    distinct(all().filter(has_any).map(|group| &group.group)).into_iter().filter_map(|id| {
         let group = all().find(|group| group.group == *id)?;
         let share = |column: usize, balance: &PowerBalance| {
             let share = balance.groups.iter().find(|group| group.group == *id).and_then(|group| shares(group)[column]);
@@ -246,7 +246,7 @@ fn power_rows(balances: &[PowerBalance; 2]) -> Value {
         let count = if group.members > 1 { format!(" ({})", format::count(group.members)) } else { String::new() };
         let columns = [0, 1, 2, 3].map(|column| balances.each_ref().map(|balance| share(column, balance)));
         Some(json!({ "label": capital(&group.name) + &count, "columns": columns }))
-    }))
+    }).collect()
 }
 
 /// Returns each change of the scenarios, with the days on which it begins as shares of the horizon.
@@ -256,7 +256,7 @@ fn timeline(trials: &Trials, scenarios: [&Scenario; 2]) -> Value {
         .map(|scenario| scenario.clock.days(scenario.horizon))
         .into_iter()
         .fold(0.0, f64::max);
-    Value::from_iter(distinct(timelines.iter().rev().flatten().map(|milestone| &milestone.change)).into_iter().map(|name| {
+    distinct(timelines.iter().rev().flatten().map(|milestone| &milestone.change)).into_iter().map(|name| {
         let lane = |timeline: &Vec<Milestone>| match timeline.iter().find(|milestone| milestone.change == *name) {
             Some(Milestone { median_day: Some(day), day_range: Some([early, late]), share_of_runs, .. }) => {
                 let text = format!("day {}, in {} of runs", format::trimmed(*day, 0), format::whole_percent(*share_of_runs));
@@ -266,5 +266,5 @@ fn timeline(trials: &Trials, scenarios: [&Scenario; 2]) -> Value {
             None => json!({ "text": "not in these rules", "marks": null }),
         };
         json!({ "label": capital(&scenarios[1].called(name)), "lanes": timelines.each_ref().map(lane) })
-    }))
+    }).collect()
 }

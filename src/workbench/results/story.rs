@@ -38,7 +38,8 @@ pub(crate) struct Subject {
 pub(crate) fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
     let mut matched: Vec<(usize, [&Request; 2])> = Vec::new();
     for (replicate, (before, after)) in logs[0].runs.iter().zip(&logs[1].runs).enumerate() {
-        let by_name = BTreeMap::from_iter(after.iter().map(|request| (&request.name, request)));
+        let by_name: BTreeMap<_, _> =
+            after.iter().map(|request| (&request.name, request)).collect();
         matched.extend(
             before
                 .iter()
@@ -74,7 +75,7 @@ pub(crate) fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
         proposal: both[0].name.clone(),
         with_traces: false,
     };
-    let subjects = Vec::from_iter(matched.iter().take(MAX_EXAMPLES).map(subject));
+    let subjects: Vec<_> = matched.iter().take(MAX_EXAMPLES).map(subject).collect();
     let first = subjects.first().and_then(|first| {
         tell(pair, first, logs.each_ref().map(|log| &log.runs[first.replicate as usize][..])).ok()
     });
@@ -159,7 +160,7 @@ fn tell(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Value, 
     let earlier = runs.map(|run| {
         let decided =
             run.iter().filter(|other| other.decided.is_some_and(|day| day < request.submitted));
-        Vec::from_iter(decided.map(|other| (&other.name, other.fate.outcome, other.decided)))
+        decided.map(|other| (&other.name, other.fate.outcome, other.decided)).collect::<Vec<_>>()
     });
     let days = |side: usize| {
         both[side].map_or(0.0, |it| scenarios[side].clock.days(end(it).since(it.submitted)))
@@ -210,7 +211,7 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
         .as_deref()
         .and_then(|text| text.split_once(": "))
         .map_or_else(String::new, |(_, reason)| capital(reason) + ".");
-    let grounds = Vec::from_iter(request.grounds.iter().map(|it| words::ground(*it).to_owned()));
+    let grounds: Vec<_> = request.grounds.iter().map(|it| words::ground(*it).to_owned()).collect();
     let grounds = match grounds.is_empty() {
         true => String::new(),
         false => format!(" Objections call it {}.", format::list(&grounds)),
@@ -222,7 +223,7 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
         let label = capital(&scenario.called(&request.stage(scenario, passage).name));
         json!({ "label": label, "from": days(passage.tally.opened) / span, "to": days(passage.at) / span })
     });
-    let objections =
-        Value::from_iter(request.objections.iter().map(|at| (days(*at) / span).min(1.0)));
-    json!({ "outcome": outcome, "detail": reason + &grounds + &noticed, "steps": Value::from_iter(steps), "objections": objections })
+    let objections: Value =
+        request.objections.iter().map(|at| (days(*at) / span).min(1.0)).collect();
+    json!({ "outcome": outcome, "detail": reason + &grounds + &noticed, "steps": steps.collect::<Value>(), "objections": objections })
 }

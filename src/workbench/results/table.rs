@@ -14,12 +14,13 @@ pub(crate) fn trials_csv(
     threads: usize,
     stop: &AtomicBool,
 ) -> Result<Vec<u8>, Rejection> {
-    let mut rows = vec![Vec::from_iter(
+    let mut rows = vec![
         ["rule_set", "replicate"]
             .into_iter()
             .chain(Criterion::EVERY.iter().map(|row| row.id()))
-            .map(str::to_owned),
-    )];
+            .map(str::to_owned)
+            .collect::<Vec<_>>(),
+    ];
     for (name, scenario) in ["baseline", "draft"].into_iter().zip(pair.scenarios()) {
         let (trials, _) =
             run_trials(scenario, 0..MAX_TRIALS as u64, threads, stop)?.unwrap_or_default();

@@ -29,7 +29,7 @@ pub(crate) fn plans(scenario: &Scenario) -> Vec<Plan> {
     let team = scenario.cells.iter().map(|cell| &scenario.groups[cell.group.idx()]).take(1);
     let limits = usual_steps(scenario)
         .filter_map(|(stage, _)| Some((stage, stage.guard.cost_above.filter(|it| it.0 > 0)?)));
-    let limits = Vec::from_iter(limits.take(2));
+    let limits: Vec<_> = limits.take(2).collect();
     let mut plans = Vec::new();
     for group in seated.filter(|group| pledged(group) <= 0.0).take(1).chain(team) {
         for (share, part) in SHARES_KEPT {

@@ -84,8 +84,8 @@ pub(super) fn votes_follow_money(Side { scenario, .. }: &Side, _: &[String]) -> 
 /// Returns whether the funders who vote give different sums.
 pub(super) fn has_unequal_funders(Side { scenario, .. }: &Side) -> bool {
     let Some((_, body)) = funders_step(scenario) else { return false };
-    let each =
-        Vec::from_iter(groups_of(scenario, body).map(|it| pledged(it) / f64::from(it.count)));
+    let each: Vec<_> =
+        groups_of(scenario, body).map(|it| pledged(it) / f64::from(it.count)).collect();
     let varies =
         |it: &Group| it.pledge.moments().1 > 0.0 || it.members.iter().any(|it| it.pledge.is_some());
     each.windows(2).any(|pair| (pair[0] - pair[1]).abs() > 0.005)

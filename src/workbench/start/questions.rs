@@ -58,7 +58,7 @@ pub fn describe() -> Value {
     };
     let parts = |sentence: &str| {
         let pieces = sentence.split('}').map(|it| it.split_at(it.find('{').unwrap_or(it.len())));
-        Value::from_iter(pieces.flat_map(<[&str; 2]>::from).filter(|it| !it.is_empty()).map(part))
+        pieces.flat_map(<[&str; 2]>::from).filter(|it| !it.is_empty()).map(part).collect::<Value>()
     };
     Value::from_iter(QUESTIONS.map(|(question, [noun, row], sentence)| {
         let rows = (!row.is_empty())
@@ -93,7 +93,7 @@ impl Answers {
     pub(crate) fn rows(&self, ids: &[&str]) -> Vec<usize> {
         let is_filled =
             |n: &usize| ids.iter().any(|id| !self.text(&format!("{id}_{n}")).is_empty());
-        let rows = Vec::from_iter((1..=MAX_ROWS).filter(is_filled));
+        let rows: Vec<_> = (1..=MAX_ROWS).filter(is_filled).collect();
         if rows.is_empty() { vec![1] } else { rows }
     }
 

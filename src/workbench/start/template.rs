@@ -87,11 +87,14 @@ pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
     let text = TEMPLATE
         .replace(
             "# FUNDERS",
-            &Vec::from_iter(funders.iter().enumerate().map(funder_table)).join("\n\n"),
+            &funders.iter().enumerate().map(funder_table).collect::<Vec<_>>().join("\n\n"),
         )
         .replace(
             "# TEAMS",
-            &Vec::from_iter(team_keys.iter().map(|(key, _)| format!("[cells.{key}]\n{team}")))
+            &team_keys
+                .iter()
+                .map(|(key, _)| format!("[cells.{key}]\n{team}"))
+                .collect::<Vec<_>>()
                 .join("\n\n"),
         );
     let mut edits = rule_edits(answers, funders.iter().map(|it| it.count).sum())?;
@@ -235,7 +238,7 @@ mod tests {
                     .iter()
                     .filter(|it| it.flaw != Some(folkmoot_base::rules::Flaw::OfficeAtMeeting));
                 assert_eq!(
-                    Vec::from_iter(warnings.map(|it| &it.message)),
+                    warnings.map(|it| &it.message).collect::<Vec<_>>(),
                     [""; 0],
                     "{id} {size:?}"
                 );

@@ -71,7 +71,8 @@ impl Shell {
             style: fonts.fold(style.to_owned(), |style, (name, (_, font))| {
                 style.replace(name, &data_url("font/ttf", font))
             }),
-            imports: json!({ "imports": Value::from_iter(modules.iter().map(module)) }).to_string(),
+            imports: json!({ "imports": modules.iter().map(module).collect::<Value>() })
+                .to_string(),
             engine: STANDARD.encode(engine),
             library: if engine.is_empty() {
                 String::new()
@@ -171,7 +172,7 @@ pub fn read_page(name: &str, html: &str) -> Result<Setup, Problems> {
     let (_, element) = html.split_once("id=\"data\"").ok_or_else(none)?;
     let data = || {
         let (packed, _) = element.split_once('>')?.1.split_once("</script")?;
-        let packed = STANDARD.decode(String::from_iter(packed.split_whitespace())).ok()?;
+        let packed = STANDARD.decode(packed.split_whitespace().collect::<String>()).ok()?;
         let mut bytes = Vec::new();
         GzDecoder::new(&packed[..]).take(MAX_DATA_BYTES).read_to_end(&mut bytes).ok()?;
         serde_json::from_slice::<Data>(&bytes).ok()
@@ -199,15 +200,15 @@ fn other_settings(Meeting { what_ifs, settings, .. }: &Meeting) -> Vec<Settings>
     {
         Some(stops) => {
             let values = stops.options.iter().map(|[value, _]| value);
-            Vec::from_iter(values.map(|it| (*it != stops.usual).then(|| vec![it.clone()])))
+            values.map(|it| (*it != stops.usual).then(|| vec![it.clone()])).collect::<Vec<_>>()
         }
         None => vec![None, Some(choice.values.clone())],
     };
     let varied = |all: Vec<Settings>, choice: &Choice| {
         let each = |from: &Settings| {
-            Vec::from_iter(alternatives(choice).into_iter().map(|it| with(from, choice.id, it)))
+            alternatives(choice).into_iter().map(|it| with(from, choice.id, it)).collect::<Vec<_>>()
         };
-        Vec::from_iter(all.iter().flat_map(each))
+        all.iter().flat_map(each).collect::<Vec<_>>()
     };
     let chosen = what_ifs.iter().filter(|choice| choice.is_chosen || choice.id == LIMIT);
     let combined = Some(chosen.fold(vec![settings.clone()], varied));

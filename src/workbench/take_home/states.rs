@@ -63,5 +63,5 @@ pub fn metrics(text: &str, replicate: u64) -> Result<Value, Rejection> {
     let run = Worker::new(&scenario, &never).without_series().run(replicate);
     let columns = folkmoot_model::metrics::Columns::of(&scenario);
     let values = run.into_iter().flat_map(|run| run.metrics);
-    Ok(Value::from_iter(columns.all().map(|column| column.id.clone()).zip(values)))
+    Ok(columns.all().map(|column| column.id.clone()).zip(values).collect::<Value>())
 }

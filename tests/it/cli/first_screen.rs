@@ -43,7 +43,10 @@ fn the_effect_with_nobody_dishonest_is_that_of_an_honest_run() {
     let differences = |table: &str| {
         let table = fs::read_to_string(place.path("out").join(table)).expect("it is written");
         // The last columns are adjusted for the number of rows.
-        Vec::from_iter(table.lines().map(|row| Vec::from_iter(row.split(',').take(13)).join(",")))
+        table
+            .lines()
+            .map(|row| row.split(',').take(13).collect::<Vec<_>>().join(","))
+            .collect::<Vec<_>>()
     };
     let attacked = summary(&place, &["small.toml"]);
     let (found, under_attack) = (differences("without_honest.csv"), differences("without.csv"));
@@ -56,7 +59,7 @@ fn the_effect_with_nobody_dishonest_is_that_of_an_honest_run() {
             && attacked.contains("Tables: out (with the attack)\n")
     );
     assert!(!honest.contains("attack"), "{honest}");
-    let levels = |text: &str| Vec::from_iter(text.split("\n\n").take(5)).join("\n");
+    let levels = |text: &str| text.split("\n\n").take(5).collect::<Vec<_>>().join("\n");
     assert_eq!(levels(&attacked), levels(&honest));
 }
 
@@ -68,13 +71,13 @@ fn many_groups_and_a_long_question_still_fit() {
             "people.partner_{n}={{ archetype = 'domain_expert', count = 1, seats = ['stakeholders'] }}"
         )
     };
-    let edits =
-        Vec::from_iter((0..20).map(group).chain([format!("question='{}'", "Why? ".repeat(200))]));
-    let args = Vec::from_iter(edits.iter().flat_map(|edit| ["--set", edit]).chain([
-        "small.toml",
-        "--replicates",
-        "3",
-    ]));
+    let edits: Vec<_> =
+        (0..20).map(group).chain([format!("question='{}'", "Why? ".repeat(200))]).collect();
+    let args: Vec<_> = edits
+        .iter()
+        .flat_map(|edit| ["--set", edit])
+        .chain(["small.toml", "--replicates", "3"])
+        .collect();
     let text = summary(&place, &args);
     assert!(text.contains("  core team (4) ") && text.contains(" more groups"), "{text}");
 }

@@ -30,7 +30,7 @@ const SLOW: [&str; 16] = [
 
 /// Extracts the commands of a page with their expected exit codes.
 fn examples(page: &str) -> Vec<(String, i32)> {
-    let help = printed(&Vec::from_iter(page.split_whitespace().chain(["--help"])));
+    let help = printed(&page.split_whitespace().chain(["--help"]).collect::<Vec<_>>());
     let block = help.lines().skip_while(|line| *line != "Examples:").skip(1);
     let mut lines = block.take_while(|line| !line.is_empty());
     let mut found = Vec::new();

@@ -68,7 +68,7 @@ impl Study {
     #[track_caller]
     fn resume(&self, place: &Place, line: &str, folder: &str, earlier: &[String]) -> Vec<String> {
         // A space at the end tells a line that was kept from one that was written again.
-        let marked = String::from_iter(earlier.iter().map(|line| format!("{line} \n")));
+        let marked: String = earlier.iter().map(|line| format!("{line} \n")).collect();
         let path = self.checkpoint(folder);
         fs::create_dir_all(place.path(folder)).expect("the folder can be made");
         place.write(&path, &marked);
@@ -101,7 +101,7 @@ impl Study {
             let table = format!("{folder}/{}", self.table);
             if is_current(&place) {
                 let checkpoint = place.read(&self.checkpoint(folder));
-                let earlier = Vec::from_iter(checkpoint.lines().map(str::to_owned));
+                let earlier: Vec<_> = checkpoint.lines().map(str::to_owned).collect();
                 self.resume(&place, line, folder, &earlier);
                 // The stored search has further rows, for its mitigations.
                 let whole = place.rows(&format!("{}/{}", self.folder, self.table));

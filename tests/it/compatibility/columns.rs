@@ -20,9 +20,10 @@ fn assert_has_columns_of(place: &Place, stored: &str) {
     let names = fs::read_dir(place.path(stored))
         .expect("the sample is there")
         .map(|entry| entry.expect("readable").file_name());
-    let tables = Vec::from_iter(
-        names.map(|name| name.to_string_lossy().into_owned()).filter(|name| name.ends_with(".csv")),
-    );
+    let tables: Vec<_> = names
+        .map(|name| name.to_string_lossy().into_owned())
+        .filter(|name| name.ends_with(".csv"))
+        .collect();
     assert!(!tables.is_empty(), "{stored}");
     for table in tables {
         let [old, new] = [stored, "new"].map(|folder| header(place, &format!("{folder}/{table}")));

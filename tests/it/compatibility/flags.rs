@@ -118,9 +118,8 @@ fn a_former_flag_is_hidden_and_means_its_present_name() {
     let place = Place::new().with_plots("all");
     for (subcommand, old, new) in RENAMED {
         let help = place.exits(&format!("{subcommand} --help"), 0);
-        let words = Vec::from_iter(
-            help.split(|letter: char| letter != '-' && !letter.is_ascii_lowercase()),
-        );
+        let words: Vec<_> =
+            help.split(|letter: char| letter != '-' && !letter.is_ascii_lowercase()).collect();
         assert!(words.contains(&new) && !words.contains(&old), "{subcommand} {old}");
         // The error for a value that cannot be there, or for a missing one, names the flag by its
         // present name.

@@ -50,7 +50,8 @@ impl Keys {
     /// in parts that are now empty.
     fn lost<'s>(&self, stored: &'s str, has_other_results: bool) -> Vec<&'s str> {
         let paths = stored.split_whitespace();
-        let mut missing = Vec::from_iter(paths.clone().filter(|path| !self.0.contains_key(*path)));
+        let mut missing: Vec<_> =
+            paths.clone().filter(|path| !self.0.contains_key(*path)).collect();
         if has_other_results && 2 * missing.len() < paths.count() {
             missing.retain(|path| !self.is_excused(path));
         }

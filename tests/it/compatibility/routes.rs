@@ -63,7 +63,7 @@ fn the_start_page_lists_and_opens_scenarios() {
     ];
     assert_effects(&mut client, "open", &cases);
 
-    let ballots = String::from_iter((0..12).map(|id| format!("{id},a,yes\n{id},b,no\n")));
+    let ballots: String = (0..12).map(|id| format!("{id},a,yes\n{id},b,no\n")).collect();
     let content = BASE64_STANDARD.encode(format!("proposal,voter,choice\n{ballots}"));
     let upload = json!({ "files": [{ "name": "votes.csv", "content": content }] });
     assert_effects(&mut client, "import", &[(upload, json!({ "/file": "our-record.toml" }))]);

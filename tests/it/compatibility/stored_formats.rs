@@ -33,7 +33,7 @@ fn assert_scenarios_run(commit: &str, n_scenarios: usize) {
     let is_scenario = |name: &String| {
         name.ends_with(".toml") && !OTHER_TOML.iter().any(|end| name.ends_with(end))
     };
-    let names = Vec::from_iter(place.results("").into_keys().filter(is_scenario));
+    let names: Vec<_> = place.results("").into_keys().filter(is_scenario).collect();
     assert_eq!(names.len(), n_scenarios);
     for name in names {
         let scenario =
@@ -200,6 +200,6 @@ fn a_stored_list_of_written_files_tells_ours_from_edited_ones() {
     place.write("records/recount/decisive.csv", "edited\n");
     // Another rule, so that both tables change.
     let said = place.exits("recount records/record --plots none --out records/recount", 0);
-    let kept = Vec::from_iter(said.lines().filter(|line| line.starts_with("kept: ")));
+    let kept: Vec<_> = said.lines().filter(|line| line.starts_with("kept: ")).collect();
     assert!(kept.len() == 1 && kept[0].contains("decisive"), "{said}");
 }

@@ -63,7 +63,7 @@ pub fn five_teams() -> String {
 pub fn five_poor_teams(income: &str) -> Scenario {
     let merits = TEAMS.map(|team| format!("proposals.{team}.merit"));
     let edits = merits.iter().map(|path| (path.as_str(), "1")).chain([("treasury.income", income)]);
-    edited(&five_teams(), &Vec::from_iter(edits))
+    edited(&five_teams(), &edits.collect::<Vec<_>>())
 }
 pub const A_QUARTER: &str = "{ amount = 3, every = '8 days' }";
 
@@ -284,7 +284,7 @@ fn a_comparison_of_electoral_rules_says_that_slates_are_left_out() {
     place.write("s.toml", camps_that_elect("block").resolved);
     let compare = "compare s.toml --with stv:bodies.board.elected.ballot=stv --replicates 5";
     let told = |more: &str| {
-        place.printed(&Vec::from_iter(compare.split(' ').chain(more.split_whitespace())))
+        place.printed(&compare.split(' ').chain(more.split_whitespace()).collect::<Vec<_>>())
     };
     assert!(told("").contains("Slates are left out"));
     let with_bloc = told("--set blocs.ours.groups=['large']");
@@ -313,9 +313,9 @@ fn check_explain_and_trace_name_blocs_and_absences() {
         ("trace boycott.toml --to 9 --json", "\"bloc\":\"ours\""),
         ("trace trade.toml --to 60", "back it only for the bloc ours"),
     ] {
-        let text = place.printed(&Vec::from_iter(line.split(' ')));
+        let text = place.printed(&line.split(' ').collect::<Vec<_>>());
         assert!(
-            Vec::from_iter(text.split_whitespace()).join(" ").contains(expected),
+            text.split_whitespace().collect::<Vec<_>>().join(" ").contains(expected),
             "{line}: {text}"
         );
     }

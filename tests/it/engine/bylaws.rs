@@ -198,9 +198,8 @@ fn insiders_take_an_alternative_only_where_they_are_stronger() {
         );
         let scenario = club(&[NO_QUORUM, OPTIONAL, ACCEPTS, ("adversary", &adversary)]);
         let run = Run::of(&scenario, 0);
-        let mut taken = Vec::from_iter(
-            run.attempts().iter().map(|(_, theft)| entering(&run, 0).contains(theft)),
-        );
+        let mut taken: Vec<_> =
+            run.attempts().iter().map(|(_, theft)| entering(&run, 0).contains(theft)).collect();
         taken.dedup();
         taken
     };
@@ -224,7 +223,7 @@ fn only_emergencies_skip_stages_and_submission_windows() {
         .filter(|(day, _)| *day < 334)
         .map(|(day, proposal)| (*day, (*proposal, StageId(1))));
     assert!(early.len() > 3 && entering(&run, 0).len() > 20);
-    assert_eq!(early, Vec::from_iter(expected));
+    assert_eq!(early, expected.collect::<Vec<_>>());
 }
 
 #[test]
@@ -291,7 +290,7 @@ fn the_casting_vote_follows_the_office() {
             .seats()
             .holders(row, world.parties().active())
             .filter(|seat| seat.2 > folkmoot::units::Weight::ONE);
-        Vec::from_iter(heavier.map(|(_, party, _)| party)) != holders(world, CHAIR)
+        heavier.map(|(_, party, _)| party).collect::<Vec<_>>() != holders(world, CHAIR)
     };
     assert_eq!(n_evenings(&edits, is_misplaced), 0);
     assert!(n_evenings(&[edits[0], (edits[1].0, "'regulars'")], is_misplaced) > 0);
@@ -354,7 +353,10 @@ fn ranking_and_nomination_transfer_the_votes_of_the_weakest_candidate() {
     let winners = |edits: &[Edit]| {
         let scenario = edited(THREE_CANDIDATES, edits);
         let run = Run::of(&scenario, 0);
-        Vec::from_iter(holders(run.world(), BodyId(1)).iter().map(|party| run.group(*party)))
+        holders(run.world(), BodyId(1))
+            .iter()
+            .map(|party| run.group(*party))
+            .collect::<Vec<_>>()
             .join(" ")
     };
     let (ranked, by_tokens) =

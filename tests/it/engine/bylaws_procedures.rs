@@ -26,7 +26,7 @@ fn one_newcomer_joins_on_the_morning_after_each_accepted_application() {
     let is_arrival = |event| matches!(event, Event::Joined(_));
     let scenario = club(&[NO_QUORUM], &[("proposals.purchases.admits", "'regulars'")]);
     let run = Run::of(&scenario, 0);
-    let mornings = Vec::from_iter(run.decided(Outcome::Executed).iter().map(|(day, _)| day + 1));
+    let mornings: Vec<_> = run.decided(Outcome::Executed).iter().map(|(day, _)| day + 1).collect();
     assert!(mornings.len() > 5 && !run.decided(Outcome::Rejected).is_empty());
     assert_eq!(run.days(is_arrival), mornings);
     assert_eq!(count(&club(&[NO_QUORUM], &[]), is_arrival), 0);
@@ -75,7 +75,7 @@ fn a_deputy_breaks_a_tie_only_if_the_chair_takes_no_side() {
                         ballots.push((p, party, ballot == Ballot::Yes))
                     }
                     Event::StageEnded(p, stage, ending) => {
-                        let cast = Vec::from_iter(ballots.extract_if(.., |ballot| ballot.0 == p));
+                        let cast: Vec<_> = ballots.extract_if(.., |ballot| ballot.0 == p).collect();
                         if stage == StageId(1)
                             && cast.iter().filter(|ballot| ballot.2).count() * 2 == cast.len()
                         {

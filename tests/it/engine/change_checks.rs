@@ -174,9 +174,8 @@ fn power_has_a_table_for_day_0_and_for_each_change_that_alters_it() {
     };
     assert!(report.whole_way[1].motion.as_ref().is_some_and(|motion| motion.is_amendment));
     assert_eq!((report.whole_way.len(), sizes(&report.whole_way[1])), (2, Some([6, 4, 3])));
-    let tables = Vec::from_iter(
-        report.changes.iter().map(|change| (&*change.under, sizes(&change.whole_way[0]))),
-    );
+    let tables: Vec<_> =
+        report.changes.iter().map(|change| (&*change.under, sizes(&change.whole_way[0]))).collect();
     assert_eq!(
         tables,
         [("hiring", Some([9, 6, 2])), ("x", Some([9, 7, 2])), ("z", Some([8, 6, 2]))]

@@ -166,7 +166,7 @@ fn a_seat_lost_by_absence_is_not_won_back_in_the_same_term() {
     let scenario = association(&[BY_ELECTION], &absent);
     let run = Run::of(&scenario, 0);
     assert_eq!(
-        Vec::from_iter(winners(&run).iter().map(|(day, _)| *day).take(7)),
+        winners(&run).iter().map(|(day, _)| *day).take(7).collect::<Vec<_>>(),
         [0, 0, 0, 0, 0, 30, 100]
     );
 }
@@ -266,7 +266,7 @@ fn a_missed_quorum_postpones_the_election_and_those_in_office_stay() {
         (election_days(&run), postponed(&run)),
         (vec![0], vec![(99, 199), (199, 299), (299, 399), (399, 499)])
     );
-    assert_eq!(BTreeSet::from_iter(run.world().seats().members(BOARD)), winners_in(&run, 0..1));
+    assert_eq!(run.world().seats().members(BOARD).collect::<BTreeSet<_>>(), winners_in(&run, 0..1));
     let scenario = association(
         &[AT_MEETING, meets],
         &[("bodies.members.meets.reconvene", "{ after = '15 days', quorum = 0 }")],
@@ -355,9 +355,10 @@ fn a_by_election_waits_until_the_board_is_below_its_share() {
         ("horizon", "'99 days'"),
     ];
     let days = |variant: &[Edit]| {
-        Vec::from_iter(
-            winners(&Run::of(&association(&common, variant), 0))[5..].iter().map(|it| it.0),
-        )
+        winners(&Run::of(&association(&common, variant), 0))[5..]
+            .iter()
+            .map(|it| it.0)
+            .collect::<Vec<_>>()
     };
     assert_eq!(days(&[]), [30, 30, 60]);
     assert_eq!(days(&[("bodies.board.elected.by_election_below", "'1/2'")]), [60, 60, 60]);

@@ -188,11 +188,10 @@ fn a_new_board_decides_what_the_old_one_left_and_the_old_one_no_longer_acts() {
                 if let Event::Submitted(proposal) = event { Some(proposal) } else { None }
             });
             let waiting = submitted.iter().filter(|(day, _)| *day < 100);
-            let late = Vec::from_iter(
-                waiting
-                    .flat_map(|(_, proposal)| voters(&run, *proposal))
-                    .filter(|(day, _)| *day >= 100),
-            );
+            let late: Vec<_> = waiting
+                .flat_map(|(_, proposal)| voters(&run, *proposal))
+                .filter(|(day, _)| *day >= 100)
+                .collect();
             assert!(late.len() > 5, "{stage}: {late:?}");
             assert!(
                 late.iter().all(|(_, party)| elected.contains(&(100, *party))),
@@ -215,9 +214,10 @@ fn a_recused_group_has_no_say() {
             &[(ROUTE, &format!("[{{ vote = {{ body = 'committee' }}, recuse = {recuse} }}]"))],
         );
         let run = Run::of(&scenario, 0);
-        let mut all = Vec::from_iter(
-            voters(&run, ProposalId(0)).iter().map(|(_, party)| run.group(*party).to_owned()),
-        );
+        let mut all: Vec<_> = voters(&run, ProposalId(0))
+            .iter()
+            .map(|(_, party)| run.group(*party).to_owned())
+            .collect();
         all.dedup();
         all
     };
@@ -256,7 +256,7 @@ fn a_deputy_decides_where_the_holder_stands_aside() {
         let own = ballots
             .iter()
             .filter(|(_, (_, proposal))| run.group(run.proposer(*proposal)) == "officer");
-        Vec::from_iter(own.map(|(_, (party, _))| run.group(*party).to_owned()))
+        own.map(|(_, (party, _))| run.group(*party).to_owned()).collect::<Vec<_>>()
     };
     assert_eq!(deciders(&[route]), [""; 0]);
     let with_deputy = deciders(&[route, ("bodies.signer.deputy", "'vice'")]);
@@ -293,7 +293,7 @@ fn insiders_attend_the_meetings_that_matter_to_their_plan() {
                 .filter(|(_, party)| run.is_insider(*party))
                 .count()
         };
-        Vec::from_iter(runs(&scenario, 4).map(count))
+        runs(&scenario, 4).map(count).collect::<Vec<_>>()
     };
     assert_eq!(
         n_insiders_voting(

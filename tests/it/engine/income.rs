@@ -67,13 +67,13 @@ fn paid_in(edits: &[Edit]) -> Money {
 fn folkmoot(verb: &str, edits: &[Edit], args: &[&str]) -> (i32, String) {
     let place = Place::new().with_plots("none");
     place.write("club.toml", ASSOCIATION);
-    let sets = Vec::from_iter(edits.iter().map(|(path, value)| format!("--set={path}={value}")));
+    let sets: Vec<_> = edits.iter().map(|(path, value)| format!("--set={path}={value}")).collect();
     let words = [verb, "club.toml"]
         .into_iter()
         .chain(sets.iter().map(String::as_str))
         .chain(args.iter().copied());
-    let done = place.folkmoot(&Vec::from_iter(words));
-    (code(&done), Vec::from_iter((stdout(&done) + &stderr(&done)).split_whitespace()).join(" "))
+    let done = place.folkmoot(&words.collect::<Vec<_>>());
+    (code(&done), (stdout(&done) + &stderr(&done)).split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
 #[test]
@@ -232,7 +232,7 @@ fn the_insider_is_whoever_holds_the_office_or_only_its_first_holder() {
                 .map(PartyId::at)
                 .filter(|party| sim.world().parties().bought()[party.idx()]);
             assert_eq!(
-                Vec::from_iter(insiders),
+                insiders.collect::<Vec<_>>(),
                 [if successors == "true" { holder } else { *first.get_or_insert(holder) }]
             );
         }
@@ -404,13 +404,12 @@ fn a_membership_lapses_when_the_dues_are_overdue_for_so_long() {
     let is_unpaid = |(day, party): &(u32, PartyId)| {
         !paid.iter().any(|(on, by)| by == party && (*day..=day + 45).contains(on))
     };
-    let expected = Vec::from_iter(
-        began
-            .iter()
-            .filter(|it| is_unpaid(it))
-            .map(|(day, party)| (day + 45, *party))
-            .filter(|(day, _)| *day < 360),
-    );
+    let expected: Vec<_> = began
+        .iter()
+        .filter(|it| is_unpaid(it))
+        .map(|(day, party)| (day + 45, *party))
+        .filter(|(day, _)| *day < 360)
+        .collect();
     assert!(expected.len() > 3);
     assert_eq!(
         run.find(|event| if let Event::Left(party, ..) = event { Some(party) } else { None }),

@@ -93,7 +93,7 @@ fn waits(events: &[(u32, Event)]) -> Vec<(u32, u32)> {
 }
 
 fn shortest_and_longest_wait(scenario: &Scenario) -> (u32, u32) {
-    let waits = Vec::from_iter(waits(&history(scenario)).into_iter().map(|(from, to)| to - from));
+    let waits: Vec<_> = waits(&history(scenario)).into_iter().map(|(from, to)| to - from).collect();
     (
         *waits.iter().min().expect("something is decided"),
         *waits.iter().max().expect("something is decided"),
@@ -174,7 +174,7 @@ fn notice_is_waived_only_if_all_agree() {
         &[],
     ));
     let full = days(&events, |event| matches!(event, Event::Met(_, 10, _)));
-    let early = Vec::from_iter(waits(&events).into_iter().filter(|(from, to)| to - from < 10));
+    let early: Vec<_> = waits(&events).into_iter().filter(|(from, to)| to - from < 10).collect();
     assert!(early.len() > 5 && early.iter().all(|(_, to)| full.contains(to)), "{early:?}");
 }
 
@@ -195,7 +195,7 @@ fn a_meeting_without_a_quorum_is_reconvened_once_for_the_same_business() {
     let next = |day: &u32| (*day, if *day <= 134 { 179 } else { 544 });
     assert_eq!(
         waits(&events),
-        Vec::from_iter(submitted.iter().filter(|day| **day <= 499).map(next))
+        submitted.iter().filter(|day| **day <= 499).map(next).collect::<Vec<_>>()
     );
     let idle = club(
         "months = ['May'], attendance = 0.5, quorum = 1, reconvene.after = '9 days'",

@@ -83,12 +83,11 @@ fn the_defaults_of_participation_change_nothing() {
 #[test]
 fn salience_spreads_the_turnout_of_every_kind_of_reader() {
     let variance = |readers, participation| {
-        let heads = Vec::from_iter(
-            run(&scenario(readers, QUORUM, participation))
-                .0
-                .iter()
-                .map(|(count, _)| f64::from(count.cast().seats)),
-        );
+        let heads: Vec<_> = run(&scenario(readers, QUORUM, participation))
+            .0
+            .iter()
+            .map(|(count, _)| f64::from(count.cast().seats))
+            .collect();
         let mean = heads.iter().sum::<f64>() / heads.len() as f64;
         heads.iter().map(|heads| (heads - mean) * (heads - mean)).sum::<f64>() / heads.len() as f64
     };

@@ -33,7 +33,7 @@ fn simulate(n_proposals: usize, salience: f64, rally: f64) -> String {
                 voter,
             )
         };
-        let mut voters = Vec::from_iter((0..N_VOTERS).map(&mut draw));
+        let mut voters: Vec<_> = (0..N_VOTERS).map(&mut draw).collect();
         voters.sort_by(|one, other| one.0.total_cmp(&other.0));
         let (mut yes, mut no) = (0.0, 0.0);
         for (time, is_for, voter) in voters {
@@ -68,7 +68,7 @@ fn check_recovery(salience: f64, rally: f64, draws: u32) -> Place {
     near("/support/mean", 1.0, 0.15);
     near("/support/spread", 0.7, 0.1);
     for (voter, row) in rows(&place, "ours_voters.csv").iter().enumerate().take(N_VOTERS / 2) {
-        let [_, per_day, tokens] = Vec::from_iter(row.split(','))[..] else { panic!("{row}") };
+        let [_, per_day, tokens] = row.split(',').collect::<Vec<_>>()[..] else { panic!("{row}") };
         assert_eq!(tokens, weight(voter).to_string());
         assert!(
             (7.0 * per_day.parse::<f64>().expect("a number") / attention(voter) - 1.0).abs() < 0.25,
@@ -138,8 +138,10 @@ fn a_backtest_sees_nothing_of_the_later_votes_and_says_when_a_baseline_wins() {
     });
     let place = record(&ballots);
     let plain = json(&place, "backtest r --draws 200 --threads 1");
-    let other =
-        json(&record(&Vec::from_iter(altered).join("\n")), "backtest r --draws 200 --threads 3");
+    let other = json(
+        &record(&altered.collect::<Vec<_>>().join("\n")),
+        "backtest r --draws 200 --threads 3",
+    );
     assert_eq!(
         (&plain["estimates"], &plain["scores"][0]),
         (&other["estimates"], &other["scores"][0])

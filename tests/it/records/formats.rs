@@ -16,7 +16,7 @@ fn a_snapshot_report_takes_its_labels_and_type_from_the_proposal() {
     let names =
         ["snapshot-votes-report-0x01.csv", "snapshot-votes-report-0x02.csv", "p.json", "v.json"];
     let place =
-        with_files(&Vec::from_iter(names.into_iter().zip([basic, ranked, proposals, votes])));
+        with_files(&names.into_iter().zip([basic, ranked, proposals, votes]).collect::<Vec<_>>());
     assert!(refusal(&place, &format!("import {} --out r", names[1])).contains("snapshot_type"));
     let summary = json(&place, &format!("import {} --out r", names.join(" ")));
     assert_eq!(

@@ -19,14 +19,14 @@ fn with_files(files: &[(&str, &str)]) -> Place {
 /// Runs a command that must succeed, and returns its JSON.
 fn json(place: &Place, command: &str) -> Value {
     let plots = if command.starts_with("recount") { " --plots none" } else { "" };
-    let output = place.folkmoot(&Vec::from_iter(format!("{command} --json{plots}").split(' ')));
+    let output = place.folkmoot(&format!("{command} --json{plots}").split(' ').collect::<Vec<_>>());
     assert!(output.status.success(), "{command}: {}", String::from_utf8_lossy(&output.stdout));
     serde_json::from_slice(&output.stdout).expect("it prints JSON")
 }
 
 /// Runs a command that must be refused, and returns its message.
 fn refusal(place: &Place, command: &str) -> String {
-    let output = place.folkmoot(&Vec::from_iter(command.split(' ')));
+    let output = place.folkmoot(&command.split(' ').collect::<Vec<_>>());
     let message = String::from_utf8_lossy(&output.stderr).into_owned();
     assert!(output.status.code() == Some(2) && message.contains("hint: "), "{command}: {message}");
     message

@@ -111,11 +111,10 @@ fn the_public_records_of_decisions_agree_with_their_expected_facts() {
         );
         for (rule, replay) in replays.iter().zip(list(&expected["replays"])) {
             let recount = recount(&place, rule, if name == "dxdao" { " --incomplete" } else { "" });
-            let decisions = Vec::from_iter(
-                list(&recount["decisions"])
-                    .iter()
-                    .filter(|it| extra.iter().all(|id| it["proposal"] != *id)),
-            );
+            let decisions: Vec<_> = list(&recount["decisions"])
+                .iter()
+                .filter(|it| extra.iter().all(|id| it["proposal"] != *id))
+                .collect();
             assert_eq!(
                 decisions.len(),
                 *expected.get("replayed").unwrap_or(&expected["proposals"]),
@@ -177,13 +176,12 @@ fn the_public_records_of_polls_agree_with_their_expected_facts() {
         // The expected scores are first preferences, and shares before any square root.
         place.write("r/rule.toml", "method = 'sum'");
         let recount = recount(&place, "method = 'sum'\nweight = 'per_seat'", "");
-        let closed = Vec::from_iter(
-            expected["by_proposal"]
-                .as_object()
-                .unwrap()
-                .iter()
-                .filter(|(_, it)| it["state"] != "active"),
-        );
+        let closed: Vec<_> = expected["by_proposal"]
+            .as_object()
+            .unwrap()
+            .iter()
+            .filter(|(_, it)| it["state"] != "active")
+            .collect();
         assert!(!closed.is_empty(), "{name}");
         for (id, facts) in closed {
             let poll = list(&recount["polls"]).iter().find(|poll| poll["proposal"] == *id).unwrap();
@@ -193,7 +191,7 @@ fn the_public_records_of_polls_agree_with_their_expected_facts() {
                     || facts["leader_changes_by_heads"] == poll["is_changed"],
                 "{id}"
             );
-            let leaders = Vec::from_iter(list(&poll["leaders"][1]).iter().map(Value::to_string));
+            let leaders: Vec<_> = list(&poll["leaders"][1]).iter().map(Value::to_string).collect();
             assert!(
                 facts["leader_by_heads"].is_null()
                     || facts["leader_by_heads"] == Value::from(leaders),
@@ -239,7 +237,7 @@ fn the_backtests_of_the_public_records_do_about_as_well_as_resampling() {
     let backtests =
         ["aave", "decentraland", "dxdao"].map(|name| json(&import(&folder, name).0, "backtest r"));
     let all = |path: &str| {
-        Vec::from_iter(backtests.iter().filter_map(|backtest| backtest.pointer(path)?.as_f64()))
+        backtests.iter().filter_map(|backtest| backtest.pointer(path)?.as_f64()).collect::<Vec<_>>()
     };
     let mean = |values: Vec<f64>| values.iter().sum::<f64>() / values.len() as f64;
     for score in 0..4 {
@@ -279,7 +277,8 @@ fn real_elections_have_their_published_winners() {
             facts["ballots"],
             "{file}"
         );
-        let numbers = |value: &Value| BTreeSet::from_iter(list(value).iter().map(Value::as_u64));
+        let numbers =
+            |value: &Value| list(value).iter().map(Value::as_u64).collect::<BTreeSet<_>>();
         assert_eq!(
             numbers(&json(&place, "recount r")["polls"][0]["leaders"][0]),
             numbers(&facts["winners"]),

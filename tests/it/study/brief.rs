@@ -180,7 +180,10 @@ fn the_json_has_the_numbers_and_ticks_of_the_page() {
     assert_eq!(json["priority"], json!(["power", "delivery", "safety", "speed"]));
     let speed_first =
         items(&json["other_orders"]).iter().filter(|order| order["priority"][0] == "speed");
-    assert_eq!(Vec::from_iter(speed_first.map(|order| text(&order["rule_set"]))), ["Patron"; 6]);
+    assert_eq!(
+        speed_first.map(|order| text(&order["rule_set"])).collect::<Vec<_>>(),
+        ["Patron"; 6]
+    );
     let shown: Vec<&Value> =
         items(&json["rows"]).iter().filter(|row| row["is_shown"] == true).collect();
     let rows: Vec<&str> = between(&page, "class=\"compared\"", "</table>")
@@ -202,9 +205,9 @@ fn the_json_has_the_numbers_and_ticks_of_the_page() {
     let top = items(&json["power_balance"])
         .iter()
         .map(|balance| format!("{:.2}", balance["top_member"].as_f64().unwrap_or(0.0)));
-    assert_eq!(Vec::from_iter(top), ["0.20", "1.00"]);
+    assert_eq!(top.collect::<Vec<_>>(), ["0.20", "1.00"]);
     assert_eq!(
-        Vec::from_iter(items(&shown[0]["values"]).iter().map(|value| text(&value["text"]))),
+        items(&shown[0]["values"]).iter().map(|value| text(&value["text"])).collect::<Vec<_>>(),
         ["20 %", "100 %"]
     );
 }
@@ -217,9 +220,10 @@ fn a_significant_difference_that_is_too_small_to_count_gets_no_tick() {
     ]);
     let row = |id: &str| items(&json["rows"]).iter().find(|row| row["id"] == id).expect("a row");
     let cells = |id: &str| {
-        Vec::from_iter(
-            items(&row(id)["values"]).iter().map(|it| (text(&it["text"]), it["tick"] == true)),
-        )
+        items(&row(id)["values"])
+            .iter()
+            .map(|it| (text(&it["text"]), it["tick"] == true))
+            .collect::<Vec<_>>()
     };
     assert_eq!(cells("wait_by_money_days"), [("13 days", true), ("16 days", false)]);
     assert_eq!(
@@ -293,7 +297,7 @@ fn a_rule_set_that_decides_nothing_is_out_and_gets_no_tick_for_its_few_errors() 
     let (json, page) = report(&[&stalled.concat(), &QUICK]);
     let ticks = |id: &str| {
         let row = items(&json["rows"]).iter().find(|row| row["id"] == id).expect("a row");
-        Vec::from_iter(items(&row["values"]).iter().map(|value| value["tick"] == true))
+        items(&row["values"]).iter().map(|value| value["tick"] == true).collect::<Vec<_>>()
     };
     assert_eq!(ticks("formal_power_top"), [false, true], "it would win on power");
     assert_eq!(json["recommendation"]["rule_set"], "Equal votes");

@@ -22,7 +22,7 @@ fn four() -> String {
 fn the_first_lines_say_of_each_metric_which_setting_is_best_and_which_worst() {
     let text = place("replicates = 40", &four()).printed(&["sweep", "what.toml"]);
     let unwrapped = text.replace("\n ", "");
-    let lines = Vec::from_iter(unwrapped.lines());
+    let lines: Vec<_> = unwrapped.lines().collect();
     assert_eq!(lines[..2], ["What if?", ""]);
     for (line, name) in lines[2..].iter().zip(["bad or dishonest requests passed", "long wait"]) {
         assert!(line.starts_with(&format!("{name} (lower is better): ")), "{text}");

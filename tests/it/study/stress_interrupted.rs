@@ -14,7 +14,7 @@ const SEARCH: &str = "stress plain.toml --search-runs 600 --replicates 1000 --mo
 #[ignore = "slow: searches for rule changes twice"]
 fn an_interrupted_search_keeps_its_answers_and_resumes_to_the_same_files() {
     let place = place();
-    let line = |more: &'static str| Vec::from_iter(SEARCH.split(' ').chain(more.split(' ')));
+    let line = |more: &'static str| SEARCH.split(' ').chain(more.split(' ')).collect::<Vec<_>>();
     let mut command = place.command(&line("--supervised --threads 1 --out parts"));
     let mut child = command.stdin(Stdio::piped()).spawn().unwrap();
     let mut messages = BufReader::new(child.stderr.take().unwrap()).lines().map_while(Result::ok);

@@ -19,7 +19,7 @@ fn place_with(edits: &[(&str, &str)]) -> Place {
 }
 
 fn search(place: &Place, options: &str) -> Value {
-    place.json(&Vec::from_iter(SEARCH.split(' ').chain(options.split_whitespace())))
+    place.json(&SEARCH.split(' ').chain(options.split_whitespace()).collect::<Vec<_>>())
 }
 
 /// Returns the attack with the highest gain, and its damage.
@@ -40,8 +40,8 @@ fn budget_lines_are_emptied_together_and_break_the_gate() {
     };
     let lines = [1_900, 1_900, 1_800].map(line);
     let kinds = ["decisions.travel", "decisions.events", "decisions.tools"];
-    let edits =
-        Vec::from_iter(kinds.into_iter().zip(lines.iter().map(String::as_str)).chain([UNBUYABLE]));
+    let edits: Vec<_> =
+        kinds.into_iter().zip(lines.iter().map(String::as_str)).chain([UNBUYABLE]).collect();
     let (attack, damage) = top(&edits, "");
     assert!((damage - 0.056).abs() < 1e-9 && attack["taken"] == 5_600.0, "{attack}");
 
@@ -171,7 +171,7 @@ fn a_plan_that_the_rules_refuse_is_counted_and_can_be_replayed() {
     let mut lab = PlanEvaluator::new(&scenario, 1, &stop, &|_| ()).expect("there is room");
     let runs =
         lab.run(&scenario, Goal::Money, &[Some(&invalid), Some(&valid)], 0..2).expect("it ends");
-    assert_eq!(Vec::from_iter(runs.iter().map(Vec::len)), [0, 2]);
+    assert_eq!(runs.iter().map(Vec::len).collect::<Vec<_>>(), [0, 2]);
     assert_eq!([lab.invalid_plans().count, lab.failed_plans().count], [1, 0]);
     let file = lab.invalid_plans().example.as_deref().expect("the first is kept");
     assert!(

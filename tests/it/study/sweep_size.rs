@@ -64,6 +64,6 @@ fn a_short_summary_has_the_same_columns_and_only_the_reported_rows() {
     let kept = whole
         .lines()
         .filter(|line| line.starts_with("point,") || line.contains(&format!(",{METRIC},")));
-    assert_eq!(Vec::from_iter(kept), Vec::from_iter(short.lines()));
+    assert_eq!(kept.collect::<Vec<_>>(), short.lines().collect::<Vec<_>>());
     assert_eq!(short.lines().count(), 21);
 }

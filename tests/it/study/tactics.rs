@@ -90,7 +90,7 @@ fn the_threats_of_the_flagship_follow_from_who_can_refuse() {
         let loss = |group: &&str| {
             -found.threats.iter().find(|it| it.tactic.groups == [*group]).unwrap().value.mean
         };
-        Vec::from_iter(groups.iter().map(loss))
+        groups.iter().map(loss).collect::<Vec<_>>()
     };
     assert!(losses("funder_control", &["strategic_partners"])[0] > 0.3);
     let losses = losses("partnership", &["core", "strategic_partners", "lead_funder"]);

@@ -18,7 +18,8 @@ pub struct Server {
 impl Server {
     /// Starts `folkmoot serve` with arguments, which are split at spaces, and opens a session.
     pub fn open(place: Place, arguments: &str) -> Server {
-        let words = Vec::from_iter(["serve", "--no-open"].into_iter().chain(arguments.split(' ')));
+        let words: Vec<_> =
+            ["serve", "--no-open"].into_iter().chain(arguments.split(' ')).collect();
         let (mut child, mut link) = (place.spawn(&words), String::new());
         BufReader::new(child.stdout.as_mut().expect("it is a pipe"))
             .read_line(&mut link)

@@ -147,7 +147,7 @@ fn a_control_without_effect_is_left_out_and_one_that_moves_another_says_so() {
             .contains("No request is decided at its meetings")
     );
     assert!(card(&online, "bodies.core")["notes"].to_string().contains("both move together"));
-    let offered = Vec::from_iter(meeting(&at_meetings).what_ifs.into_iter().map(|it| it.id));
+    let offered: Vec<_> = meeting(&at_meetings).what_ifs.into_iter().map(|it| it.id).collect();
     assert!(
         offered.contains(&"quorum")
             && offered.contains(&"upper_limit")
@@ -200,8 +200,8 @@ fn setting_any_value_and_setting_it_back_restores_the_text() {
         .iter()
         .zip(["500", "500", "5000"])
         .map(|(path, value)| (json!(format!("decisions.operational.route.{path}")), json!(value)));
-    let all =
-        Vec::from_iter(controls.map(|it| (it["path"].clone(), it["text"].clone())).chain(limits));
+    let all: Vec<_> =
+        controls.map(|it| (it["path"].clone(), it["text"].clone())).chain(limits).collect();
     let before = session.texts.clone();
     for (path, own) in &all {
         for (op, values) in ["set", "set_fact"].into_iter().flat_map(|op| {

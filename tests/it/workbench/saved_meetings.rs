@@ -77,7 +77,7 @@ fn a_released_page_opens_with_its_proposal_and_events() {
 fn check_reads_a_finished_page_and_refuses_a_spoilt_one() {
     let place = Place::new();
     let line = "brief small.toml --with more:people.core.count=5 --interactive --quick --replicates 3 --out home";
-    let brief = place.folkmoot(&Vec::from_iter(line.split(' ')));
+    let brief = place.folkmoot(&line.split(' ').collect::<Vec<_>>());
     let page = place.read("home/brief.html");
     assert!(
         !stdout(&brief).contains("on their way") && stdout(&brief).contains("3 runs are too few"),

@@ -242,13 +242,12 @@ fn a_draft_has_the_unit_of_value_of_the_baseline_until_it_is_pinned() {
 fn the_listed_changes_are_all_that_the_draft_proposes() {
     let server = start();
     let changes = || {
-        Vec::from_iter(
-            server.editor()["rules"]["changes"]
-                .as_array()
-                .unwrap()
-                .iter()
-                .map(|it| it["label"].clone()),
-        )
+        server.editor()["rules"]["changes"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|it| it["label"].clone())
+            .collect::<Vec<_>>()
     };
     let edit = |operation: Value| assert_eq!(server.post("edit", &operation).0, 200);
     server.set("people.core.count", "5");
@@ -289,7 +288,9 @@ fn a_table_that_changes_on_disk_changes_on_both_sides() {
 fn a_job_accepts_its_copy_of_a_large_table() {
     let server = start();
     let rows = (0..30_000).map(|n| format!("{n:060},1\n"));
-    server.place.write("opened/members.csv", "name,pledge\n".to_owned() + &String::from_iter(rows));
+    server
+        .place
+        .write("opened/members.csv", "name,pledge\n".to_owned() + &rows.collect::<String>());
     let holders = "{ archetype = 'hands_off_funder', table = 'members.csv' }";
     server.edit(&json!({ "op": "try", "edits": [["people.holders", holders]] }));
     assert_eq!(server.post("jobs", &json!({ "kind": "stress" })).0, 200);
@@ -364,7 +365,7 @@ fn an_upload_has_the_limits_and_the_notes_of_an_import() {
         let (status, answer) = upload(&bytes);
         assert!(status == 400 && answer["error"].as_str().unwrap().contains(limit), "{answer}");
     }
-    let ballots = String::from_iter((0..12).map(|id| format!("{id},a,yes\n{id},b,no\n")));
+    let ballots: String = (0..12).map(|id| format!("{id},a,yes\n{id},b,no\n")).collect();
     let (status, answer) =
         upload(&[b"proposal,voter,choice\n0,Zo\xEB,yes\n", ballots.as_bytes()].concat());
     assert!(

@@ -196,7 +196,7 @@ fn a_correction_keeps_the_proposal_and_reaches_the_kept_ones() {
     assert!(run_texts(&session)[0].contains("cost_at_most = 3000"));
     edit(&mut session, json!({ "op": "recall_proposal", "name": "Approve" })).unwrap();
     assert!(run_texts(&session).iter().all(|text| text.contains("cost_above = 60000")));
-    assert_eq!(Vec::from_iter(meeting(&session).settings.into_keys()), ["funders_approve"]);
+    assert_eq!(meeting(&session).settings.into_keys().collect::<Vec<_>>(), ["funders_approve"]);
 }
 
 #[test]
@@ -223,7 +223,7 @@ fn an_event_goes_with_its_funder_and_says_what_the_exit_terms_do() {
     edit(&mut session, json!({ "op": "set", "path": "exit.lock_up", "value": "2 years" })).unwrap();
     let events = json!({ "funder_leaves": ["lead_funder", "182"], "half_stay_away": [] });
     edit(&mut session, json!({ "op": "settings", "settings": events })).unwrap();
-    let notes = Vec::from_iter(meeting(&session).what_ifs.into_iter().filter_map(|it| it.note));
+    let notes: Vec<_> = meeting(&session).what_ifs.into_iter().filter_map(|it| it.note).collect();
     assert_eq!(notes, ["These rules allow no exit for two years."]);
     edit(&mut session, json!({ "op": "remove_part", "path": "people.lead_funder" })).unwrap();
     assert_eq!(session.staged().unwrap().events, ["half stay away from meetings"]);

@@ -53,9 +53,10 @@ pub(super) fn sample_pivots(
     let blocks = Blocks::deal(game, &large, stream);
     // The multiples of the roots of primes are evenly and independently spread modulo 1.
     let primes = (2_u32..).filter(|n| (2..*n).all(|divisor| !n.is_multiple_of(divisor)));
-    let lattice = Vec::from_iter(
-        primes.take(large.len() + 1).map(|prime| (stream.uniform(), math::sqrt(prime.into()))),
-    );
+    let lattice: Vec<_> = primes
+        .take(large.len() + 1)
+        .map(|prime| (stream.uniform(), math::sqrt(prime.into())))
+        .collect();
     let n_orders = (game.votes.len() / PLAYERS_PER_ORDER).clamp(N_ORDERS.0, N_ORDERS.1);
     let pivot = |order: usize| {
         let mut point = lattice.iter().map(|(shift, step)| (shift + order as f64 * step).fract());
@@ -78,7 +79,8 @@ fn large_players(votes: &[TallyContribution], everybody: &[Side]) -> Vec<usize> 
         });
         shares.fold(0.0, f64::max)
     };
-    let mut large = Vec::from_iter(votes.iter().map(size).zip(0..).filter(|(size, _)| *size > 0.0));
+    let mut large: Vec<_> =
+        votes.iter().map(size).zip(0..).filter(|(size, _)| *size > 0.0).collect();
     large.stable_sort_by(|one, other| other.0.total_cmp(&one.0));
     large.into_iter().take(MAX_LARGE_PLAYERS).map(|(_, player)| player).collect()
 }

@@ -35,13 +35,13 @@ impl Judges {
         votes: &mut Vec<(PartyId, (usize, Side))>,
     ) -> Judges {
         let seated = || members.iter().filter_map(|party| objection_of(*party));
-        let mut weights = Vec::from_iter(seated().map(|(_, weight)| weight));
+        let mut weights: Vec<_> = seated().map(|(_, weight)| weight).collect();
         weights.sort_unstable();
         weights.dedup();
         let rank = |weight: Weight| {
             weights.partition_point(|less| *less < weight) * MAX_WEIGHTS / weights.len()
         };
-        let mut kinds = Vec::from_iter(seated().map(|(counter, weight)| (rank(weight), counter)));
+        let mut kinds: Vec<_> = seated().map(|(counter, weight)| (rank(weight), counter)).collect();
         kinds.sort_unstable();
         kinds.dedup();
         let objectors = kinds.iter().map(|(_, counter)| (*counter, Side::default())).collect();

@@ -50,9 +50,10 @@ impl RequestGame {
         let (n, first_of) = (self.votes.len(), self.first_equals());
         let mut sizes = vec![0_usize; n];
         first_of.iter().for_each(|first| sizes[*first] += 1);
-        let mut classes = Vec::from_iter(
-            (0..n).filter(|at| sizes[*at] > 0).map(|first| Class { first, size: sizes[first] }),
-        );
+        let mut classes: Vec<_> = (0..n)
+            .filter(|at| sizes[*at] > 0)
+            .map(|first| Class { first, size: sizes[first] })
+            .collect();
         let mut stops = vec![false; n];
         let everybody = self.full_tally();
         self.mark_vetoes(&classes, &everybody, &mut stops);
@@ -123,12 +124,11 @@ impl RequestGame {
         stream: &mut Stream,
         by_class: &mut [f64],
     ) {
-        let mut order = Vec::from_iter(
-            first_of
-                .iter()
-                .copied()
-                .filter(|first| outsiders.is_none_or(|class| class.first != *first)),
-        );
+        let mut order: Vec<_> = first_of
+            .iter()
+            .copied()
+            .filter(|first| outsiders.is_none_or(|class| class.first != *first))
+            .collect();
         let n = order.len();
         for _ in 0..N_DRAWS {
             stream.shuffle(&mut order);

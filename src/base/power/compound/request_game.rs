@@ -166,7 +166,7 @@ impl RequestGame {
         let votes_of = |party: &PartyId| {
             parties.binary_search(party).map(|at| votes[at].clone()).unwrap_or_default()
         };
-        let mut players = Vec::from_iter(parties.iter().copied().zip(&votes));
+        let mut players: Vec<_> = parties.iter().copied().zip(&votes).collect();
         let mut proposer_votes: [TallyContribution; 2] = Default::default();
         if let Some([proposer, fellow, ..]) = proposers.filter(|_| is_recused) {
             proposer_votes = [fellow, proposer].map(votes_of);

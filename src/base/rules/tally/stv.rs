@@ -243,7 +243,7 @@ mod tests {
         let mut count = count_of(
             4,
             13,
-            &Vec::from_iter(STEERING_COMMITTEE.split_whitespace().map(|word| (1, word))),
+            &STEERING_COMMITTEE.split_whitespace().map(|word| (1, word)).collect::<Vec<_>>(),
         );
         // Candidates a, b, c, e, h, i and m. The others have the quota at once, or never have a
         // vote.
@@ -262,13 +262,12 @@ mod tests {
             (Exclusion(0), [0, 0, 1_662_204, 0, 1_659_988, 0, 1_900_000]),
             (Exclusion(7), [0, 0, 1_859_172, 0, 0, 0, 1_900_000]),
         ];
-        let mut stages = Vec::from_iter(std::iter::from_fn(|| {
-            Some((count.next_stage(ANYBODY)?, totals(&count)))
-        }));
-        let without_votes = Vec::from_iter(stages.drain(2..6).map(|(transfer, _)| transfer));
+        let mut stages: Vec<_> =
+            std::iter::from_fn(|| Some((count.next_stage(ANYBODY)?, totals(&count)))).collect();
+        let without_votes: Vec<_> = stages.drain(2..6).map(|(transfer, _)| transfer).collect();
         assert_eq!(without_votes, [11, 10, 9, 5].map(Exclusion));
         assert_eq!(stages, published);
-        assert_eq!(Vec::from_iter(count.ranking().take(6)), [6, 3, 12, 2, 7, 0]);
+        assert_eq!(count.ranking().take(6).collect::<Vec<_>>(), [6, 3, 12, 2, 7, 0]);
     }
 
     #[test]
@@ -319,7 +318,7 @@ mod tests {
                 their_spread,
                 ["abc", "bac", "cab"],
             ));
-            let won = winners(count_of(3, 6, &Vec::from_iter(ballots)), ANYBODY)
+            let won = winners(count_of(3, 6, &ballots.collect::<Vec<_>>()), ANYBODY)
                 .matches(['d', 'e', 'f'])
                 .count();
             assert!(won >= sure as usize, "{ours} against {theirs} win {won}");

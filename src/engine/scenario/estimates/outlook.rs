@@ -59,8 +59,8 @@ impl Scenario {
     /// day 0 first.
     fn spending_periods(&self, starts: &[Option<Ticks>]) -> Vec<(f64, f64)> {
         let end = |at: usize| Some(starts[at]? + self.changes[at].lasts?);
-        let mut moments =
-            Vec::from_iter((0..starts.len()).flat_map(|at| [starts[at], end(at)]).flatten());
+        let mut moments: Vec<_> =
+            (0..starts.len()).flat_map(|at| [starts[at], end(at)]).flatten().collect();
         moments.retain(|moment| *moment < self.horizon);
         moments.push(Ticks(0));
         moments.sort_unstable();

@@ -23,7 +23,7 @@ impl Scenario {
     pub fn live_changes(&self) -> Vec<ChangeId> {
         let is_live =
             |id: ChangeId| !self.changes[id.idx()].never && !self.changes[id.idx()].is_attack;
-        let mut live = Vec::from_iter((0..self.changes.len()).map(ChangeId::at));
+        let mut live: Vec<_> = (0..self.changes.len()).map(ChangeId::at).collect();
         live.retain(|change| self.with_prerequisites(*change).iter().all(is_live));
         live.sort_by_cached_key(|change| self.with_prerequisites(*change).iter().count());
         live

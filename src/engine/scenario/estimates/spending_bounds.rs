@@ -23,7 +23,9 @@ impl Scenario {
                 .sources
                 .iter()
                 .filter(|source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce));
-            median_of_mixture(&Vec::from_iter(paying.map(|source| (source.per_day, source.cost))))
+            median_of_mixture(
+                &paying.map(|source| (source.per_day, source.cost)).collect::<Vec<_>>(),
+            )
         });
         median.map_or(Money(1), |cost| Money((cost * Money::MAJOR as f64).round() as u64))
     }

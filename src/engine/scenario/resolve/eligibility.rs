@@ -218,9 +218,11 @@ impl Resolver<'_, '_> {
         let path = format!("bodies.{}.incompatible", bodies[id.idx()].name);
         let (others, most, errors) =
             (format!("{path}.with"), format!("{path}.seats_at_most"), self.problems.len());
-        let mut with = Vec::from_iter(
-            limit.with.iter().filter_map(|name| self.other_body_id(&others, name, id, bodies)),
-        );
+        let mut with: Vec<_> = limit
+            .with
+            .iter()
+            .filter_map(|name| self.other_body_id(&others, name, id, bodies))
+            .collect();
         with.push(id);
         with.sort_unstable();
         with.dedup();

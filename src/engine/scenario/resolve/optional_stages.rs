@@ -34,7 +34,7 @@ impl Resolver<'_, '_> {
                     let in_order = route.iter().filter(|stage| !stage.guard.only_escalated);
                     let hint = error_messages::nearest_or_all(
                         name,
-                        &Vec::from_iter(in_order.map(|stage| stage.name.as_str())),
+                        &in_order.map(|stage| stage.name.as_str()).collect::<Vec<_>>(),
                     );
                     let message =
                         format!("expected a stage that proposals enter in order, found `{name}`");

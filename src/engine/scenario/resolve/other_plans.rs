@@ -24,7 +24,7 @@ pub(crate) fn shape_of(adversary: &AdversaryFile) -> String {
         Move::Recruit(_) => has_false_names,
         _ => false,
     };
-    let moves = Vec::from_iter(plan.iter().enumerate().filter(shapes));
+    let moves: Vec<_> = plan.iter().enumerate().filter(shapes).collect();
     let who = (&insiders.group, &insiders.office, has_false_names.then_some(insiders.seats));
     let buys = plan.iter().any(|step| step.buys_tokens());
     format!("{:?}", (who, kind, kinds, adversary.asking_bodies(), merit, risk, moves, buys))
@@ -54,7 +54,7 @@ impl ResolvedVersions {
         results: &Tables,
     ) -> ResolvedVersions {
         let edited = files.all().iter().map(|(_, edited)| with_rules_of(file.duplicate(), edited));
-        let edited = Vec::from_iter(edited);
+        let edited: Vec<_> = edited.collect();
         ResolvedVersions {
             scenario: Scenario { unmoved: None, ..scenario.clone() },
             spares: Mutex::default(),

@@ -31,7 +31,7 @@ impl Resolver<'_, '_> {
             let found = later.clone().find(|(_, stage)| stage.name == *target);
             let found = found.and_then(|(at, _)| u8::try_from(at).ok()).map(StageId);
             if found.is_none() && counts_towards_limits && self.is_fully_parsed {
-                let names = Vec::from_iter(later.map(|(_, stage)| stage.name.as_str()));
+                let names: Vec<_> = later.map(|(_, stage)| stage.name.as_str()).collect();
                 let hint = error_messages::nearest_or_all(target, &names).unwrap_or_else(|| {
                     format!(
                         "add a stage called `{target}` after `{}`, with `only = \"escalated\"`",

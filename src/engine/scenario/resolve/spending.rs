@@ -45,7 +45,7 @@ impl Resolver<'_, '_> {
         let periods = [every.and(Some("every")), per.and(Some("per")), within.and(Some("within"))];
         match (
             amount.and(Some("amount")).or(per_member.and(Some("per_member"))),
-            &Vec::from_iter(periods.into_iter().flatten())[..],
+            &periods.into_iter().flatten().collect::<Vec<_>>()[..],
         ) {
             (_, [one, other, ..]) => {
                 let hint = "remove one of them; for a second period, put another `limit` on the kind, the cell or the body";

@@ -105,9 +105,8 @@ mod tests {
     #[test]
     fn the_test_of_who_skims_equals_that_by_the_power() {
         let edges = (0..70).map(|k| math::pow(2.0, -f64::from(k)));
-        let shares = Vec::from_iter(
-            edges.flat_map(|edge| [edge, edge.next_down(), 0.7 * edge]).chain([0.0]),
-        );
+        let shares: Vec<_> =
+            edges.flat_map(|edge| [edge, edge.next_down(), 0.7 * edge]).chain([0.0]).collect();
         for diffusion in [0.05, 0.25, 0.5, 1.0] {
             for share in &shares {
                 let chance = math::pow(*share, diffusion);

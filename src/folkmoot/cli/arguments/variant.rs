@@ -133,7 +133,7 @@ pub(crate) fn load_any(
 pub(crate) fn check_ranges(variants: &[Alternative]) -> Result<(), Failure> {
     let first = &variants[0];
     if !first.scenario.ranges.is_empty() {
-        Ranges::of(&Vec::from_iter(variants.iter().map(|variant| variant.scenario.clone())))?;
+        Ranges::of(&variants.iter().map(|variant| variant.scenario.clone()).collect::<Vec<_>>())?;
     }
     let has_own = |it: &&Alternative| {
         !it.scenario.ranges.is_empty() && it.scenario.ranges != first.scenario.ranges

@@ -63,12 +63,12 @@ fn rule_set_plots<'t>(
     let (first, unit) = (&report.variants[0].scenario, report.describe_value_unit());
     let scenarios =
         report.variants.iter().map(|it| &it.scenario).filter(|_| report.honest.is_none());
-    let attack = attack_notice(&Vec::from_iter(scenarios));
+    let attack = attack_notice(&scenarios.collect::<Vec<_>>());
     let note = format!(
         "{attack} Runs of each rule set: {}, seed {}. {unit}",
         report.replicates, first.seed
     );
-    let mut plots = Picture::of_rule_sets(&Vec::from_iter(sets), &note, command);
+    let mut plots = Picture::of_rule_sets(&sets.collect::<Vec<_>>(), &note, command);
     if let ([_, _], [_, (_, front)]) = (report.variants, &mut plots[..]) {
         front.title = front_title(&report.view([0, 1]));
     }
@@ -85,9 +85,11 @@ fn front_title(view: &View) -> String {
         let remark = Some(finding.remark()).filter(|it| !it.is_empty());
         Some(format!("{} ({})", finding.clause(), remark.as_deref().unwrap_or("as assumed")))
     };
-    match Vec::from_iter(
-        [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT].into_iter().filter_map(words),
-    ) {
+    match [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT]
+        .into_iter()
+        .filter_map(words)
+        .collect::<Vec<_>>()
+    {
         none if none.is_empty() => {
             "Neither the say of the top member nor useful work clearly differs".to_owned()
         }
@@ -125,10 +127,11 @@ fn contrast_plot<'t>(report: &CompareReport, view: &View, command: &'t str) -> P
             low,
             high,
             spread: finding.paired.spread(),
-            words: Vec::from_iter(
-                [finding.span(), finding.remark()].into_iter().filter(|it| !it.is_empty()),
-            )
-            .join(", "),
+            words: [finding.span(), finding.remark()]
+                .into_iter()
+                .filter(|it| !it.is_empty())
+                .collect::<Vec<_>>()
+                .join(", "),
             better: finding.is_gain().filter(|_| finding.no_credit.is_none() && finding.counts()),
             sure: finding.counts(),
         }

@@ -213,7 +213,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let text = || {
         let tactics = tactics.iter().map(|check| check.render(&report));
         let details = all.then(|| text::render(&report));
-        String::from_iter([screen::render(&report, all)].into_iter().chain(tactics).chain(details))
+        [screen::render(&report, all)].into_iter().chain(tactics).chain(details).collect::<String>()
     };
     let object = || match &tactics {
         Some(check) => merge(json!(report), json!({ "tactics": check.to_json(&report) })),
@@ -246,8 +246,8 @@ fn complete(
     {
         let all = Vec::from_iter(&scenarios);
         let headlines = [headline_metrics(&all), benefit_metrics(&all)].concat();
-        let metrics =
-            Vec::from_iter(request.metrics.iter().filter(|id| headlines.contains(id)).cloned());
+        let metrics: Vec<_> =
+            request.metrics.iter().filter(|id| headlines.contains(id)).cloned().collect();
         let request = CompareRequest { scenarios: &scenarios, metrics: &metrics, ..*request };
         report.honest = experiment::compare(&request, Vec::new(), &STOP, &mut |_| Ok(()))?;
         if report.honest.is_none() || checks && robustness::check(&request, report, true)?.is_none()

@@ -24,15 +24,14 @@ const LEGEND: [(&str, &str); 3] = [
 
 /// Renders the screen; with `all` findings, it may be longer.
 pub(super) fn render(report: &CompareReport, all: bool) -> String {
-    let views = Vec::from_iter((1..report.variants.len()).map(|other| report.view([0, other])));
+    let views: Vec<_> = (1..report.variants.len()).map(|other| report.view([0, other])).collect();
     let most = if all { usize::MAX } else { (MAX_ROWS / views.len().max(1)).max(MIN_ROWS) };
     let mut text: String = views.iter().map(|view| section(view, most) + "\n").collect();
     let question = views.iter().find_map(|view| view.first_question()?.describe());
     text.extend(question.map(|it| wrapped(&message_line(&format!("Find out first: {it}")), "")));
 
-    let remarks = Vec::from_iter(
-        views.iter().flat_map(|view| view.shown(most).concat()).map(Finding::remark),
-    );
+    let remarks: Vec<_> =
+        views.iter().flat_map(|view| view.shown(most).concat()).map(Finding::remark).collect();
     let used = LEGEND.iter().filter(|(word, _)| remarks.iter().any(|remark| remark == word));
     let first = &report.variants[0].scenario;
     let method = format!(
@@ -51,7 +50,7 @@ pub(super) fn render(report: &CompareReport, all: bool) -> String {
         .chain([method])
         .chain(failed)
         .chain(robustness::describe_gaps(report));
-    text += &wrapped(&Vec::from_iter(notes).join(" "), "");
+    text += &wrapped(&notes.collect::<Vec<_>>().join(" "), "");
     if all {
         text
     } else {
@@ -63,7 +62,7 @@ fn section(view: &View, most: usize) -> String {
     let ([from, to], shown) = (&view.names, view.shown(most));
     let answer = view.sentences(if most < usize::MAX { MAX_ANSWER_LENGTH } else { usize::MAX });
     let paragraph = |sentences: &[String], margin| {
-        wrapped(&Vec::from_iter(sentences.iter().map(|it| message_line(it))).join(" "), margin)
+        wrapped(&sentences.iter().map(|it| message_line(it)).collect::<Vec<_>>().join(" "), margin)
     };
     let row = |it: &Finding| {
         let [before, after] = it.levels();
@@ -91,8 +90,8 @@ fn section(view: &View, most: usize) -> String {
             .filter(|it| it.counts())
             .filter_map(|it| it.describe_missing_credit([from, to]));
         let reasons = distinct(reasons).into_iter().map(|why| format!("No credit: {why}."));
-        let notes =
-            Vec::from_iter(block.alerts.iter().cloned().chain(reasons).chain(who_gains.take()));
+        let notes: Vec<_> =
+            block.alerts.iter().cloned().chain(reasons).chain(who_gains.take()).collect();
         text.extend((!notes.is_empty()).then(|| paragraph(&notes, "  ")));
     }
     text

@@ -50,7 +50,7 @@ impl Check {
         }
         // The same metrics keep the test of significance as it was.
         let first = report.honest.as_ref().unwrap_or(&report.comparison);
-        let metrics = Vec::from_iter(first.standings.iter().map(|it| it.metric.id.clone()));
+        let metrics: Vec<_> = first.standings.iter().map(|it| it.metric.id.clone()).collect();
         let request = CompareRequest { scenarios: &played, metrics: &metrics, ..*request };
         let again =
             compare(&request, Vec::new(), &STOP, &mut |_| Ok(()))?.ok_or(Halt::Interruption)?;
@@ -80,8 +80,11 @@ impl Check {
                 .into_iter()
                 .take(1)
                 .map(|it| format!(" The largest threat: {}.", words::threat(it)));
-            let told =
-                format!("Under {}, {tactic}.{}", name(set), String::from_iter(reply.chain(threat)));
+            let told = format!(
+                "Under {}, {tactic}.{}",
+                name(set),
+                reply.chain(threat).collect::<String>()
+            );
             text += &wrapped(&visible(&told), "  ");
         }
         for (other, findings) in (1..).zip(&self.findings) {
@@ -123,8 +126,8 @@ impl Check {
             let paired = after.as_ref().map(|it| it.paired);
             json!({ "id": before.quantity.id, "a": paired.map(|it| it.a), "b": paired.map(|it| it.b), "verdict": fate(before, after.as_ref()) })
         };
-        let pair = |(other, findings): (usize, &Vec<_>)| json!({ "a": report.variants[0].label, "b": report.variants[other].label, "findings": Value::from_iter(findings.iter().map(finding)) });
-        json!({ "scenarios": self.searches, "pairs": Value::from_iter((1..).zip(&self.findings).map(pair)) })
+        let pair = |(other, findings): (usize, &Vec<_>)| json!({ "a": report.variants[0].label, "b": report.variants[other].label, "findings": findings.iter().map(finding).collect::<Value>() });
+        json!({ "scenarios": self.searches, "pairs": (1..).zip(&self.findings).map(pair).collect::<Value>() })
     }
 }
 

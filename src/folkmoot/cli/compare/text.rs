@@ -63,7 +63,8 @@ fn letter(which: usize) -> char {
 
 fn pair_section(report: &CompareReport, pair: &Pair) -> String {
     let [a, b] = pair.of.map(letter);
-    let shown = Vec::from_iter(pair.contrasts.iter().filter(|contrast| contrast.paired.is_some()));
+    let shown: Vec<_> =
+        pair.contrasts.iter().filter(|contrast| contrast.paired.is_some()).collect();
     let rows: Vec<[String; 9]> =
         shown.iter().map(|contrast| contrast_row(report, pair, contrast)).collect();
     let [one, other] = report.labels(pair);
@@ -119,7 +120,7 @@ fn contrast_row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [St
     let best = if contrast.no_credit.is_some() {
         "no credit".to_owned()
     } else {
-        Vec::from_iter(best.into_iter().flatten()).join(", ")
+        best.into_iter().flatten().collect::<Vec<_>>().join(", ")
     };
     let p = contrast.p_holm.map_or_else(String::new, format::p_value);
     [

@@ -28,7 +28,7 @@ pub(crate) fn render(scenario: &Scenario) -> Result<String, Error> {
         text += &hanging("  - ", question);
         let own = || listed.iter().filter(|it| it.question == *question);
         for reason in distinct(own().map(|it| &it.reason)) {
-            let numbers = Vec::from_iter(own().filter(|it| it.reason == *reason));
+            let numbers: Vec<_> = own().filter(|it| it.reason == *reason).collect();
             text += &hanging("    ", reason);
             text.extend(numbers.iter().take(MAX_LISTED).map(|it| line(it)));
             if numbers.len() > MAX_LISTED {

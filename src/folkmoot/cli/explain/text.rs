@@ -40,6 +40,6 @@ pub(crate) fn render_plain(scenario: &Scenario, report: &ExplainReport) -> Strin
         .map(|it| hanging("", &format!("The scenario supposes that {it}.")));
     text + "\n"
         + &hanging("", POWER_CAVEAT)
-        + &String::from_iter(blocs)
+        + &blocs.collect::<String>()
         + &hanging("", &insiders.unwrap_or_default())
 }

@@ -81,7 +81,7 @@ pub(crate) fn attach_files<'r>(
     let altered = changes.iter().flat_map(|change| {
         change.altered[1].iter().map(|at| (&change.stages[*at], Some(&*change.under)))
     });
-    let stages = Vec::from_iter(stages.iter().map(|stage| (stage, None)).chain(altered));
+    let stages: Vec<_> = stages.iter().map(|stage| (stage, None)).chain(altered).collect();
     let mut unplotted = Vec::new();
     if cfg!(feature = "plots") {
         let names =
@@ -110,8 +110,12 @@ pub(crate) fn attach_files<'r>(
         ));
     }
     let hint = "use `--force` to overwrite it, or `--out DIR` to write elsewhere";
-    let claim =
-        NewFiles::claim(folder, &Vec::from_iter(files.iter().map(|(name, _)| name)), force, hint)?;
+    let claim = NewFiles::claim(
+        folder,
+        &files.iter().map(|(name, _)| name).collect::<Vec<_>>(),
+        force,
+        hint,
+    )?;
     Ok(output.claimed(claim).superseding(&["plots/weight_and_power"]))
 }
 

@@ -89,8 +89,8 @@ pub(crate) fn render_report(scenario: &Scenario, report: &PowerReport) -> String
         scenario.seed
     );
     if !scenario.live_changes().is_empty() {
-        let names =
-            Vec::from_iter(report.changes.iter().map(|change| scenario.called(&change.under)));
+        let names: Vec<_> =
+            report.changes.iter().map(|change| scenario.called(&change.under)).collect();
         let later = match names.is_empty() {
             true => "No change alters them.".to_owned(),
             false => format!("What changes follows at the end, for {}.", list(&names)),
@@ -129,7 +129,7 @@ fn describe_amendment(scenario: &Scenario, route: &RoutePower) -> Option<String>
 
 /// Renders what is different under a change.
 fn change_text(scenario: &Scenario, report: &PowerReport, change: &PowerUnderChange) -> String {
-    let after = Vec::from_iter(change.after.iter().map(|name| scenario.called(name)));
+    let after: Vec<_> = change.after.iter().map(|name| scenario.called(name)).collect();
     let before = if after.is_empty() {
         "day 0".to_owned()
     } else {
@@ -162,7 +162,7 @@ fn change_text(scenario: &Scenario, report: &PowerReport, change: &PowerUnderCha
 fn route_text(scenario: &Scenario, route: &RoutePower) -> String {
     let heading = wrapped_after("", &message_line(&route_heading(scenario, route)), "  ");
     let mut text = format!("\n{heading}{}", wrapped(&route.in_words, ""));
-    let bounds = Vec::from_iter(route.bounds.iter().map(|sentence| message_line(sentence)));
+    let bounds: Vec<_> = route.bounds.iter().map(|sentence| message_line(sentence)).collect();
     text.extend((!bounds.is_empty()).then(|| wrapped(&bounds.join(" "), "")));
     text.extend(route.power.iter().map(|power| power_table(scenario, power, &route.notes)));
     text.extend(route.election.iter().map(|election| election_text(scenario, election)));

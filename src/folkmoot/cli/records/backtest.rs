@@ -125,7 +125,7 @@ fn verdict(report: &Backtest, baseline: &str, of: fn(&Score) -> Comparison) -> S
                 if is_clear(score) { " (significantly)" } else { "" }
             )
         };
-        Some(Vec::from_iter(scores.map(mark)))
+        Some(scores.map(mark).collect::<Vec<_>>())
             .filter(|names| !names.is_empty())
             .map(|names| list(&names))
     };

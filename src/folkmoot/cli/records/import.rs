@@ -213,10 +213,11 @@ fn differing_results(summary: &ImportSummary) -> String {
     );
     let lines = |it: &DifferingResult| {
         let only = |own: &str, other: &str| {
-            let own = Vec::from_iter(
-                own.split(" | ").filter(|label| other.split(" | ").all(|it| it != *label)),
-            )
-            .join(" | ");
+            let own = own
+                .split(" | ")
+                .filter(|label| other.split(" | ").all(|it| it != *label))
+                .collect::<Vec<_>>()
+                .join(" | ");
             if own.is_empty() { "none".to_owned() } else { shortened(&own, 400).into_owned() }
         };
         let start = if it.result == "winner" { "winners only " } else { "" };
@@ -227,7 +228,7 @@ fn differing_results(summary: &ImportSummary) -> String {
         );
         format!("  {}\n{}", shortened(&it.proposal, 72), paragraph(&sides, "    "))
     };
-    let table = String::from_iter(differing.iter().take(MAX_LISTED).map(lines));
+    let table: String = differing.iter().take(MAX_LISTED).map(lines).collect();
     format!(
         "\n{}{table}{}",
         paragraph(&warning, ""),

@@ -71,7 +71,7 @@ fn paragraph(text: &str, margin: &str) -> String {
 fn nonzero(counts: &[(usize, &str)]) -> String {
     let parts =
         counts.iter().filter(|(n, _)| *n > 0).map(|(n, words)| count_with(*n, words, words));
-    Vec::from_iter(parts).join(", ")
+    parts.collect::<Vec<_>>().join(", ")
 }
 
 /// Says which proposals were not used, if any.

@@ -80,10 +80,11 @@ fn decision_table(report: &Recount) -> Vec<u8> {
 fn poll_table(report: &Recount) -> Vec<u8> {
     let rows = report.polls.iter().map(|poll| {
         let scores = |rule: usize| {
-            Vec::from_iter(
-                poll.scores[rule].iter().map(|(option, score)| format!("{option}={score}")),
-            )
-            .join(" ")
+            poll.scores[rule]
+                .iter()
+                .map(|(option, score)| format!("{option}={score}"))
+                .collect::<Vec<_>>()
+                .join(" ")
         };
         let changed = u8::from(poll.is_changed).to_string();
         vec![

@@ -51,8 +51,12 @@ fn reproduction(report: &Recount) -> String {
         ),
     };
     if !differing.is_empty() {
-        let ids =
-            Vec::from_iter(differing.iter().take(3).map(|id| shortened(id, ID_WIDTH))).join(", ");
+        let ids = differing
+            .iter()
+            .take(3)
+            .map(|id| shortened(id, ID_WIDTH))
+            .collect::<Vec<_>>()
+            .join(", ");
         text += &format!(
             " It differs in {ids}{}.",
             if differing.len() > 3 { " and others" } else { "" }
@@ -80,7 +84,7 @@ fn rounding(report: &Recount) -> String {
         .decisions
         .iter()
         .filter(|decision| decision.counts.iter().any(|counted| counted.depends_on_rounding));
-    match Vec::from_iter(close.map(|decision| decision.proposal.as_str())).join(", ") {
+    match close.map(|decision| decision.proposal.as_str()).collect::<Vec<_>>().join(", ") {
         none if none.is_empty() => none,
         ids => paragraph(
             &format!("Rounding beyond the eighteenth digit could decide the outcome of {ids}."),
@@ -94,9 +98,8 @@ fn changes(report: &Recount) -> String {
         return String::new();
     }
     let list = |cause, heading: &str, caveat: &str| {
-        let changed = Vec::from_iter(
-            report.decisions.iter().filter(|decision| decision.changed_by == Some(cause)),
-        );
+        let changed: Vec<_> =
+            report.decisions.iter().filter(|decision| decision.changed_by == Some(cause)).collect();
         let n_failing = changed.iter().filter(|decision| decision.counts[0].passes).count();
         if changed.is_empty() {
             return format!("\n{heading}: none.\n");
@@ -135,7 +138,7 @@ fn change_row(decision: &Decision) -> Vec<String> {
             reached => reached
                 .map(|reached| format!("{} % of rejection", trimmed((100.0 * reached).floor(), 0))),
         };
-        let quorums = Vec::from_iter(turnout.into_iter().chain(rejection));
+        let quorums: Vec<_> = turnout.into_iter().chain(rejection).collect();
         let quorum = if quorums.is_empty() { "none".to_owned() } else { quorums.join(", ") };
         [format!("{} to {}", votes(counted.yes.votes()), votes(counted.no.votes())), quorum]
     };
@@ -169,7 +172,7 @@ fn clear_winners(poll: &Poll, rule: usize) -> impl Iterator<Item = u32> {
 }
 
 fn labels(poll: &Poll, options: impl Iterator<Item = u32>, between: &str) -> String {
-    Vec::from_iter(options.map(|option| label(poll, option))).join(between)
+    options.map(|option| label(poll, option)).collect::<Vec<_>>().join(between)
 }
 
 fn winners_only_under(poll: &Poll, rule: usize) -> String {
@@ -182,10 +185,11 @@ fn winners_only_under(poll: &Poll, rule: usize) -> String {
 
 /// Names the ties of a poll under one of the rules, for a table.
 pub(crate) fn ties(poll: &Poll, rule: usize) -> String {
-    Vec::from_iter(
-        poll.ties[rule].iter().map(|tie| labels(poll, tie.options.iter().copied(), " = ")),
-    )
-    .join(" | ")
+    poll.ties[rule]
+        .iter()
+        .map(|tie| labels(poll, tie.options.iter().copied(), " = "))
+        .collect::<Vec<_>>()
+        .join(" | ")
 }
 
 /// Tells what the ballots left open under one of the rules. `when` says which, if there are two.
@@ -237,7 +241,8 @@ fn poll_change(poll: &Poll) -> String {
             ("would win", winners_only_under(poll, 1)),
         ],
     };
-    let lists = Vec::from_iter(lists.into_iter().map(|(heading, list)| (heading.to_owned(), list)));
+    let lists: Vec<_> =
+        lists.into_iter().map(|(heading, list)| (heading.to_owned(), list)).collect();
     poll_lines(
         poll,
         &[
@@ -255,9 +260,8 @@ fn polls(report: &Recount, has_other: bool) -> String {
     }
     let all = count_of(report.polls.len(), "poll");
     let has_tie = |poll: &&Poll| poll.ties.iter().any(|ties| !ties.is_empty());
-    let shown = Vec::from_iter(
-        report.polls.iter().filter(|poll| !has_other || differs(poll) || has_tie(poll)),
-    );
+    let shown: Vec<_> =
+        report.polls.iter().filter(|poll| !has_other || differs(poll) || has_tie(poll)).collect();
     let mut summary = if has_other {
         let n_changed = shown.iter().filter(|poll| differs(poll)).count();
         format!(
@@ -271,7 +275,7 @@ fn polls(report: &Recount, has_other: bool) -> String {
         summary += &format!(" There is a tie in {n_tied}.");
     }
     let lines = if has_other { poll_change } else { poll_result };
-    let table = String::from_iter(shown.iter().take(MAX_LISTED).map(|poll| lines(poll)));
+    let table: String = shown.iter().take(MAX_LISTED).map(|poll| lines(poll)).collect();
     format!(
         "\n{}{table}{}",
         paragraph(&summary, ""),

@@ -108,16 +108,16 @@ fn render_columns(balance: &PowerBalance, n_columns: usize, max_groups: usize) -
                 _ => text,
             }
         });
-        Vec::from_iter(
-            [format!("  {}{members}", message_line(&group.name))].into_iter().chain(shares),
-        )
-    };
-    let head = Vec::from_iter(
-        ["  group (members)"]
+        [format!("  {}{members}", message_line(&group.name))]
             .into_iter()
-            .chain(columns().map(|(label, ..)| *label))
-            .map(str::to_owned),
-    );
+            .chain(shares)
+            .collect::<Vec<_>>()
+    };
+    let head: Vec<_> = ["  group (members)"]
+        .into_iter()
+        .chain(columns().map(|(label, ..)| *label))
+        .map(str::to_owned)
+        .collect();
     aligned_table([head].into_iter().chain(shown.iter().map(row)))
         + &more_line(balance.groups.len(), shown.len(), "more groups")
 }

@@ -19,10 +19,9 @@ fn findings(differences: &[(String, Paired)], report: &RunReport, scenario: &Sce
     let finding = |(id, paired): &(String, Paired)| {
         Finding::new(id, &[scenario], *paired, paid_in).for_readers(scenario)
     };
-    let all = Vec::from_iter(
-        differences.iter().map(finding).filter(|it| it.quantity.role != Role::Other),
-    );
-    let adjusted = holm(&Vec::from_iter(all.iter().map(|it| it.paired.p.unwrap_or(0.0))));
+    let all: Vec<_> =
+        differences.iter().map(finding).filter(|it| it.quantity.role != Role::Other).collect();
+    let adjusted = holm(&all.iter().map(|it| it.paired.p.unwrap_or(0.0)).collect::<Vec<_>>());
     let judged = |(it, p): (Finding, f64)| Finding {
         is_significant: it.is_significant && p <= 1.0 - LEVEL,
         ..it
@@ -39,11 +38,11 @@ fn clauses(findings: &Findings, most: usize) -> Vec<String> {
 fn name_rules(scenario: &Scenario) -> String {
     let name =
         |path: &String| quoted(&scenario.called(path.rsplit('.').next().unwrap_or_default()));
-    list(&Vec::from_iter(scenario.without.iter().map(name)))
+    list(&scenario.without.iter().map(name).collect::<Vec<_>>())
 }
 
 fn block(heading: &str, sentences: impl IntoIterator<Item = String>) -> String {
-    let text = Vec::from_iter(sentences.into_iter().map(|it| message_line(&it))).join(" ");
+    let text = sentences.into_iter().map(|it| message_line(&it)).collect::<Vec<_>>().join(" ");
     format!("\n{}{}", wrapped(&message_line(heading), ""), wrapped(&text, "  "))
 }
 

@@ -74,9 +74,12 @@ impl Levels<'_> {
                 it.note.to_owned(),
             ])
         };
-        let rows = Vec::from_iter(
-            spent.into_iter().chain(all.filter(is_wait).take(4)).chain(errors).filter_map(row),
-        );
+        let rows: Vec<_> = spent
+            .into_iter()
+            .chain(all.filter(is_wait).take(4))
+            .chain(errors)
+            .filter_map(row)
+            .collect();
         if rows.is_empty() {
             String::new()
         } else {
@@ -94,13 +97,12 @@ pub(crate) fn opening(
 ) -> String {
     let condition = if are_honest { ", if everybody is honest" } else { ", under attack" };
     let alerts = describe_alerts_of(&[scenario], &[], !are_honest, &|_, id| mean(id));
-    let answer = Vec::from_iter(
-        alerts
-            .into_iter()
-            .chain(power)
-            .chain(throughput(scenario, mean))
-            .map(|it| message_line(&it)),
-    );
+    let answer: Vec<_> = alerts
+        .into_iter()
+        .chain(power)
+        .chain(throughput(scenario, mean))
+        .map(|it| message_line(&it))
+        .collect();
     format!(
         "{}{condition}\n\n{}{}",
         message_line(&scenario.display_name()),

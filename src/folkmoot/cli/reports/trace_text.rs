@@ -186,7 +186,7 @@ fn parse_focus(narrow: &TraceFilter, names: &Names) -> Result<Focus, Failure> {
     let Some(group) = scenario.groups.iter().find(|group| group.name == *name) else {
         return Err(wrong(&suggest_name(
             name,
-            &Vec::from_iter(scenario.groups.iter().map(|group| group.name_of(0))),
+            &scenario.groups.iter().map(|group| group.name_of(0)).collect::<Vec<_>>(),
         )));
     };
     let [first, last] =

@@ -99,7 +99,7 @@ fn render(request: &FrontRequest, front: &Front, again: &str) -> String {
     let alerts = alerts.into_iter().map(|alert| format!("Now: {alert}"));
     let answer =
         [headline(front) + "."].into_iter().chain(describe_best(request, front)).chain(alerts);
-    let mut text = wrapped(&Vec::from_iter(answer).join(" "), "");
+    let mut text = wrapped(&answer.collect::<Vec<_>>().join(" "), "");
     for (label, set) in labelled(front) {
         let words = match (set.change.edits.is_empty(), set.is_confirmed) {
             (true, _) => "The present rules.".to_owned(),
@@ -153,7 +153,7 @@ fn to_json(request: &FrontRequest, front: &Front) -> Value {
         json!({
             "change": set.change,
             "is_confirmed": set.is_confirmed,
-            "goals": Value::from_iter(goals),
+            "goals": goals.collect::<Value>(),
             "worst_attack": set.worst_attack,
             "long_wait_days": mean(set, LONG_WAIT),
             "hours_per_decision": mean(set, HOURS),
@@ -171,7 +171,7 @@ fn to_json(request: &FrontRequest, front: &Front) -> Value {
         "robustness": front.coverage,
         "is_present_on_front": front.is_present_on_front,
         "present": row(&front.present),
-        "front": Value::from_iter(front.members.iter().map(row)),
+        "front": front.members.iter().map(row).collect::<Value>(),
     })
 }
 
@@ -226,7 +226,7 @@ fn plot<'t>(request: &FrontRequest, front: &Front, command: &'t str) -> Option<P
         request.scenario.describe_value_unit()
     );
     let plots =
-        Picture::of_rule_sets(&Vec::from_iter(labelled(front).map(summary)), &note, command);
+        Picture::of_rule_sets(&labelled(front).map(summary).collect::<Vec<_>>(), &note, command);
     let (_, picture) = plots.into_iter().find(|(stem, _)| *stem == "front")?;
     Some(Picture { title: headline(front), ..picture })
 }

@@ -88,7 +88,12 @@ impl Renderer<'_> {
         let remedy = remedies.map(|it| self.describe_best_remedy(it, worst) + ".");
         let with = |lone: Option<String>| {
             paragraph(
-                &Vec::from_iter(sentences.iter().cloned().chain(lone).chain(remedy.clone()))
+                &sentences
+                    .iter()
+                    .cloned()
+                    .chain(lone)
+                    .chain(remedy.clone())
+                    .collect::<Vec<_>>()
                     .join(" "),
                 "",
             )
@@ -135,7 +140,7 @@ impl Renderer<'_> {
                 .into_iter()
                 .chain(sum)
                 .chain([self.words().approx(attack.price.mean)]);
-            Vec::from_iter(cells.chain(is_money.then_some(noticed)).chain(["|".to_owned()]))
+            cells.chain(is_money.then_some(noticed)).chain(["|".to_owned()]).collect::<Vec<_>>()
         };
         let head = if is_money { ",sum,costs them,noticed" } else { ",costs them" };
         let head = header_row(&format!("{}{head},who and how", verb(self.terms.goal)));
@@ -248,8 +253,8 @@ fn main_moves(attack: &Attack) -> String {
         "join" | "amend" => true,
         _ => !matches!(step.role(), Role::Ring | Role::Habit),
     };
-    let main =
-        Vec::from_iter(moves.filter(|(step, _)| is_main(step)).map(|(_, words)| words.as_str()));
+    let main: Vec<_> =
+        moves.filter(|(step, _)| is_main(step)).map(|(_, words)| words.as_str()).collect();
     let way =
         attack.through.as_ref().map_or_else(String::new, |kinds| format!("In {kinds} decisions: "));
     capital(&format!("{way}{}.", main.join("; ")))

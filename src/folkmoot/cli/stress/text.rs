@@ -197,7 +197,7 @@ impl<'a> Renderer<'a> {
             );
         }
         let unpaid = self.scenario.kinds.iter().filter(|kind| kind.moves_money && !kind.pays_out);
-        let unpaid = Vec::from_iter(unpaid.map(|kind| format!("`{}`", kind.name)));
+        let unpaid: Vec<_> = unpaid.map(|kind| format!("`{}`", kind.name)).collect();
         if !unpaid.is_empty() && self.terms.goal.is_theft() {
             not_tried += &format!(
                 " Nobody is paid by {}, so no theft was tried there; `moves_money = true` allows it.",
@@ -250,7 +250,7 @@ pub(crate) fn not_simulated(scenario: &Scenario, terms: &SearchOptions) -> Strin
         is_late.then_some("winning an election after the end of the run"),
         Some("theft without a proposal"),
     ];
-    Vec::from_iter(all.into_iter().flatten()).join(", ")
+    all.into_iter().flatten().collect::<Vec<_>>().join(", ")
 }
 
 /// `take more than 10 % of the money`.

@@ -101,7 +101,7 @@ pub(crate) fn analyse(args: &Args) -> Result<String, Failure> {
     let tables = result_folders::open_tables(&args.folder, &args.worlds)?;
     let report = SummaryReport::new(&tables, &args.metrics, &args.by, &args.baseline, zone)?;
     let SummaryReport { settings, question, .. } = &report;
-    let all_metrics = Vec::from_iter(0..tables.metrics.len());
+    let all_metrics: Vec<_> = (0..tables.metrics.len()).collect();
     if !settings.by.is_empty()
         && (args.force || [SETTINGS, CONTRASTS].iter().any(|name| !args.folder.join(name).exists()))
     {
@@ -116,7 +116,7 @@ pub(crate) fn analyse(args: &Args) -> Result<String, Failure> {
         result_folders::write_derived(&args.folder, &files, args.force);
     }
     if !args.folder.join(SUMMARY).exists() {
-        let points = Settings::of(&tables, &Vec::from_iter(0..tables.axes.len()))?;
+        let points = Settings::of(&tables, &(0..tables.axes.len()).collect::<Vec<_>>())?;
         let all =
             summarize_metrics(&tables, &points, &all_metrics, Question { baseline: 0, zone })?;
         result_folders::write_derived(

@@ -62,8 +62,8 @@ fn render_alerts(plan: &Plan, swept: &SweepSummary) -> String {
     let attack = attack_clause(&[&plan.base]).map(|attack| {
         format!("The runs include an attack, in which {attack}, unless a setting changes that.")
     });
-    let sentences =
-        Vec::from_iter(attack.into_iter().chain(scope).chain(describe_alerts(&all, &[], &mean)));
+    let sentences: Vec<_> =
+        attack.into_iter().chain(scope).chain(describe_alerts(&all, &[], &mean)).collect();
     if sentences.is_empty() { String::new() } else { wrapped(&visible(&sentences.join(" ")), "") }
 }
 

@@ -97,9 +97,8 @@ impl<'a> Output<'a> {
             self.print()?;
         }
         self.draw();
-        let files = Vec::from_iter(
-            self.files.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())),
-        );
+        let files: Vec<_> =
+            self.files.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())).collect();
         let check = || self.claim.as_ref().map_or(Ok(()), NewFiles::check);
         let delivery = write_outputs_on(
             folder,

@@ -143,8 +143,8 @@ fn suggest_arguments(pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> 
 /// that is written out can exceed the limit for files that people write.
 fn write_snapshots(out: &Path, texts: Vec<(String, String)>) -> Result<Vec<String>, Rejection> {
     let folder = out.parent().unwrap_or(out);
-    let files =
-        Vec::from_iter(texts.iter().map(|(name, text)| (name.as_str(), text.clone().into_bytes())));
+    let files: Vec<_> =
+        texts.iter().map(|(name, text)| (name.as_str(), text.clone().into_bytes())).collect();
     let mut writer = Writer::create(folder)?;
     // The snapshots of the other jobs stay listed.
     let earlier = Limit::SMALL.read_text(&folder.join(WRITTEN)).unwrap_or_default();
@@ -153,7 +153,7 @@ fn write_snapshots(out: &Path, texts: Vec<(String, String)>) -> Result<Vec<Strin
         .filter(|line| files.iter().all(|(name, _)| !line.trim_end().ends_with(name)));
     writer.put(
         WRITTEN,
-        (String::from_iter(others) + &written_list(&files)).as_bytes(),
+        (others.collect::<String>() + &written_list(&files)).as_bytes(),
         Existing::Remove,
     )?;
     for (name, bytes) in &files {

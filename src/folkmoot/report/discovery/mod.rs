@@ -117,7 +117,7 @@ impl<'a> DiscoveryReport<'a> {
             "cases": found.step.tally.hits,
             "p": found.p,
             "held_back": held,
-            "limits": Value::from_iter(limits),
+            "limits": limits.collect::<Value>(),
         })
     }
 
@@ -135,7 +135,7 @@ impl<'a> DiscoveryReport<'a> {
         };
         merge(
             tally,
-            json!({ "p": split.p, "ways": Value::from_iter(split.limits.iter().zip(&split.ways).map(branch)) }),
+            json!({ "p": split.p, "ways": split.limits.iter().zip(&split.ways).map(branch).collect::<Value>() }),
         )
     }
 }
@@ -151,7 +151,7 @@ impl Serialize for DiscoveryReport<'_> {
             "points": self.all.points,
             "points_held_back": self.n_held_out,
             "p": last.as_ref().map(|ending| ending.p).or(boxes.last().map(|found| found.p)),
-            "boxes": Value::from_iter(boxes.iter().map(|found| self.box_json(found))),
+            "boxes": boxes.iter().map(|found| self.box_json(found)).collect::<Value>(),
             "tree": self.node_json(&self.tree),
         });
         object.serialize(serializer)

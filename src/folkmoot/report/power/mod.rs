@@ -134,8 +134,8 @@ impl PowerReport {
     }
 
     fn fingerprint(&self) -> Fingerprint {
-        let mut stage_names =
-            Vec::from_iter(self.stages.iter().map(|it| [it.kind.clone(), it.stage.clone()]));
+        let mut stage_names: Vec<_> =
+            self.stages.iter().map(|it| [it.kind.clone(), it.stage.clone()]).collect();
         stage_names.dedup();
         let tables = [
             self.whole_way.iter().map(|it| json!(it)).collect(),

@@ -324,7 +324,7 @@ impl TextRenderer<'_> {
         let start = limit.per.map_or_else(String::new, |_| {
             format!(" (a run starts on {})", String::from(self.scenario.starts_on))
         });
-        format!("at most {}{start}", list(&Vec::from_iter(each.into_iter().chain(totals))))
+        format!("at most {}{start}", list(&each.into_iter().chain(totals).collect::<Vec<_>>()))
     }
 }
 

@@ -34,8 +34,8 @@ impl TextRenderer<'_> {
             false => format!("{name} has {}", counted(group.count, "member")),
         };
         let streams = self.scenario.sources.iter().filter(|it| it.per_day > 0.0);
-        let streams =
-            Vec::from_iter(streams.filter(|it| it.cell() == Some(id) || it.body == cell.body));
+        let streams: Vec<_> =
+            streams.filter(|it| it.cell() == Some(id) || it.body == cell.body).collect();
         let kinds = distinct(streams.iter().map(|source| source.kind));
         Prose::of(members)
             .and(self.cell_purpose(cell, &streams))
@@ -75,9 +75,10 @@ impl TextRenderer<'_> {
 
     /// Returns whose approval the cell needs for one kind of decision, by cost.
     fn cell_powers(&self, cell: &Cell, kind: &Kind) -> String {
-        let ways = Vec::from_iter(
-            bands(&kind.route).into_iter().map(|band| (band, others_asked(kind, band, cell.body))),
-        );
+        let ways: Vec<_> = bands(&kind.route)
+            .into_iter()
+            .map(|band| (band, others_asked(kind, band, cell.body)))
+            .collect();
         let describe = |alike: &[(CostBand, Vec<(BodyId, bool)>)]| {
             let ((first, others), (last, _)) = (&alike[0], &alike[alike.len() - 1]);
             let other = |(body, may_only_object): &(BodyId, bool)| match may_only_object {
@@ -86,12 +87,12 @@ impl TextRenderer<'_> {
             };
             let power = match others.is_empty() {
                 true => "decides alone".to_owned(),
-                false => list(&Vec::from_iter(others.iter().map(other))),
+                false => list(&others.iter().map(other).collect::<Vec<_>>()),
             };
             let costs = self.describe_cost_range(first.above, last.at_most);
             costs.map_or_else(|| format!("it {power}"), |costs| format!("{costs} it {power}"))
         };
-        let mut powers = Vec::from_iter(ways.chunk_by(|one, next| one.1 == next.1).map(describe));
+        let mut powers: Vec<_> = ways.chunk_by(|one, next| one.1 == next.1).map(describe).collect();
         let deciders = distinct(kind.route.iter().filter_map(|it| it.decider.body(cell.body)));
         let refers = |body: &BodyId| {
             self.scenario.bodies[body.idx()].limit.is_some_and(|limit| limit.beyond.is_some())
@@ -111,7 +112,8 @@ impl TextRenderer<'_> {
         let has_say =
             |kind: &&Kind| kind.route.iter().any(|stage| stage.decider == Decider::Body(cell.body));
         let kinds = self.scenario.kinds.iter().filter(has_say);
-        let kinds = Vec::from_iter(kinds.map(|kind| decisions(&self.scenario.called(&kind.name))));
+        let kinds: Vec<_> =
+            kinds.map(|kind| decisions(&self.scenario.called(&kind.name))).collect();
         (!kinds.is_empty()).then(|| format!("it has a say in {}, whoever proposes", list(&kinds)))
     }
 }

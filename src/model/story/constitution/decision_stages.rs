@@ -201,12 +201,11 @@ impl TextRenderer<'_> {
             )
         };
         let chair = office.or_else(|| stage.chair.map(|chair| self.scenario.people(chair.idx())));
-        let recused = Vec::from_iter(
-            stage
-                .recused_groups
-                .iter()
-                .map(|group| format!("the {}", self.scenario.people(group.idx()))),
-        );
+        let recused: Vec<_> = stage
+            .recused_groups
+            .iter()
+            .map(|group| format!("the {}", self.scenario.people(group.idx())))
+            .collect();
         let meets = if let Decider::Body(body) = stage.decider {
             self.scenario.bodies[body.idx()].meets.as_ref()
         } else {

@@ -11,7 +11,8 @@ use folkmoot_base::units::BodyId;
 impl TextRenderer<'_> {
     pub(super) fn eligibility_clause(&self, body: &Body) -> Prose {
         let rules = &body.eligibility;
-        let names = |bodies: &[BodyId]| Vec::from_iter(bodies.iter().map(|id| self.the_body(*id)));
+        let names =
+            |bodies: &[BodyId]| bodies.iter().map(|id| self.the_body(*id)).collect::<Vec<_>>();
         let among = format!(
             "seat holders must come from {}, and stay only while they have a seat there",
             joined(&names(&rules.among), "or")

@@ -49,7 +49,7 @@ impl std::fmt::Display for Position {
             std::iter::successors(Some(self.column), |column| (column / 26).checked_sub(1));
         let letters: Vec<char> =
             quotients.map(|column| char::from(b'A' + (column % 26) as u8)).collect();
-        write!(out, "{}{}", String::from_iter(letters.iter().rev()), u64::from(self.row) + 1)
+        write!(out, "{}{}", letters.iter().rev().collect::<String>(), u64::from(self.row) + 1)
     }
 }
 

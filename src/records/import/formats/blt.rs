@@ -34,9 +34,8 @@ const CUT_OFF_HINT: &str = "the file seems to be cut off: export or download it 
 /// Returns whether a file that starts with this text is meant as BLT.
 pub(crate) fn is_start(start: &str, file: &str) -> bool {
     let mut lines = start.split(['\n', '\r']).map(without_comment).filter(|line| !line.is_empty());
-    let words = Vec::from_iter(
-        lines.next().unwrap_or_default().trim_end_matches(SEPARATORS).split_whitespace(),
-    );
+    let words: Vec<_> =
+        lines.next().unwrap_or_default().trim_end_matches(SEPARATORS).split_whitespace().collect();
     let has_two_numbers = words.len() == 2 && words.iter().all(|word| word.parse::<u32>().is_ok());
     has_two_numbers
         || std::path::Path::new(file)
@@ -208,7 +207,7 @@ fn names_in_comments(text: &str, n_candidates: usize) -> Option<Vec<String>> {
         let (number, name) = comment.strip_prefix("ALTERNATIVE NAME")?.split_once(':')?;
         Some((number.trim().parse::<usize>().ok()?, name.trim().trim_matches('"').to_owned()))
     };
-    let names = BTreeMap::from_iter(text.lines().filter_map(name));
+    let names: BTreeMap<_, _> = text.lines().filter_map(name).collect();
     names.keys().copied().eq(1..=n_candidates).then(|| names.into_values().collect())
 }
 
@@ -224,9 +223,8 @@ fn read_names(
     let whole_lines = cursor.lines.clone().map(str::trim).filter(|line| !line.starts_with('#'));
     let whole_lines =
         whole_lines.map(|line| if line.contains('"') { without_comment(line) } else { line });
-    let mut lines = Vec::from_iter(
-        [cursor.rest].into_iter().chain(whole_lines).filter(|line| !line.is_empty()),
-    );
+    let mut lines: Vec<_> =
+        [cursor.rest].into_iter().chain(whole_lines).filter(|line| !line.is_empty()).collect();
     // Quotes show where the names end. Two numbers after them would begin another election.
     let (own, remarks) = lines.split_at(lines.len().min(n_candidates + 1));
     if own.iter().all(|line| line.starts_with('"'))
@@ -245,9 +243,9 @@ fn read_names(
         return Err(invalid(cursor.file, "a closing quote", &format!("`{line}`"), CUT_OFF_HINT));
     }
     let tidy = |name: &str| {
-        Vec::from_iter(name.split(['"', ' ', '\t']).filter(|word| !word.is_empty())).join(" ")
+        name.split(['"', ' ', '\t']).filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
     };
-    let mut names = Vec::from_iter(lines.iter().map(|line| tidy(line)));
+    let mut names: Vec<_> = lines.iter().map(|line| tidy(line)).collect();
     if let Some(named) = (names.len() <= 1).then(|| names_in_comments(text, n_candidates)).flatten()
     {
         draft.note(
@@ -265,7 +263,7 @@ fn read_names(
         let split = parts.flat_map(|(at, part)| {
             if at % 2 == 1 { vec![part] } else { part.split_whitespace().collect() }
         });
-        names = Some(Vec::from_iter(split.map(tidy)))
+        names = Some(split.map(tidy).collect::<Vec<_>>())
             .filter(|split| split.len() == n_candidates + 1)
             .unwrap_or(names);
     }
@@ -302,7 +300,9 @@ fn without_separators<'t>(file: &str, text: &'t str, draft: &mut Draft) -> Cow<'
         "skipping the commas or semicolons at the ends of lines",
         "a spreadsheet seems to have saved the file",
     );
-    Vec::from_iter(text.lines().map(|line| line.trim_end().trim_end_matches(SEPARATORS)))
+    text.lines()
+        .map(|line| line.trim_end().trim_end_matches(SEPARATORS))
+        .collect::<Vec<_>>()
         .join("\n")
         .into()
 }
@@ -311,7 +311,7 @@ pub(crate) fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Prob
     let text = &*without_separators(file, text, draft);
     let mut cursor = Cursor { file, lines: text.lines(), rest: "", number: 0 };
     let found = if cursor.advance() {
-        format!("`{}`", String::from_iter(cursor.rest.chars().take(60)))
+        format!("`{}`", cursor.rest.chars().take(60).collect::<String>())
     } else {
         "nothing".to_owned()
     };
@@ -335,10 +335,12 @@ pub(crate) fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Prob
         *name = number.to_string();
     }
     if !election.withdrawn.is_empty() {
-        let names = Vec::from_iter(
-            election.withdrawn.iter().map(|number| options[*number as usize - 1].as_str()),
-        )
-        .join("`, `");
+        let names = election
+            .withdrawn
+            .iter()
+            .map(|number| options[*number as usize - 1].as_str())
+            .collect::<Vec<_>>()
+            .join("`, `");
         draft.note(
             file,
             &format!("taking withdrawn candidates off the ballots: `{names}`"),

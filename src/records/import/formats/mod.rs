@@ -95,7 +95,7 @@ pub(crate) fn read_text(
 ) -> Result<Option<Vec<u8>>, Problems> {
     // Byte order marks and the zeros of UTF-16 are left out.
     let start = bytes.iter().take(START_BYTES).filter(|byte| byte.is_ascii() && **byte != 0);
-    let start = String::from_iter(start.map(|byte| char::from(*byte)));
+    let start: String = start.map(|byte| char::from(*byte)).collect();
     let is_budget = pabulib::is_start(&start);
     if !is_budget && !blt::is_start(&start, file) {
         return Ok(Some(bytes));

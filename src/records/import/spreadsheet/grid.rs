@@ -56,13 +56,12 @@ pub(crate) fn take(
         let hint = "Qualtrics writes three: delete the first and the third";
         return Err(crate::invalid(table.file, "one row of headings", "a row of `ImportId`", hint));
     }
-    let free = Vec::from_iter(
-        sorted
-            .named
-            .iter()
-            .copied()
-            .filter(|(_, name)| kind.is_some() || !columns.keep.contains(name)),
-    );
+    let free: Vec<_> = sorted
+        .named
+        .iter()
+        .copied()
+        .filter(|(_, name)| kind.is_some() || !columns.keep.contains(name))
+        .collect();
     let mut grids = by_rank(table, &free, mapping, kind)?;
     let is_in = |grids: &[Grid], at: usize| {
         grids.iter().flat_map(|grid| &grid.columns).any(|(own, _)| *own == at)
@@ -90,7 +89,7 @@ pub(crate) fn take(
                 && (are_words_ticks || !sorted.with_words.contains(at))
                 && (!is_among(&NO_OPTIONS, name) || columns.keep.contains(name))
         };
-        let rest = Vec::from_iter(free.iter().copied().filter(is_option));
+        let rest: Vec<_> = free.iter().copied().filter(is_option).collect();
         let of_questions = grouped(rest.iter().filter_map(|(at, name)| {
             let (question, option) = question_and_option(name)?;
             // In `Green - Ann`, the dash is part of an option.
@@ -99,8 +98,8 @@ pub(crate) fn take(
                 || rest.iter().all(|(_, other)| other.starts_with(question));
             is_question.then(|| (question.to_owned(), (*at, option.to_owned())))
         }));
-        let mut groups =
-            Vec::from_iter(of_questions.into_iter().filter(|(_, group)| group.len() > 1));
+        let mut groups: Vec<_> =
+            of_questions.into_iter().filter(|(_, group)| group.len() > 1).collect();
         if groups.is_empty() && grids.is_empty() {
             groups.push((
                 String::new(),
@@ -246,7 +245,7 @@ pub(crate) fn looks_ranked(table: &Table, columns: &[(usize, &str)]) -> bool {
     let mut n_full = 0;
     let is_ranking = |row: &Row| {
         let cells = columns.iter().map(|(at, _)| row.code(*at)).filter(|cell| !cell.is_empty());
-        let mut ranks = Vec::from_iter(cells.map(rank_in_cell));
+        let mut ranks: Vec<_> = cells.map(rank_in_cell).collect();
         ranks.sort_unstable();
         n_full += usize::from(ranks.len() > 1);
         ranks.into_iter().zip(1..).all(|(rank, expected)| rank == Some(expected))
@@ -275,7 +274,7 @@ impl Grid {
                 "give each column a heading of its own",
             ));
         }
-        let headings = Vec::from_iter(self.columns.iter().map(|(at, _)| &table.columns[*at]));
+        let headings: Vec<_> = self.columns.iter().map(|(at, _)| &table.columns[*at]).collect();
         let message =
             format!("reading {} as the one poll `{}`", super::listed(&headings), self.name);
         draft.note(table.file, &message, "`ignore` under `[ballots]` leaves out a column; `seats` in rule.toml fills several seats");

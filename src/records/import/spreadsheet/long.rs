@@ -26,7 +26,7 @@ pub(crate) fn read(
         .filter(|at| unread.contains(at) && !is_stated && !mapping.is_stored);
     reader.note_unread(
         table,
-        &Vec::from_iter(unread.iter().copied().filter(|at| Some(*at) != result)),
+        &unread.iter().copied().filter(|at| Some(*at) != result).collect::<Vec<_>>(),
         draft,
     );
     let [choice, agrees_with] =

@@ -111,7 +111,7 @@ pub(crate) fn has_choices(table: &Table, mapping: &Mapping) -> bool {
             && name_in(pattern, heading).is_some()
             && !is_no(Role::Proposal, heading)
     };
-    let free = Vec::from_iter((0..table.columns.len()).filter(|at| is_free(&table.columns[*at])));
+    let free: Vec<_> = (0..table.columns.len()).filter(|at| is_free(&table.columns[*at])).collect();
     survey(table, &free, &|_| false, mapping)
         .is_ok_and(|seen| seen.iter().any(|cells| cells.has_words))
 }
@@ -124,8 +124,8 @@ pub(crate) fn is_no(role: Role, name: &str) -> bool {
     let name = name.to_lowercase();
     let parts = || name.split(|c: char| !c.is_alphabetic());
     let (letters, core) = (
-        String::from_iter(parts()),
-        String::from_iter(parts().filter(|part| !FILLERS.contains(part))),
+        parts().collect::<String>(),
+        parts().filter(|part| !FILLERS.contains(part)).collect::<String>(),
     );
     if name.contains(|c: char| c.is_ascii_digit()) {
         return role == Role::Proposal && ATTENDANCE.contains(&core.as_str());
@@ -178,7 +178,7 @@ pub(crate) fn sort_columns<'t>(
     } else {
         (&columns.proposal, Role::Proposal)
     };
-    let labels = Vec::from_iter(rows.headings().filter_map(|heading| table.column(heading)));
+    let labels: Vec<_> = rows.headings().filter_map(|heading| table.column(heading)).collect();
     let is_other = |label: &str| {
         columns.ignore.contains(label) || Draft::is_total(label) || is_no(of_rows, label)
     };
@@ -243,7 +243,7 @@ fn name_in<'h>(pattern: &str, heading: &'h str) -> Option<&'h str> {
         pattern.replace('\u{A0}', " ")
     };
     let [pattern, folded] =
-        [&pattern, heading].map(|text| String::from_iter(text.chars().map(lower)));
+        [&pattern, heading].map(|text| text.chars().map(lower).collect::<String>());
     let (before, after) = pattern.split_once("{}")?;
     let rest = match before.rsplit_once('*') {
         Some((start, marker)) => {

@@ -126,9 +126,9 @@ fn read_ballots(
     let taken =
         [columns.headings(), described.iter().flat_map(ProposalColumns::headings).collect()]
             .concat();
-    let taken = Vec::from_iter(taken.into_iter().filter_map(|heading| table.column(heading)));
+    let taken: Vec<_> = taken.into_iter().filter_map(|heading| table.column(heading)).collect();
     let is_free = |at: &usize| !taken.contains(at) && !columns.ignore.contains(&table.columns[*at]);
-    let free = Vec::from_iter((0..table.columns.len()).filter(is_free));
+    let free: Vec<_> = (0..table.columns.len()).filter(is_free).collect();
     if columns.choice.is_some() {
         long::read(table, columns, &free, mapping, draft)?;
     } else if !wide::read(table, columns, &free, mapping, draft)? {
@@ -153,7 +153,7 @@ fn position(table: &Table, heading: &Option<String>) -> Option<usize> {
 
 /// Lists names for a message.
 pub(crate) fn listed(names: &[impl AsRef<str>]) -> String {
-    let first = Vec::from_iter(names.iter().take(MAX_NAMED).map(AsRef::as_ref)).join("`, `");
+    let first = names.iter().take(MAX_NAMED).map(AsRef::as_ref).collect::<Vec<_>>().join("`, `");
     if names.len() > MAX_NAMED {
         format!("`{first}` and {} more", names.len() - MAX_NAMED)
     } else {

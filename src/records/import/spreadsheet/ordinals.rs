@@ -32,7 +32,7 @@ fn ordinal(word: &str) -> Option<u32> {
 
 /// Reads a cell with one number from 1, and perhaps words around it.
 pub(crate) fn rank_in_cell(cell: &str) -> Option<u32> {
-    let ranks = Vec::from_iter(words(cell).iter().filter_map(|(_, word)| ordinal(word)));
+    let ranks: Vec<_> = words(cell).iter().filter_map(|(_, word)| ordinal(word)).collect();
     (ranks.len() == 1 && ranks[0] > 0 && !cell.starts_with('-')).then(|| ranks[0])
 }
 

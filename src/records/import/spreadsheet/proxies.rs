@@ -44,7 +44,7 @@ pub(crate) fn check(
             return Ok(());
         }
         // One proxy with two rows on a proposal shows that each ballot has a row.
-        let first = principals.entry(Vec::from_iter(reader.labels(row).map(identity))).or_insert(principal.map(identity));
+        let first = principals.entry(reader.labels(row).map(identity).collect::<Vec<_>>()).or_insert(principal.map(identity));
         is_settled = *first != principal.map(identity);
         if let Some(name) = principal.filter(|_| doubt.is_none()) {
             let (only, own) = (line("on_behalf_of", [heading]), ignoring(table, column));

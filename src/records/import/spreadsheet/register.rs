@@ -25,8 +25,8 @@ pub(crate) fn read(
     let (weight, decimals) =
         (position(table, &columns.weight), columns.decimals.or(mapping.decimals).unwrap_or(0));
     let is_unread = |at: &usize| Some(*at) != weight && names.columns().all(|column| column != *at);
-    let unread =
-        Vec::from_iter((0..table.columns.len()).filter(is_unread).map(|at| &table.columns[at]));
+    let unread: Vec<_> =
+        (0..table.columns.len()).filter(is_unread).map(|at| &table.columns[at]).collect();
     if !unread.is_empty() && !mapping.is_stored {
         let message = format!("reading a register of holders, and ignoring {}", listed(&unread));
         let hint = "in a mapping, `[holders]` names the columns of a register, and `[ballots]` those of ballots";
@@ -95,7 +95,7 @@ pub(crate) fn join_register(draft: &mut Draft, mapping: &Mapping) -> Result<(), 
     let has_weights = draft.holders.values().any(|held| *held != Amount::ONE);
     let held =
         |name: &String| draft.holders.get(&draft.holder_rows.get(&identity(name))?.name).copied();
-    let weights = Vec::from_iter(draft.voters.iter().map(held));
+    let weights: Vec<_> = draft.voters.iter().map(held).collect();
     let is_cast = |entry: &Entry| match &draft.marks[entry.mark as usize].0 {
         Mark::Known(Known::Absent) => false,
         Mark::Text(text) => {
@@ -137,9 +137,8 @@ pub(crate) fn join_register(draft: &mut Draft, mapping: &Mapping) -> Result<(), 
             }
         }
     }
-    let missing = BTreeSet::from_iter(
-        missing.into_values().filter(|name| !name.starts_with(ANONYMOUS)).cloned(),
-    );
+    let missing: BTreeSet<_> =
+        missing.into_values().filter(|name| !name.starts_with(ANONYMOUS)).cloned().collect();
     if is_joined {
         draft.note(
             &register,

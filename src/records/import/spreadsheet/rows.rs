@@ -66,7 +66,7 @@ impl<'t> RowReader<'t> {
         let voter = IdReader::new(&columns.voter, Role::Voter, table);
         let on_behalf_of = position(table, &columns.on_behalf_of);
         let under = |is_fit: fn(&str) -> bool| {
-            Vec::from_iter(unread.iter().copied().filter(|at| is_fit(&table.columns[*at])))
+            unread.iter().copied().filter(|at| is_fit(&table.columns[*at])).collect::<Vec<_>>()
         };
         let (mut proxies, personal) = (under(is_about_proxies), under(is_personal));
         if let Some(at) = on_behalf_of.filter(|_| columns.is_proxy_guessed) {
@@ -204,9 +204,11 @@ impl<'t> RowReader<'t> {
 
     /// Names the columns that are not read.
     pub(crate) fn note_unread(&self, table: &Table, unread: &[usize], draft: &mut Draft) {
-        let unread = Vec::from_iter(
-            unread.iter().map(|at| &table.columns[*at]).filter(|heading| !heading.is_empty()),
-        );
+        let unread: Vec<_> = unread
+            .iter()
+            .map(|at| &table.columns[*at])
+            .filter(|heading| !heading.is_empty())
+            .collect();
         if unread.is_empty() || self.mapping.is_stored {
             return;
         }

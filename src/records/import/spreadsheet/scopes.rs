@@ -39,7 +39,7 @@ const MAX_LENGTH: usize = 200;
 pub(crate) fn find(table: &Table, unread: &[usize]) -> Vec<usize> {
     let is_scope =
         |at: &usize| SCOPES.split('|').any(|name| name == plain_name(&table.columns[*at]));
-    let mut scopes = Vec::from_iter(unread.iter().copied().filter(is_scope));
+    let mut scopes: Vec<_> = unread.iter().copied().filter(is_scope).collect();
     if let Some(title) = table.find(&["title"]).filter(|title| scopes.contains(title))
         && !table.all(|row| !is_among(&PERSONAL_TITLES, row.text(title).trim_end_matches('.')))
     {

@@ -24,9 +24,11 @@ pub(crate) fn read(
     draft: &mut Draft,
 ) -> Result<bool, Problems> {
     let role = if columns.proposal.is_whole() { Role::Voter } else { Role::Proposal };
-    let free = Vec::from_iter(
-        free.iter().copied().filter(|at| !draft.skips_total(table.file, &table.columns[*at])),
-    );
+    let free: Vec<_> = free
+        .iter()
+        .copied()
+        .filter(|at| !draft.skips_total(table.file, &table.columns[*at]))
+        .collect();
     let mut sorted = sort_columns(table, columns, &free, role, mapping)?;
     let grids = if role == Role::Proposal {
         grid::take(table, &mut sorted, columns, mapping)?
@@ -93,7 +95,7 @@ pub(crate) fn read(
     } else {
         None
     };
-    let mut skipped = Vec::from_iter(left_out.iter().map(|at| table.columns[*at].clone()));
+    let mut skipped: Vec<_> = left_out.iter().map(|at| table.columns[*at].clone()).collect();
     let of_rows = if role == Role::Voter { Role::Proposal } else { Role::Voter };
     table.for_each(|row| {
         let is_skipped =
@@ -301,7 +303,7 @@ impl Sheet<'_> {
             .for_each(|(id, outcome)| update(&mut draft.proposals[*id].proposal.outcome, outcome));
         let message = format!(
             "reading the row `{}` as the outcomes",
-            String::from_iter(self.reader.labels(row))
+            self.reader.labels(row).collect::<String>()
         );
         draft.note(
             &row.place(),

@@ -85,8 +85,11 @@ impl<'t> Table<'t> {
         let Body::Json(rows) = &self.body else { return Ok(None) };
         // A mapping may name one column twice.
         let mut seen = BTreeSet::new();
-        let headings =
-            &Vec::from_iter(headings.iter().copied().filter(|heading| seen.insert(*heading)))[..];
+        let headings = &headings
+            .iter()
+            .copied()
+            .filter(|heading| seen.insert(*heading))
+            .collect::<Vec<_>>()[..];
         let missing = || headings.iter().filter(|heading| self.column(heading).is_none());
         let own_list = |heading| inside(rows.key.as_deref()?, heading);
         let below_own_list: Option<Vec<&str>> =
@@ -151,7 +154,7 @@ impl Nesting {
         headings: &[&str],
         paths: Vec<&str>,
     ) -> Result<Option<Nesting>, Problems> {
-        let mut pending = Vec::from_iter(paths.into_iter().map(str::trim).zip(0..));
+        let mut pending: Vec<_> = paths.into_iter().map(str::trim).zip(0..).collect();
         let mut levels = Vec::<Level>::new();
         while levels.len() <= MAX_DEPTH {
             survey.columns.check(file)?;
@@ -182,7 +185,7 @@ impl Nesting {
                 } else if levels.is_empty() {
                     return Ok(None);
                 } else {
-                    let fields = Vec::from_iter(survey.columns.names.iter().map(String::as_str));
+                    let fields: Vec<_> = survey.columns.names.iter().map(String::as_str).collect();
                     let hint = nearest_or_all(path, &fields)
                         .unwrap_or("write `[]` after a list of plain values".to_owned());
                     let found = format!("no `{path}` in the items of the list");

@@ -82,7 +82,7 @@ fn a_budget_keeps_its_projects_and_nothing_about_its_voters() {
     assert_eq!((poll(&imported).recorded, rows(&imported, "problems.csv").len()), (vec![1, 3], 0));
     let cut = import(&[("town.pb", BUDGET.trim_end_matches("95;77;z\n"))]);
     assert_eq!(
-        Vec::from_iter(cut.summary.discrepancies.iter().map(|it| &it.total)),
+        cut.summary.discrepancies.iter().map(|it| &it.total).collect::<Vec<_>>(),
         ["ballots", "option_3"]
     );
     for wrong in [
@@ -146,12 +146,11 @@ fn points_and_ranks_give_the_scores_that_pabulib_states() {
         ("cumulative", "vote;points\n1;b,a,b;3,1,1\n2;c;5\n", [1, 4, 5], [1, 2, 1], 0),
         ("scoring", "vote;points\n1;a,b;0,2\n2;;\n", [0, 2, 0], [1, 1, 0], 0),
     ] {
-        let projects = String::from_iter(
-            ["a", "b", "c"]
-                .iter()
-                .zip(0..)
-                .map(|(id, at)| format!("{id};1;{};{}\n", n_voters[at], scores[at])),
-        );
+        let projects: String = ["a", "b", "c"]
+            .iter()
+            .zip(0..)
+            .map(|(id, at)| format!("{id};1;{};{}\n", n_voters[at], scores[at]))
+            .collect();
         let text = format!(
             "META\nkey;value\nbudget;1\nvote_type;{vote_type}\nrule;greedy\nPROJECTS\nproject_id;cost;votes;score\n{projects}VOTES\nvoter_id;{votes}"
         );

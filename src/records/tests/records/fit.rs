@@ -112,7 +112,7 @@ fn a_large_holder_keeps_their_power_if_only_holders_of_one_share_voted() {
 #[test]
 fn a_roll_keeps_those_who_were_always_absent() {
     let roll = |row: &dyn Fn(u32) -> String| {
-        "proposal,voter,choice,weight\n".to_owned() + &String::from_iter((0..12).map(row))
+        "proposal,voter,choice,weight\n".to_owned() + &(0..12).map(row).collect::<String>()
     };
     let constant = roll(&|motion| {
         format!("M{motion},Ash,yes,50\nM{motion},Elm,absent,880\nM{motion},Fir,absent,5\n")
@@ -157,13 +157,11 @@ fn a_register_of_the_largest_holders_leaves_the_rest_to_the_unnamed() {
 
 #[test]
 fn anonymous_ballots_are_cast_by_the_electorate_or_by_the_largest_turnout() {
-    let secret =
-        |weights: [u32; 4]| {
-            let rows = (20..32).flat_map(|motion| (0..2 + motion % 3).map(move |at| (motion, at)));
-            String::from_iter(rows.map(|(motion, at)| {
-                format!("M{motion},anonymous {motion}-{at},yes,{}\n", weights[at])
-            }))
-        };
+    let secret = |weights: [u32; 4]| {
+        let rows = (20..32).flat_map(|motion| (0..2 + motion % 3).map(move |at| (motion, at)));
+        rows.map(|(motion, at)| format!("M{motion},anonymous {motion}-{at},yes,{}\n", weights[at]))
+            .collect::<String>()
+    };
     let header = "proposal,voter,choice,weight\n".to_owned();
     let plain = header.clone() + &secret([1; 4]);
     assert_eq!(fitted(&[("v.csv", &plain)]).members, 4);
@@ -186,7 +184,7 @@ fn history(weight: impl Fn(u32, u32) -> f64) -> String {
     let rows = cast.map(|(decision, voter)| {
         format!("{decision},v{voter},yes,{:.4}\n", weight(decision, voter))
     });
-    "proposal,voter,choice,weight\n".to_owned() + &String::from_iter(rows)
+    "proposal,voter,choice,weight\n".to_owned() + &rows.collect::<String>()
 }
 
 fn steady(voter: u32) -> f64 {
@@ -261,11 +259,12 @@ fn neither_later_weights_nor_the_register_enter_a_forecast() {
 fn a_fit_warns_of_a_parameter_at_its_bound() {
     let table = |is_split: bool| {
         let row = |at: usize| {
-            let (motion, voter) = (at / 12, at % 12);
-            let is_yes = if is_split { voter < motion } else { motion % 2 == 0 };
+            let motion = at / 12;
+            let voter = at % 12;
+            let is_yes = if is_split { voter < motion } else { motion.is_multiple_of(2) };
             format!("M{motion},v{voter},{}\n", if is_yes { "yes" } else { "no" })
         };
-        format!("proposal,voter,choice\n{}", String::from_iter((0..12 * 13).map(row)))
+        format!("proposal,voter,choice\n{}", (0..12 * 13).map(row).collect::<String>())
     };
     let warnings = |is_split| fitted(&[("v.csv", &table(is_split))]).estimates.warnings.concat();
     assert!(
@@ -281,6 +280,6 @@ fn a_fit_warns_if_simulated_proposals_pass_at_another_rate() {
     let row = |at: usize| {
         format!("M{},v{},{}\n", at / 12, at % 12, if at % 12 < 7 { "yes" } else { "no" })
     };
-    let table = format!("proposal,voter,choice\n{}", String::from_iter((0..144).map(row)));
+    let table = format!("proposal,voter,choice\n{}", (0..144).map(row).collect::<String>());
     assert!(fitted(&[("v.csv", &table)]).estimates.warnings[0].starts_with("The fit is bad"));
 }

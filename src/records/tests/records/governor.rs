@@ -40,7 +40,7 @@ fn approval(criterion: u128, value: u128, budget: u128, costs: Option<[u128; 3]>
     };
     let size = option(0).len() as u128 / 2;
     words(&[192, 3, criterion, 1, value, budget, 3, 96, 96 + size, 96 + 2 * size])
-        + &String::from_iter((0..3).map(option))
+        + &(0..3).map(option).collect::<String>()
 }
 
 #[test]
@@ -53,11 +53,10 @@ fn an_override_moves_weight_in_one_file_or_in_several() {
     let files = events.map(|(event, who, rows)| {
         (format!("{event}.csv"), format!("{who},proposalId,support,weight\n{rows}\n"))
     });
-    let mixed = String::from_iter(
-        events
-            .iter()
-            .flat_map(|(event, _, rows)| rows.lines().map(move |row| format!("{event},{row}\n"))),
-    );
+    let mixed: String = events
+        .iter()
+        .flat_map(|(event, _, rows)| rows.lines().map(move |row| format!("{event},{row}\n")))
+        .collect();
     let mixed = format!("event,voter,proposalId,support,weight\n{mixed}");
     for files in [
         &files.each_ref().map(|(name, text)| (name.as_str(), text.as_str()))[..],
@@ -88,7 +87,7 @@ fn partial_votes_add_up_to_one_divided_ballot_and_a_second_download_adds_nothing
     assert_eq!(imported.summary.repeated, 3);
     let report = count(&imported);
     assert_eq!(tallies(&report), ["1 3 2.500000000000000001 2"]);
-    assert_eq!(Vec::from_iter(report.decisive.iter().map(|it| &it.voter)), ["0xa"]);
+    assert_eq!(report.decisive.iter().map(|it| &it.voter).collect::<Vec<_>>(), ["0xa"]);
 }
 
 #[test]

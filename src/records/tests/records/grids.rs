@@ -13,9 +13,9 @@ fn read(table: &str, mapping: &str) -> Imported {
 fn ballots(imported: &Imported) -> String {
     let cells = |table: &str, columns: &[usize]| {
         let picked = |row: String| {
-            Vec::from_iter(columns.iter().filter_map(|at| row.split(',').nth(*at))).join(": ")
+            columns.iter().filter_map(|at| row.split(',').nth(*at)).collect::<Vec<_>>().join(": ")
         };
-        Vec::from_iter(rows(imported, table).into_iter().map(picked)).join("; ")
+        rows(imported, table).into_iter().map(picked).collect::<Vec<_>>().join("; ")
     };
     format!("{} = {}", cells("proposals.csv", &[0, 4]), cells("ballots.csv", &[2]))
 }

@@ -81,11 +81,11 @@ fn poll(cells: &[&str]) -> String {
         .iter()
         .zip(1..)
         .map(|(cell, voter)| format!("Board,{voter},\"{}\"\n", cell.replace('"', "\"\"")));
-    format!("proposal,voter,choice\n{}", String::from_iter(rows))
+    format!("proposal,voter,choice\n{}", rows.collect::<String>())
 }
 
 fn choices(rows: &[String]) -> String {
-    Vec::from_iter(rows.iter().filter_map(|row| row.split(',').nth(2))).join(", ")
+    rows.iter().filter_map(|row| row.split(',').nth(2)).collect::<Vec<_>>().join(", ")
 }
 
 #[test]
@@ -154,10 +154,10 @@ fn an_option_twice_or_beyond_the_options_is_an_error_with_its_row() {
 
 #[test]
 fn a_poll_has_at_most_a_thousand_options() {
-    let labels = Vec::from_iter((0..1001).map(|number| format!("w{number}")));
+    let labels: Vec<_> = (0..1001).map(|number| format!("w{number}")).collect();
     let of = |n: usize| {
         try_import(&[
-            ("v.csv", &poll(&Vec::from_iter(labels[..n].iter().map(String::as_str)))),
+            ("v.csv", &poll(&labels[..n].iter().map(String::as_str).collect::<Vec<_>>())),
             ("m.toml", POLLS),
         ])
     };

@@ -66,7 +66,7 @@ fn changes_of_mind_are_told_from_a_second_roll_call() {
     ] {
         let first = (0..6).map(|voter| format!("1,v{voter},yes,2024-03-12\n"));
         let again = (0..n_again).map(|voter| format!("1,v{voter},no,2024-{day}\n"));
-        let table = format!("motion,member,vote,date\n{}", String::from_iter(first.chain(again)));
+        let table = format!("motion,member,vote,date\n{}", first.chain(again).collect::<String>());
         assert_eq!(
             try_import(&[("v.csv", &table)]).map(|it| it.summary.replaced).ok(),
             is_read.then_some(n_again),
@@ -226,9 +226,9 @@ fn tables_with_one_meaning_need_no_mapping() {
             "Ash,no Elm,no",
         ),
     ] {
-        let cast = |row: &String| Vec::from_iter(row.split(',').skip(1).take(2)).join(",");
+        let cast = |row: &String| row.split(',').skip(1).take(2).collect::<Vec<_>>().join(",");
         assert_eq!(
-            Vec::from_iter(ballots(&[("v.csv", table)]).iter().map(cast)).join(" "),
+            ballots(&[("v.csv", table)]).iter().map(cast).collect::<Vec<_>>().join(" "),
             expected
         );
     }

@@ -25,8 +25,10 @@ fn poll(id: u32, fields: &str, options: &[&str], ballots: &[&str]) -> String {
     for (ballot, voter) in ballots.iter().zip(1..) {
         let (scores, more) = ballot.split_at(ballot.find(',').unwrap_or(ballot.len()));
         let given = scores.split_whitespace().zip(0..).filter(|(score, _)| *score != "-");
-        let scores =
-            Vec::from_iter(given.map(|(score, at)| format!(r#""{id}{at}": {score}"#))).join(", ");
+        let scores = given
+            .map(|(score, at)| format!(r#""{id}{at}": {score}"#))
+            .collect::<Vec<_>>()
+            .join(", ");
         let cast = if ballot.starts_with("- -,") && !more.contains("none") {
             "null"
         } else {
@@ -129,8 +131,8 @@ fn every_figure_of_an_option_is_compared() {
         let fields = format!(r#""poll_type": "{kind}", "stance_counts": {counts}"#);
         let text = poll(1, &fields, &options.each_ref().map(String::as_str), &ballots);
         for text in [text.repeat(2), text] {
-            let found =
-                Vec::from_iter(group(&text).summary.discrepancies.into_iter().map(|it| it.total));
+            let found: Vec<_> =
+                group(&text).summary.discrepancies.into_iter().map(|it| it.total).collect();
             assert_eq!(found.join(" "), expected, "{kind} {counts} {key} {figures:?}");
         }
     }
@@ -171,9 +173,11 @@ fn weights_decide_the_tally_and_people_the_quorum() {
     );
     let imported = group(&(weighted(1, 75) + &weighted(2, 76) + &equal));
     let report = counted(&imported);
-    let found = Vec::from_iter(
-        report.decisions.iter().map(|it| (it.counts[0].yes.to_string(), it.counts[0].passes)),
-    );
+    let found: Vec<_> = report
+        .decisions
+        .iter()
+        .map(|it| (it.counts[0].yes.to_string(), it.counts[0].passes))
+        .collect();
     assert_eq!(
         found,
         [("2.33".to_owned(), true), ("2.33".to_owned(), false), ("1".to_owned(), false)]

@@ -39,9 +39,10 @@ fn each_spelling_of_a_path_reaches_the_ballots() {
 #[test]
 fn a_confirmation_of_a_safe_is_a_yes_towards_its_quorum() {
     let page = |hash: &str, owners: &[&str]| {
-        let signed = Vec::from_iter(
-            owners.iter().map(|owner| format!(r#"{{"owner": "{owner}", "submissionDate": null}}"#)),
-        );
+        let signed: Vec<_> = owners
+            .iter()
+            .map(|owner| format!(r#"{{"owner": "{owner}", "submissionDate": null}}"#))
+            .collect();
         format!(
             r#"{{"count": 2, "next": null, "results": [{{"safeTxHash": "{hash}", "submissionDate": "2024-01-01T10:00:00.123456Z",
                  "isExecuted": {}, "confirmationsRequired": 2, "confirmations": [{}]}}]}}"#,
@@ -88,14 +89,14 @@ fn a_refusal_suggests_the_path() {
 
 #[test]
 fn a_key_that_first_appears_late_is_read_and_too_many_are_refused() {
-    let early = String::from_iter(
-        (3..200_004).map(|voter| format!(r#"{{"proposal":1,"voter":{voter},"choice":"y"}}"#)),
-    );
+    let early: String = (3..200_004)
+        .map(|voter| format!(r#"{{"proposal":1,"voter":{voter},"choice":"y"}}"#))
+        .collect();
     let late = format!(r#"{early}{{"proposal":1,"voter":2,"choice":"y","weight":5}}"#);
     assert!(
         try_import(&[("votes.jsonl", &late)]).unwrap_err().contains("a weight on every ballot")
     );
-    let keys = String::from_iter((0..=100_000).map(|key| format!("{{\"k{key}\":1}}")));
+    let keys: String = (0..=100_000).map(|key| format!("{{\"k{key}\":1}}")).collect();
     assert!(
         try_import(&[("votes.jsonl", &keys)])
             .unwrap_err()

@@ -29,7 +29,10 @@ pub(crate) fn count(ballots: &[(&str, &str)], terms: &str, rule: &str) -> Result
 }
 
 fn scores(poll: &Poll) -> String {
-    Vec::from_iter(poll.scores[1].iter().map(|(option, score)| format!("{option}={score}")))
+    poll.scores[1]
+        .iter()
+        .map(|(option, score)| format!("{option}={score}"))
+        .collect::<Vec<_>>()
         .join(" ")
 }
 

@@ -171,7 +171,7 @@ fn an_invalid_ballot_helps_to_meet_the_quorum_and_can_be_decisive() {
         (report.passed, report.reproduction.stated, report.reproduction.differing.len()),
         ([1, 0], 1, 0)
     );
-    assert_eq!(Vec::from_iter(report.decisive.iter().map(|voter| voter.decisive)), [[1, 0]; 2]);
+    assert_eq!(report.decisive.iter().map(|voter| voter.decisive).collect::<Vec<_>>(), [[1, 0]; 2]);
 }
 
 fn with_quorum(
@@ -195,7 +195,7 @@ fn a_rejection_quorum_must_be_exceeded_and_can_be_varied() {
     proposals.extend([with_quorum("default", 100, 60, 39), with_quorum("default", 100, 60, 40)]);
     let imported = import(&[("s.json", &export(&proposals))]);
     let passes = |report: &Recount, rule: usize| {
-        Vec::from_iter(report.decisions.iter().map(|it| u8::from(it.counts[rule].passes)))
+        report.decisions.iter().map(|it| u8::from(it.counts[rule].passes)).collect::<Vec<_>>()
     };
     let stored = rows(&imported, "rule.toml").join("\n");
     let report = counted(
@@ -209,9 +209,8 @@ fn a_rejection_quorum_must_be_exceeded_and_can_be_varied() {
         (first.quorum_reached, first.rejection_reached, first.is_rejected),
         (None, Some(0.3), false)
     );
-    let decisive = Vec::from_iter(
-        report.decisive.iter().map(|voter| (voter.voter.as_str(), voter.decisive[0])),
-    );
+    let decisive: Vec<_> =
+        report.decisive.iter().map(|voter| (voter.voter.as_str(), voter.decisive[0])).collect();
     assert_eq!(decisive, [("0xa2", 3), ("0xa1", 1)]);
     assert_eq!(
         passes(&counted(&imported, "optimistic = true\nrejection.above = 39"), 1),

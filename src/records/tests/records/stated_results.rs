@@ -13,7 +13,7 @@ fn snapshot(kind: &str, labels: &str, scores: &str, ballots: &[(&str, u32)]) -> 
             r#"{{"voter": "0xa{n}", "choice": {choice}, "vp": {vp}, "proposal": {{"id": "0x1"}}}}"#
         )
     };
-    let votes = format!("[{}]", Vec::from_iter(ballots.iter().zip(1..).map(vote)).join(","));
+    let votes = format!("[{}]", ballots.iter().zip(1..).map(vote).collect::<Vec<_>>().join(","));
     import(&[("proposals.json", &proposal), ("votes.json", &votes)])
 }
 

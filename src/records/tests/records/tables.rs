@@ -10,7 +10,7 @@ fn ballots(files: &[(&str, &str)], column: usize) -> String {
     let cell = |row: &String| row.split(',').nth(column).unwrap_or_default().to_owned();
     try_import(files).map_or_else(
         |message| message,
-        |it| Vec::from_iter(rows(&it, "ballots.csv").iter().map(cell)).join("|"),
+        |it| rows(&it, "ballots.csv").iter().map(cell).collect::<Vec<_>>().join("|"),
     )
 }
 
@@ -18,11 +18,16 @@ fn ballots(files: &[(&str, &str)], column: usize) -> String {
 fn table(heading: &str, cells: &str) -> String {
     let rows =
         cells.split('|').enumerate().map(|(at, cell)| format!("Roof,v{at},yes,\"{cell}\"\n"));
-    format!("proposal,voter,choice,{heading}\n{}", String::from_iter(rows))
+    format!("proposal,voter,choice,{heading}\n{}", rows.collect::<String>())
 }
 
 fn notes(text: &str) -> String {
-    Vec::from_iter(import(&[("v.csv", text)]).notes.into_iter().map(|note| note.message)).join("|")
+    import(&[("v.csv", text)])
+        .notes
+        .into_iter()
+        .map(|note| note.message)
+        .collect::<Vec<_>>()
+        .join("|")
 }
 
 #[test]

@@ -9,10 +9,10 @@ use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 /// Writes each tie under the new rule as its options, with `!` if a lot broke it.
 fn ties(poll: &Poll) -> String {
     let each = poll.ties[1].iter().map(|tie| {
-        String::from_iter(tie.options.iter().map(u32::to_string))
+        tie.options.iter().map(u32::to_string).collect::<String>()
             + if tie.is_broken { "!" } else { "" }
     });
-    Vec::from_iter(each).join(" ")
+    each.collect::<Vec<_>>().join(" ")
 }
 
 #[test]
@@ -122,16 +122,16 @@ fn every_method_counts_or_refuses_any_poll() {
     let outcome = runner.run(&polls, |(ballots, form, numbers, costs)| {
         let (value, between) = [("", ">"), ("", "+"), ("=2", " "), (":1", " ")][form];
         let choice = |options: &[u32]| {
-            Vec::from_iter(options.iter().map(|it| format!("{it}{value}"))).join(between)
+            options.iter().map(|it| format!("{it}{value}")).collect::<Vec<_>>().join(between)
         };
-        let choices = Vec::from_iter(ballots.iter().map(|(_, options)| choice(options)));
-        let ballots = Vec::from_iter(
-            ballots.iter().zip(&choices).map(|((weight, _), it)| (*weight, it.as_str())),
-        );
+        let choices: Vec<_> = ballots.iter().map(|(_, options)| choice(options)).collect();
+        let ballots: Vec<_> =
+            ballots.iter().zip(&choices).map(|((weight, _), it)| (*weight, it.as_str())).collect();
         let keys = ["seats", "min_score", "budget"].into_iter().zip(numbers);
-        let terms = String::from_iter(
-            keys.filter_map(|(key, number)| Some(format!("{key} = {}\n", number?))),
-        ) + &format!("costs = {costs:?}");
+        let terms = keys
+            .filter_map(|(key, number)| Some(format!("{key} = {}\n", number?)))
+            .collect::<String>()
+            + &format!("costs = {costs:?}");
         for method in METHODS {
             let Ok(poll) = count(&ballots, &terms, &format!("method = '{method}'")) else {
                 continue;

@@ -77,7 +77,7 @@ fn texts<'s>(sheets: &'s [Sheet]) -> Vec<&'s str> {
         cells.filter_map(
             |(.., value)| if let Value::Text(text) = value { Some(text.as_str()) } else { None },
         );
-    Vec::from_iter(std::collections::BTreeSet::from_iter(texts))
+    Vec::from_iter(texts.collect::<std::collections::BTreeSet<_>>())
 }
 
 fn index(texts: &[&str], text: &str) -> u32 {
@@ -125,12 +125,11 @@ pub(crate) fn xlsx_of_rows(sheets: &[(&str, String)], texts: &str, format: &str)
     let entry = |((name, _), id): (&(&str, String), usize)| {
         format!(r#"<sheet name="{name}" state="{}" r:id="r{id}"/>"#, state(name))
     };
-    let entries = String::from_iter(sheets.iter().zip(0..).map(entry));
+    let entries: String = sheets.iter().zip(0..).map(entry).collect();
     let workbook =
         format!(r#"<workbook><sheets>{entries}</sheets><calcPr fullCalcOnLoad="1"/></workbook>"#);
-    let styles = String::from_iter(
-        FORMATS.iter().chain(&[164]).map(|id| format!(r#"<xf numFmtId="{id}"/>"#)),
-    );
+    let styles: String =
+        FORMATS.iter().chain(&[164]).map(|id| format!(r#"<xf numFmtId="{id}"/>"#)).collect();
     let styles = format!(
         r#"<s><numFmts><numFmt numFmtId="164" formatCode='{format}'/></numFmts><cellXfs>{styles}</cellXfs></s>"#
     );
@@ -159,11 +158,12 @@ pub(crate) fn xlsx(sheets: &[Sheet]) -> Vec<u8> {
             }
         }
     };
-    let rows = |cells: &[Cell]| format!("<row>{}</row>", String::from_iter(cells.iter().map(cell)));
-    let sheets = Vec::from_iter(sheets.iter().map(|(name, cells)| (*name, rows(cells))));
+    let rows =
+        |cells: &[Cell]| format!("<row>{}</row>", cells.iter().map(cell).collect::<String>());
+    let sheets: Vec<_> = sheets.iter().map(|(name, cells)| (*name, rows(cells))).collect();
     xlsx_of_rows(
         &sheets,
-        &String::from_iter(texts.iter().map(|text| format!("<si><t>{text}</t></si>"))),
+        &texts.iter().map(|text| format!("<si><t>{text}</t></si>")).collect::<String>(),
         "General",
     )
 }
@@ -179,7 +179,7 @@ pub(crate) fn ods_content(sheets: &[(&str, String)]) -> String {
     let style = r#"<style:style style:name="."><style:table-properties table:display="false"/></style:style>"#;
     format!(
         "<document>{style}<office:spreadsheet>{}</office:spreadsheet></document>",
-        String::from_iter(sheets.iter().map(table))
+        sheets.iter().map(table).collect::<String>()
     )
 }
 
@@ -233,7 +233,7 @@ pub(crate) fn ods(sheets: &[Sheet]) -> Vec<u8> {
         }
         rows + &ods_row(&ods_cell("", 16_384), 1_000_000)
     };
-    ods_of_rows(&Vec::from_iter(sheets.iter().map(|(name, cells)| (*name, rows(cells)))))
+    ods_of_rows(&sheets.iter().map(|(name, cells)| (*name, rows(cells))).collect::<Vec<_>>())
 }
 
 fn utf16(text: &str) -> Vec<u8> {

@@ -228,7 +228,7 @@ fn a_workbook_beyond_a_limit_is_refused_by_name() {
         ([ordinary, vec![0; 32_000_000]].concat(), "at most 32 MB"),
         (zip(&[("content.xml".to_owned(), b"<office:text/>".to_vec())]), "damaged"),
     ];
-    let long = Vec::from_iter((0..2_200).map(|row| (row, 0, Value::Text("x".repeat(30_000)))));
+    let long: Vec<_> = (0..2_200).map(|row| (row, 0, Value::Text("x".repeat(30_000)))).collect();
     books.extend(
         in_every_format(&[("Sheet", long)])
             .into_iter()

@@ -76,20 +76,23 @@ impl Funding {
             let listed = group.members.iter().map(|member| member.pledge).collect();
             Pledges { count: group.count, each: group.pledge, listed, tranches: group.tranches }
         };
-        let mut pledges = Vec::from_iter(scenario.groups.iter().filter(gives).map(pledges));
+        let mut pledges: Vec<_> = scenario.groups.iter().filter(gives).map(pledges).collect();
         pledges.stable_sort_by(|one, other| {
             one.each.median().total_cmp(&other.each.median()).then(one.count.cmp(&other.count))
         });
-        let mut terms = Vec::from_iter(scenario.all_versions().map(|(.., rules)| {
-            let dues = rules.groups.iter().filter_map(|group| group.dues).collect();
-            (rules.organisation.exit, rules.organisation.treasury.income, dues)
-        }));
+        let mut terms: Vec<_> = scenario
+            .all_versions()
+            .map(|(.., rules)| {
+                let dues = rules.groups.iter().filter_map(|group| group.dues).collect();
+                (rules.organisation.exit, rules.organisation.treasury.income, dues)
+            })
+            .collect();
         terms.dedup();
         let paying = scenario
             .sources
             .iter()
             .filter(|it| it.per_day > 0.0 && matches!(it.pays, Pays::Work(_) | Pays::AtOnce));
-        let mut requests = Vec::from_iter(paying.map(|source| (source.per_day, source.cost)));
+        let mut requests: Vec<_> = paying.map(|source| (source.per_day, source.cost)).collect();
         requests.stable_sort_by(|one, other| {
             one.0.total_cmp(&other.0).then(one.1.median().total_cmp(&other.1.median()))
         });

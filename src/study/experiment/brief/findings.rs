@@ -72,8 +72,8 @@ impl Trials {
         let is_measured =
             |id: &String| pair.iter().all(|set| self.samples[*set].metrics.contains(id));
         let ids = benefit_metrics(&pair.map(|set| scenarios[set])).into_iter().filter(is_measured);
-        let findings =
-            Findings::from_iter(ids.filter_map(|id| self.finding_in(&id, pair, scenarios)));
+        let findings: Findings =
+            ids.filter_map(|id| self.finding_in(&id, pair, scenarios)).collect();
         findings.describe_beneficiaries(scenarios[pair[0]])
     }
 

@@ -294,7 +294,7 @@ fn judge_across_ranges(
     }
     let choice = trials.choice();
     let pair = [choice.best, choice.reference()];
-    let mut rows = Vec::from_iter(trials.deciding_rows());
+    let mut rows: Vec<_> = trials.deciding_rows().collect();
     rows.stable_sort_by_key(|row| !trials.is_apart(*row, pair));
     runner.add_tipping_points(&mut trials, &worlds, pair, &rows)?.ok_or(Halt::Interruption)?;
     Ok((trials, choice))

@@ -60,9 +60,9 @@ impl RangeRunner<'_> {
             let finding = trials.difference(row.metric_id(), in_order(pair))?;
             Some((finding, trials.robustness(*row, pair)?.clone()))
         };
-        let mut all = Vec::from_iter(rows.iter().filter_map(with_verdict));
-        let mut searched =
-            Vec::from_iter(all.iter_mut().map(|(finding, found)| (&*finding, found)));
+        let mut all: Vec<_> = rows.iter().filter_map(with_verdict).collect();
+        let mut searched: Vec<_> =
+            all.iter_mut().map(|(finding, found)| (&*finding, found)).collect();
         let ended =
             self.with_checker(trials, &mut |it| it.add_tipping_points(worlds, &mut searched))?;
         for (id, of, found) in trials.verdicts.iter_mut().flat_map(|verdicts| &mut verdicts.found) {
@@ -106,8 +106,8 @@ impl Trials {
             worlds.judge(&finding).map(|found| (finding.metric, finding.pair, found))
         };
         let found = self.differences().into_iter().filter_map(with_verdict).collect();
-        let orders =
-            Vec::from_iter(std::iter::once(self.priorities()).chain(self.priorities().others()));
+        let orders: Vec<_> =
+            std::iter::once(self.priorities()).chain(self.priorities().others()).collect();
         let winners = |samples: &[_]| {
             let shortlists = self.with_samples(samples.to_vec()).apparent_shortlists(&orders);
             let winners = orders.iter().zip(shortlists);

@@ -81,7 +81,7 @@ impl<'a> TrialRunner<'a> {
         let wait = changed_wait_metric(rule_sets);
         let is_wait_named = wait.as_ref().is_some_and(|(_, id)| role(id) != Role::Other);
         let attacks = rule_sets.iter().filter_map(|it| it.organisation.adversary.as_ref());
-        let roles = Vec::from_iter(attacks.flat_map(|it| &it.plan).map(|step| step.role()));
+        let roles: Vec<_> = attacks.flat_map(|it| &it.plan).map(|step| step.role()).collect();
         let measures = Measures {
             waits: waits_by_kind(&Vec::from_iter(rule_sets))
                 .into_iter()
@@ -229,7 +229,7 @@ fn run_apart(
     scenarios: &[&Scenario],
     replicates: &Range<u64>,
 ) -> Result<Vec<Sample>, Halt> {
-    let honest = Vec::from_iter(scenarios.iter().copied().map(without_attack));
+    let honest: Vec<_> = scenarios.iter().copied().map(without_attack).collect();
     let honest = honest.iter().zip(scenarios).map(|(honest, own)| honest.as_ref().unwrap_or(own));
     let mut samples = evaluator.run(honest.collect(), replicates.clone(), || ())?;
 
@@ -263,7 +263,7 @@ fn changed_wait_metric(scenarios: &[Scenario]) -> Option<(String, String)> {
             Decider::Body(body) => Some(&scenario.bodies[body.idx()].meets),
             Decider::OwnCell | Decider::Nobody => None,
         });
-        Some(format!("{:?}", (&kind.route, &kind.windows, Vec::from_iter(deciders))))
+        Some(format!("{:?}", (&kind.route, &kind.windows, deciders.collect::<Vec<_>>())))
     };
     let first = scenarios.first()?;
     let mut waits = waits_by_kind(&Vec::from_iter(scenarios));

@@ -322,7 +322,7 @@ impl Trials {
 /// Serialises the values of [`Criterion::ALL`], by rule set and run.
 fn serialize_rows<S: serde::Serializer>(samples: &[Sample], to: S) -> Result<S::Ok, S::Error> {
     to.collect_seq(samples.iter().map(|sample| {
-        Vec::from_iter(sample.runs.iter().map(|(_, values)| &values[..Criterion::ALL.len()]))
+        sample.runs.iter().map(|(_, values)| &values[..Criterion::ALL.len()]).collect::<Vec<_>>()
     }))
 }
 

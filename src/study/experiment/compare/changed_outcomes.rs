@@ -62,11 +62,10 @@ impl Changes {
         fates: [&[ProposalOutcome]; 2],
     ) {
         let [one, other] = [0, 1].map(|side| {
-            Vec::from_iter(
-                fates[side]
-                    .iter()
-                    .filter(|fate| !scenarios[side].sources[fate.source.idx()].is_motion),
-            )
+            fates[side]
+                .iter()
+                .filter(|fate| !scenarios[side].sources[fate.source.idx()].is_motion)
+                .collect::<Vec<_>>()
         });
         self.submitted[0] += one.len() as u64;
         self.submitted[1] += other.len() as u64;

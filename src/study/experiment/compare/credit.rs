@@ -33,7 +33,7 @@ pub(super) fn withhold_credit(
             .and_then(significant_increase)
             .is_some_and(|gap| gap > row.threshold(largest_value))
     };
-    let fundings = Vec::from_iter(scenarios.iter().map(Funding::of));
+    let fundings: Vec<_> = scenarios.iter().map(Funding::of).collect();
     let evidence = Evidence { is_behind: &is_behind, mean: &typical, fundings: &fundings };
     for Pair { of: [a, b], contrasts, .. } in pairs {
         for contrast in contrasts {

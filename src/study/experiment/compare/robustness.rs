@@ -73,15 +73,16 @@ impl RangeCheck<'_> {
                 findings.push(([at, contrast.metric], finding));
             }
         }
-        let all = Vec::from_iter(findings.iter().map(|(_, finding)| finding));
+        let all: Vec<_> = findings.iter().map(|(_, finding)| finding).collect();
         let worlds = checker.run_worlds(self.size, &all, &mut || seen(self.size.n_worlds + 1))?;
         let with_verdict =
             |(place, finding)| worlds.judge(&finding).map(|found| (place, finding, found));
-        let mut judged = Vec::from_iter(findings.into_iter().filter_map(with_verdict));
+        let mut judged: Vec<_> = findings.into_iter().filter_map(with_verdict).collect();
         let rank = |place: &[usize; 2]| self.important.iter().position(|other| other == place);
         judged.sort_by_key(|(place, ..)| rank(place));
         let important = judged.iter_mut().filter(|(place, ..)| rank(place).is_some());
-        let mut important = Vec::from_iter(important.map(|(_, finding, found)| (&*finding, found)));
+        let mut important: Vec<_> =
+            important.map(|(_, finding, found)| (&*finding, found)).collect();
         checker.add_tipping_points(&worlds, &mut important)?;
         for ([pair, metric], _, found) in judged {
             comparison.pairs[pair].contrasts[metric].robustness = Some(found);

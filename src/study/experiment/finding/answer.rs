@@ -75,7 +75,7 @@ impl Findings {
         let shown = self.iter().filter(|it| it.quantity.role == Role::Headline);
         let named =
             shown.filter_map(|it| Some((it.quantity.label.clone(), it.robustness.as_ref()?)));
-        FirstQuestion::of(&Vec::from_iter(named))
+        FirstQuestion::of(&named.collect::<Vec<_>>())
     }
 
     /// Returns the answer, with up to two findings of different themes in its title if it `is_long`.
@@ -86,7 +86,7 @@ impl Findings {
             it.quantity.theme != first.quantity.theme && it.may_hold() && !is_opposed
         };
         let second = self.quotable().find(is_second).filter(|_| is_long);
-        let mut leading = Vec::from_iter([first].into_iter().chain(second));
+        let mut leading: Vec<_> = [first].into_iter().chain(second).collect();
         leading.stable_sort_by_key(|it| it.quantity.theme != Theme::Power);
 
         let side = leading.iter().find_map(|it| it.is_gain());
@@ -106,7 +106,7 @@ impl Findings {
             leading.iter().filter(|it| it.verdict() == Some(Verdict::Holds)).count() > 1;
         Answer {
             title: capital(
-                &Vec::from_iter(leading.iter().map(|it| self.clause(it))).join(", and "),
+                &leading.iter().map(|it| self.clause(it)).collect::<Vec<_>>().join(", and "),
             ),
             assurance: if both_hold {
                 "Both hold under other assumptions."

@@ -24,7 +24,7 @@ impl Findings {
             let paired = self.get(&benefit_id(&scenario.groups[group].name)).filter(counts)?.paired;
             Some((group, paired.difference / paired.a.abs()))
         };
-        let changes = Vec::from_iter((0..scenario.groups.len()).filter_map(change));
+        let changes: Vec<_> = (0..scenario.groups.len()).filter_map(change).collect();
         let side = |sign: f64| {
             let (groups, sizes): (Vec<usize>, Vec<f64>) = changes
                 .iter()

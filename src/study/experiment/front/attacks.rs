@@ -22,9 +22,8 @@ pub(super) struct Attack {
 pub(super) fn attacks(scenario: &Scenario) -> Vec<(Attack, Scenario)> {
     let Some(adversary) = &scenario.organisation.adversary else { return Vec::new() };
     let thefts = adversary.plan.iter().enumerate().filter(|(_, step)| step.role() == Role::Theft);
-    let removals = Vec::from_iter(
-        thefts.rev().map(|(at, _)| (format!("adversary.plan.{at}"), NONE.to_owned())),
-    );
+    let removals: Vec<_> =
+        thefts.rev().map(|(at, _)| (format!("adversary.plan.{at}"), NONE.to_owned())).collect();
     let own_share = adversary.plan.iter().find_map(|step| match step {
         Move::SelfDeal(theft) => Some(theft.diverted.value()),
         _ => None,

@@ -39,15 +39,15 @@ pub(super) fn open_changes(scenario: &Scenario, kept: &[String]) -> Vec<Amendmen
             && Variant::new(scenario, &edits).is_some())
         .then_some(Amendment { words, edits })
     };
-    let mut changes =
-        Vec::from_iter(single_changes(scenario).into_iter().map(|(change, _)| change));
+    let mut changes: Vec<_> =
+        single_changes(scenario).into_iter().map(|(change, _)| change).collect();
     changes.retain(|change| {
         change
             .edits
             .iter()
             .all(|(path, _)| kept.iter().all(|kept| !is_below(kept, path) && !is_below(path, kept)))
     });
-    let cuts = Vec::from_iter(changes.iter().filter_map(deeper));
+    let cuts: Vec<_> = changes.iter().filter_map(deeper).collect();
     [changes, cuts].concat()
 }
 
@@ -76,7 +76,7 @@ pub(super) fn plainest_gain(all: &[Candidate]) -> Option<usize> {
 /// the fewest changes stays. The best in each goal come first, then the most promising.
 pub(super) fn front(all: &[Candidate], most: usize) -> Vec<usize> {
     let is_unbeaten = |at: &usize| all.iter().all(|other| !beats(&other.gains, &all[*at].gains));
-    let mut unbeaten = Vec::from_iter((0..all.len()).filter(is_unbeaten));
+    let mut unbeaten: Vec<_> = (0..all.len()).filter(is_unbeaten).collect();
     let total = |at: &usize| all[*at].gains.iter().sum::<f64>();
     unbeaten.stable_sort_by(|a, b| {
         all[*a].parts.len().cmp(&all[*b].parts.len()).then(total(b).total_cmp(&total(a)))
@@ -95,7 +95,7 @@ pub(super) fn front(all: &[Candidate], most: usize) -> Vec<usize> {
     let best_in = |goal: usize| {
         members.iter().copied().max_by(|a, b| all[*a].gains[goal].total_cmp(&all[*b].gains[goal]))
     };
-    let extremes = Vec::from_iter((0..all[0].gains.len()).filter_map(best_in));
+    let extremes: Vec<_> = (0..all[0].gains.len()).filter_map(best_in).collect();
     members.stable_sort_by(|a, b| {
         extremes
             .contains(b)

@@ -142,7 +142,8 @@ impl Measurement {
         let attacked = attacks.iter().map(|(_, scenario)| scenario).collect();
         let losses =
             Evaluator { metrics: &metrics[..1], ..evaluator }.run(attacked, replicates, || ())?;
-        let mut ranked = Vec::from_iter(attacks.into_iter().map(|(attack, _)| attack).zip(losses));
+        let mut ranked: Vec<_> =
+            attacks.into_iter().map(|(attack, _)| attack).zip(losses).collect();
         let loss = |sample: &Sample| mean(&sample.values(NET_LOSS)).unwrap_or(0.0);
         ranked.stable_sort_by(|(_, a), (_, b)| loss(b).total_cmp(&loss(a)));
         for (own, (status, lost)) in
@@ -203,7 +204,7 @@ fn confirm(
     let chosen =
         front(&candidates, MAX_FINALISTS + 1).into_iter().filter(|at| *at > 0).take(MAX_FINALISTS);
     // A package that leads on few runs may have a price after all, and must not hide a plain gain.
-    let chosen = Vec::from_iter(chosen.chain(candidates::plainest_gain(&candidates)));
+    let chosen: Vec<_> = chosen.chain(candidates::plainest_gain(&candidates)).collect();
     let (mut finalists, mut measured) = (Vec::new(), Vec::<Measurement>::new());
     for (_, candidate) in
         candidates.into_iter().enumerate().filter(|(at, _)| *at == 0 || chosen.contains(at))
@@ -239,8 +240,8 @@ fn confirm(
     let mut members = front(&finalists, usize::MAX);
     let is_present_on_front = members.contains(&0);
     members.retain(|at| *at > 0);
-    let sets =
-        Vec::from_iter(std::iter::once(0).chain(members).map(|at| (&finalists[at], &measured[at])));
+    let sets: Vec<_> =
+        std::iter::once(0).chain(members).map(|at| (&finalists[at], &measured[at])).collect();
     let (mut members, coverage) = judge(request, &sets, stop, done)?;
     let present = members.remove(0);
     members.stable_sort_by_key(|member| !member.is_confirmed);
@@ -278,7 +279,7 @@ fn judge(
         };
         batch.scenarios.iter().map(sample).collect()
     };
-    let scenarios = Vec::from_iter(sets.iter().map(|(candidate, _)| candidate.scenario.clone()));
+    let scenarios: Vec<_> = sets.iter().map(|(candidate, _)| candidate.scenario.clone()).collect();
     let checker =
         Checker { scenarios: &scenarios, measure: &measure, threads: request.threads, stop };
     let finding = |set: usize, goal: &Column| {
@@ -303,7 +304,7 @@ fn judge(
                 .and_then(|(finding, worlds)| worlds.judge(finding));
             (finding.map(|finding| finding.paired), verdict)
         };
-        let effects = Vec::from_iter(request.goals.iter().map(effect));
+        let effects: Vec<_> = request.goals.iter().map(effect).collect();
         let holds = |found: &Option<Robustness>| {
             found.as_ref().is_some_and(|it| it.verdict == Verdict::Holds)
         };

@@ -65,13 +65,13 @@ impl<'a> Screening<'a> {
         };
         let singles = open_changes(scenario, request.kept);
         let drafts = singles.iter().cloned().zip((0..).map(|at| vec![at]));
-        screening.screen(&Vec::from_iter(drafts.take(MAX_CANDIDATES)), done)?;
-        let mut useful =
-            Vec::from_iter(screening.candidates[1..].iter().filter(|it| it.promise() > 0.0));
+        screening.screen(&drafts.take(MAX_CANDIDATES).collect::<Vec<_>>(), done)?;
+        let mut useful: Vec<_> =
+            screening.candidates[1..].iter().filter(|it| it.promise() > 0.0).collect();
         useful.stable_sort_by(|a, b| b.promise().total_cmp(&a.promise()));
         // Changes with identical effects count as one.
         useful.dedup_by_key(|it| it.gains.clone());
-        let useful = Vec::from_iter(useful.iter().map(|it| it.parts[0]));
+        let useful: Vec<_> = useful.iter().map(|it| it.parts[0]).collect();
         for round in 0..N_ROUNDS {
             let room = (MAX_CANDIDATES - screening.n_screened) / (N_ROUNDS - round);
             let drafts = screening.combinations(&singles, &useful, room);
@@ -88,8 +88,8 @@ impl<'a> Screening<'a> {
         room: usize,
     ) -> Vec<(Amendment, Vec<usize>)> {
         let Screening { candidates, tried, .. } = self;
-        let parents =
-            Vec::from_iter(front(candidates, MAX_PARENTS).into_iter().filter(|at| *at > 0));
+        let parents: Vec<_> =
+            front(candidates, MAX_PARENTS).into_iter().filter(|at| *at > 0).collect();
         let pairs =
             useful.iter().flat_map(|single| parents.iter().map(move |parent| (*parent, *single)));
         let combined = pairs.filter_map(|(parent, single)| {

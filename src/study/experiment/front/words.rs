@@ -46,7 +46,7 @@ pub fn rows(request: &FrontRequest, front: &Front, set: &Finalist) -> Vec<[Strin
         });
         let attack =
             set.worst_attack.as_ref().filter(|_| id == NET_LOSS).map(|it| format!("lost to {it}"));
-        [quantity.label, level, Vec::from_iter(attack.into_iter().chain(verdict)).join("; ")]
+        [quantity.label, level, attack.into_iter().chain(verdict).collect::<Vec<_>>().join("; ")]
     };
     let veto = largest_veto_share(set).map_or("no value".to_owned(), format::whole_percent);
     let ids = request.goals.iter().map(|goal| goal.id.as_str()).chain([LONG_WAIT, HOURS]);
@@ -59,7 +59,7 @@ pub fn rows(request: &FrontRequest, front: &Front, set: &Finalist) -> Vec<[Strin
 fn card(request: &FrontRequest, front: &Front, set: &Finalist) -> Value {
     let goals = rows(request, front, set).into_iter().take(request.goals.len());
     let goals = goals.map(|[name, value, remark]| format!("{} {value}: {remark}.", capital(&name)));
-    let text = Vec::from_iter(goals).join(" ");
+    let text = goals.collect::<Vec<_>>().join(" ");
     json!({ "title": capital(&set.change.words), "text": text, "edits": set.change.edits })
 }
 

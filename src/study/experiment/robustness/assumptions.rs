@@ -114,8 +114,8 @@ impl Ranges {
     pub fn of(scenarios: &[Scenario]) -> Result<Ranges, Error> {
         let overrides = Override::read_all(&scenarios[0])?;
         let (mut ranges, mut spans) = (Ranges::default(), BTreeMap::new());
-        let parameters = Vec::from_iter(scenarios.iter().map(Scenario::numbers));
-        let keys = Vec::from_iter(parameters.iter().flatten().map(|it| key_of(&it.path)));
+        let parameters: Vec<_> = scenarios.iter().map(Scenario::numbers).collect();
+        let keys: Vec<_> = parameters.iter().flatten().map(|it| key_of(&it.path)).collect();
         overrides.iter().try_for_each(|entry| check_target(entry, &keys))?;
         for (set, (scenario, parameters)) in scenarios.iter().zip(&parameters).enumerate() {
             for parameter in parameters.iter().filter(|it| can_matter(scenario, &it.path)) {
@@ -167,7 +167,7 @@ impl Ranges {
     ) -> Result<Scenario, Problems> {
         let moved = self.assumptions.iter().zip(draws);
         let edits = moved.flat_map(|(it, draw)| it.edits(set, Position::Drawn(*draw)));
-        Ok(Variant::try_new(scenario, &Vec::from_iter(edits))?.scenario)
+        Ok(Variant::try_new(scenario, &edits.collect::<Vec<_>>())?.scenario)
     }
 }
 
@@ -287,8 +287,8 @@ fn check_target(entry: &Override, keys: &[String]) -> Result<(), Error> {
     if is_of_attack(&entry.pattern) && !keys.iter().any(|key| key.starts_with("adversary.")) {
         return Ok(());
     }
-    let assumed =
-        Vec::from_iter(keys.iter().map(String::as_str).filter(|it| question_of(it).is_some()));
+    let assumed: Vec<_> =
+        keys.iter().map(String::as_str).filter(|it| question_of(it).is_some()).collect();
     let near = nearest_or_all(&entry.pattern, &assumed).filter(|hint| hint.starts_with("did"));
     let hint = near.as_deref().unwrap_or("`folkmoot explain --defaults` lists the assumptions");
     Err(entry.refusal(found, "the path of an assumption", hint))
@@ -322,7 +322,7 @@ mod tests {
     fn assert_every_draw_is_accepted(scenario: &Scenario) {
         let ranges = Ranges::of(std::slice::from_ref(scenario)).expect("its ranges are valid");
         for ends in [[0.013; 2], [0.987; 2], [0.013, 0.987], [0.987, 0.013]] {
-            let draws = Vec::from_iter(ends.into_iter().cycle().take(ranges.assumptions.len()));
+            let draws: Vec<_> = ends.into_iter().cycle().take(ranges.assumptions.len()).collect();
             if let Err(problems) = ranges.world((0, scenario), &draws) {
                 panic!("{}: {problems}", scenario.name);
             }

@@ -330,9 +330,10 @@ impl Worlds {
         let gaps = match self.ranges.assumptions.is_empty() {
             // All runs are then of the same world.
             true => Vec::from_iter(self.late_difference(finding).map(|all| finding.gap_of(&all))),
-            false => Vec::from_iter(self.all().filter_map(|(_, samples)| {
-                finding.gap_in(LATE_VALUE_ID, &samples[a], &samples[b])
-            })),
+            false => self
+                .all()
+                .filter_map(|(_, samples)| finding.gap_in(LATE_VALUE_ID, &samples[a], &samples[b]))
+                .collect::<Vec<_>>(),
         };
         Robustness::judge(finding.stated(), &gaps)
     }
@@ -342,7 +343,7 @@ impl Worlds {
         let [first, second] = finding.pair.map(|set| {
             let values =
                 self.runs.iter().flat_map(|(_, samples)| samples[set].column(LATE_VALUE_ID));
-            Vec::from_iter(values)
+            values.collect::<Vec<_>>()
         });
         let (first, second): (Vec<f64>, Vec<f64>) =
             first.into_iter().zip(second).filter_map(|(a, b)| a.zip(b)).unzip();
@@ -379,8 +380,8 @@ impl Worlds {
         let (differences, weights) = (ranks(differences), vec![1.0; differences.len()]);
         let cause = |(at, assumption): (usize, &assumptions::Assumption)| {
             let number = assumption.first();
-            let values =
-                Vec::from_iter(draws.iter().map(|all| number.at(Position::Drawn(all[at]))));
+            let values: Vec<_> =
+                draws.iter().map(|all| number.at(Position::Drawn(all[at]))).collect();
             Cause {
                 question: assumption.question.clone(),
                 paths: assumption.paths(),
@@ -392,7 +393,7 @@ impl Worlds {
                 text: None,
             }
         };
-        let mut causes = Vec::from_iter(self.ranges.assumptions.iter().enumerate().map(cause));
+        let mut causes: Vec<_> = self.ranges.assumptions.iter().enumerate().map(cause).collect();
         causes.stable_sort_by(|a, b| b.correlation.abs().total_cmp(&a.correlation.abs()));
         causes.truncate(MAX_CAUSES);
         causes

@@ -113,7 +113,7 @@ impl Checker<'_> {
         way: f64,
     ) -> Result<Option<Gap>, Halt> {
         let moved = finding.pair.map(|set| {
-            let edits = Vec::from_iter(assumption.edits(set, Position::FromStated(way)));
+            let edits: Vec<_> = assumption.edits(set, Position::FromStated(way)).collect();
             Some((set, Variant::new(&self.scenarios[set], &edits)?.scenario))
         });
         let [Some(first), Some(second)] = moved else { return Ok(None) };

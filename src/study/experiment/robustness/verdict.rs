@@ -180,7 +180,7 @@ impl Robustness {
         } else {
             Verdict::MayVanish
         };
-        let differences = Vec::from_iter(others.iter().map(|gap| gap.difference));
+        let differences: Vec<_> = others.iter().map(|gap| gap.difference).collect();
         let mut sorted = differences.clone();
         sort_numbers(&mut sorted);
         let (low, high, n) = (quantile(&sorted, 0.1)?, quantile(&sorted, 0.9)?, others.len());
@@ -307,7 +307,7 @@ mod tests {
             (flat, vec![(up, 20)], Verdict::TooSmall),
             (noisy, vec![(down, 20)], Verdict::TooSmall),
         ] {
-            let others = Vec::from_iter(parts.iter().flat_map(|(gap, n)| vec![*gap; *n]));
+            let others: Vec<_> = parts.iter().flat_map(|(gap, n)| vec![*gap; *n]).collect();
             let found = Robustness::judge(stated, &others).unwrap();
             assert_eq!(found.verdict, expected, "{stated:?} {parts:?}");
         }

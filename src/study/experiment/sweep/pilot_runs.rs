@@ -95,10 +95,10 @@ fn run_pilots_within(enough: Duration, plan: &Plan, threads: usize) -> Probe {
 fn summary_size(plan: &Plan, point: &Point, runs: &[Vec<Option<f64>>]) -> usize {
     let runs = &runs[..runs.len().min(plan.replicates.most() as usize)];
     let answer = |(at, column): (usize, &Column)| {
-        let mut values = Vec::from_iter(runs.iter().filter_map(|values| *values.get(at)?));
+        let mut values: Vec<_> = runs.iter().filter_map(|values| *values.get(at)?).collect();
         Statistics::of(&mut values, column.unit.kind())
     };
-    let answers = Vec::from_iter(plan.columns.iter().enumerate().map(answer));
+    let answers: Vec<_> = plan.columns.iter().enumerate().map(answer).collect();
     csv_table(sweep::summary_rows(plan, point, &answers)).len()
 }
 

@@ -56,9 +56,9 @@ pub fn describe_failures(
 }
 
 fn describe_blocs_of(scenarios: &[&Scenario], names: &[String]) -> Vec<String> {
-    let told = Vec::from_iter(scenarios.iter().map(|it| describe_blocs(it)));
+    let told: Vec<_> = scenarios.iter().map(|it| describe_blocs(it)).collect();
     let sentence = |bloc: String| {
-        let sets = Vec::from_iter((0..told.len()).filter(|set| told[*set].contains(&bloc)));
+        let sets: Vec<_> = (0..told.len()).filter(|set| told[*set].contains(&bloc)).collect();
         capital(&format!("{}{bloc}.", under(&sets, names)))
     };
     distinct(told.concat()).into_iter().map(sentence).collect()
@@ -93,7 +93,7 @@ pub fn describe_money_running_out(
     let least_share = |set: usize| if is_early(set) { POSSIBLE_SHARE } else { USUAL_SHARE };
     let share =
         |set: usize| mean(set, Criterion::RunsOut.id()).filter(|share| *share >= least_share(set));
-    let sets = Vec::from_iter((0..scenarios.len()).filter(|set| share(*set).is_some()));
+    let sets: Vec<_> = (0..scenarios.len()).filter(|set| share(*set).is_some()).collect();
     let month = range(sets.iter().filter_map(|set| mean(*set, MONEY_RUNS_OUT_MONTH)), |month| {
         fixed(month, 0)
     })?;
@@ -117,7 +117,7 @@ pub fn describe_money_running_out(
 
 fn describe_missed_quorums(n_sets: usize, names: &[String], mean: MeanOf) -> Option<String> {
     let missed = |set: usize| mean(set, Criterion::Quorum.id());
-    let sets = Vec::from_iter((0..n_sets).filter(|set| hardly_ever_has_quorum(missed(*set))));
+    let sets: Vec<_> = (0..n_sets).filter(|set| hardly_ever_has_quorum(missed(*set))).collect();
     let share = range(sets.iter().filter_map(|set| missed(*set)), whole_percent)?;
     Some(capital(&format!(
         "{}one body\u{2019}s meetings hardly ever reach their quorum: {share} miss it.",
@@ -132,7 +132,10 @@ fn under(sets: &[usize], names: &[String]) -> String {
         (2, true) => "under both rule sets ".to_owned(),
         (3.., true) => "under every rule set ".to_owned(),
         _ => {
-            format!("under {} ", list(&Vec::from_iter(sets.iter().map(|set| names[*set].clone()))))
+            format!(
+                "under {} ",
+                list(&sets.iter().map(|set| names[*set].clone()).collect::<Vec<_>>())
+            )
         }
     }
 }

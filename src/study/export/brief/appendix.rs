@@ -186,9 +186,9 @@ pub(crate) fn trials_csv(trials: &Trials, sets: &[RuleSet]) -> Vec<u8> {
     let head = head.chain(
         ADJUSTMENTS.into_iter().chain(further.iter().map(|row| row.id())).map(str::to_owned),
     );
-    let adjustments = Vec::from_iter(
-        (0..trials.sets()).map(|set| ADJUSTMENTS.map(|id| trials.control_values(set, id))),
-    );
+    let adjustments: Vec<_> = (0..trials.sets())
+        .map(|set| ADJUSTMENTS.map(|id| trials.control_values(set, id)))
+        .collect();
     let record = |trial: usize, set: usize| {
         let [recovered, fees] = adjustments[set].each_ref().map(|values| values[trial]);
         // The page inverts `survived` and adjusts `money_diverted`; the table has the metrics

@@ -59,7 +59,7 @@ pub(crate) fn cells(context: &Context, row: Criterion) -> Vec<Cell> {
             _ => String::new(),
         };
         let parts = [robustness::describe_lead(trials, row.metric_id(), set, is_worse), remark];
-        Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty())).join("; ")
+        parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("; ")
     };
     let cell = |set: usize| {
         let value = trials.typical(set, row);

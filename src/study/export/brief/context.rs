@@ -68,7 +68,7 @@ impl<'a> Context<'a> {
     /// Returns what the page says first: that the money runs out, or that meetings hardly ever
     /// reach their quorum.
     pub(crate) fn alerts(&self) -> Vec<String> {
-        let names = Vec::from_iter(self.sets().map(|set| self.name(set)));
+        let names: Vec<_> = self.sets().map(|set| self.name(set)).collect();
         let is_attacked = self.trials.includes_attack(Criterion::RunsOut.id());
         describe_alerts_of(&Vec::from_iter(self.scenarios), &names, is_attacked, &|set, id| {
             self.trials.mean_of(set, id)

@@ -59,8 +59,9 @@ pub(crate) fn describe_vacancies(context: &Context) -> Option<String> {
 
 fn row(context: &Context, id: &str) -> Option<Aspect> {
     let (trials, quantity) = (context.trials, Quantity::of(id, &context.scenarios[0]));
-    let values = |set: usize| Vec::from_iter(trials.control_values(set, id).into_iter().flatten());
-    let means = Vec::from_iter(context.sets().map(|set| mean(&values(set))));
+    let values =
+        |set: usize| trials.control_values(set, id).into_iter().flatten().collect::<Vec<_>>();
+    let means: Vec<_> = context.sets().map(|set| mean(&values(set))).collect();
     let largest =
         means.iter().flatten().copied().reduce(f64::max).filter(|largest| *largest > 0.0)?;
     let is_worse = |pair| excess(context, id, pair).is_some();

@@ -65,10 +65,12 @@ pub(crate) fn note(context: &Context, row: Criterion) -> String {
                 (recovers, "after recovery"),
                 (context.controls.contains(&"control_cost"), "with the cost of audits"),
             ];
-            Vec::from_iter(
-                parts.into_iter().filter(|(applies, _)| *applies).map(|(_, words)| words),
-            )
-            .join(", ")
+            parts
+                .into_iter()
+                .filter(|(applies, _)| *applies)
+                .map(|(_, words)| words)
+                .collect::<Vec<_>>()
+                .join(", ")
         }
         Criterion::Paid => "in the attack test".to_owned(),
         _ => context.quantity(row).note.to_owned(),

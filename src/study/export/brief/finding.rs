@@ -79,15 +79,14 @@ pub(crate) fn headline(context: &Context) -> (String, String) {
     };
     let of_power = [power::describe_majority_group(context), power::describe_veto(context)];
     let lead = context.alerts().into_iter().chain(sentences).chain(of_power.into_iter().flatten());
-    (title, Vec::from_iter(lead).join(" "))
+    (title, lead.collect::<Vec<_>>().join(" "))
 }
 
 /// Words a recommendation that this criterion decides.
 fn describe_choice(context: &Context, deciding: Criterion) -> (String, Vec<String>) {
     let [chosen, other] = [context.best, context.reference].map(|set| context.name(set));
-    let mut gains = Vec::from_iter(
-        gains(context).iter().filter_map(|row| context.clause(*row, context.pair())),
-    );
+    let mut gains: Vec<_> =
+        gains(context).iter().filter_map(|row| context.clause(*row, context.pair())).collect();
     let more = gains.split_off(gains.len().min(MAX_TITLE_GAINS));
     let (link, also) = if context.best == 0 {
         (format!(": with {other},"), format!("With {other}"))
@@ -143,7 +142,7 @@ fn describe_open_choice(context: &Context) -> (String, Vec<String>) {
     let changes = |set: usize| {
         let findings = context.findings([0, set]);
         let largest = [true, false].into_iter().filter_map(|is_gain| findings.largest(is_gain));
-        let clauses = Vec::from_iter(largest.map(Finding::clause_with_attack));
+        let clauses: Vec<_> = largest.map(Finding::clause_with_attack).collect();
         (!clauses.is_empty())
             .then(|| format!("With {}, {}.", context.name(set), clauses.join(", but ")))
     };
@@ -187,7 +186,7 @@ fn describe_price(context: &Context) -> String {
         .into_iter()
         .filter_map(|(row, rival)| Some(price(rival, context.clause(row, [0, best.max(rival)])?)));
     let costs = control_costs::prices(context).into_iter().map(|clause| price(reference, clause));
-    match Vec::from_iter(losses.take(MAX_DRAWBACKS).chain(costs)).join("; ") {
+    match losses.take(MAX_DRAWBACKS).chain(costs).collect::<Vec<_>>().join("; ") {
         none if none.is_empty() => "No price shows in these runs.".to_owned(),
         prices if best == 0 => format!("What that gives up: {prices}."),
         prices => format!("The price: {prices}."),
@@ -247,7 +246,7 @@ pub(crate) fn describe_priorities(context: &Context) -> String {
 fn describe_unworkable(context: &Context) -> String {
     let unworkable = context.trials.shortlist(context.trials.priorities()).unworkable;
     let sentence = |same: &[(usize, Criterion)]| {
-        let names = list(&Vec::from_iter(same.iter().map(|(set, _)| context.name(*set))));
+        let names = list(&same.iter().map(|(set, _)| context.name(*set)).collect::<Vec<_>>());
         let why = match same[0].1 {
             Criterion::Quorum => "hardly ever has a quorum",
             Criterion::Failed => "comes to a standstill too often",

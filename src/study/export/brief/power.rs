@@ -113,9 +113,11 @@ pub(crate) fn power_chart(context: &Context) -> Power {
 /// Says, for each rule set, who can stop most of the money alone, and how much of it.
 fn describe_veto_shares(context: &Context) -> String {
     let of_set = |set: usize| {
-        let mut groups = Vec::from_iter(
-            context.balances[set].groups.iter().filter_map(|it| Some((it, it.veto_share?))),
-        );
+        let mut groups: Vec<_> = context.balances[set]
+            .groups
+            .iter()
+            .filter_map(|it| Some((it, it.veto_share?)))
+            .collect();
         groups.retain(|(_, share)| *share >= MIN_VETO_SHARE);
         groups.stable_sort_by(|one, other| other.1.total_cmp(&one.1));
         let one = |(group, share): &(&GroupBalance, f64)| {
@@ -127,10 +129,10 @@ fn describe_veto_shares(context: &Context) -> String {
             )
         };
         let more = (groups.len() > MAX_VETO_GROUPS).then(|| "others".to_owned());
-        let named = Vec::from_iter(groups.iter().take(MAX_VETO_GROUPS).map(one).chain(more));
+        let named: Vec<_> = groups.iter().take(MAX_VETO_GROUPS).map(one).chain(more).collect();
         (!named.is_empty()).then(|| format!("under {}, {}", context.name(set), list(&named)))
     };
-    let clauses = Vec::from_iter(context.sets().filter_map(of_set));
+    let clauses: Vec<_> = context.sets().filter_map(of_set).collect();
     let what = if context.balances[0].is_about_spending { "Money" } else { "Proposals" };
     if clauses.is_empty() {
         String::new()
@@ -143,14 +145,15 @@ fn describe_veto_shares(context: &Context) -> String {
 /// have in common.
 fn describe_scope(context: &Context) -> String {
     let sets = distinct([context.reference, context.best]);
-    let notes = Vec::from_iter(sets.iter().map(|set| power_notes(&context.scenarios[*set])));
+    let notes: Vec<_> = sets.iter().map(|set| power_notes(&context.scenarios[*set])).collect();
     let is_common = |note: &&String| notes.iter().all(|of_set| of_set.contains(note));
     let own = sets.iter().zip(&notes).filter_map(|(set, of_set)| {
-        let own = Vec::from_iter(of_set.iter().filter(|note| !is_common(note)).cloned()).join(" ");
+        let own =
+            of_set.iter().filter(|note| !is_common(note)).cloned().collect::<Vec<_>>().join(" ");
         let (first, rest) = own.split_at_checked(1)?;
         Some(format!("Under {}: {}{rest}", context.name(*set), first.to_lowercase()))
     });
-    Vec::from_iter(notes[0].iter().filter(is_common).cloned().chain(own)).join(" ")
+    notes[0].iter().filter(is_common).cloned().chain(own).collect::<Vec<_>>().join(" ")
 }
 
 fn strongest<'c>(context: &'c Context, set: usize) -> Option<(&'c GroupBalance, f64)> {
@@ -211,9 +214,8 @@ pub(crate) fn describe_veto(context: &Context) -> Option<String> {
     let set = context.recommended()?;
     let [own, before] =
         [set, context.reference].map(|set| name_veto_holders(&context.scenarios[set]));
-    let lost = Vec::from_iter(
-        before.iter().filter(|who| context.reference == 0 && !own.contains(who)).cloned(),
-    );
+    let lost: Vec<_> =
+        before.iter().filter(|who| context.reference == 0 && !own.contains(who)).cloned().collect();
     let lost = (1..=MAX_VETO_GROUPS)
         .contains(&lost.len())
         .then(|| format!("{} can no longer stop most spending.", capital(&list(&lost))));

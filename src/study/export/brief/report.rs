@@ -142,9 +142,11 @@ impl AssumptionsReport {
     /// name for each scenario.
     pub fn new(request: &BriefRequest, names: &[String], results: &Brief) -> AssumptionsReport {
         let context = Context::new(request.scenarios, names, results);
-        let sentences = Vec::from_iter(
-            context.alerts().into_iter().chain([sensitivity::summarise_assumptions(&context)]),
-        );
+        let sentences: Vec<_> = context
+            .alerts()
+            .into_iter()
+            .chain([sensitivity::summarise_assumptions(&context)])
+            .collect();
         AssumptionsReport {
             summary: sentences.join(" "),
             table: appendix::assumption_rows(&context),

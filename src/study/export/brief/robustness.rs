@@ -33,7 +33,7 @@ pub(crate) fn describe_lead(
 /// Returns each rule set with the number of sets of assumptions that choose it, the largest first.
 fn choices(context: &Context) -> Vec<(usize, usize)> {
     let n_choosing = |set| context.trials.n_sets_choosing(set, context.trials.priorities());
-    let mut all = Vec::from_iter(context.sets().map(|set| (set, n_choosing(set))));
+    let mut all: Vec<_> = context.sets().map(|set| (set, n_choosing(set))).collect();
     all.stable_sort_by_key(|(_, n)| Reverse(*n));
     all
 }
@@ -49,10 +49,9 @@ pub(crate) fn describe_certainty(context: &Context) -> String {
     let Context { brief, trials, verdict, .. } = *context;
     let findings = context.findings(context.pair());
     let judged = findings.iter().filter_map(|it| Some((it, it.robustness.as_ref()?)));
-    let unsettled =
-        Vec::from_iter(judged.filter(|(it, found)| {
-            it.quantity.role == Role::Headline && found.verdict.is_unsettled()
-        }));
+    let unsettled: Vec<_> = judged
+        .filter(|(it, found)| it.quantity.role == Role::Headline && found.verdict.is_unsettled())
+        .collect();
 
     let noise = match verdict {
         Verdict::Equivalent | Verdict::NoQuorum => "More runs would hardly change the answer.",
@@ -70,7 +69,7 @@ pub(crate) fn describe_certainty(context: &Context) -> String {
         choices(context).into_iter().map(|(set, n)| format!("{} in {n}", context.name(set)));
     let choices = format!(
         "Of {n} plausible sets of assumptions, the choice is {}.",
-        list(&Vec::from_iter(counts))
+        list(&counts.collect::<Vec<_>>())
     );
     let tipping = unsettled.iter().filter(|_| !is_settled(context)).find_map(|(finding, found)| {
         let text = found
@@ -80,7 +79,12 @@ pub(crate) fn describe_certainty(context: &Context) -> String {
         Some(format!("On \u{201c}{}\u{201d}: {text}", finding.quantity.label))
     });
     let warning = coverage.warning.as_ref().map(|warning| format!("{warning}."));
-    Vec::from_iter([noise.to_owned(), choices].into_iter().chain(tipping).chain(warning)).join(" ")
+    [noise.to_owned(), choices]
+        .into_iter()
+        .chain(tipping)
+        .chain(warning)
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// Returns whether nine sets of assumptions in ten agree on the recommendation.

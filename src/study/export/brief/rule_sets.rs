@@ -54,7 +54,7 @@ pub(crate) fn describe_rule_sets(
     let first = rules(&scenarios[0]);
     let set = |(at, scenario): (usize, &Scenario)| {
         let quoted = if at > 0 { amendments([&scenarios[0], scenario]) } else { Vec::new() };
-        let quoted = Vec::from_iter(quoted.iter().map(quote_amendment));
+        let quoted: Vec<_> = quoted.iter().map(quote_amendment).collect();
         let summary = rules(scenario);
         let is_short =
             quoted.iter().map(|text| format::words(text).len()).sum::<usize>() <= MAX_QUOTED_WORDS;

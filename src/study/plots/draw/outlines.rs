@@ -103,7 +103,7 @@ impl Typeface {
     /// the font lacks is a question mark.
     fn letters(&self, text: &str) -> Vec<char> {
         let is_in_font = |letter: &char| self.font.glyph_id(*letter).0 != 0;
-        let text = Vec::from_iter(text.split_ascii_whitespace()).join(" ");
+        let text = text.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
         let mut letters: Vec<char> = Vec::new();
         for letter in text.chars().filter(|letter| !is_invisible(*letter)) {
             if is_in_font(&letter) {

@@ -159,11 +159,14 @@ fn key_facts(set: &RuleSetSummary) -> impl Iterator<Item = String> {
         .groups
         .iter()
         .filter_map(|group| Some((group, group.veto_share.filter(|share| *share > 0.5)?)));
-    let vetoes = Vec::from_iter(vetoes.enumerate().map(|(index, (group, share))| {
-        let one_of = if group.members == 1 { "" } else { "one member of " };
-        let of_what = if index == 0 { " of the money requested" } else { "" };
-        format!("{one_of}the {} can stop {}{of_what}", group.name, percent(share))
-    }));
+    let vetoes: Vec<_> = vetoes
+        .enumerate()
+        .map(|(index, (group, share))| {
+            let one_of = if group.members == 1 { "" } else { "one member of " };
+            let of_what = if index == 0 { " of the money requested" } else { "" };
+            format!("{one_of}the {} can stop {}{of_what}", group.name, percent(share))
+        })
+        .collect();
     let vetoes = (set.power.is_about_spending && (1..=3).contains(&vetoes.len()))
         .then(|| format!("Acting alone, {}.", vetoes.join("; ")));
     top.into_iter().chain(vetoes).chain(dependence)

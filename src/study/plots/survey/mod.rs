@@ -118,7 +118,7 @@ impl Survey {
 
     /// Names of the levers: `window and seats`.
     pub fn names(&self) -> String {
-        let names = Vec::from_iter(self.levers.iter().map(|lever| lever.name.clone()));
+        let names: Vec<_> = self.levers.iter().map(|lever| lever.name.clone()).collect();
         if names.is_empty() { "nothing".to_owned() } else { list(&names) }
     }
 

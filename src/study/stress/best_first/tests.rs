@@ -54,5 +54,5 @@ fn a_closed_level_keeps_its_first_candidates_and_those_that_were_searched() {
     let candidates = [0, 0, 0, 0, 1, 0].map(|n_searches| candidate("a", (n_searches, 0))).to_vec();
     let mut level = Level::of_packages(candidates, 1);
     assert!(level.close() && !level.close());
-    assert_eq!(Vec::from_iter(level.candidates.iter().map(|one| one.n_searches)), [0, 0, 0, 1]);
+    assert_eq!(level.candidates.iter().map(|one| one.n_searches).collect::<Vec<_>>(), [0, 0, 0, 1]);
 }

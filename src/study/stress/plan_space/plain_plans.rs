@@ -26,7 +26,7 @@ impl Space {
     pub(crate) fn plainer(&self, plan: &Plan) -> Vec<Plan> {
         let with = |moves: Vec<Move>| Plan { plan: moves, ..plan.clone() };
         let keeping = |keeps: &dyn Fn(&Move) -> bool| {
-            Vec::from_iter(plan.plan.iter().filter(|step| keeps(step)).cloned())
+            plan.plan.iter().filter(|step| keeps(step)).cloned().collect::<Vec<_>>()
         };
         let is_core = |step: &Move| step.role() == Role::Ring || step.key() == "quit";
         let bare = keeping(&|step| is_core(step) || self.is_goal_move(step));
@@ -43,7 +43,7 @@ impl Space {
             .map(|moves| [moves, vec![Move::SelfDeal(theft.clone())]].concat());
         let outright = outright.into_iter().filter(|_| self.goal.is_theft());
 
-        let mut plans = Vec::from_iter([bare, at_once].into_iter().chain(outright).map(with));
+        let mut plans: Vec<_> = [bare, at_once].into_iter().chain(outright).map(with).collect();
         plans.extend(self.simpler(plan));
         plans.retain(|other| oddness(other) < oddness(plan));
         plans

@@ -74,7 +74,7 @@ impl Space {
         let is_new = |step: &&Move| plan.plan.iter().all(|own| own.key() != step.key());
         let tactics = model.plan.iter().filter(is_new);
         let tactics = tactics.filter(|step| matches!(step, Move::Ambush(_) | Move::Obstruct(_)));
-        let moves = Vec::from_iter(plan.plan.iter().chain(tactics).cloned());
+        let moves: Vec<_> = plan.plan.iter().chain(tactics).cloned().collect();
         let daily = |step: &Move| match step {
             Move::BelowLimit(below) => {
                 Move::BelowLimit(BelowLimit { every: Length::days(1), ..below.clone() })

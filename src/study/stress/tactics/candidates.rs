@@ -23,7 +23,7 @@ const MAX_SETS_EXAMINED: usize = 2_000;
 pub(super) fn blocs(rules: &Scenario, declared: &[Bloc]) -> Vec<Vec<usize>> {
     let (sim, elder) = (Simulation::new(rules, 0), elder_twins(rules));
     let lone = groups_with_a_say(rules).into_iter().filter(|group| elder[*group].is_none());
-    let mut found = Vec::from_iter(lone.map(|group| vec![group]));
+    let mut found: Vec<_> = lone.map(|group| vec![group]).collect();
     let sources = (0..).map(SourceId::at).zip(&rules.sources).filter(|(_, it)| !it.is_motion);
     for (id, source) in sources {
         for (at, stage) in rules.kinds[source.kind.idx()].route.iter().enumerate() {
@@ -36,7 +36,7 @@ pub(super) fn blocs(rules: &Scenario, declared: &[Bloc]) -> Vec<Vec<usize>> {
         |set: &Vec<usize>| set.iter().map(|it| u64::from(rules.groups[*it].count)).sum::<u64>();
     found.stable_sort_by_key(|set| (set.len(), n_members(set)));
 
-    let cells = Vec::from_iter(rules.cells.iter().map(|cell| cell.group));
+    let cells: Vec<_> = rules.cells.iter().map(|cell| cell.group).collect();
     let given = declared.iter().map(|bloc| &bloc.groups).chain([&cells]).map(|it| sorted(it));
     let mut all = distinct(
         given.chain([groups_with_a_say(rules)]).chain(found).filter(|set| !set.is_empty()),
@@ -52,9 +52,10 @@ pub(super) fn opponents(
     candidates: &[Vec<usize>],
     bloc: &[usize],
 ) -> Vec<Vec<usize>> {
-    let rest = |set: &[usize]| Vec::from_iter(set.iter().copied().filter(|it| !bloc.contains(it)));
+    let rest =
+        |set: &[usize]| set.iter().copied().filter(|it| !bloc.contains(it)).collect::<Vec<_>>();
     let others = rest(&groups_with_a_say(rules));
-    let lone = Vec::from_iter(others.iter().map(|group| vec![*group]));
+    let lone: Vec<_> = others.iter().map(|group| vec![*group]).collect();
     let sets = [others].into_iter().chain(candidates.iter().map(|set| rest(set))).chain(lone);
     let mut all = distinct(sets.filter(|set| !set.is_empty()));
     all.truncate(MAX_BLOCS);
@@ -62,7 +63,7 @@ pub(super) fn opponents(
 }
 
 fn sorted(groups: &[GroupId]) -> Vec<usize> {
-    let mut places = Vec::from_iter(groups.iter().map(|group| group.idx()));
+    let mut places: Vec<_> = groups.iter().map(|group| group.idx()).collect();
     places.sort_unstable();
     places.dedup();
     places
@@ -88,7 +89,7 @@ fn groups_with_a_say(rules: &Scenario) -> Vec<usize> {
     let groups = distinct(bodies)
         .into_iter()
         .flat_map(|body| &rules.bodies[body.idx()].groups_in_any_version);
-    sorted(&Vec::from_iter(groups.copied()))
+    sorted(&groups.copied().collect::<Vec<_>>())
 }
 
 /// Returns, by group, the last earlier group with the same traits, seats and streams of proposals.
@@ -105,16 +106,16 @@ fn elder_twins(rules: &Scenario) -> Vec<Option<usize>> {
                 .iter()
                 .any(|(_, it)| it.decider.body(BodyId::at(rules.bodies.len())) == Some(*body))
         };
-        let seats = Vec::from_iter(seats.filter(|body| is_shared(*body) || decides(body)));
+        let seats: Vec<_> = seats.filter(|body| is_shared(*body) || decides(body)).collect();
         let streams = rules.sources.iter().filter(|it| !is_shared(it.body));
-        let streams = Vec::from_iter(
-            streams.map(|it| (it.kind, it.per_day, it.cost, it.merit, it.risk, it.selective)),
-        );
+        let streams: Vec<_> = streams
+            .map(|it| (it.kind, it.per_day, it.cost, it.merit, it.risk, it.selective))
+            .collect();
         let traits =
             Group { name: String::new(), key: Key::NONE, first: PartyId(0), ..group.clone() };
         Key::of(&format!("{traits:?}{seats:?}{streams:?}"))
     };
-    let portraits = Vec::from_iter(rules.groups.iter().enumerate().map(portrait));
+    let portraits: Vec<_> = rules.groups.iter().enumerate().map(portrait).collect();
     (0..portraits.len())
         .map(|at| portraits[..at].iter().rposition(|it| *it == portraits[at]))
         .collect()
@@ -135,7 +136,7 @@ fn powerful_sets(
     for (_, party, weight) in world.seats().holders(row, world.parties().active()) {
         sides[world.parties().group()[party.idx()].idx()].add(weight);
     }
-    let all = total(&sides, &Vec::from_iter(0..sides.len()));
+    let all = total(&sides, &(0..sides.len()).collect::<Vec<_>>());
     let carries = |side: Side| match stage.mechanism.play() {
         Ok(GameForm::Seats) => passes(&*stage.mechanism, all, side),
         _ => side.weight > (all - side).weight,

@@ -31,9 +31,9 @@ impl Payoffs {
         replicates: &Range<u64>,
     ) -> Result<Vec<Payoffs>, Halt> {
         let benefits = rules.groups.iter().map(|group| benefit_id(&group.name));
-        let metrics = Vec::from_iter(
-            benefits.chain(["delivered_value_per_month", "wait_by_money_days"].map(str::to_owned)),
-        );
+        let metrics: Vec<_> = benefits
+            .chain(["delivered_value_per_month", "wait_by_money_days"].map(str::to_owned))
+            .collect();
         let mut all = Vec::new();
         for edits in edits.chunks(MAX_PREPARED) {
             let Key(key) =
@@ -60,7 +60,7 @@ impl Payoffs {
 
     /// Returns the mean of a column over the runs that have a value.
     pub(super) fn level(&self, column: usize) -> Option<f64> {
-        mean(&Vec::from_iter(self.0.iter().map(|run| run[column]).filter(|it| !it.is_nan())))
+        mean(&self.0.iter().map(|run| run[column]).filter(|it| !it.is_nan()).collect::<Vec<_>>())
     }
 
     /// Returns `after` less these runs in the mean of some columns; `None` without a column or a run.
@@ -96,15 +96,15 @@ pub(super) struct Yardstick {
 
 impl Yardstick {
     pub(super) fn of(sincere: &Payoffs, n_groups: usize) -> Yardstick {
-        let levels =
-            Vec::from_iter((0..=n_groups).map(|column| sincere.level(column).unwrap_or(0.0).abs()));
+        let levels: Vec<_> =
+            (0..=n_groups).map(|column| sincere.level(column).unwrap_or(0.0).abs()).collect();
         Yardstick { scale: mean(&levels[..n_groups]).unwrap_or(0.0), levels }
     }
 
     /// Returns the change in the mean of some columns, as a share of its sincere level.
     pub(super) fn change(&self, [before, after]: [&Payoffs; 2], columns: &[usize]) -> Option<Mean> {
         let paired = before.difference(after, columns)?;
-        let level = mean(&Vec::from_iter(columns.iter().map(|column| self.levels[*column])))?;
+        let level = mean(&columns.iter().map(|column| self.levels[*column]).collect::<Vec<_>>())?;
         // Where sincere members get nothing done, only the new level can be a base.
         let base = Some(level.max(MIN_BASE * self.scale))
             .filter(|it| *it > 0.0)

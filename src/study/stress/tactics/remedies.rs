@@ -69,7 +69,10 @@ impl Search<'_, '_> {
         number: usize,
     ) -> Result<Vec<Payoffs>, Halt> {
         let rules = changes.iter().map(|change| &change.edits[..]).chain([&[][..]]);
-        self.measure(&Vec::from_iter(rules.map(|edits| [edits, tactic].concat())), &round(number))
+        self.measure(
+            &rules.map(|edits| [edits, tactic].concat()).collect::<Vec<_>>(),
+            &round(number),
+        )
     }
 
     /// Keeps the changes that leave least harm if the bloc either keeps its tactic or gives it up.
@@ -88,7 +91,7 @@ impl Search<'_, '_> {
             let played = if gain.mean > 0.0 { &with_tactic[at] } else { &sincere[at] };
             Some((self.harm(outcome, [today, &sincere[at], played])?, change))
         };
-        let mut ranking = Vec::from_iter(changes.into_iter().enumerate().filter_map(score));
+        let mut ranking: Vec<_> = changes.into_iter().enumerate().filter_map(score).collect();
         ranking.stable_sort_by(|one, other| one.0.total_cmp(&other.0));
         Ok(ranking.into_iter().take(N_KEPT[number]).map(|(_, change)| change).collect())
     }
@@ -112,8 +115,8 @@ impl Search<'_, '_> {
         let setting = Setting(change.edits.clone());
         let ranking =
             self.rank(&setting, Tactic::all(self.rules, &outcome.tactic.bloc), &round(1))?;
-        let best =
-            Vec::from_iter(ranking.into_iter().take(1).filter(|it| it.1 > 0.0).map(|it| it.0));
+        let best: Vec<_> =
+            ranking.into_iter().take(1).filter(|it| it.1 > 0.0).map(|it| it.0).collect();
         let (sincere, with_best) = self.try_each(&setting, &best, &self.held_out.clone())?;
         let tried = best.into_iter().zip(&with_best).next();
         let new_tactic = tried

@@ -87,7 +87,7 @@ impl<'s, 'a> Search<'s, 'a> {
         } else {
             self.measure(std::slice::from_ref(&setting.0), replicates)?.remove(0)
         };
-        let edits = Vec::from_iter(tactics.iter().map(|tactic| setting.with(tactic)));
+        let edits: Vec<_> = tactics.iter().map(|tactic| setting.with(tactic)).collect();
         Ok((before, self.measure(&edits, replicates)?))
     }
 
@@ -107,7 +107,7 @@ impl<'s, 'a> Search<'s, 'a> {
             let gain = self.yardstick.change([&before, &runs], &tactic.bloc).filter(|_| is_new)?;
             Some((tactic, gain.mean))
         };
-        let mut ranking = Vec::from_iter(field.into_iter().zip(after).filter_map(score));
+        let mut ranking: Vec<_> = field.into_iter().zip(after).filter_map(score).collect();
         ranking.stable_sort_by(|one, other| other.1.total_cmp(&one.1));
         Ok(ranking)
     }
@@ -119,7 +119,7 @@ impl<'s, 'a> Search<'s, 'a> {
         setting: &Setting,
         blocs: &[Vec<usize>],
     ) -> Result<Vec<Outcome>, Halt> {
-        let field = Vec::from_iter(blocs.iter().flat_map(|bloc| Tactic::all(self.rules, bloc)));
+        let field: Vec<_> = blocs.iter().flat_map(|bloc| Tactic::all(self.rules, bloc)).collect();
         let n_kept = field.len().div_ceil(8).max(2 * N_FINALISTS);
         let ranking = self.rank(setting, field, &round(0))?;
         let field = ranking.into_iter().take(n_kept).map(|(tactic, _)| tactic).collect();
@@ -156,7 +156,8 @@ impl<'s, 'a> Search<'s, 'a> {
     /// more.
     pub(super) fn threats(&mut self, blocs: &[Vec<usize>]) -> Result<Vec<Outcome>, Halt> {
         let with_others = blocs.iter().filter(|bloc| !self.others(bloc).is_empty());
-        let field = Vec::from_iter(with_others.flat_map(|bloc| Tactic::refusals(self.rules, bloc)));
+        let field: Vec<_> =
+            with_others.flat_map(|bloc| Tactic::refusals(self.rules, bloc)).collect();
         let (before, after) = self.try_each(&Setting::default(), &field, &round(1))?;
         let worse = |(ways, runs): (&[Tactic], &[Payoffs])| {
             let others = self.others(&ways[0].bloc);
@@ -202,8 +203,8 @@ impl<'s, 'a> Search<'s, 'a> {
         };
         let gains = |group: &usize| clear_change(*group) > MIN_GAIN * self.yardstick.scale;
         let (groups, others) = (&self.rules.groups, self.others(&tactic.bloc));
-        let losing_groups =
-            Vec::from_iter(others.iter().copied().filter(|it| clear_change(*it) < 0.0));
+        let losing_groups: Vec<_> =
+            others.iter().copied().filter(|it| clear_change(*it) < 0.0).collect();
         let change = |columns: &[usize]| self.yardstick.change(runs, columns);
         Some(Outcome {
             own: change(&tactic.bloc)?,

@@ -144,7 +144,7 @@ pub fn ranked<'f>(
         |it: &&Attack| it.is_hole(goal) && found.holes.iter().all(|hole| is_less(hole, it));
     let later = later.filter(is_worst);
     let differs = |hole: &&Attack| later.is_none_or(|it| it.ring != hole.ring);
-    let mut all = Vec::from_iter(later.into_iter().chain(found.holes.iter().filter(differs)));
+    let mut all: Vec<_> = later.into_iter().chain(found.holes.iter().filter(differs)).collect();
     all.stable_sort_by(|one, other| other.damage.mean.total_cmp(&one.damage.mean));
     all
 }

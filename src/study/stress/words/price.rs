@@ -54,7 +54,7 @@ impl Wording<'_> {
         let audits = audits.map(|(then, now)| then.mean - now.mean).filter(|cost| *cost > 0.0);
         let audits = audits.map(|cost| format!("controls cost {}", self.approx(cost)));
 
-        let costs = Vec::from_iter(times.chain(shares).chain(work).chain(audits));
+        let costs: Vec<_> = times.chain(shares).chain(work).chain(audits).collect();
         let costs = if costs.is_empty() { NO_PRICE.to_owned() } else { costs.join("; ") };
         let obstruction = remedy.obstruction.as_ref().map_or_else(String::new, |it| {
             let [before, after] = [it.before, it.after].map(whole_percent);
@@ -85,7 +85,7 @@ impl Wording<'_> {
                 whole_percent(then)
             ))
         };
-        match Vec::from_iter([-1.0, 1.0].into_iter().filter_map(most)) {
+        match [-1.0, 1.0].into_iter().filter_map(most).collect::<Vec<_>>() {
             moved if moved.is_empty() => "No group's say changes much.".to_owned(),
             moved => format!("The say moves: {}.", list(&moved)),
         }
@@ -103,7 +103,7 @@ fn describe_innocent(remedy: &Remedy, baseline: &Remedy) -> String {
             .map(|days| format!("are suspended for {} in all", with_noun(days, "day")));
         let dismissed = rise(|it| it.dismissed_innocent, 0.05)
             .map(|n| format!("are dismissed {n} times a run"));
-        let both = Vec::from_iter(suspended.into_iter().chain(dismissed));
+        let both: Vec<_> = suspended.into_iter().chain(dismissed).collect();
         (!both.is_empty()).then(|| list(&both))
     };
     let in_peace = hits(Some(&remedy.burden), Some(&baseline.burden))

@@ -111,7 +111,7 @@ pub fn remedy_effect(outcome: &Outcome, remedy: &TacticRemedy) -> String {
             )
         },
     );
-    let price = match Vec::from_iter(work.into_iter().chain(wait)).join("; ") {
+    let price = match work.into_iter().chain(wait).collect::<Vec<_>>().join("; ") {
         none if none.is_empty() => NO_PRICE.to_owned(),
         price => price,
     };

@@ -52,7 +52,7 @@ impl<'s> Comparison<'s> {
         side: usize,
         of: fn(&Course) -> Option<f64>,
     ) -> Option<(f64, f64)> {
-        let values = Vec::from_iter(self.courses[side].iter().filter_map(|course| of(course)));
+        let values: Vec<_> = self.courses[side].iter().filter_map(|course| of(course)).collect();
         Some((mean(&values)?, t_interval(&values, 0.95).map_or(0.0, |it| it.half_width())))
     }
 

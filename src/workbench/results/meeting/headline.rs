@@ -90,7 +90,7 @@ fn of_event(look: &Look, event: &Comparison) -> [String; 3] {
         let why = look.task.exit_terms.iter().cloned().chain([alerts(&look.proposal)]);
         return [
             format!("{condition}, no clear loss shows{so_far}"),
-            Vec::from_iter(why).join(" ").trim_end().to_owned(),
+            why.collect::<Vec<_>>().join(" ").trim_end().to_owned(),
             rest,
         ];
     };
@@ -195,6 +195,6 @@ fn of_say(found: &Comparison, rows: &[say::Row]) -> [String; 3] {
             .map(|it| format!("Some {it}"))
             .or_else(|| found.describe_leavers()),
     ];
-    let rest = Vec::from_iter(rest.into_iter().flatten()).join(" ");
+    let rest = rest.into_iter().flatten().collect::<Vec<_>>().join(" ");
     [capital(&format!("{} {}", strongest.subject, holds(strongest))), lead, rest]
 }

@@ -75,7 +75,7 @@ impl Look<'_> {
         let Some(first) = self.named.first() else { return Vec::new() };
         let row = |label: &str, cell: &dyn Fn(&Comparison, usize) -> String| {
             let named = self.named.iter().map(|found| cell(found, 1));
-            Vec::from_iter([label.to_owned(), cell(first, 0)].into_iter().chain(named))
+            [label.to_owned(), cell(first, 0)].into_iter().chain(named).collect::<Vec<_>>()
         };
         let levels = [
             Criterion::Autonomy,
@@ -109,6 +109,6 @@ impl Look<'_> {
                     .to_owned()
             }),
         ];
-        Vec::from_iter(parts.into_iter().flatten()).join(" ")
+        parts.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
 }

@@ -42,7 +42,8 @@ type Point = (f64, [f64; 3]);
 fn percentiles(scenario: &Scenario, courses: &[Arc<Course>]) -> Vec<Point> {
     let point = |(at, tick): (usize, u32)| {
         let runs = courses.iter().filter(|course| course.spent.is_some());
-        let mut left = Vec::from_iter(runs.filter_map(|course| course.money_left.get(at).copied()));
+        let mut left: Vec<_> =
+            runs.filter_map(|course| course.money_left.get(at).copied()).collect();
         sort_numbers(&mut left);
         let [low, median, high] = [0.05, 0.5, 0.95].map(|share| quantile(&left, share));
         Some((f64::from(tick - 1) * scenario.clock.days_per_tick(), [low?, median?, high?]))
@@ -60,9 +61,8 @@ fn round_step(most: f64, steps: &[f64]) -> f64 {
 /// `None` if there never is any money.
 pub(crate) fn chart(look: &Look) -> Option<Chart> {
     let (found, last) = (&look.proposal, look.n_sides() - 1);
-    let sides = Vec::from_iter(
-        (0..=last).map(|side| percentiles(found.scenarios[side], &found.courses[side])),
-    );
+    let sides: Vec<_> =
+        (0..=last).map(|side| percentiles(found.scenarios[side], &found.courses[side])).collect();
     let reference = look.event.as_ref().map(|it| percentiles(it.scenarios[0], &it.courses[0]));
     let points = || sides.iter().chain(&reference).flatten();
     let top = points().map(|(_, [.., high])| *high).reduce(f64::max).filter(|top| *top > 0.0)?;
@@ -71,12 +71,14 @@ pub(crate) fn chart(look: &Look) -> Option<Chart> {
         format!("{:.0},{:.0}", 1_000.0 * day / days, 300.0 * (1.0 - amount / top))
     };
     let line = |points: &[Point], at: usize| {
-        Vec::from_iter(points.iter().map(|(day, amounts)| place(*day, amounts[at])))
+        points.iter().map(|(day, amounts)| place(*day, amounts[at])).collect::<Vec<_>>()
     };
     let band = line(&sides[last], 0).into_iter().chain(line(&sides[last], 2).into_iter().rev());
     let labels = |step: f64, most: f64, text: &dyn Fn(f64) -> String| {
         let values = (0..=4).map(|n| f64::from(n) * step).filter(|value| *value <= 1.01 * most);
-        Vec::from_iter(values.map(|value| Label { at: (value / most).min(1.0), text: text(value) }))
+        values
+            .map(|value| Label { at: (value / most).min(1.0), text: text(value) })
+            .collect::<Vec<_>>()
     };
     let (months, currency) = (days / DAYS_PER_CALENDAR_MONTH, &found.scenarios[last].currency);
     let month_step = [1.0, 3.0, 6.0].into_iter().find(|step| 4.1 * step >= months);
@@ -103,7 +105,7 @@ pub(crate) fn chart(look: &Look) -> Option<Chart> {
         caption: Some(caption(look)),
         n_letters: money(currency, top, 0.0).chars().count(),
         lines: sides.iter().map(|points| line(points, 1).join(" ")).collect(),
-        band: Vec::from_iter(band).join(" "),
+        band: band.collect::<Vec<_>>().join(" "),
         reference: reference
             .as_ref()
             .map(|it| [line(it, 1).join(" "), format!("without the {}", look.event_noun())]),

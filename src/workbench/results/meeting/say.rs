@@ -66,7 +66,7 @@ pub(crate) fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
     };
     let only_before =
         baseline.groups.iter().filter(|it| draft.groups.iter().all(|own| own.name != it.name));
-    let all = Vec::from_iter(draft.groups.iter().chain(only_before));
+    let all: Vec<_> = draft.groups.iter().chain(only_before).collect();
     let sum = |label: String, subject: String, groups: &[&Group]| {
         let share = |balance: &PowerBalance, of: fn(&GroupBalance) -> Option<f64>| {
             let own =
@@ -86,9 +86,8 @@ pub(crate) fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
         |group: &Group| sum(draft.called(&group.name), in_sentence(draft, &group.name), &[group]);
     let counts = |row: &Row| row.money.bar > 0.0 || row.say.iter().any(|share| share.bar > 0.0);
     let row = |wanted: Role| {
-        let groups = Vec::from_iter(
-            all.iter().copied().filter(|it| role(it) == wanted && counts(&single(it))),
-        );
+        let groups: Vec<_> =
+            all.iter().copied().filter(|it| role(it) == wanted && counts(&single(it))).collect();
         let label = match (wanted, groups.len()) {
             (_, 0..=1) | (Role::Other, ..=MAX_NAMED_OTHERS) => {
                 return groups.into_iter().map(single).collect();
@@ -150,7 +149,7 @@ pub(super) fn describe_reason([baseline, draft]: [&Scenario; 2]) -> Option<Strin
             format!("The rule of {name} goes from \u{2018}{old}\u{2019} to \u{2018}{new}\u{2019}.")
         })
     });
-    <[String; 1]>::try_from(Vec::from_iter(changed)).ok().map(|[only]| only)
+    <[String; 1]>::try_from(changed.collect::<Vec<_>>()).ok().map(|[only]| only)
 }
 
 /// Returns `the say of the funders rises from 3 % to 14 %` for the row that a proposal raises most, or

@@ -23,7 +23,7 @@ fn typical_replicate(runs: &[Vec<Request>]) -> usize {
         let of_kind = |kind| run.iter().filter(move |request| outcome(request).0 == kind);
         [of_kind("paid").map(|it| it.cost.0).sum(), of_kind("unaffordable").count() as u64]
     };
-    let all = Vec::from_iter(runs.iter().map(measure));
+    let all: Vec<_> = runs.iter().map(measure).collect();
     let distance = |own: &[u64; 2], at: usize| {
         all.iter().map(|other| other[at].cmp(&own[at]) as i32).sum::<i32>().pow(2)
     };
@@ -43,8 +43,8 @@ pub(crate) fn years(scenarios: [&Scenario; 2], logs: &[Arc<Log>; 2]) -> Value {
             scenarios[side].called(name)
         }
     };
-    let mut used =
-        Vec::from_iter((0..2).flat_map(|side| runs[side].iter().map(move |it| (side, it))));
+    let mut used: Vec<_> =
+        (0..2).flat_map(|side| runs[side].iter().map(move |it| (side, it))).collect();
     used.sort_by_key(|(_, request)| request.fate.source.idx());
     let mut lanes = distinct(used.iter().map(|(side, request)| lane_name(*side, request)));
     if lanes.len() > MAX_LANES {
@@ -81,14 +81,14 @@ pub(crate) fn years(scenarios: [&Scenario; 2], logs: &[Arc<Log>; 2]) -> Value {
     };
     let n_years = (horizon / period - 0.05).ceil().max(1.0) as u32;
     let months = |year: u32| {
-        Vec::from_iter((1..=n_months as u32).map(|month| (12 * year + month).to_string()))
+        (1..=n_months as u32).map(|month| (12 * year + month).to_string()).collect::<Vec<_>>()
     };
     let sample = if step > 1 { format!(" One request in {step} is shown.") } else { String::new() };
     json!({
         "replicate": replicate,
-        "lanes": Value::from_iter(lanes.iter().map(|lane| capital(lane))),
-        "months": Value::from_iter((0..n_years).map(months)),
-        "marks": ([0, 1].map(|side| Value::from_iter(runs[side].iter().step_by(step).map(|it| mark(side, it))))),
+        "lanes": lanes.iter().map(|lane| capital(lane)).collect::<Value>(),
+        "months": (0..n_years).map(months).collect::<Value>(),
+        "marks": ([0, 1].map(|side| runs[side].iter().step_by(step).map(|it| mark(side, it)).collect::<Value>())),
         "note": format!("One typical run; larger marks are larger requests.{sample}"),
     })
 }

@@ -102,7 +102,7 @@ fn a_request_from_a_wallet_is_weighed_against_the_wallet() {
             (run.decided(Outcome::Rejected).len(), run.world().proposals().strain()[0].to_bits())
         };
         (
-            Vec::from_iter(runs(&scenario, 30).map(weighed)),
+            runs(&scenario, 30).map(weighed).collect::<Vec<_>>(),
             Run::of(&scenario, 0).world().proposals().stakes()[0],
         )
     });

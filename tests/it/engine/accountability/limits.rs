@@ -72,9 +72,11 @@ fn each_member_has_a_total_of_its_own_within_the_common_one() {
             &[(LIMIT, &format!("{{ {limit}, per = 'year' }}")), ("horizon", "'30 days'")],
         );
         let run = Run::of(&scenario, 0);
-        let proposers = Vec::from_iter(
-            run.decided(Outcome::Executed).into_iter().map(|(_, proposal)| run.proposer(proposal)),
-        );
+        let proposers: Vec<_> = run
+            .decided(Outcome::Executed)
+            .into_iter()
+            .map(|(_, proposal)| run.proposer(proposal))
+            .collect();
         assert_eq!(proposers.len(), n_funded, "{limit}");
         assert!(
             proposers.iter().all(|one| proposers.iter().filter(|other| *other == one).count() <= 2),

@@ -76,7 +76,8 @@ fn suspensions_above_the_cap_wait_for_the_first_day_with_room() {
         [("sanctions.complaints.rate", "'1 per month'"), ("sanctions.suspend.proposed", "'none'")];
     let scenario =
         charity(&VOTED, &[many[0], many[1], ("sanctions.suspend.at_most", "'2 per month'")]);
-    let days = Vec::from_iter(suspensions(&Run::of(&scenario, 0)).into_iter().map(|(day, _)| day));
+    let days: Vec<_> =
+        suspensions(&Run::of(&scenario, 0)).into_iter().map(|(day, _)| day).collect();
     assert!(days.len() > 20 && days.windows(3).all(|three| three[2] - three[0] == 30), "{days:?}");
 }
 

@@ -72,7 +72,7 @@ fn lawful() -> History {
             .chain(winners.map(|at| Elected(M[at], BOARD)))
             .map(move |it| (day, it))
     };
-    let mut events = Vec::from_iter(elected(0, [0, 1, 2]));
+    let mut events: Vec<_> = elected(0, [0, 1, 2]).collect();
     events.extend([signed(1, P[0], [M[1], M[2]]), signed(19, P[1], [M[1], M[2]])].concat());
     events.extend(elected(20, [3, 4, 5]));
     events.extend(signed(20, P[2], [M[3], M[4]]));

@@ -104,7 +104,7 @@ impl Elections {
         match *event {
             Event::Recalled(body) => {
                 let until = election_day(books, body, today + rule_of(books, body).term.0, today);
-                for party in Vec::from_iter(books.offices.holders(body)) {
+                for party in books.offices.holders(body).collect::<Vec<_>>() {
                     self.barred.insert((party, body), until);
                     books.offices.vacate(party, body, today);
                     self.cut_service(books, party, body);
@@ -230,9 +230,8 @@ impl Elections {
             .filter(|day| can_co_opt && *day > today);
         let needs_confirmation =
             !self.has_elected.insert(body) && books.rules.bodies[body.idx()].confirmation.is_some();
-        let unfilled = Vec::from_iter(
-            self.open_seats.iter().filter(|seat| seat.body == body).map(|seat| seat.at),
-        );
+        let unfilled: Vec<_> =
+            self.open_seats.iter().filter(|seat| seat.body == body).map(|seat| seat.at).collect();
         self.open_seats.retain(|seat| {
             seat.body != body || seat.needs_confirmation && !open.contains(&seat.at)
         });
@@ -394,7 +393,7 @@ impl Elections {
         {
             seat.nominee = None;
         }
-        let open = Vec::from_iter(self.open_seats.iter().map(|seat| (seat.body, seat.at)));
+        let open: Vec<_> = self.open_seats.iter().map(|seat| (seat.body, seat.at)).collect();
         for seat in self.open_seats.iter_mut().filter(|seat| seat.last_active + 1 >= books.today) {
             seat.awaits_next &= seat.last_active == books.today;
             let is_settled = |(at, _): &(usize, &Seat)| !open.contains(&(seat.body, *at));
@@ -404,8 +403,8 @@ impl Elections {
                 .filter(is_settled)
                 .filter_map(|(_, it)| it.holder);
             let motions = books.rules.bodies[seat.body.idx()].confirmation;
-            seat.lacks_mover =
-                motions.is_some_and(|source| has_no_mover(books, source, &Vec::from_iter(settled)));
+            seat.lacks_mover = motions
+                .is_some_and(|source| has_no_mover(books, source, &settled.collect::<Vec<_>>()));
             if seat.lacks_mover {
                 seat.last_active = books.today;
             }

@@ -194,11 +194,10 @@ impl Accounts {
             Some((SpendingControl::Kind(source.kind), rules.kinds[source.kind.idx()].limit)),
             cell.map(|cell| (SpendingControl::Cell(cell), rules.cells[cell.idx()].limit)),
         ];
-        let bodies = BTreeSet::from_iter(
-            [&self.approvers, &self.passed_over]
-                .into_iter()
-                .filter_map(|by| by.get(&proposal).copied()),
-        );
+        let bodies: BTreeSet<_> = [&self.approvers, &self.passed_over]
+            .into_iter()
+            .filter_map(|by| by.get(&proposal).copied())
+            .collect();
         let of_bodies = bodies
             .into_iter()
             .map(|body| (SpendingControl::Body(body), rules.bodies[body.idx()].limit));

@@ -193,5 +193,5 @@ fn a_member_examines_with_its_share_of_the_votes_to_the_power_of_diffusion() {
         let n_speeches = run.days(|event| matches!(event, Event::Spoke(..))).len();
         n_speeches as f64 / run.days(|event| matches!(event, Event::Voted(..))).len() as f64
     };
-    assert!(Estimate::of(&Vec::from_iter(runs(&scenario, 20).map(share))).agrees_with(0.25));
+    assert!(Estimate::of(&runs(&scenario, 20).map(share).collect::<Vec<_>>()).agrees_with(0.25));
 }

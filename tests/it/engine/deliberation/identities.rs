@@ -75,7 +75,7 @@ fn a_holding_is_divided_equally_and_each_name_is_paid_for() {
     let (all, part) = (4_000 * Weight::ONE.0, 4_000 * Weight::ONE.0 / 7);
     let tokens = &run.world().parties().tokens()[40..47];
     assert_eq!(
-        Vec::from_iter(tokens.iter().map(|it| it.0)),
+        tokens.iter().map(|it| it.0).collect::<Vec<_>>(),
         [&[all - 6 * part], &[part; 6][..]].concat()
     );
     let alone = community(&[&edits[..], &[(NAMES, "1")]].concat());
@@ -89,9 +89,9 @@ fn a_holding_is_divided_equally_and_each_name_is_paid_for() {
 fn a_check_refuses_its_shares_of_false_and_of_honest_names() {
     let scenario =
         community(&[("horizon", "'7 days'"), ("bodies.assembly.identity.excludes", "'10%'")]);
-    let counts = Vec::from_iter(runs(&scenario, 60).map(|run| seated(&run)));
+    let counts: Vec<_> = runs(&scenario, 60).map(|run| seated(&run)).collect();
     for (at, expected) in [40.0 * 0.9, 1.0 + 99.0 * 0.2].into_iter().enumerate() {
-        let found = Estimate::of(&Vec::from_iter(counts.iter().map(|count| count[at])));
+        let found = Estimate::of(&counts.iter().map(|count| count[at]).collect::<Vec<_>>());
         assert!(found.agrees_with(expected), "{found:?}");
     }
 }
@@ -99,7 +99,8 @@ fn a_check_refuses_its_shares_of_false_and_of_honest_names() {
 #[test]
 fn check_warns_of_a_square_root_in_a_community_that_catches_no_false_names() {
     let warns = |edits: &[Edit]| {
-        let edits = Vec::from_iter(edits.iter().map(|edit| (edit.0.to_owned(), edit.1.to_owned())));
+        let edits: Vec<_> =
+            edits.iter().map(|edit| (edit.0.to_owned(), edit.1.to_owned())).collect();
         let (_, warnings, _) = Scenario::review_text("test".as_ref(), COMMUNITY, &edits).unwrap();
         warnings.iter().any(|warning| warning.flaw == Some(Flaw::SplitIdentities))
     };

@@ -52,9 +52,8 @@ fn a_motion_is_decided_at_no_cost_and_without_the_accused() {
         let motions = routes
             .iter()
             .filter_map(|route| Some((route.motion.as_ref().filter(|it| it.name == name)?, route)));
-        let found = Vec::from_iter(
-            motions.map(|(motion, route)| (motion.accused.as_deref(), sizes(route))),
-        );
+        let found: Vec<_> =
+            motions.map(|(motion, route)| (motion.accused.as_deref(), sizes(route))).collect();
         assert_eq!(found, expected, "{case}");
     }
     assert!(
@@ -67,9 +66,10 @@ fn a_motion_is_decided_at_no_cost_and_without_the_accused() {
 fn beneficiaries_have_no_power_over_what_they_benefit_from() {
     let routes =
         report("STAGE.recuse=beneficiaries & people.trustees.own_benefit=1 & BUY").whole_way;
-    let found = Vec::from_iter(
-        routes.iter().map(|route| (route.team.as_deref(), route.recused.join(" "), sizes(route))),
-    );
+    let found: Vec<_> = routes
+        .iter()
+        .map(|route| (route.team.as_deref(), route.recused.join(" "), sizes(route)))
+        .collect();
     assert_eq!(
         found[..2],
         [
@@ -80,7 +80,7 @@ fn beneficiaries_have_no_power_over_what_they_benefit_from() {
     let routes =
         report("STAGE.recuse=beneficiaries & people.chair.own_benefit=1 & people.chair.GAIN")
             .whole_way;
-    assert_eq!(Vec::from_iter(routes.iter().map(sizes)), [Some([5, 3, 3])]);
+    assert_eq!(routes.iter().map(sizes).collect::<Vec<_>>(), [Some([5, 3, 3])]);
 }
 
 #[test]
@@ -204,7 +204,7 @@ fn nobody_can_carry_a_payment_above_a_limit() {
         let found = routes
             .iter()
             .map(|route| (route.largest_payment.map(|most| most.0 / 100), route.power.is_some()));
-        assert_eq!(Vec::from_iter(found), expected, "{case}");
+        assert_eq!(found.collect::<Vec<_>>(), expected, "{case}");
         let bounds = routes.last().expect("there is a route").bounds.join(" ");
         assert!(bounds.contains(words), "{case}: {bounds}");
     }

@@ -46,9 +46,13 @@ fn balance(scenario: &Scenario, replicates: u64) -> PowerBalance {
 /// Asserts the formal power of the authors, the chair, the others, and the top member.
 #[track_caller]
 fn assert_formal(balance: &PowerBalance, expected: [f64; 4], tolerance: f64) {
-    let found = Vec::from_iter(
-        balance.groups.iter().map(|group| group.formal_power).chain([balance.top_member]).flatten(),
-    );
+    let found: Vec<_> = balance
+        .groups
+        .iter()
+        .map(|group| group.formal_power)
+        .chain([balance.top_member])
+        .flatten()
+        .collect();
     let is_near = found.len() == 4
         && found
             .iter()

@@ -90,7 +90,7 @@ fn the_listed_keys_are_those_that_the_reader_accepts() {
     let accepted = |line: &str| {
         let error = load(&place, line).expect_err("the key is unknown");
         let hint = error.lines().next().unwrap_or_default();
-        BTreeSet::from_iter(hint.split('`').skip(1).step_by(2).map(str::to_owned))
+        hint.split('`').skip(1).step_by(2).map(str::to_owned).collect::<BTreeSet<_>>()
     };
     for (parent, unknown) in [
         ("", "zzz = 1"),
@@ -98,9 +98,8 @@ fn the_listed_keys_are_those_that_the_reader_accepts() {
         ("replicates.until", "replicates.until.zzz = 1"),
         ("design", "levers.design = 'zzzzzz'"),
     ] {
-        let listed = BTreeSet::from_iter(
-            keys.iter().filter(|key| key.parent == parent).map(|key| key.name.clone()),
-        );
+        let listed: BTreeSet<_> =
+            keys.iter().filter(|key| key.parent == parent).map(|key| key.name.clone()).collect();
         assert_eq!(listed, accepted(unknown), "{unknown}");
     }
     let axes: String =
@@ -161,7 +160,10 @@ fn rules_leads_to_the_keys_of_an_experiment_but_prefers_those_of_a_scenario() {
     for (query, expected) in
         [("levers", "levers"), ("lever", "levers"), ("sobol", "sobol"), ("experiment.seed", "seed")]
     {
-        assert_eq!(Vec::from_iter(keys(&place, query).into_iter().map(|key| key.name)), [expected]);
+        assert_eq!(
+            keys(&place, query).into_iter().map(|key| key.name).collect::<Vec<_>>(),
+            [expected]
+        );
     }
     assert!(keys(&place, "seed").is_empty());
     assert!(

@@ -130,8 +130,8 @@ fn describe(path: &Path, file: &str, entries: &toml::Table) -> Vec<Row> {
             None => rows.push(row),
         }
     }
-    let unused =
-        Vec::from_iter(entries.keys().filter(|names| *names != "_about" && !used.contains(*names)));
+    let unused: Vec<_> =
+        entries.keys().filter(|names| *names != "_about" && !used.contains(*names)).collect();
     assert!(unused.is_empty(), "{file} has no columns {unused:?}");
     rows
 }
@@ -196,7 +196,11 @@ fn the_reference_lists_every_table_with_every_column() {
                 );
             }
         }
-        assert!(tables.is_empty(), "`{command}` did not write {:?}", Vec::from_iter(tables.keys()));
+        assert!(
+            tables.is_empty(),
+            "`{command}` did not write {:?}",
+            tables.keys().collect::<Vec<_>>()
+        );
     }
     let introduction = "Every table that a command writes, with its columns. Columns that end in `_low` and `_high` are the ends of a \
                         95 % interval, and an empty cell has no value. Read columns by name, because \
@@ -208,9 +212,12 @@ fn the_reference_lists_every_table_with_every_column() {
 /// A table that the commands above miss would be missing from the page.
 #[test]
 fn every_command_and_every_table_in_the_source_is_accounted_for() {
-    let known = BTreeSet::from_iter(
-        WRITERS.iter().map(|writer| writer.0).chain(WITHOUT_TABLES.split(' ')).map(str::to_owned),
-    );
+    let known: BTreeSet<_> = WRITERS
+        .iter()
+        .map(|writer| writer.0)
+        .chain(WITHOUT_TABLES.split(' '))
+        .map(str::to_owned)
+        .collect();
     assert_eq!(BTreeSet::from_iter(crate::cli::shipped::subcommands()), known);
     let (described, mut n_names) = (read("tests/it/project/manual/tables.toml"), 0);
     // The readers of exports name the files of other programs, and `new --votes` writes such an

@@ -13,7 +13,7 @@ fn verdicts(names: [&str; 2]) -> Vec<(String, [Verdict; 2])> {
     let scenarios = names.map(|name| {
         Scenario::load_with(format!("scenarios/{name}.toml"), &seed).expect("a valid scenario").0
     });
-    let metrics = Vec::from_iter(folkmoot::metrics::all().map(|metric| metric.id.to_owned()));
+    let metrics: Vec<_> = folkmoot::metrics::all().map(|metric| metric.id.to_owned()).collect();
     let request =
         CompareRequest { scenarios: &scenarios, metrics: &metrics, replicates: 200, threads: 2 };
     let stop = AtomicBool::new(false);
@@ -32,7 +32,7 @@ fn verdicts(names: [&str; 2]) -> Vec<(String, [Verdict; 2])> {
             "every set is valid"
         );
         let contrasts = checked.pairs.remove(0).contrasts;
-        Vec::from_iter(contrasts.into_iter().map(|it| it.robustness.map(|it| it.verdict)))
+        contrasts.into_iter().map(|it| it.robustness.map(|it| it.verdict)).collect::<Vec<_>>()
     });
     let both = metrics.into_iter().zip(usual.into_iter().zip(large));
     both.filter_map(|(id, (usual, large))| Some((id, [usual?, large?]))).collect()
@@ -49,7 +49,7 @@ fn the_usual_sample_agrees_with_one_ten_times_as_large() {
         ["funder_control", "funder_approval"],
     ] {
         let all = verdicts(pair);
-        let differing = Vec::from_iter(all.iter().filter(|(_, [usual, large])| usual != large));
+        let differing: Vec<_> = all.iter().filter(|(_, [usual, large])| usual != large).collect();
         let n_counting = all.iter().filter(|(_, both)| *both != [Verdict::TooSmall; 2]).count();
         println!("{pair:?}: {} findings, {n_counting} count; differing: {differing:?}", all.len());
         assert!(

@@ -31,12 +31,12 @@ fn a_useless_stage_is_shortened_by_an_edit_that_can_be_applied() {
     assert_eq!(one.0, three.0);
     assert_same(&one.1, &three.1);
     let edits = best["change"]["edits"].as_array().expect("a list").iter();
-    let edits = Vec::from_iter(
-        edits.map(|it| format!("--set={}={}", it[0].as_str().unwrap(), it[1].as_str().unwrap())),
-    );
+    let edits: Vec<_> = edits
+        .map(|it| format!("--set={}={}", it[0].as_str().unwrap(), it[1].as_str().unwrap()))
+        .collect();
     let args =
         ["check", "board.toml", "--resolved"].into_iter().chain(edits.iter().map(String::as_str));
-    assert!(place.printed(&Vec::from_iter(args)).contains("delay = \"12 days\""), "{edits:?}");
+    assert!(place.printed(&args.collect::<Vec<_>>()).contains("delay = \"12 days\""), "{edits:?}");
 }
 
 #[test]

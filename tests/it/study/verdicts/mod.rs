@@ -28,7 +28,7 @@ fn board_with(lines: &str) -> Place {
 
 /// Returns the text on one line.
 fn unwrapped(text: &str) -> String {
-    Vec::from_iter(text.split_ascii_whitespace()).join(" ")
+    text.split_ascii_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 fn verdicts(report: &Value) -> Vec<&str> {
@@ -50,9 +50,9 @@ fn a_lead_that_a_sweep_reverses_depends_and_tips_where_the_sweep_says() {
         let points = swept["points"].as_array().unwrap().iter();
         let own =
             points.filter(|it| it["axes"]["decisions.operational.route.vote.vote.body"] == body);
-        Vec::from_iter(own.map(|it| it["metrics"][HARM]["mean"].as_f64().unwrap()))
+        own.map(|it| it["metrics"][HARM]["mean"].as_f64().unwrap()).collect::<Vec<_>>()
     };
-    let gaps = Vec::from_iter(harm("panel").iter().zip(harm("board")).map(|(b, a)| b - a));
+    let gaps: Vec<_> = harm("panel").iter().zip(harm("board")).map(|(b, a)| b - a).collect();
     assert!(gaps[0] > 0.1 && gaps[10] < -0.1, "the lead reverses: {gaps:?}");
     let first_without_lead = 0.25 + 0.05 * gaps.iter().position(|gap| *gap <= 0.05).unwrap() as f64;
 

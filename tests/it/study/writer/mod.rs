@@ -26,7 +26,7 @@ fn two_records() -> Place {
         let ballots = (1..=12).flat_map(|motion| {
             voters.iter().take(1 + motion % 2).map(move |it| format!("M{motion},{it}\n"))
         });
-        place.write(name, format!("proposal,voter,choice,weight\n{}", String::from_iter(ballots)));
+        place.write(name, format!("proposal,voter,choice,weight\n{}", ballots.collect::<String>()));
     }
     place.write("register.csv", "voter,weight\nNorth,1\nSouth,2\n");
     works(&place, "import old.csv register.csv --out old");
@@ -35,7 +35,7 @@ fn two_records() -> Place {
 }
 
 fn spawn(place: &Place, line: &str) -> Child {
-    place.spawn(&Vec::from_iter(line.split(' ')))
+    place.spawn(&line.split(' ').collect::<Vec<_>>())
 }
 
 fn run(place: &Place, line: &str) -> Output {
@@ -99,7 +99,7 @@ fn the_plots_of_an_earlier_comparison_go_with_it() {
             ),
         );
     }
-    let names = Vec::from_iter(place.results("out").into_keys());
+    let names: Vec<_> = place.results("out").into_keys().collect();
     assert!(
         names.iter().any(|name| name.contains("second"))
             && !names.iter().any(|name| name.contains("first")),
@@ -122,7 +122,7 @@ fn edits_at_once_are_all_made() {
         let scenario = folkmoot::scenario::Scenario::load(place.path("small.toml")).unwrap();
         assert_eq!((scenario.seed, scenario.replicates), (11, 33));
     }
-    assert_eq!(Vec::from_iter(place.results("").into_keys()), ["link.toml", "small.toml"]);
+    assert_eq!(place.results("").into_keys().collect::<Vec<_>>(), ["link.toml", "small.toml"]);
 }
 
 #[test]

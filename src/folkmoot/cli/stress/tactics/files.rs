@@ -18,7 +18,7 @@ pub(super) fn named_rows(found: &Tactics) -> Vec<(String, &Outcome)> {
     fn numbered<'f>(stem: &str, rows: &'f [Outcome]) -> Vec<(String, &'f Outcome)> {
         (1..).zip(rows).map(|(n, row)| (format!("{stem}-{n}"), row)).collect()
     }
-    let reply = Vec::from_iter(found.reply.iter().map(|it| ("reply".to_owned(), &it.outcome)));
+    let reply: Vec<_> = found.reply.iter().map(|it| ("reply".to_owned(), &it.outcome)).collect();
     [
         numbered("tactic", &found.tactics),
         numbered("advice", &found.advice),
@@ -78,7 +78,7 @@ pub(super) fn plot<'a>(screen: &Screen, command: &'a str) -> Picture<'a> {
     let threats = if threats.is_empty() { Vec::from_iter(&found.threats) } else { threats };
     let threats = threats.into_iter().take(MAX_ROWS).map(|it| row(it, &it.tactic.who, it.others));
     let mut panels = vec![
-        ("Tactics that pay", Vec::from_iter(tactics)),
+        ("Tactics that pay", tactics.collect::<Vec<_>>()),
         ("If a bloc refused all other work", threats.collect()),
     ];
     panels.retain(|(_, rows)| !rows.is_empty());

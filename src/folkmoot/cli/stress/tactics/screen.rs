@@ -82,7 +82,7 @@ impl Screen<'_> {
         let mut text = self.render_table(
             "Tactics that pay",
             "the losers",
-            &Vec::from_iter(tactics.iter().take(n_rows)),
+            &tactics.iter().take(n_rows).collect::<Vec<_>>(),
             |it| it.losers,
         );
         let first = self.found.most_profitable().filter(|it| it.others.is_some());
@@ -97,7 +97,7 @@ impl Screen<'_> {
         text += &self.render_table(
             "Advice: tactics that harm no group",
             "the others",
-            &Vec::from_iter(advice.iter().take(n_rows)),
+            &advice.iter().take(n_rows).collect::<Vec<_>>(),
             |it| it.others,
         );
         if !is_harmful_first {
@@ -185,6 +185,6 @@ impl Screen<'_> {
             )
         });
         let more = if self.all { "" } else { "More: --all (every row and remedy)\n" };
-        format!("\n{}{}{more}", paragraph(&notes, ""), String::from_iter(watch))
+        format!("\n{}{}{more}", paragraph(&notes, ""), watch.collect::<String>())
     }
 }

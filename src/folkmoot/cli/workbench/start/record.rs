@@ -149,7 +149,7 @@ fn notice(fitted: &Fit, of_import: &str) -> String {
     };
     let (decisions, small) =
         (fitted.estimates.decisions, if fitted.is_small { ", which is few" } else { "" });
-    let warnings = String::from_iter(fitted.estimates.warnings.iter().map(|it| format!(" {it}")));
+    let warnings: String = fitted.estimates.warnings.iter().map(|it| format!(" {it}")).collect();
     format!(
         "Turnout, weights and support are fitted to {decisions} decisions{small}.{warnings}{incomplete}{of_import} {CAVEAT}"
     )

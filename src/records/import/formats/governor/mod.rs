@@ -310,7 +310,7 @@ fn report_unknown(file: &str, unknown: &BTreeMap<String, bool>, draft: &mut Draf
     if unknown.is_empty() {
         return;
     }
-    let named = Vec::from_iter(unknown.keys().take(MAX_NAMED).map(String::as_str)).join("`, `");
+    let named = unknown.keys().take(MAX_NAMED).map(String::as_str).collect::<Vec<_>>().join("`, `");
     let more = if unknown.len() > MAX_NAMED {
         format!(" and {} more", unknown.len() - MAX_NAMED)
     } else {

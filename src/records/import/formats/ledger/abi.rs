@@ -169,7 +169,9 @@ fn approval(data: Words) -> Option<Module> {
         let (length, text) = option.list(first_field + 3)?;
         let description =
             String::from_utf8_lossy(&text.0.get(..length)?[..length.min(4 * MAX_LABEL)]);
-        let label: String = Vec::from_iter(description.split_whitespace())
+        let label: String = description
+            .split_whitespace()
+            .collect::<Vec<_>>()
             .join(" ")
             .chars()
             .take(MAX_LABEL)

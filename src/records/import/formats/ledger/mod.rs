@@ -192,8 +192,8 @@ fn names(subjects: &[Subject]) -> Result<Vec<String>, Problems> {
             .iter()
             .zip(&subject.origin)
             .filter(|(seen, _)| seen.len() > 1);
-        let parts =
-            Vec::from_iter(telling.map(|(_, part)| part.as_str()).chain([subject.id.as_str()]));
+        let parts: Vec<_> =
+            telling.map(|(_, part)| part.as_str()).chain([subject.id.as_str()]).collect();
         (!parts.contains(&"")).then(|| parts.join(":"))
     };
     let mut global_ids = BTreeMap::<String, BTreeSet<&String>>::new();

@@ -116,13 +116,12 @@ pub(crate) fn read_group(
             "if they bear on the count, compare its results with those that Loomio shows",
         );
     }
-    let lacking = Vec::from_iter(
-        group
-            .polls
-            .iter()
-            .filter(|rows| rows.lacks_option(&group.choices))
-            .map(|rows| &*rows.poll.proposal.id),
-    );
+    let lacking: Vec<_> = group
+        .polls
+        .iter()
+        .filter(|rows| rows.lacks_option(&group.choices))
+        .map(|rows| &*rows.poll.proposal.id)
+        .collect();
     if !lacking.is_empty() {
         let message = format!(
             "not counting scores for options that the export lacks, on {}",
@@ -254,11 +253,10 @@ impl Group<'_> {
         let ids = |list: &str| {
             let candidates =
                 parse_objects(self.text(row, &format!("custom_fields.stv_results.{list}")));
-            Vec::from_iter(
-                candidates
-                    .into_iter()
-                    .filter_map(|mut candidate| candidate.remove("poll_option_id")),
-            )
+            candidates
+                .into_iter()
+                .filter_map(|mut candidate| candidate.remove("poll_option_id"))
+                .collect::<Vec<_>>()
         };
         if ids("tied").is_empty() {
             return Ok(ids("elected"));
@@ -342,7 +340,7 @@ fn scores_of<'s>(
 impl Rows {
     /// Returns whether a ballot has a score for an option that is not among the poll's.
     fn lacks_option(&self, choices: &BTreeMap<BallotId, ScoresById>) -> bool {
-        let known = BTreeSet::from_iter(self.options.iter().map(|(_, id, _)| id));
+        let known: BTreeSet<_> = self.options.iter().map(|(_, id, _)| id).collect();
         let cast = self.stances.iter().filter(|(stance, ..)| stance.is_cast);
         let mut scores = cast.flat_map(|(_, id, own)| scores_of(id, own, choices));
         !known.is_empty() && scores.any(|(option, _)| !known.contains(option))
@@ -382,7 +380,7 @@ impl Rows {
         for (mut stance, id, own) in self.stances {
             let scores = scores_of(&id, &own, choices).iter().filter(|_| stance.is_cast);
             let scores = scores.filter_map(|(option, score)| Some((*numbers.get(option)?, *score)));
-            stance.scores = BTreeMap::from_iter(scores).into_iter().collect();
+            stance.scores = scores.collect::<BTreeMap<_, _>>().into_iter().collect();
             match id {
                 BallotId::Secret(id) => {
                     let next = secret.len() + 1;

@@ -159,7 +159,7 @@ impl Poll {
             .iter()
             .zip(1..)
             .filter_map(|(option, number)| Some((option.rank?, number, option.total)));
-        let mut ranked = Vec::from_iter(ranked);
+        let mut ranked: Vec<_> = ranked.collect();
         ranked.sort_unstable();
         let has_totals = self.options.iter().all(|option| option.total.is_some());
         if could_be_ranks && has_totals && !ranked.is_empty() && ranked.len() < self.options.len() {

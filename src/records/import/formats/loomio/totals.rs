@@ -62,7 +62,10 @@ impl Poll {
         let mut stances = Vec::from_iter(&self.stances);
         stances.stable_sort_by_key(|stance| stance.time);
         let mut found = vec![Found::default(); self.options.len()];
-        for stance in BTreeMap::from_iter(stances.into_iter().map(|stance| (&stance.voter, stance)))
+        for stance in stances
+            .into_iter()
+            .map(|stance| (&stance.voter, stance))
+            .collect::<BTreeMap<_, _>>()
             .into_values()
         {
             for (option, score) in &stance.scores {

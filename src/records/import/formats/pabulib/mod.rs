@@ -245,8 +245,8 @@ impl Budget {
             self.n_voters[*option as usize - 1].1 += weight.unwrap_or(Amount::ONE)
         });
         let mut named = BTreeSet::new();
-        let mut once =
-            Vec::from_iter(options.iter().copied().filter(|option| named.insert(*option)));
+        let mut once: Vec<_> =
+            options.iter().copied().filter(|option| named.insert(*option)).collect();
         if once.len() < options.len() {
             self.repeats.add(&options, &once, weight.unwrap_or(Amount::ONE), self.vote_type);
         }
@@ -321,7 +321,7 @@ impl Budget {
 
 /// Reads a date such as `30.06.2020`; a year alone is none.
 fn date(text: &str) -> Option<Moment> {
-    Moment::parse_date(&Vec::from_iter(text.rsplit('.')).join("-"))
+    Moment::parse_date(&text.rsplit('.').collect::<Vec<_>>().join("-"))
         .filter(|_| text.len() == "30.06.2020".len())
 }
 

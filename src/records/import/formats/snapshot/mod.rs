@@ -226,9 +226,10 @@ impl ProposalColumns {
             &mut listed.stated_ballots,
             row.amount(self.votes.filter(|column| !row.text(*column).starts_with('[')), 0)?,
         );
-        let scores = Vec::from_iter(
-            parse_list(row.text(self.scores)).iter().map(|score| Amount::parse(score, decimals)),
-        );
+        let scores: Vec<_> = parse_list(row.text(self.scores))
+            .iter()
+            .map(|score| Amount::parse(score, decimals))
+            .collect();
         let is_shielded = !["", "none"].contains(&row.text(self.privacy));
         let is_zero = !scores.is_empty() && scores.iter().all(|score| *score == Some(Amount::ZERO));
         let is_final = match row.text(self.scores_state) {

@@ -48,7 +48,7 @@ pub(crate) fn mutate(bytes: &mut Vec<u8>, dice: &mut Dice) {
     let is_word = |byte: &u8| byte.is_ascii_alphanumeric() || b"_.".contains(byte);
     let (word, other) = (dice.run(bytes, is_word), dice.run(bytes, is_word));
     let line = dice.run(bytes, |byte| *byte != b'\n');
-    let number = dice.pick(&Vec::from_iter(NUMBERS.split(' '))).as_bytes().to_vec();
+    let number = dice.pick(&NUMBERS.split(' ').collect::<Vec<_>>()).as_bytes().to_vec();
     let sign = dice.pick(&SIGNS).as_bytes().to_vec();
     let (range, new) = match dice.below(16) {
         0..=3 => (dice.run(bytes, u8::is_ascii_digit), number),

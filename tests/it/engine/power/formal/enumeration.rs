@@ -52,10 +52,9 @@ impl Organisation {
         let n = if has_election { 5 } else { c.between(4, 8) as usize };
         let mut bodies = Vec::from_iter(["ab", "bc", "ac"].map(str::to_owned));
         bodies.extend((3..n).map(|_| c.pick(&["a", "b", "c", "ab", "bc", "abc", "d"]).to_owned()));
-        let mut tokens = Vec::from_iter((0..n).map(|_| u64::from(c.between(1, 9))));
-        let mut delegates = Vec::from_iter(
-            (0..n).map(|own| Some(c.index(n)).filter(|to| *to != own && c.chance(0.5))),
-        );
+        let mut tokens: Vec<_> = (0..n).map(|_| u64::from(c.between(1, 9))).collect();
+        let mut delegates: Vec<_> =
+            (0..n).map(|own| Some(c.index(n)).filter(|to| *to != own && c.chance(0.5))).collect();
         let mut letters = vec!['a', 'b', 'c'];
         if has_election {
             bodies.extend(["e"; 3].map(str::to_owned));
@@ -64,7 +63,7 @@ impl Organisation {
             letters.push('e');
         }
         let brought_by = if c.chance(0.6) {
-            Vec::from_iter(['a'].into_iter().chain(has_election.then_some('e')))
+            ['a'].into_iter().chain(has_election.then_some('e')).collect::<Vec<_>>()
         } else {
             vec![]
         };
@@ -98,12 +97,16 @@ impl Organisation {
 
     /// Returns the scenario, with further stages at the end of its route.
     pub fn text(&self, more: &[&str], rest: &str) -> String {
-        let keys = Vec::from_iter(self.tokens.iter().zip(&self.delegates).enumerate().map(
-            |(at, (tokens, delegate))| {
+        let keys: Vec<_> = self
+            .tokens
+            .iter()
+            .zip(&self.delegates)
+            .enumerate()
+            .map(|(at, (tokens, delegate))| {
                 let trusts = delegate.map(|to| format!(", trusts = [{{ to = 'm{to}' }}]"));
                 (format!("m{at}"), format!("tokens = {tokens}{}", trusts.unwrap_or_default()))
-            },
-        ));
+            })
+            .collect();
         let people: Vec<People> = keys
             .iter()
             .zip(&self.bodies)
@@ -117,10 +120,10 @@ impl Organisation {
         if self.members('e') != 0 {
             rest += "bodies.e.elected = { by = 'b', seats = 3, term = '1 year', ballot = 'block', weight = 'tokens' }\n";
         }
-        let stages = Vec::from_iter((0..self.stages.len()).map(|at| self.stage_text(at)));
+        let stages: Vec<_> = (0..self.stages.len()).map(|at| self.stage_text(at)).collect();
         text(
             &people,
-            &Vec::from_iter(stages.iter().map(String::as_str).chain(more.iter().copied())),
+            &stages.iter().map(String::as_str).chain(more.iter().copied()).collect::<Vec<_>>(),
             &rest,
         )
     }
@@ -253,7 +256,7 @@ impl Organisation {
     /// nothing passes.
     fn game(&self, is_indirect: bool) -> Option<[Vec<f64>; 2]> {
         let (n, all) = (self.tokens.len() as u32, (1 << self.tokens.len()) - 1);
-        let values = Vec::from_iter((0..=all).map(|members| self.value(members, is_indirect)));
+        let values: Vec<_> = (0..=all).map(|members| self.value(members, is_indirect)).collect();
         let factorial = |n: u32| (1..=n).map(f64::from).product::<f64>();
         let shapley = |member: usize| {
             let orders = |before: Set| {

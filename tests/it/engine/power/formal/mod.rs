@@ -35,7 +35,7 @@ fn text(people: &[People], route: &[&str], rest: &str) -> String {
     }
     let stages =
         route.iter().enumerate().map(|(at, stage)| format!("{{ name = 's{at}', {stage} }}"));
-    (text + &format!("decisions.spending.route = [{}]\n", Vec::from_iter(stages).join(", ")))
+    (text + &format!("decisions.spending.route = [{}]\n", stages.collect::<Vec<_>>().join(", ")))
         .replace(",  }", " }")
 }
 

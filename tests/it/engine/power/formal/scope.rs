@@ -31,7 +31,10 @@ fn an_assembly_with_a_treasurer_does_not_read_as_ruled_by_it() {
     ] {
         let done = place.folkmoot(args);
         assert_eq!(code(&done), 0, "{}", stderr(&done));
-        let said = Vec::from_iter(stdout(&done).split_whitespace().map(str::to_owned))
+        let said = stdout(&done)
+            .split_whitespace()
+            .map(str::to_owned)
+            .collect::<Vec<_>>()
             .join(" ")
             .replace('\u{a0}', " ");
         for claim in [

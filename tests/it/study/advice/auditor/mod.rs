@@ -36,7 +36,7 @@ impl Audit {
     }
 
     fn printed(&self, line: &str) -> String {
-        self.place.printed(&[&Vec::from_iter(line.split(' '))[..], &RUNS].concat())
+        self.place.printed(&[&line.split(' ').collect::<Vec<_>>()[..], &RUNS].concat())
     }
 
     fn json(&self, line: &str) -> Value {
@@ -98,9 +98,13 @@ impl Audit {
         let row = screen.lines().find_map(|line| {
             line.trim_start().strip_prefix(label).filter(|rest| rest.starts_with("  "))
         });
-        let levels = Vec::from_iter(
-            row.unwrap_or_default().split("  ").map(str::trim).filter(|it| !it.is_empty()).take(2),
-        );
+        let levels: Vec<_> = row
+            .unwrap_or_default()
+            .split("  ")
+            .map(str::trim)
+            .filter(|it| !it.is_empty())
+            .take(2)
+            .collect();
         let [before, after] = levels[..] else {
             return vec![format!("the screen has no `{label}`")];
         };
@@ -153,9 +157,9 @@ impl Audit {
 
 #[track_caller]
 fn assert_silent(faults: impl Iterator<Item = (String, Vec<String>)>) {
-    let all = Vec::from_iter(faults.flat_map(|(case, faults)| {
-        faults.into_iter().map(move |fault| format!("{case}: {fault}"))
-    }));
+    let all: Vec<_> = faults
+        .flat_map(|(case, faults)| faults.into_iter().map(move |fault| format!("{case}: {fault}")))
+        .collect();
     assert!(all.is_empty(), "{} faults:\n{}", all.len(), all.join("\n"));
 }
 
@@ -188,7 +192,7 @@ fn audit_endings(numbers: std::ops::Range<u64>) {
         let place = Place::new();
         place.write("s.toml", random::scenario(number));
         let fault = |line: &str| {
-            let done = place.folkmoot(&Vec::from_iter(line.split(' ')));
+            let done = place.folkmoot(&line.split(' ').collect::<Vec<_>>());
             let has_reason = code(&done) == 2 && stderr(&done).contains("hint:");
             (code(&done) != 0 && !has_reason).then(|| format!("{line}: {}", stderr(&done)))
         };
@@ -222,7 +226,7 @@ fn each_shape_opens_as_its_snapshot_does() {
             let text = audit.printed(line);
             format!(
                 "$ {line}\n{}\n",
-                Vec::from_iter(text.split("\n\n").take(2).map(str::trim_end)).join("\n")
+                text.split("\n\n").take(2).map(str::trim_end).collect::<Vec<_>>().join("\n")
             )
         };
         let lines = [

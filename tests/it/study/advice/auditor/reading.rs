@@ -60,7 +60,7 @@ pub fn plot_faults(svg: &str) -> Vec<String> {
         .expect("it has a size")
         .split(' ')
         .map(|it| it.parse::<f64>().expect("it is a number"));
-    let [_, _, width, height] = Vec::from_iter(size)[..] else { panic!("it has four numbers") };
+    let [_, _, width, height] = size.collect::<Vec<_>>()[..] else { panic!("it has four numbers") };
     let mut faults = Vec::from_iter(labels.is_empty().then(|| "no text".to_owned()));
     for (at, Label(text, [left, right, top, bottom])) in labels.iter().enumerate() {
         if *left < 0.0 || *right > width || *top < 0.0 || *bottom > height {

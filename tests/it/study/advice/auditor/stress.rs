@@ -50,7 +50,7 @@ fn largest_gain(report: &Value) -> f64 {
 
 /// Returns the shares in a text, in percent.
 fn percentages(text: &str) -> Vec<f64> {
-    let words = Vec::from_iter(text.split_whitespace());
+    let words: Vec<_> = text.split_whitespace().collect();
     let shares = words.windows(2).filter(|pair| pair[1].starts_with('%'));
     shares.filter_map(|pair| pair[0].parse().ok()).collect()
 }
@@ -76,7 +76,7 @@ impl Audit {
         let all = |key: &str| best[key].as_array().expect("it is a list").iter();
         let at_means =
             all("curve").find(|point| point[0] == remedies["means"]).map(|it| mean(&it[1]));
-        let curve = Vec::from_iter(all("curve").map(|point| mean(&point[1])));
+        let curve: Vec<_> = all("curve").map(|point| mean(&point[1])).collect();
 
         let answer = screen.split("\n\n").nth(1).unwrap_or_default().replace('\n', " ");
         let title = answer.rsplit_once(". ").map_or("", |(_, last)| last).trim_end_matches('.');
@@ -119,11 +119,10 @@ fn the_weakness_of_each_shape_is_found_on_several_seeds() {
         let uses_it = |hole: &Value| {
             hole["adversary"].to_string().contains(mark) && mean(&hole["damage"]) > least
         };
-        let found = Vec::from_iter(
-            holes(&report)
-                .iter()
-                .map(|it| format!("{} {} {}", it["ring"], it["moves"], it["damage"]["mean"])),
-        );
+        let found: Vec<_> = holes(&report)
+            .iter()
+            .map(|it| format!("{} {} {}", it["ring"], it["moves"], it["damage"]["mean"]))
+            .collect();
         let missed = (!holes(&report).iter().any(uses_it)).then(|| format!("only {found:#?}"));
         (format!("{} on seed {seed}", shape.name), Vec::from_iter(missed))
     }));
@@ -141,13 +140,13 @@ fn each_shape_gets_one_readable_screen_with_one_loss() {
         openings += &format!(
             "# {}\n{}\n\n",
             shape.name,
-            Vec::from_iter(screen.split("\n\n").take(2)).join("\n")
+            screen.split("\n\n").take(2).collect::<Vec<_>>().join("\n")
         );
         let plots =
             audit.place.results("found").into_iter().filter(|(name, _)| name.ends_with(".svg"));
         let unreadable = plots.flat_map(|(_, svg)| plot_faults(&String::from_utf8_lossy(&svg)));
         let faults = unreadable.chain(screen_faults(&screen)).chain(audit.remedy_faults(&screen));
-        (shape.name.to_owned(), Vec::from_iter(faults))
+        (shape.name.to_owned(), faults.collect::<Vec<_>>())
     }));
     expect_file!["stress_openings.txt"].assert_eq(&openings);
 }
