@@ -212,9 +212,11 @@ impl Row {
 
     /// Prints it; gives whether it is as promised.
     fn told(&self, study: &str) -> bool {
-        let (n, (low, high, promise)) = (self.held.len() as f64, self.promise.bounds());
+        let n = self.held.len() as f64;
+        let (low, high, promise) = self.promise.bounds();
         let share = self.held.iter().filter(|held| **held).count() as f64 / n;
-        let (error, is_kept) = ((share * (1.0 - share) / n).sqrt(), (low..=high).contains(&share));
+        let error = (share * (1.0 - share) / n).sqrt();
+        let is_kept = (low..=high).contains(&share);
         let mark = if is_kept { "" } else { "  NOT SO" };
         println!(
             "{study:<26}{:<50}{n:>5}  {:>5.1} ± {:.1}  {promise}{mark}",
@@ -227,7 +229,8 @@ impl Row {
 }
 
 fn main() -> ExitCode {
-    let (mut seeds, mut only) = (200, String::new());
+    let mut seeds = 200;
+    let mut only = String::new();
     let mut words = std::env::args().skip(1);
     while let Some(word) = words.next() {
         let mut value = || words.next().unwrap_or_else(|| panic!("{word} needs a value"));
@@ -259,7 +262,8 @@ fn swept<T: Send>(
     let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/partnership.toml");
     let one = |seed: u64| {
         let place = tempfile::tempdir().expect("a folder can be made");
-        let (file, out) = (place.path().join("study.toml"), place.path().join("results"));
+        let file = place.path().join("study.toml");
+        let out = place.path().join("results");
         let text = format!(
             "schema = 1\nquestion = 'Does it hold?'\nscenario = '{scenario}'\n{}",
             text(seed)
@@ -376,10 +380,8 @@ fn equals(seeds: u64) -> Vec<Row> {
 fn interacting(seeds: u64) -> Vec<Row> {
     let held = |seed: u64| {
         let mut dice = invented(seed);
-        let (mut points, mut runs) = (
-            "point,rule,window\n".to_owned(),
-            "point,replicate,rule,window,delay_p90_days\n".to_owned(),
-        );
+        let mut points = "point,rule,window\n".to_owned();
+        let mut runs = "point,replicate,rule,window,delay_p90_days\n".to_owned();
         for point in 0..80 {
             let (rule, slope) = if dice.uniform() < 0.5 { ("old", 1.0) } else { ("new", -1.0) };
             let window = 20.0 * dice.uniform();

@@ -6,7 +6,8 @@ use std::hint::black_box;
 
 fn draws(criterion: &mut Criterion) {
     let random = RandomSource::new(7, 3);
-    let (subject, group) = (Key::of("subject"), Key::of("group"));
+    let subject = Key::of("subject");
+    let group = Key::of("group");
     let mut bench = criterion.benchmark_group("random");
     bench.throughput(Throughput::Elements(1));
     let mut position = 0;

@@ -19,15 +19,14 @@ fn seconds<T>(work: impl FnOnce() -> T) -> f64 {
 
 /// Writes 1 000 proposals of 1 000 ballots from 200 000 addresses, with Snapshot's columns.
 fn write_ballots(path: &Path) -> std::io::Result<()> {
-    let (mut file, mut random) = (
-        BufWriter::new(File::create(path)?),
-        RandomSource::new(1, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0),
-    );
+    let mut file = BufWriter::new(File::create(path)?);
+    let mut random = RandomSource::new(1, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
     writeln!(file, "proposal,voter,choice,vp,created")?;
     for ballot in 0..1_000_000_u64 {
         let voter = u128::from(ballot * 7919 % 200_000)
             .wrapping_mul(0x9E37_79B9_7F4A_7C15_F39C_C060_5CED_C835);
-        let (choice, weight) = (1 + random.below(3), 1e4 * random.uniform());
+        let choice = 1 + random.below(3);
+        let weight = 1e4 * random.uniform();
         writeln!(
             file,
             "0x{:064x},0x{voter:040x},{choice},{weight},{}",

@@ -15,7 +15,8 @@ const SIZES: [u32; 4] = [30, 300, 3_000, 30_000];
 
 /// Pairs of one replicate, open proposals a day, and proposals that a member read.
 fn count(sim: &mut Simulation, members: u32) -> (u64, f64, f64) {
-    let (mut open, mut read) = (0, 0);
+    let mut open = 0;
+    let mut read = 0;
     while sim.step() {
         open += sim.world().n_open();
         let by_member =

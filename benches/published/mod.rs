@@ -237,8 +237,9 @@ impl Study {
 
     fn live(&self, scenario: &Scenario, replicate: u64) -> Vec<Vec<f64>> {
         let mut sim = Simulation::new(scenario, replicate);
-        let (mut record, mut events, mut closings) =
-            (Recorder::new(scenario), Vec::new(), Vec::new());
+        let mut record = Recorder::new(scenario);
+        let mut events = Vec::new();
+        let mut closings = Vec::new();
         while sim.step() {
             record.observe(sim.world(), sim.events());
             events.extend(sim.events().iter().map(|event| (record.days(), *event)));

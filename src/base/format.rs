@@ -121,7 +121,8 @@ pub fn with_currency(currency: &str, amount: &str) -> String {
 
 /// Formats money as a rule states it, to the hundredth: `€18 000`, `€499 999.99`.
 pub fn exact_money(currency: &str, amount: Money) -> String {
-    let (whole, hundredths) = (count(amount.0 / Money::MAJOR), amount.0 % Money::MAJOR);
+    let whole = count(amount.0 / Money::MAJOR);
+    let hundredths = amount.0 % Money::MAJOR;
     if hundredths > 0 {
         format!("{currency}{whole}.{hundredths:02}")
     } else {
@@ -180,7 +181,8 @@ pub fn words(text: &str) -> Vec<&str> {
     let mut words = Vec::new();
     let mut start = 0;
     for (at, _) in text.match_indices(' ') {
-        let (before, after) = (&text[..at], &text[at + 1..]);
+        let before = &text[..at];
+        let after = &text[at + 1..];
         let continues =
             after.starts_with('%') || after.bytes().take_while(u8::is_ascii_digit).count() == 3;
         if !(continues && before.ends_with(|last: char| last.is_ascii_digit())) {

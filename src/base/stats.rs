@@ -185,8 +185,10 @@ impl Summary {
 
     /// The same, leaving the values sorted.
     pub fn and_sort(values: &mut [f64], kind: Kind, level: f64) -> Option<Summary> {
-        let (n, mean, sd, interval) =
-            (values.len(), mean(values)?, sd(values), interval(values, kind, level));
+        let n = values.len();
+        let mean = mean(values)?;
+        let sd = sd(values);
+        let interval = interval(values, kind, level);
         values.sort_unstable_by(f64::total_cmp);
         let sorted = &*values;
         Some(Summary {

@@ -190,7 +190,8 @@ pub const fn gcd(a: u64, b: u64) -> u64 {
 /// The largest number that measures all of them, however long they are; 0 if all are 0.
 pub fn common_measure<'n>(numbers: impl Iterator<Item = &'n BigUint>) -> BigUint {
     numbers.fold(BigUint::ZERO, |measure, number| {
-        let (mut measure, mut rest) = (number.clone(), measure);
+        let mut rest = measure;
+        let mut measure = number.clone();
         while rest != BigUint::ZERO {
             (measure, rest) = (rest.clone(), measure % &rest);
         }

@@ -86,7 +86,8 @@ impl<'s> Simulation<'s> {
     /// A voter that keeps the built-in responses changes nothing.
     pub fn step_with(&mut self, voter: &mut dyn agents::Voter) -> bool {
         self.step_revising(|sim| {
-            let (view, (reads, _)) = (View::new(&sim.world), sim.world.due_to_act());
+            let view = View::new(&sim.world);
+            let (reads, _) = sim.world.due_to_act();
             sim.consultation.revise(view, reads, voter, &mut sim.intents);
         })
     }
@@ -274,7 +275,8 @@ impl<'s> Simulation<'s> {
         self.run_if(features.special_meetings, Self::call_special_meetings);
         self.run_if(self.world.may_hold_meeting(), Self::hold_meetings);
         self.world.start_due_hearings();
-        let (view, (reads, hearings)) = (View::new(&self.world), self.world.due_to_act());
+        let view = View::new(&self.world);
+        let (reads, hearings) = self.world.due_to_act();
         self.intents.clear();
         if !reads.is_empty() || !hearings.is_empty() {
             agents::decide(view, reads, hearings, &mut self.intents);
@@ -315,7 +317,8 @@ impl<'s> Simulation<'s> {
             self.world.check()
         } {
             let Scenario { name, seed, .. } = self.world.scenario();
-            let (replicate, tick) = (self.world.replicate(), self.world.now().0);
+            let replicate = self.world.replicate();
+            let tick = self.world.now().0;
             panic!("{breach}: scenario `{name}`, seed {seed}, replicate {replicate}, tick {tick}");
         }
     }

@@ -12,7 +12,8 @@ pub fn literal(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     let digits = text.bytes().take_while(u8::is_ascii_digit).count();
     for (at, letter) in text.char_indices() {
-        let (before, after) = (&text.as_bytes()[..at], &text[at + letter.len_utf8()..]);
+        let before = &text.as_bytes()[..at];
+        let after = &text[at + letter.len_utf8()..];
         let starts_link = match letter {
             ':' => after.starts_with("//"),
             '.' => before.last_chunk::<3>().is_some_and(|end| end.eq_ignore_ascii_case(b"www")),

@@ -129,7 +129,8 @@ enum Integer {
 }
 
 fn integer(number: &toml::de::DeInteger) -> Result<Integer, Error> {
-    let (digits, radix) = (number.as_str(), number.radix());
+    let digits = number.as_str();
+    let radix = number.radix();
     i64::from_str_radix(digits, radix)
         .map(Integer::Signed)
         .or_else(|_| u64::from_str_radix(digits, radix).map(Integer::Unsigned))

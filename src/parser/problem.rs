@@ -97,7 +97,8 @@ impl Problem {
             Severity::Warning => Level::WARNING,
             Severity::Note => Level::NOTE,
         };
-        let (message, file) = (message_line(&self.message), visible(&self.file));
+        let message = message_line(&self.message);
+        let file = visible(&self.file);
         let title = level.primary_title(message.as_str());
         let group = match self.source_excerpt() {
             Some(excerpt) => title.element(excerpt.path(file.as_ref())),
@@ -133,7 +134,8 @@ impl Problem {
         let before = &self.text[..span.start];
         let first = before.rfind('\n').map_or(0, |newline| newline + 1);
         let line = self.text[first..].lines().next().unwrap_or_default();
-        let (from, to) = ((span.start - first).min(line.len()), (span.end - first).min(line.len()));
+        let from = (span.start - first).min(line.len());
+        let to = (span.end - first).min(line.len());
         let [head, marked, tail] = [&line[..from], &line[from..to], &line[to..]].map(visible_lines);
         let mark = AnnotationKind::Primary.span(head.len()..head.len() + marked.len());
         Some(

@@ -84,7 +84,8 @@ pub(crate) fn time_plot(
     series: Vec<(String, Vec<(f64, Vec<f64>)>)>,
     note: String,
 ) -> PyResult<String> {
-    let (loaded, columns) = (&*scenario.loaded, Columns::of(&scenario.loaded));
+    let loaded = &*scenario.loaded;
+    let columns = Columns::of(&scenario.loaded);
     let course = |(id, days): (String, Vec<(f64, Vec<f64>)>)| Course {
         label: folkmoot::text::capital(&Quantity::of(&id, loaded).label),
         unit: columns
@@ -93,9 +94,7 @@ pub(crate) fn time_plot(
             .map_or_else(String::new, |it| unit(it.unit).to_owned()),
         dates: days.iter().map(|(day, values)| Date::of(*day, values)).collect(),
     };
-    let (title, drawn) = (
-        format!("{}: results over time", loaded.display_name()),
-        Chart::Courses(series.into_iter().map(course).collect()),
-    );
+    let title = format!("{}: results over time", loaded.display_name());
+    let drawn = Chart::Courses(series.into_iter().map(course).collect());
     svg(&Picture { title, question: String::new(), note, command: "", drawn })
 }

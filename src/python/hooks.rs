@@ -54,7 +54,8 @@ pub(crate) fn run_here(
     take: &mut dyn FnMut(Run),
     poll: &dyn Fn() -> PyResult<()>,
 ) -> PyResult<()> {
-    let (stop, mut since_poll) = (&AtomicBool::new(false), Stopwatch::start());
+    let stop = &AtomicBool::new(false);
+    let mut since_poll = Stopwatch::start();
     for (point, scenario) in ensemble.scenarios.iter().enumerate() {
         let mut worker = ensemble.worker(point, series, stop);
         let mut finds_pivots = false;

@@ -48,7 +48,9 @@ pub(crate) fn check(
     threads: Option<NonZeroUsize>,
     progress: Py<PyAny>,
 ) -> PyResult<Checked> {
-    let (mut all, mut ids, poll) = (Checked::default(), BTreeSet::new(), Poll(&progress));
+    let mut all = Checked::default();
+    let mut ids = BTreeSet::new();
+    let poll = Poll(&progress);
     let mut take = |at: usize, point: Result<Checked, Problems>| {
         let point = point.map_err(|problems| {
             let error = from_problems(problems);
@@ -84,8 +86,9 @@ pub(crate) fn on_threads<T: Send>(
     if n_points == 1 {
         return take(0, work(0));
     }
-    let (never, n_points, mut since_poll) =
-        (AtomicBool::new(false), n_points as u64, Stopwatch::start());
+    let never = AtomicBool::new(false);
+    let n_points = n_points as u64;
+    let mut since_poll = Stopwatch::start();
     let pool = Pool::start(thread_count(threads), n_points, base.loaded.demand.bytes(), &never)
         .map_err(from_error)?;
     let worker = || |at: u64| Some((at, work(at as usize)));

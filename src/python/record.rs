@@ -79,7 +79,8 @@ impl<'s> RunRecord<'s> {
 
     /// Takes in the tick that has just ended.
     pub(crate) fn observe(&mut self, world: &World, events: &[Event]) {
-        let (now, scenario) = (world.now(), world.scenario());
+        let now = world.now();
+        let scenario = world.scenario();
         let tick = Tick(now.0 - 1);
         let attention = |party| (party, ObserverView(world).attention(party));
         if tick.0 == 0 {
@@ -116,7 +117,8 @@ impl<'s> RunRecord<'s> {
     }
 
     fn add_event(&mut self, world: &World, tick: Tick, event: &Event) {
-        let (view, mut row) = (ObserverView(world), facts(&self.names, world, tick, event));
+        let view = ObserverView(world);
+        let mut row = facts(&self.names, world, tick, event);
         match *event {
             Event::StageOpened(proposal, id) => {
                 let weights = view
@@ -145,7 +147,9 @@ impl<'s> RunRecord<'s> {
     }
 
     fn proposals(&self, world: &World) -> Table {
-        let (table, names, id) = (world.proposals(), &self.names, ProposalId::at);
+        let table = world.proposals();
+        let names = &self.names;
+        let id = ProposalId::at;
         let rows = &(0..table.count()).collect::<Vec<_>>();
         vec![
             ("proposal", texts(rows, |at| names.proposal(world, id(at)))),
@@ -172,7 +176,8 @@ impl<'s> RunRecord<'s> {
     }
 
     fn members(&self, world: &World) -> Table {
-        let (table, id) = (world.parties(), PartyId::at);
+        let table = world.parties();
+        let id = PartyId::at;
         let rows = &(0..table.group().len()).collect::<Vec<_>>();
         vec![
             ("member", texts(rows, |at| self.names.party(id(at)))),

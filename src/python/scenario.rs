@@ -40,7 +40,8 @@ impl Scenario {
         edits: Vec<Edit>,
         (loaded, warnings): (scenario::Scenario, Vec<Problem>),
     ) -> Scenario {
-        let (loaded, warnings) = (Arc::new(loaded), in_words(warnings));
+        let loaded = Arc::new(loaded);
+        let warnings = in_words(warnings);
         let origin = edits.is_empty().then(|| Arc::clone(&loaded));
         Scenario { loaded, source, edits, warnings, origin, point: OnceLock::new() }
     }

@@ -63,7 +63,8 @@ pub(crate) struct Rows {
 
 /// Loads the points that differ from the base, and hashes them.
 fn load(request: &Request, poll: &dyn Fn() -> PyResult<()>) -> PyResult<Vec<Option<Scenario>>> {
-    let (base, mut loaded) = (request.base.get(), Vec::new());
+    let base = request.base.get();
+    let mut loaded = Vec::new();
     let load = |at: usize| {
         let edits = Some(&request.points[at]).filter(|edits| !edits.is_empty())?;
         let scenario = Scenario::load(base.source.clone(), [&base.edits[..], edits].concat());
@@ -97,8 +98,11 @@ pub(crate) fn simulate(
         threads: thread_count(request.threads),
     };
     let points: Vec<_> = scenarios.iter().map(|scenario| scenario.point()).collect();
-    let (mut run_ids, mut statuses, mut failure) = (Vec::new(), Vec::new(), None);
-    let (mut values, mut series) = (Vec::new(), Vec::new());
+    let mut run_ids = Vec::new();
+    let mut statuses = Vec::new();
+    let mut failure = None;
+    let mut values = Vec::new();
+    let mut series = Vec::new();
     let mut take = |run: Run| {
         let bytes = |value: Option<f64>| value.unwrap_or(f64::NAN).to_ne_bytes();
         run_ids.push(run_id(points[run.point], run.replicate));
@@ -138,7 +142,8 @@ fn run_on_threads(
     take: &mut (dyn FnMut(Run) + Send),
     poll: &dyn Fn() -> PyResult<()>,
 ) -> PyResult<()> {
-    let (stop, (sender, ended)) = (&AtomicBool::new(false), mpsc::channel());
+    let stop = &AtomicBool::new(false);
+    let (sender, ended) = mpsc::channel();
     std::thread::scope(|scope| {
         scope.spawn(move || _ = sender.send(ensemble.stream(series, stop, take)));
         loop {

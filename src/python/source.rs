@@ -30,7 +30,9 @@ impl Source {
     /// Takes in the tables of a file that was loaded. Each gets a plain name from its content, so that
     /// those of several scenarios can lie in one folder. The members of a workbook are written out.
     pub(crate) fn of_file(path: &Path, text: &str, loaded: &Scenario) -> Result<Source, Problems> {
-        let (tree, mut tables, mut edits) = (Tree::parse("", text)?, Tables::new(), Vec::new());
+        let tree = Tree::parse("", text)?;
+        let mut tables = Tables::new();
+        let mut edits = Vec::new();
         for (group, keys) in tree.at("people").map_or(&[][..], Tree::entries) {
             let Some(name) = keys.at("table").map(Tree::plain) else { continue };
             let bytes = Limit::TABLE.read(&path.with_file_name("").join(name)).ok();

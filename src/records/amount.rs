@@ -57,7 +57,8 @@ impl Amount {
 
     /// Multiplies by a fraction, rounding down.
     pub(crate) fn times(self, Ratio { num, den }: Ratio) -> Amount {
-        let (num, den) = (u128::from(num), u128::from(den));
+        let num = u128::from(num);
+        let den = u128::from(den);
         Amount((self.0 / den).saturating_mul(num).saturating_add(self.0 % den * num / den))
     }
 }

@@ -150,8 +150,8 @@ fn events(Observed { terms, tally, .. }: &Observed) -> [bool; 2] {
 }
 
 fn mark(forecast: &Forecast, tallies: &[Tally], observed: &Observed, mean_weight: f64) -> Marks {
-    let ([ballots, weight], chances) =
-        (forecast.crps(&observed.tally), chances(tallies, &observed.terms));
+    let [ballots, weight] = forecast.crps(&observed.tally);
+    let chances = chances(tallies, &observed.terms);
     let [met, passed] = [0, 1].map(|at| brier(chances[at], events(observed)[at]));
     let covered = [0, 1].map(|at| forecast.samples[at].coverage(measures(&observed.tally)[at]));
     [ballots, weight / mean_weight, met, passed, covered[0], covered[1]]

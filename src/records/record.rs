@@ -163,7 +163,8 @@ impl Record {
             decided.partition(|proposal| proposal.unsupported.is_none());
         let (kept, incomplete): (Vec<_>, Vec<_>) =
             supported.into_iter().partition(|proposal| with_incomplete || proposal.is_complete());
-        let (open, cancelled) = (count(Outcome::Open), count(Outcome::Cancelled));
+        let open = count(Outcome::Open);
+        let cancelled = count(Outcome::Cancelled);
         (
             kept,
             LeftOut {

@@ -162,7 +162,9 @@ pub fn recount(
 ) -> Result<Recount, Problems> {
     let rules = [&record.rules, other.unwrap_or(&record.rules)];
     let counters = [Counter::new(rules[0], record)?, Counter::new(rules[1], record)?];
-    let (mut decisions, mut polls, mut usual_turnout) = (Vec::new(), Vec::new(), [Ratio::HALF; 2]);
+    let mut decisions = Vec::new();
+    let mut polls = Vec::new();
+    let mut usual_turnout = [Ratio::HALF; 2];
     let mut reproduction = Reproduction::default();
     let mut reproduction_of_incomplete = Reproduction::default();
     let mut voters = vec![(0, [0; 2]); record.voters.len()];
@@ -251,8 +253,10 @@ pub fn recount(
 fn count_decision(proposal: &Proposal, terms: &[Terms; 2]) -> Decision {
     let tallies = terms.map(|terms| terms.tally(&proposal.ballots));
     let counts = [0, 1].map(|rule| {
-        let (terms, tally) = (&terms[rule], &tallies[rule]);
-        let (verdict, [yes, no, abstain]) = (terms.verdict(tally), tally.adjusted());
+        let terms = &terms[rule];
+        let tally = &tallies[rule];
+        let verdict = terms.verdict(tally);
+        let [yes, no, abstain] = tally.adjusted();
         Counted {
             yes,
             no,

@@ -26,7 +26,8 @@ impl Sample {
             *sum += value;
             Some(*sum)
         });
-        let (sums, n) = ([0.0].into_iter().chain(running).collect(), sorted.len() as f64);
+        let sums = [0.0].into_iter().chain(running).collect();
+        let n = sorted.len() as f64;
         let ranked: f64 = sorted
             .iter()
             .zip(0_u32..)
@@ -38,8 +39,8 @@ impl Sample {
     /// Returns the continuous ranked probability score of an observation:
     /// `mean |X - y| - mean |X - X'| / 2`.
     pub(crate) fn crps(&self, observed: f64) -> f64 {
-        let (n, below) =
-            (self.sorted.len(), self.sorted.partition_point(|value| *value < observed));
+        let n = self.sorted.len();
+        let below = self.sorted.partition_point(|value| *value < observed);
         let distance =
             observed * (2.0 * below as f64 - n as f64) + self.sums[n] - 2.0 * self.sums[below];
         (distance / n as f64 - self.half_spread).max(0.0)
@@ -49,10 +50,8 @@ impl Sample {
     /// counts in proportion.
     pub(crate) fn coverage(&self, observed: f64) -> f64 {
         let share = |count: usize| count as f64 / self.sorted.len() as f64;
-        let (low, high) = (
-            self.sorted.partition_point(|x| *x < observed),
-            self.sorted.partition_point(|x| *x <= observed),
-        );
+        let low = self.sorted.partition_point(|x| *x < observed);
+        let high = self.sorted.partition_point(|x| *x <= observed);
         match (share(low), share(high)) {
             (rank, _) if low == high => f64::from((INTERVAL[0]..=INTERVAL[1]).contains(&rank)),
             (low, high) => (high.min(INTERVAL[1]) - low.max(INTERVAL[0])).max(0.0) / (high - low),

@@ -54,7 +54,8 @@ impl Line {
 
     /// With edits of the scenario.
     pub fn sets<'e>(self, edits: impl IntoIterator<Item = &'e Edit>) -> Line {
-        let (mut edits, honest) = (edits.into_iter().cloned().collect::<Vec<_>>(), honest_edits());
+        let mut edits = edits.into_iter().cloned().collect::<Vec<_>>();
+        let honest = honest_edits();
         // `--honest` applies after every `--set`, so it can stand only for edits that come last.
         let is_honest = edits.ends_with(&honest);
         edits.truncate(edits.len() - if is_honest { honest.len() } else { 0 });

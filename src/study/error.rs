@@ -55,6 +55,8 @@ pub fn refusal(
     expected: impl Into<String>,
     hint: impl Into<String>,
 ) -> Error {
-    let (found, expected, hint) = (found.into(), expected.into(), hint.into());
+    let found = found.into();
+    let expected = expected.into();
+    let hint = hint.into();
     Error::Refused(Refusal { place: path.display().to_string(), found, expected, hint })
 }

@@ -35,7 +35,8 @@ fn volunteer_dilemma(given: &Input) -> Result<Value, VectorError> {
 }
 
 fn threshold_volunteer(given: &Input) -> Result<Value, VectorError> {
-    let (n, needed) = (given.get("n")?.count()?, given.get("needed")?);
+    let n = given.get("n")?.count()?;
+    let needed = given.get("needed")?;
     let k = needed.count()?;
     needed.require(
         (1..=n).contains(&k),
@@ -63,7 +64,8 @@ fn granovetter_cascade(given: &Input) -> Result<Value, VectorError> {
 /// Thresholds are shares; a mean above 1 says that they are in percent, and so are the answers.
 fn granovetter_normal(given: &Input) -> Result<Value, VectorError> {
     let mean = given.get("mean")?;
-    let (value, sds) = (mean.real()?, given.get("sds")?.each(Input::real)?);
+    let value = mean.real()?;
+    let sds = given.get("sds")?.each(Input::real)?;
     let whole = if value > 1.0 { 100.0 } else { 1.0 };
     mean.require(
         value > 0.0 && value < whole,
@@ -186,8 +188,9 @@ fn minimum_attack_stake(given: &Input) -> Result<Value, VectorError> {
     let ratio = given
         .optional("min_veto_ratio_ppm", Input::whole)?
         .map(|num| Ratio { num, den: 1_000_000 });
-    let (quorum, against, honest) =
-        (tokens("quorum")?, tokens("honest_against")?, tokens("honest_veto_power")?);
+    let quorum = tokens("quorum")?;
+    let against = tokens("honest_against")?;
+    let honest = tokens("honest_veto_power")?;
     let threshold = tokens("total")?.zip(ratio).map(|(total, ratio)| ratio.ceil_of_tokens(total));
     let rule = given.get("rule")?;
     let told = match rule.word(&attacks)? {

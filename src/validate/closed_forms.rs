@@ -58,7 +58,8 @@ fn review_closed_form(given: &Input) -> Result<Value, VectorError> {
         &given.get("p_veto")?.each(Input::probability)?,
     )?;
     let share = Ratio { num: given.get("min_veto_ratio_ppm")?.whole()?, den: 1_000_000 };
-    let (rate, window) = (given.get("arrival_rate")?.amount()?, given.get("window")?.amount()?);
+    let rate = given.get("arrival_rate")?.amount()?;
+    let window = given.get("window")?.amount()?;
     let passes = optimistic_review::passes(&reviewers, share);
     Ok(json!({
         "min_veto_power": share.ceil_of(reviewers.iter().map(|(weight, _)| weight).sum()),
@@ -88,7 +89,8 @@ fn vote_closed_form(given: &Input) -> Result<Value, VectorError> {
 }
 
 fn escalation_closed_form(given: &Input) -> Result<Value, VectorError> {
-    let (window, second) = (given.get("window")?.amount()?, given.get("second_stage")?.amount()?);
+    let window = given.get("window")?.amount()?;
+    let second = given.get("second_stage")?.amount()?;
     let veto = given.get("p_veto")?;
     let blocks = veto.probability()?;
     let second_passes = given.optional("p_second_pass", Input::probability)?;
@@ -176,8 +178,8 @@ fn require_stable_queue<T>(given: &Input, found: Option<T>) -> Result<T, VectorE
 }
 
 fn mmc_queue(given: &Input) -> Result<Value, VectorError> {
-    let (rate, service) =
-        (given.get("arrival_rate")?.amount()?, given.get("service_rate")?.amount()?);
+    let rate = given.get("arrival_rate")?.amount()?;
+    let service = given.get("service_rate")?.amount()?;
     require_stable_queue(given, servers::exponential(rate, service, given.get("servers")?.count()?))
         .map(queue_to_json)
 }
@@ -192,7 +194,8 @@ fn md1_queue(given: &Input) -> Result<Value, VectorError> {
 
 fn review_window(given: &Input) -> Result<Value, VectorError> {
     // It never fills up, so that the number in review is Poisson.
-    let (rate, window) = (given.get("arrival_rate")?.amount()?, given.get("window")?.amount()?);
+    let rate = given.get("arrival_rate")?.amount()?;
+    let window = given.get("window")?.amount()?;
     let mean = rate * window;
     Ok(
         json!({ "mean_latency": window, "mean_in_flight": mean, "var_in_flight": mean, "p_empty": math::exp(-mean) }),
@@ -201,7 +204,8 @@ fn review_window(given: &Input) -> Result<Value, VectorError> {
 
 fn read_meetings(given: &Input) -> Result<Meetings, VectorError> {
     let capacity = given.get("capacity_per_meeting")?;
-    let (every, slots) = (given.get("period")?.amount()?, capacity.count()?);
+    let every = given.get("period")?.amount()?;
+    let slots = capacity.count()?;
     capacity.require(slots > 0, "at least 1", "a meeting with no slots never clears the queue")?;
     Ok(Meetings { every, slots, rate: given.get("arrival_rate")?.amount()? })
 }

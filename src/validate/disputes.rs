@@ -21,7 +21,8 @@ pub(super) const VECTOR_KINDS: &[Kind] = &[
 ];
 
 fn reality_eth_question(given: &Input) -> Result<Value, VectorError> {
-    let (mut people, mut answers) = (Names::default(), Names::default());
+    let mut people = Names::default();
+    let mut answers = Names::default();
     let mut history: Vec<Answer> = Vec::new();
     for entry in given.get("history")?.list()? {
         let who = people.number(entry.get("who")?.text()?);
@@ -55,15 +56,17 @@ fn reality_eth_question(given: &Input) -> Result<Value, VectorError> {
 /// against it.
 fn uma_assertion(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
-    let (bond, fee) =
-        (given.get("bond")?.tokens()?, Ratio { num: whole("burn_percent")?, den: 100 });
+    let bond = given.get("bond")?.tokens()?;
+    let fee = Ratio { num: whole("burn_percent")?, den: 100 };
     let expiration = whole("expiration")?;
     let dispute_at = given.optional("dispute_at", Input::whole)?;
-    let (now, is_true) = (whole("settle_at")?, given.get("oracle_truth")?.boolean()?);
+    let now = whole("settle_at")?;
+    let is_true = given.get("oracle_truth")?.boolean()?;
     // The claim with what is left of its window at a moment.
     let claim = |at: u64| {
-        let (body, window, answers) =
-            (String::new(), ticks(expiration.saturating_sub(at)), Answers::Once);
+        let body = String::new();
+        let window = ticks(expiration.saturating_sub(at));
+        let answers = Answers::Once;
         Dispute { body, bond: Money(0), window, answers, fee, most_answers: 1 }
     };
     let stands = |at: u64| claim(at).verdict(&Facts::all_spoken(Side::default())) == Verdict::Pass;
@@ -85,22 +88,26 @@ fn uma_assertion(given: &Input) -> Result<Value, VectorError> {
 /// its own is not told, so it stays there.
 fn kleros_rounds(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
-    let (fee, parent_fee, for_jump) =
-        (Money(whole("fee")?), Money(whole("parent_fee")?), whole("jurors_for_jump")?);
-    let (jurors, appeals) = (
-        u32::try_from(whole("initial_jurors")?).ok(),
-        u8::try_from(given.get("appeals")?.count()?).ok(),
-    );
+    let fee = Money(whole("fee")?);
+    let parent_fee = Money(whole("parent_fee")?);
+    let for_jump = whole("jurors_for_jump")?;
+    let jurors = u32::try_from(whole("initial_jurors")?).ok();
+    let appeals = u8::try_from(given.get("appeals")?.count()?).ok();
     let too_many = || given.refused("fewer appeals", "their cost does not fit into 64 bits");
     let (jurors, appeals) = jurors.zip(appeals).ok_or_else(too_many)?;
-    let (body, period, appeal_takes, stake) = (String::new(), Ticks(1), Ticks(0), Money(0));
+    let body = String::new();
+    let period = Ticks(1);
+    let appeal_takes = Ticks(0);
+    let stake = Money(0);
     let child = Jury { body, period, jurors, appeals, appeal_takes, fee, stake };
     let parent = Jury { fee: parent_fee, ..child.clone() };
-    let (mut rounds, mut total) = (Vec::new(), 0);
+    let mut rounds = Vec::new();
+    let mut total = 0;
     for round in 0..=appeals {
         let is_up = round > 0 && u64::from(child.jurors_in(round - 1)) >= for_jump;
         let (court, name) = if is_up { (&parent, "parent") } else { (&child, "child") };
-        let (jurors, Money(cost)) = (court.jurors_in(round), court.fees_of(round));
+        let jurors = court.jurors_in(round);
+        let Money(cost) = court.fees_of(round);
         if jurors == u32::MAX || cost == u64::MAX {
             return Err(too_many());
         }
@@ -121,9 +128,10 @@ fn kleros_payout(given: &Input) -> Result<Value, VectorError> {
         .each(|vote| if vote.is_null() { Ok(None) } else { vote.text().map(Some) })?;
     let last = given.optional("final_choice", Input::text)?.filter(|choice| *choice != "tie");
     let is_right = |vote: &Option<&str>| vote.is_some() && (last.is_none() || *vote == last);
-    let (n, n_right) =
-        (votes.len() as u64, votes.iter().filter(|vote| is_right(vote)).count() as u64);
-    let (stake, fees) = (tokens("juror_at_stake")?, tokens("round_fees")?);
+    let n = votes.len() as u64;
+    let n_right = votes.iter().filter(|vote| is_right(vote)).count() as u64;
+    let stake = tokens("juror_at_stake")?;
+    let fees = tokens("round_fees")?;
     let (reward, _) =
         jury::rewards(stake * u128::from(n - n_right), fees, (n_right, n), last.is_none());
     let sharing = if last.is_none() { n } else { n_right };

@@ -78,7 +78,8 @@ fn replay_trace(given: &Input) -> Result<Value, VectorError> {
 /// Runtime Verification, design review of lidofinance/dual-governance, parts 1 and 2.
 fn duration_bounds(given: &Input) -> Result<Value, VectorError> {
     let config = read_lido_config(given)?;
-    let (undisturbed, cooldown) = (config.proposal_min_timelock + 1, config.cooldown + 1);
+    let undisturbed = config.proposal_min_timelock + 1;
+    let cooldown = config.cooldown + 1;
     let shortest = config.min_active + config.deactivation + 2;
     let longest = config.timelock(given.get("max_support_e18")?.whole()?) + shortest;
     Ok(json!({

@@ -47,7 +47,8 @@ pub(crate) fn keep_long_numbers(text: &str) -> String {
     const MAX_SAFE_DIGITS: usize = 18;
     let is_number = |letter: char| letter.is_ascii_digit() || "+-.eE".contains(letter);
     let mut kept = String::with_capacity(text.len());
-    let (mut in_string, mut rest) = (false, text);
+    let mut in_string = false;
+    let mut rest = text;
     while let Some(first) = rest.chars().next() {
         let length = match first {
             '\\' => 1 + rest[1..].chars().next().map_or(0, char::len_utf8),
@@ -83,7 +84,8 @@ pub(crate) fn signed(text: &str) -> Option<Signed> {
 
 /// `num / den` in lowest terms.
 fn lowest_terms(num: u128, den: u128) -> Option<(u128, u128)> {
-    let (mut a, mut b) = (den, num);
+    let mut a = den;
+    let mut b = num;
     while b > 0 {
         (a, b) = (b, a % b);
     }

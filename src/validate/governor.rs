@@ -116,8 +116,8 @@ impl<'v> Proposal<'v> {
     /// Returns the rule and the facts to put to it, with the tally and the thresholds replaced by
     /// their ranks.
     fn vote_and_facts(&self, now: u64) -> (Vote, Facts<'static>) {
-        let ([yes, no, abstain], Thresholds { quorum, to_rule: rule, super_quorum }) =
-            (self.tally, &self.thresholds);
+        let [yes, no, abstain] = self.tally;
+        let Thresholds { quorum, to_rule: rule, super_quorum } = &self.thresholds;
         let [yes, no, not_against, quorum, enough] =
             weight_scaling::ranks([yes, no, yes + abstain, *quorum, super_quorum.unwrap_or(0)]);
         let early = super_quorum
@@ -245,10 +245,12 @@ impl<'v> Proposal<'v> {
 const QUORUM_DENOMINATOR: u64 = 100;
 
 fn openzeppelin_trace(given: &Input) -> Result<Value, VectorError> {
-    let (params, accounts) = (given.get("params")?, Accounts::read(given)?);
+    let params = given.get("params")?;
+    let accounts = Accounts::read(given)?;
     let tokens = |key: &str| params.optional(key, Input::tokens);
     let whole = |key: &str| params.optional(key, Input::whole);
-    let (fixed, super_quorum) = (tokens("quorum_abs")?, tokens("super_quorum_abs")?);
+    let fixed = tokens("quorum_abs")?;
+    let super_quorum = tokens("super_quorum_abs")?;
     // A file may state the supply even where a fixed quorum makes it irrelevant.
     tokens("supply_at_snapshot")?;
     let share = Ratio::new(
@@ -274,7 +276,8 @@ fn openzeppelin_trace(given: &Input) -> Result<Value, VectorError> {
 }
 
 fn governor_bravo_trace(given: &Input) -> Result<Value, VectorError> {
-    let (params, accounts) = (given.get("params")?, Accounts::read(given)?);
+    let params = given.get("params")?;
+    let accounts = Accounts::read(given)?;
     let thresholds = Thresholds {
         quorum: params.get("quorum_votes")?.tokens()?,
         to_rule: Quorum::ForWeight,

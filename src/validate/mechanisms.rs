@@ -59,8 +59,8 @@ fn read_stakes(given: &Input) -> Result<Vec<Stake>, VectorError> {
         let delegate = delegates.iter().position(|(name, _)| Some(*name) == to.text().ok());
         let delegate = delegate
             .ok_or_else(|| to.refused("a delegate listed in `delegates`", "correct the name"))?;
-        let (amount, vote) =
-            (entry.get("amount")?.tokens()?, votes.get(entry.get("from")?.text()?).copied());
+        let amount = entry.get("amount")?.tokens()?;
+        let vote = votes.get(entry.get("from")?.text()?).copied();
         stakes.push(Stake { amount, vote, delegate: Some(delegate) });
     }
     Ok(stakes)
@@ -76,13 +76,12 @@ fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
     let params = given.get("params")?;
     let share = |key: &str| params.get(key)?.exact();
     let burns = |key: &str| params.get(key)?.boolean();
-    let (standard, vetoed) = ((share("quorum")?, share("threshold")?), share("veto")?);
-    let (expedited, rejected) = (
-        (share("expedited_quorum")?, share("expedited_threshold")?),
-        share("optimistic_rejected")?,
-    );
-    let (burns_without_quorum, burns_by_veto) =
-        (burns("burn_on_no_quorum")?, burns("burn_on_veto")?);
+    let standard = (share("quorum")?, share("threshold")?);
+    let vetoed = share("veto")?;
+    let expedited = (share("expedited_quorum")?, share("expedited_threshold")?);
+    let rejected = share("optimistic_rejected")?;
+    let burns_without_quorum = burns("burn_on_no_quorum")?;
+    let burns_by_veto = burns("burn_on_veto")?;
     let asked = given.get("type")?.word(&[
         ("standard", Some(standard)),
         ("expedited", Some(expedited)),
@@ -100,7 +99,8 @@ fn cosmos_tally(given: &Input) -> Result<Value, VectorError> {
             tally[vote] += stake.amount;
         }
     }
-    let ([yes, abstain, no, veto, spam], voting) = (tally, tally.iter().sum::<u128>());
+    let [yes, abstain, no, veto, spam] = tally;
+    let voting = tally.iter().sum::<u128>();
     let total: u128 = stakes.iter().map(|stake| stake.amount).sum();
     let carries = |majority: fn(Ratio) -> Majority, share: Ratio, part: u128, whole: u128| {
         let vote = Vote::plain(Some(Ticks(1)), Quorum::None, majority(share));
@@ -153,7 +153,8 @@ fn resolve_delegations(given: &Input) -> Result<Value, VectorError> {
         }
     }
     let next = |at: usize| delegates[at].filter(|next| *next != at);
-    let (mut weights, mut lost) = (vec![0_u64; n], 0_u64);
+    let mut weights = vec![0_u64; n];
+    let mut lost = 0_u64;
     for start in 0..n {
         match follow(start, None, next, |at| next(at).is_none()) {
             Some((voter, _)) => weights[voter] += 1,
@@ -208,8 +209,11 @@ fn ds_chief_trace(given: &Input) -> Result<Value, VectorError> {
         ("lift", DsChiefOperation::Lift),
     ];
     let most = given.get("max_yays")?.count()? as usize;
-    let (mut holders, mut candidates) = (BTreeMap::<&str, TokenHolder>::new(), BTreeSet::new());
-    let (mut hat, mut hats, mut refused) = (None, Vec::new(), Vec::new());
+    let mut holders = BTreeMap::<&str, TokenHolder>::new();
+    let mut candidates = BTreeSet::new();
+    let mut hat = None;
+    let mut hats = Vec::new();
+    let mut refused = Vec::new();
     for (idx, event) in given.get("events")?.list()?.iter().enumerate() {
         let who = || event.get("who")?.text();
         let amount = || event.get("amount")?.tokens();
@@ -229,10 +233,8 @@ fn ds_chief_trace(given: &Input) -> Result<Value, VectorError> {
                 let named = event.get("slate")?.each(Input::text)?;
                 let slate: BTreeSet<&str> = named.iter().copied().collect();
                 candidates.extend(&slate);
-                let (holder, taken) = (
-                    holders.entry(who()?).or_default(),
-                    slate.len() == named.len() && named.len() <= most,
-                );
+                let holder = holders.entry(who()?).or_default();
+                let taken = slate.len() == named.len() && named.len() <= most;
                 if taken {
                     holder.approved_candidates = slate;
                 }
@@ -263,7 +265,8 @@ fn ds_chief_trace(given: &Input) -> Result<Value, VectorError> {
 
 fn pro_rata_exit(given: &Input) -> Result<Value, VectorError> {
     let treasury = given.get("treasury")?.each(Input::tokens)?;
-    let (burn, total) = (given.get("burn")?, given.get("total_shares_and_loot")?.tokens()?);
+    let burn = given.get("burn")?;
+    let total = given.get("total_shares_and_loot")?.tokens()?;
     let burnt = burn.tokens()?;
     burn.require(burnt <= total, "at most all shares and loot", "more cannot be burnt")?;
     let paid: Vec<u128> = treasury.iter().map(|balance| part_of(*balance, burnt, total)).collect();
@@ -303,7 +306,8 @@ fn sequential_exit_payouts(given: &Input) -> Result<Value, VectorError> {
 /// What a leaver is due of what is not committed, without rounding: its own contribution as far as
 /// it is free, or a share of all that is.
 fn uncommitted_exit_share(given: &Input) -> Result<Value, VectorError> {
-    let (total, committed) = (given.get("total")?.whole()?, given.get("committed")?.whole()?);
+    let total = given.get("total")?.whole()?;
+    let committed = given.get("committed")?.whole()?;
     let free = total.saturating_sub(committed);
     let own = given.optional("own_uncommitted", Input::whole)?;
     let own = own.map(|own| (own.min(free), Ratio { num: 1, den: 1 }));
@@ -339,7 +343,8 @@ fn quadratic_cost(given: &Input) -> Result<Value, VectorError> {
         (votes <= MAX_VOTES).then(|| least(votes * votes, enough))
     };
     let cost = |votes: u64| {
-        let (each, more) = (votes.checked_div(accounts)?, votes.checked_rem(accounts)?);
+        let each = votes.checked_div(accounts)?;
+        let more = votes.checked_rem(accounts)?;
         more.checked_mul(price(each + 1)?)?
             .checked_add((accounts - more).checked_mul(price(each)?)?)
     };

@@ -41,7 +41,8 @@ fn fraction_strings(fractions: &[Fraction]) -> Vec<String> {
 }
 
 fn read_game(given: &Input) -> Result<Game, VectorError> {
-    let (weights, quota) = (given.get("weights")?.votes()?, given.get("quota")?);
+    let weights = given.get("weights")?.votes()?;
+    let quota = given.get("quota")?;
     Game::weighted(&weights, quota.tokens()?).map_err(|error| {
         quota.refused(
             "a quota that some coalition meets and the empty coalition does not",
@@ -113,7 +114,8 @@ fn grouped_game(given: &Input) -> Result<Value, VectorError> {
     })?;
     let (banzhaf, shapley) =
         game.counted().ok_or_else(|| given.refused(GAME_TOO_LARGE_HINT, "fewer groups"))?;
-    let (mut per_member, mut seat) = (Map::new(), 0);
+    let mut per_member = Map::new();
+    let mut seat = 0;
     for ((name, _), members) in groups.iter().zip(sizes) {
         let of_first = |shares: &[Estimate]| if members > 0 { shares[seat].value } else { 0.0 };
         let member = json!({

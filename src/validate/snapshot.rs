@@ -26,9 +26,12 @@ pub(super) fn tally_ballots(given: &Input) -> Result<Value, VectorError> {
     ];
     let n_choices = given.get("choices")?.count()? as usize;
     let count = given.get("type")?.word(&counts)?;
-    let (mut lists, mut splits, mut total) = (Vec::new(), Vec::new(), 0);
+    let mut lists = Vec::new();
+    let mut splits = Vec::new();
+    let mut total = 0;
     for ballot in given.get("ballots")?.list()? {
-        let (power, choice) = (ballot.get("power")?.tokens()?, ballot.get("choice")?);
+        let power = ballot.get("power")?.tokens()?;
+        let choice = ballot.get("choice")?;
         let copies = ballot.optional("count", Input::tokens)?.unwrap_or(1);
         // Ballots that count for nothing are in the total all the same.
         total = u128::saturating_add(total, power.saturating_mul(copies));
@@ -75,8 +78,8 @@ pub(super) fn tally_ballots(given: &Input) -> Result<Value, VectorError> {
             }
         }
     }
-    let (lists, mut votes) =
-        (lists.iter().map(|(choices, power)| (&choices[..], *power)), vec![0; n_choices]);
+    let lists = lists.iter().map(|(choices, power)| (&choices[..], *power));
+    let mut votes = vec![0; n_choices];
     match count {
         CountingMethod::Approval => snapshot::add_up(lists, &mut votes),
         CountingMethod::Ranked => {

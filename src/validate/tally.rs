@@ -55,14 +55,13 @@ fn aragon_majority(given: &Input) -> Result<Value, VectorError> {
     let amounts @ [yes, no, abstain, all] =
         given.tokens_at(["yes", "no", "abstain", "total_power"])?;
     let is_open = given.get("open")?.boolean()?;
-    let (support, turnout, approval) = (
-        share("support_threshold_ppm")?,
-        share("min_participation_ppm")?,
-        share("min_approval_ppm")?,
-    );
+    let support = share("support_threshold_ppm")?;
+    let turnout = share("min_participation_ppm")?;
+    let approval = share("min_approval_ppm")?;
     let vote = |quorum, majority| Vote::plain(Some(Ticks(1)), quorum, majority);
     let passes = |vote: &Vote, facts: &Facts| vote.verdict(facts) == Verdict::Pass;
-    let (majority, quorum) = (Majority::Above(support), Quorum::Participation(turnout));
+    let majority = Majority::Above(support);
+    let quorum = Quorum::Participation(turnout);
     // Each threshold alone, then all of them.
     let is_supported = passes(
         &vote(Quorum::None, majority),
@@ -156,8 +155,9 @@ fn moloch_did_pass(given: &Input) -> Result<Value, VectorError> {
 
 fn moloch_pipeline(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
-    let (now, voting, grace) =
-        (whole("current_period")?, whole("voting_periods")?, whole("grace_periods")?);
+    let now = whole("current_period")?;
+    let voting = whole("voting_periods")?;
+    let grace = whole("grace_periods")?;
     let sponsored = 0..given.get("sponsored_same_period")?.count()?;
     let starts = sponsored.scan(None, |last, _| {
         *last = Some(moloch::starts(now, *last));
@@ -175,7 +175,8 @@ fn baal_proposal_outcome(given: &Input) -> Result<Value, VectorError> {
     let percent = |key: &str| Ok(Ratio { num: given.get(key)?.whole()?, den: 100 });
     let [yes, no, shares, now, then] =
         given.tokens_at(["yes", "no", "shares_at_sponsor", "supply_now", "max_supply_at_vote"])?;
-    let (quorum, left) = (percent("quorum_percent")?, percent("min_retention_percent")?);
+    let quorum = percent("quorum_percent")?;
+    let left = percent("min_retention_percent")?;
     let result = if !has_majority(given, yes, no)? {
         "Defeated"
     } else if !Quorum::For(quorum)
@@ -191,13 +192,16 @@ fn baal_proposal_outcome(given: &Input) -> Result<Value, VectorError> {
 }
 
 fn multisig_approval(given: &Input) -> Result<Value, VectorError> {
-    let (whole, count) = (|key: &str| given.get(key)?.whole(), |key: &str| given.get(key)?.count());
+    let whole = |key: &str| given.get(key)?.whole();
+    let count = |key: &str| given.get(key)?.count();
     // Both ends of the window belong to it: its length is that of the stage, whose council knows no
     // clock.
-    let (window, now, executed) =
-        (whole("start")?..=whole("end")?, whole("t")?, given.get("executed")?.boolean()?);
+    let window = whole("start")?..=whole("end")?;
+    let now = whole("t")?;
+    let executed = given.get("executed")?.boolean()?;
     let is_open = !executed && window.contains(&now);
-    let (signed, needed) = (count("approvals")?, count("min_approvals")?);
+    let signed = count("approvals")?;
+    let needed = count("min_approvals")?;
     let is_approved = Council::of(needed).verdict(&head_count_facts(signed, 0)) == Verdict::Pass;
     Ok(json!({ "open": is_open, "can_execute": is_open && is_approved }))
 }
@@ -235,8 +239,9 @@ impl Draft for CouncilValidator {
 fn safe_threshold_check(given: &Input) -> Result<Value, VectorError> {
     let count = |key: &str| given.get(key)?.count();
     let changes = [("add_owner", 1), ("remove_owner", -1), ("change_threshold", 0)];
-    let (owners, threshold, wanted) =
-        (count("owners")?, count("threshold")?, count("new_threshold")?);
+    let owners = count("owners")?;
+    let threshold = count("threshold")?;
+    let wanted = count("new_threshold")?;
     let left = owners.saturating_add_signed(given.get("op")?.word(&changes)?);
     let written = Council {
         body: String::new(),
@@ -263,14 +268,14 @@ fn staged_proposal(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
     let length = |key: &str| whole(key).map(external_votes::ticks);
     let number = |key: &str| whole(key).map(|number| u32::try_from(number).unwrap_or(u32::MAX));
-    let (not_before, longest, veto_for) =
-        (Some(length("min_advance")?), whole("max_advance")?, Some(length("vote_duration")?));
-    let (approvals, vetoes) = (
-        number("approval_threshold")?,
-        Some(number("veto_threshold")?).filter(|vetoes| *vetoes > 0),
-    );
+    let not_before = Some(length("min_advance")?);
+    let longest = whole("max_advance")?;
+    let veto_for = Some(length("vote_duration")?);
+    let approvals = number("approval_threshold")?;
+    let vetoes = Some(number("veto_threshold")?).filter(|vetoes| *vetoes > 0);
     let council = Council { not_before, vetoes, veto_for, ..Council::of(approvals) };
-    let (entered, now) = (whole("last_transition")?, whole("t")?);
+    let entered = whole("last_transition")?;
+    let now = whole("t")?;
     let spoken = head_count_facts(number("approvals")?, number("vetoes")?);
     let may_go_on = |elapsed: u64| {
         council.verdict(&Facts { elapsed: external_votes::ticks(elapsed), ..spoken })
@@ -308,8 +313,9 @@ fn holacracy_decision(given: &Input) -> Result<Value, VectorError> {
 fn rfcbot_final_comment(given: &Input) -> Result<Value, VectorError> {
     let seats =
         |key: &str| given.get(key)?.whole().map(|number| u32::try_from(number).unwrap_or(u32::MAX));
-    let (reviewers, approved, concerns) =
-        (seats("reviewers")?, seats("approved")?, seats("unresolved_concerns")?);
+    let reviewers = seats("reviewers")?;
+    let approved = seats("approved")?;
+    let concerns = seats("unresolved_concerns")?;
     let [electorate, pending] =
         [reviewers, concerns].map(|seats| Side { seats, ..Side::default() });
     let rule = Consent { missing: Some(2), ..Consent::blocked_by(1) };
@@ -340,7 +346,8 @@ fn participation_ema(given: &Input) -> Result<Value, VectorError> {
             Ok(share)
         }
     };
-    let (min, max) = (share(&given.get("min_quorum")?)?, share(&given.get("max_quorum")?)?);
+    let min = share(&given.get("min_quorum")?)?;
+    let max = share(&given.get("max_quorum")?)?;
     let mut usual = share(&given.get("ema0")?)?;
     let mut course = Vec::new();
     for turnout in given.get("turnouts")?.list()? {

@@ -45,19 +45,18 @@ struct Vetoes<'v> {
 fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
     let accounts = Accounts::read(given)?;
     let whole = |key: &str| given.get(key)?.whole();
-    let (power, num, start, end) = (
-        given.get("total_power")?.tokens()?,
-        whole("min_veto_ratio_ppm")?,
-        whole("start")?,
-        whole("end")?,
-    );
+    let power = given.get("total_power")?.tokens()?;
+    let num = whole("min_veto_ratio_ppm")?;
+    let start = whole("start")?;
+    let end = whole("end")?;
     let is_valid = power > 0 && (1..=PARTS_PER_MILLION).contains(&num);
     given.require(
         is_valid,
         "voting power above 0 and a ratio from 1 to 1000000",
         "the contract rejects other values",
     )?;
-    let (share, window) = (Ratio { num, den: PARTS_PER_MILLION }, ticks(end.saturating_sub(start)));
+    let share = Ratio { num, den: PARTS_PER_MILLION };
+    let window = ticks(end.saturating_sub(start));
     let rule =
         Optimistic { bites: Bites::AtEnd, ..Optimistic::of(window, Objections::Weight(share)) };
     let verdict = |elapsed: Ticks, tally: u128| {
@@ -111,8 +110,10 @@ fn aragon_veto<'v>(given: &Input<'v>) -> Result<Value, VectorError> {
 
 fn snapshot_x_status(given: &Input) -> Result<Value, VectorError> {
     let whole = |key: &str| given.get(key)?.whole();
-    let (now, start, min_end, end) =
-        (whole("t")?, whole("start")?, whole("min_end")?, whole("max_end")?);
+    let now = whole("t")?;
+    let start = whole("start")?;
+    let min_end = whole("min_end")?;
+    let end = whole("max_end")?;
     let [quorum, against] = weight_scaling::ranks(given.tokens_at(["quorum", "votes_against"])?);
     let rule = Optimistic {
         bites: Bites::AtOnce,
@@ -140,8 +141,8 @@ fn stakeholder_veto(given: &Input) -> Result<Value, VectorError> {
     let shares = given.get("veto_share_by_group")?.entries()?;
     let group = |(_, share): &(&str, Input)| {
         let Ratio { num, den } = share.exact()?;
-        let (electorate, objections) =
-            (external_votes::side(Weight(den)), external_votes::side(Weight(num)));
+        let electorate = external_votes::side(Weight(den));
+        let objections = external_votes::side(Weight(num));
         Ok(GroupFacts { electorate, objections, ..GroupFacts::default() })
     };
     let groups = shares.iter().map(group).collect::<Result<Vec<GroupFacts>, VectorError>>()?;

@@ -40,7 +40,8 @@ pub(crate) fn fraction(
 }
 
 fn reduce_weights(share: Ratio, [part, whole]: [u128; 2]) -> [u128; 2] {
-    let (num, den) = (u128::from(share.num), u128::from(share.den));
+    let num = u128::from(share.num);
+    let den = u128::from(share.den);
     // Taking `num` from the part and `den` from the whole leaves the distance to the threshold as
     // it is.
     let steps = (whole / den).min(part.checked_div(num).unwrap_or(u128::MAX)).saturating_sub(1);

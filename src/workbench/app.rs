@@ -171,7 +171,8 @@ impl<H: Host> App<H> {
 fn revise(session: &mut Session, answers: Answers) -> Result<(), Rejection> {
     let content = |answers| Ok::<_, Rejection>(Tree::parse("", &scenario_text(answers)?)?);
     if let Some(earlier) = &session.answers {
-        let (old, new) = (content(earlier)?, content(&answers)?);
+        let old = content(earlier)?;
+        let new = content(&answers)?;
         let refusal = "These answers do not fit the later edits. Start a new scenario with them.";
         editor::correct(session, refusal, &|side| transfer(&side.text, &old, &new))?;
     }

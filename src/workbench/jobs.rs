@@ -63,7 +63,8 @@ pub fn goal(scenario: &Scenario) -> Goal {
 /// the draft if it is none of those.
 pub fn brief_files(session: &Session) -> Result<Vec<(String, String)>, Rejection> {
     let pair = session.valid_pair()?;
-    let ([baseline, draft], [mut now, proposed]) = (pair.sides.clone(), brief_titles(pair));
+    let [baseline, draft] = pair.sides.clone();
+    let [mut now, proposed] = brief_titles(pair);
     let named = session.named.iter().zip(1..).filter_map(|(proposal, n)| {
         let [_, side] = session.named_sides(proposal)?;
         Some((format!("proposal-{n}.toml"), side, proposal.name.clone()))

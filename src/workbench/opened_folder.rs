@@ -25,7 +25,8 @@ pub fn contains(path: &Path) -> bool {
 /// # Errors
 /// When one lies outside the folder, or the text is not TOML.
 pub fn tables(path: &Path, text: &str) -> Result<Vec<PathBuf>, Problems> {
-    let (name, folder) = (path.display().to_string(), path.parent().unwrap_or(path));
+    let name = path.display().to_string();
+    let folder = path.parent().unwrap_or(path);
     let tree = Tree::parse(&name, text)?;
     let groups = tree.at("people").map_or(&[][..], Tree::entries).iter();
     let check = |(group, table): (&String, &str)| {

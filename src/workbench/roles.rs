@@ -117,7 +117,8 @@ pub fn in_sentence(scenario: &Scenario, key: &str) -> String {
     let Some(at) = scenario.groups.iter().position(|group| group.name == key) else {
         return with_article(&scenario.called(key));
     };
-    let (group, name) = (&scenario.groups[at], scenario.people(at));
+    let group = &scenario.groups[at];
+    let name = scenario.people(at);
     let is_proper =
         group.count == 1 && pledged(group) > 0.0 && !name.starts_with(char::is_lowercase);
     if is_proper { name } else { with_article(&name) }

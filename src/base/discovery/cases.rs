@@ -160,7 +160,10 @@ pub(super) mod tests {
             random.fill(Purpose::Design, Key::of(name), Key::NONE, &mut numbers);
             numbers
         };
-        let (a, b, noise, luck) = (column("a"), column("b"), column("noise"), column("luck"));
+        let a = column("a");
+        let b = column("b");
+        let noise = column("noise");
+        let luck = column("luck");
         let hits =
             (0..n).map(|point| u64::from(luck[point] < chance(a[point], b[point]))).collect();
         let input = |(name, numbers)| Input {

@@ -79,8 +79,8 @@ impl Holdout {
     pub fn interval(&self, cases: &Cases, level: f64) -> Option<Interval> {
         let worlds = cases.crossing.worlds();
         if worlds.is_none() && self.points.iter().all(|&point| cases.runs[point] == 1) {
-            let (hits, runs) =
-                (usize::try_from(self.inside.hits).ok()?, usize::try_from(self.inside.runs).ok()?);
+            let hits = usize::try_from(self.inside.hits).ok()?;
+            let runs = usize::try_from(self.inside.runs).ok()?;
             return proportion(hits, runs, level);
         }
         let mut units: BTreeMap<usize, (u64, u64)> = BTreeMap::new();
@@ -126,8 +126,8 @@ pub fn discover(cases: &Cases, search: Search) -> Discovery {
     let searched = split_off_holdout(cases, search);
     let order = SortedInputs::new(cases);
     let mut found = Discovery { boxes: Vec::new(), last: None, searched: searched.clone() };
-    let (mut open, mut back) =
-        (searched, found.searched.iter().map(|searched| !searched).collect::<Vec<bool>>());
+    let mut open = searched;
+    let mut back = found.searched.iter().map(|searched| !searched).collect::<Vec<bool>>();
     let everywhere = cases.tally(|point| open[point]).density_or_zero();
     while found.boxes.len() < search.most {
         let seed = search.seed.wrapping_add(found.boxes.len() as u64);
@@ -343,7 +343,8 @@ mod tests {
             let held = found.boxes[0].held.clone().expect("points are held back");
             held.interval(cases, 0.95).expect("there are many").half_width()
         };
-        let (one, ten) = (length(&single), length(&many));
+        let one = length(&single);
+        let ten = length(&many);
         assert!(ten > 0.8 * one && ten < 1.3 * one, "{one} and {ten}");
     }
 

@@ -25,7 +25,8 @@ impl SortedInputs {
         let InputValues::Numbers(numbers) = &cases.inputs[input].values else { return Vec::new() };
         let mut groups: Vec<TiedGroup> = Vec::new();
         for &point in self.0[input].iter().filter(|&&point| wanted(point)) {
-            let (value, tally) = (numbers[point], cases.count(point));
+            let value = numbers[point];
+            let tally = cases.count(point);
             match groups.last_mut() {
                 Some(last) if last.value >= value => last.tally = last.tally + tally,
                 _ => groups.push(TiedGroup { value, tally }),
@@ -51,8 +52,8 @@ pub(crate) struct TiedGroup {
 /// `get_quantile` of EMA Workbench and of sdtoolkit, on runs written out one by one.
 pub(crate) fn cut_below(groups: &[TiedGroup], share: f64) -> Option<f64> {
     let place = (total_runs(groups)? - 1) as f64 * share;
-    let (low, high) =
-        (group_at_rank(groups, place.floor() as u64), group_at_rank(groups, place.ceil() as u64));
+    let low = group_at_rank(groups, place.floor() as u64);
+    let high = group_at_rank(groups, place.ceil() as u64);
     let high = if low == high { (high + 1).min(groups.len() - 1) } else { high };
     Some((groups[low].value + groups[high].value) / 2.0)
 }
@@ -60,8 +61,8 @@ pub(crate) fn cut_below(groups: &[TiedGroup], share: f64) -> Option<f64> {
 /// The same at the upper end.
 pub(crate) fn cut_above(groups: &[TiedGroup], share: f64) -> Option<f64> {
     let place = (total_runs(groups)? - 1) as f64 * (1.0 - share);
-    let (low, high) =
-        (group_at_rank(groups, place.floor() as u64), group_at_rank(groups, place.ceil() as u64));
+    let low = group_at_rank(groups, place.floor() as u64);
+    let high = group_at_rank(groups, place.ceil() as u64);
     let low = if low == high { low.saturating_sub(1) } else { low };
     Some((groups[low].value + groups[high].value) / 2.0)
 }

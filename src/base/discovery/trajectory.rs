@@ -90,7 +90,8 @@ fn best_candidate(
 ) -> Option<Candidate> {
     let limits = |candidate: &Candidate| candidate.bounds.restricted().len();
     candidates.into_iter().reduce(|best, next| {
-        let (one, other) = (gain(&best), gain(&next));
+        let one = gain(&best);
+        let other = gain(&next);
         if other > one || (other >= one && limits(&next) < limits(&best)) { next } else { best }
     })
 }

@@ -165,7 +165,8 @@ impl TreeBuilder<'_> {
             2.0 * runs as f64 * share * (1.0 - share)
         };
         let all = parts.iter().copied().fold(CaseCount::default(), CaseCount::add);
-        let (mut below, mut best) = (CaseCount::default(), None);
+        let mut below = CaseCount::default();
+        let mut best = None;
         for (at, part) in parts.iter().enumerate().take(parts.len().saturating_sub(1)) {
             below = below + *part;
             if (below.runs.min(all.runs - below.runs) as f64) < self.min_leaf_runs {

@@ -73,8 +73,9 @@ const QUANTILE_BATCH_SIZE: usize = 128;
 
 #[inline(always)]
 fn normal_quantiles(numbers: &mut [f64]) {
-    let (mut places, mut given, mut roots) =
-        ([0; QUANTILE_BATCH_SIZE], [0.0; QUANTILE_BATCH_SIZE], [0.5; QUANTILE_BATCH_SIZE]);
+    let mut places = [0; QUANTILE_BATCH_SIZE];
+    let mut given = [0.0; QUANTILE_BATCH_SIZE];
+    let mut roots = [0.5; QUANTILE_BATCH_SIZE];
     let mut sizes = [0.0; QUANTILE_BATCH_SIZE];
     for batch in numbers.chunks_mut(QUANTILE_BATCH_SIZE) {
         let mut n_tails = 0;

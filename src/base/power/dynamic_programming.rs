@@ -121,7 +121,9 @@ impl<'a, const LIMBS: usize> CoalitionCountTable<'a, LIMBS> {
     /// Coalitions of `size` below `limit` without one player of weight `weight`.
     fn count_without_player(&self, weight: u64, size: usize, limit: u128) -> WideCounter<LIMBS> {
         let mut sum = WideCounter::ZERO;
-        let (mut row, mut below, mut odd) = (size, limit, false);
+        let mut row = size;
+        let mut below = limit;
+        let mut odd = false;
         while let Some(cell) = usize::try_from(below).ok().and_then(|below| below.checked_sub(1)) {
             let count = self.rows[row * self.limit + cell];
             if odd {

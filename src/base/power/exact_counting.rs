@@ -19,7 +19,8 @@ const MAX_STEPS: f64 = 2e9;
 pub(super) fn swings(game: &Reduction, by_size: bool) -> Option<Swings> {
     let by_size = by_size || !game.has_constant_quota();
     let table = dynamic_programming::estimated_operations(game, by_size).unwrap_or(f64::INFINITY);
-    let (halves, heads) = (meet_in_middle::estimated_operations(game), class_counting_cost(game));
+    let halves = meet_in_middle::estimated_operations(game);
+    let heads = class_counting_cost(game);
     let least = table.min(halves).min(heads);
     if least > MAX_STEPS {
         return None;
@@ -69,8 +70,8 @@ fn swings_from_counts(game: &Reduction, by_size: bool, census: &dyn CoalitionCou
         let weight = u128::from(players.weight);
         let still_too_light: Vec<u128> =
             game.quotas[1..=n_limits].iter().map(|quota| quota.saturating_sub(weight)).collect();
-        let (before, after) =
-            (census.lighter(Some(class), too_light), census.lighter(Some(class), &still_too_light));
+        let before = census.lighter(Some(class), too_light);
+        let after = census.lighter(Some(class), &still_too_light);
         before.into_iter().zip(after).map(|(b, a)| b - a).collect()
     });
     let all_sizes = if by_size { &game.quotas[..] } else { too_light };

@@ -188,7 +188,8 @@ impl Game {
 
     /// Returns both numbers, from one sort of the weights.
     pub(super) fn nakamoto_pass_and_block(&self) -> [usize; 2] {
-        let (sorted, n) = (largest_first(&*self.weights), self.n_players());
+        let sorted = largest_first(&*self.weights);
+        let n = self.n_players();
         let win = |heads, weight| self.wins(heads, weight);
         let stop = |heads, weight| !self.wins(n - heads, self.total_weight - weight);
         [fewest(&sorted, win), fewest(&sorted, stop)].map(|fewest| fewest.unwrap_or(n))

@@ -101,7 +101,8 @@ mod tests {
 
     #[test]
     fn the_series_continues_the_product() {
-        let (below, above) = (penrose_pivot(1_999), penrose_pivot(2_001));
+        let below = penrose_pivot(1_999);
+        let above = penrose_pivot(2_001);
         // C(2m, m) / 4^m shrinks by (2m - 1) / (2m) from m = 999 to m = 1000.
         let ratio = above.expect("voters") / below.expect("voters");
         assert!((ratio - 1_999.0 / 2_000.0).abs() < 1e-12, "{ratio}");

@@ -33,7 +33,8 @@ impl CoalitionCounter for MeetInMiddleCounter<'_> {
             weights.remove(place.expect("a class has members"));
         }
         let (left, right) = weights.split_at(weights.len() / 2);
-        let (left, right) = (sums_by_size(left), sums_by_size(right));
+        let left = sums_by_size(left);
+        let right = sums_by_size(right);
         let mut counts = vec![0_u64; limits.len()];
         for (left_size, lefts) in left.iter().enumerate() {
             for (right_size, rights) in right.iter().enumerate() {

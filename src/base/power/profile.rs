@@ -222,7 +222,8 @@ mod tests {
         // Whoever has 6 of 17 can stop, so that 12 carry.
         let founders = [4, 4, 4, 2, 2, 1];
         let game = |quota| Form::Weights(Game::weighted(&founders, quota).expect("a game"));
-        let (veto, vote) = (power(game(6), Acts::Stop), power(game(12), Acts::Carry));
+        let veto = power(game(6), Acts::Stop);
+        let vote = power(game(12), Acts::Carry);
         assert_eq!(
             (&veto.banzhaf, &veto.shapley, &veto.blockers),
             (&vote.banzhaf, &vote.shapley, &vote.blockers)

@@ -102,11 +102,10 @@ fn weights_too_large_for_a_table_have_the_power_of_their_small_twins() {
         .map(|(weight, crumb): (_, u64)| weight * 1_000_000_000 + crumb)
         .collect();
     let quota = (small.iter().copied().map(u128::from).sum::<u128>() * 65).div_ceil(100);
-    let (by_table, by_halves) = (
-        Game::double_majority(&small, 16, quota, Some(25)),
-        Game::double_majority(&large, 16, quota * 1_000_000_000, Some(25)),
-    );
-    let (by_table, by_halves) = (by_table.expect("a game"), by_halves.expect("a game"));
+    let by_table = Game::double_majority(&small, 16, quota, Some(25));
+    let by_halves = Game::double_majority(&large, 16, quota * 1_000_000_000, Some(25));
+    let by_table = by_table.expect("a game");
+    let by_halves = by_halves.expect("a game");
     let found = Shapley::exact(&by_halves).expect("meeting in the middle");
     assert!(close(total(&found.index), 1.0));
     assert_eq!(Some(found), Shapley::exact(&by_table));

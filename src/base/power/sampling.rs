@@ -150,7 +150,10 @@ fn banzhaf(
     let mut seen = vec![SwingCounts::default(); n_players];
     // `turned` and `turned_squared` sum over draws the number of players who could have turned the
     // decision.
-    let (mut won, mut turned, mut turned_squared, mut with_turns) = (0.0, 0.0_f64, 0.0_f64, 0.0);
+    let mut won = 0.0;
+    let mut turned = 0.0_f64;
+    let mut turned_squared = 0.0_f64;
+    let mut with_turns = 0.0;
     for _ in 0..draws {
         coalition.iter_mut().for_each(|is_in| *is_in = stream.uniform() < 0.5);
         let winning = look(&coalition, &mut turns);
@@ -294,7 +297,8 @@ mod tests {
 
     #[test]
     fn asking_a_rule_finds_what_adding_weights_finds() {
-        let (weights, quota) = ([9, 7, 4, 3, 3], 14);
+        let weights = [9, 7, 4, 3, 3];
+        let quota = 14;
         let game = Game::weighted(&weights, quota).expect("a game");
         let wins = |coalition: &[bool]| {
             let members = coalition.iter().zip(weights).filter(|(is_in, _)| **is_in);

@@ -204,7 +204,8 @@ mod tests {
     #[test]
     fn each_rule_has_its_game() {
         let five = [1; 5];
-        let (nothing, two_fifths) = (Quorum::None, ratio(2, 5));
+        let nothing = Quorum::None;
+        let two_fifths = ratio(2, 5);
         // Six where no weight is enough.
         let rows: &[(Mechanism, Acts, [u128; 6])] = &[
             (a_vote(nothing, Majority::Half), Acts::Carry, [3; 6]),

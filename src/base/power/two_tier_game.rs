@@ -96,10 +96,8 @@ impl Tiered {
         let counted =
             self.listed().map(|listed| listed.swings().indices()).or_else(|| self.counted());
         counted.unwrap_or_else(|| {
-            let (n, draws) = (
-                self.n_players(),
-                sampling::default_draw_count(self.n_players() * self.n_players()),
-            );
+            let n = self.n_players();
+            let draws = sampling::default_draw_count(self.n_players() * self.n_players());
             let wins = |coalition: &[bool]| self.wins(|player| coalition[player]);
             (sampled_banzhaf(n, draws, stream, wins), sampled_shapley(n, draws, stream, wins))
         })

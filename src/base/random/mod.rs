@@ -393,7 +393,8 @@ mod tests {
     fn a_position_gives_the_same_number_alone_and_in_a_fill() {
         // Alone it comes from a block of our own, in a long fill from the reference generator.
         let random = RandomSource::new(7, 3);
-        let (subject, group) = (Key::of("gardens"), Key::of("partners"));
+        let subject = Key::of("gardens");
+        let group = Key::of("partners");
         let mut stream = random.stream(Purpose::Reading, subject, group, 0);
         let mut filled = [0.0; 100];
         random.fill(Purpose::Reading, subject, group, &mut filled);

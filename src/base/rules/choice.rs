@@ -554,8 +554,8 @@ mod tests {
                 Form::Score => TOP,
                 Form::Weighted | Form::Quadratic => WHOLE,
             };
-            let (plain, asked) =
-                (Choice { ballot, ..PLAIN }, Choice { ballot, or_none: true, ..PLAIN });
+            let plain = Choice { ballot, ..PLAIN };
+            let asked = Choice { ballot, or_none: true, ..PLAIN };
             let ballots = [([full, 0, 0], 3), ([0, 0, 0], 4)];
             check(&plain, &ballots, A);
             check(&asked, &ballots, NOTHING);

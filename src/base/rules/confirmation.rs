@@ -69,16 +69,18 @@ impl Decline {
     /// Returns the threshold `elapsed` after the opening, rounded up, on the way to `last`. It is
     /// strict if `last` is.
     fn threshold_at(&self, elapsed: Ticks, last: Ratio, period: Ticks) -> Ratio {
-        let (now, end) = (u128::from(elapsed.0), u128::from(self.over.unwrap_or(period).0));
+        let now = u128::from(elapsed.0);
+        let end = u128::from(self.over.unwrap_or(period).0);
         if now >= end {
             return last;
         }
         let billionths = |share: Ratio| u128::from(share.floor_of(BILLION));
-        let (top, bottom) = (billionths(self.from), billionths(last));
+        let top = billionths(self.from);
+        let bottom = billionths(last);
         // The hyperbola through three points: `left / (left + gone)` of the fall is still to come.
         let (left, gone) = self.through.map_or((end - now, now), |Waypoint { after, share }| {
-            let (then, level) =
-                (u128::from(after.0), billionths(share).clamp(bottom, top.max(bottom)));
+            let then = u128::from(after.0);
+            let level = billionths(share).clamp(bottom, top.max(bottom));
             (
                 (level - bottom) * then * (end - now),
                 top.saturating_sub(level) * now * end.saturating_sub(then),
@@ -90,7 +92,8 @@ impl Decline {
     }
 
     fn describe(&self, what: &str, period: Ticks, time: &dyn Fn(Ticks) -> String) -> String {
-        let (from, over) = (exact_part(self.from), time(self.over.unwrap_or(period)));
+        let from = exact_part(self.from);
+        let over = time(self.over.unwrap_or(period));
         let way = self.through.map_or_else(
             || "evenly".to_owned(),
             |point| {
@@ -114,7 +117,8 @@ impl Decline<Length> {
         draft: &mut dyn Draft,
     ) -> Decline {
         let Decline { from, over, through } = self;
-        let (key, end) = (|part: &str| format!("falling.{key}.{part}"), over.unwrap_or(period));
+        let key = |part: &str| format!("falling.{key}.{part}");
+        let end = over.unwrap_or(period);
         if from.value() <= last.value() {
             draft.refuse(
                 &key("from"),
@@ -228,7 +232,8 @@ impl<'v> Confirmation<'v> {
     /// Notes in `since` when the confirmation began or, if no ballot changes, will begin. Ballots
     /// count from the next morning.
     pub(crate) fn remember(self, facts: &Facts) -> Memory {
-        let (next, last) = (u64::from(facts.elapsed.0) + 1, u64::from(self.period.0));
+        let next = u64::from(facts.elapsed.0) + 1;
+        let last = u64::from(self.period.0);
         let ticks = |time: u64| Ticks(u32::try_from(time).unwrap_or(u32::MAX));
         let passes =
             |time: u64| time >= next && self.result_at(ticks(time), facts) == Verdict::Pass;

@@ -73,7 +73,8 @@ impl Consent {
 
     /// Consent that so many objections block, on any grounds, judged by nobody.
     pub fn blocked_by(objections: u32) -> Consent {
-        let (body, judged_by) = (String::new(), default_judge());
+        let body = String::new();
+        let judged_by = default_judge();
         Consent {
             body,
             blocked_by: objections,
@@ -96,9 +97,11 @@ impl Rule for Consent {
     /// form there takes silence for consent, which here is [`super::Optimistic`]. Those who may be
     /// missing: rust-lang/rfcbot-rs @882991bc, `src/github/nag.rs`.
     fn verdict(&self, facts: &Facts) -> Verdict {
-        let (members, yes, objections) =
-            (facts.electorate.seats, facts.count.yes.seats, facts.objections.seats);
-        let (spoken, silent) = (yes + objections, members.saturating_sub(yes + objections));
+        let members = facts.electorate.seats;
+        let yes = facts.count.yes.seats;
+        let objections = facts.objections.seats;
+        let spoken = yes + objections;
+        let silent = members.saturating_sub(yes + objections);
         // No more are missing than may be, and more have spoken.
         let few = |missing| silent <= missing && silent < spoken;
         if members == 0 {

@@ -93,7 +93,8 @@ impl Rule for Conviction {
     /// Conviction is linear in support: each has gathered its part of it, as if all had supported
     /// it for as long. Whoever came to it only now has gathered nothing.
     fn memory_without(&self, memory: Memory, had: &Count, left: &Count) -> Memory {
-        let (had, left) = (had.yes.weight.0, left.yes.weight.0);
+        let had = had.yes.weight.0;
+        let left = left.yes.weight.0;
         let gathered = Ratio { num: left.min(had), den: had.max(1) }.floor_of(memory.gathered);
         Memory { gathered, ..memory }
     }
@@ -115,7 +116,8 @@ impl Rule for Conviction {
     }
 
     fn provisions(&self, article: &Article) -> Prose {
-        let (reach, scale) = (exact_part(self.reach), exact_part(self.scale));
+        let reach = exact_part(self.reach);
+        let scale = exact_part(self.scale);
         Prose::of(format!("{} goes to {} to gather support{}", article.what, article.who, article.meeting))
 .and(format!("support builds up: in {} it moves halfway to the share of all votes behind the proposal", self.half_life))
 .and("the proposal passes once its support is above a bar, which rises with the share of the uncommitted money that it asks for")

@@ -235,7 +235,8 @@ impl Rule for Council {
     /// What is refused between meetings ends before the others have spoken, and tells nothing of
     /// how many would have.
     fn hurdles(&self, facts: &Facts) -> Vec<QuorumCheck> {
-        let (cast, committees) = (facts.count.cast().seats, self.committees.unwrap_or(1));
+        let cast = facts.count.cast().seats;
+        let committees = self.committees.unwrap_or(1);
         let had = Ratio {
             num: (cast / committees).into(),
             den: (facts.electorate.seats / committees).max(1).into(),

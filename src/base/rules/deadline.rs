@@ -40,7 +40,8 @@ impl Early {
     /// members all stay silent, or all cast the same kind of ballot.
     pub(super) fn verdict(self, vote: &Vote, facts: &Facts) -> Verdict {
         let (count, vetoes) = facts.own_ballots.unwrap_or((facts.count, facts.objections));
-        let (cast, all) = (count.cast(), facts.electorate);
+        let cast = count.cast();
+        let all = facts.electorate;
         let rest = Side {
             seats: all.seats.saturating_sub(cast.seats),
             weight: Weight(all.weight.0.saturating_sub(cast.weight.0)),

@@ -200,7 +200,8 @@ impl Election {
     /// In words, with who the `electors` are; `time` says a length.
     pub fn provisions(&self, electors: &str, time: &dyn Fn(Ticks) -> String) -> Prose {
         let recall = |recall: Recall| {
-            let (every, share) = (time(recall.every), at_least(recall.share, exact_part));
+            let every = time(recall.every);
+            let share = at_least(recall.share, exact_part);
             Prose::of(format!("every {every} those in office can be recalled by {share} of the electors"))
                 .and("an election follows at once, and they may not stand in it or for a vacancy until a full term has passed")
         };

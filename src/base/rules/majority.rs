@@ -102,7 +102,8 @@ impl Majority {
         }
         let Requirement { base_total: whole, share, is_strict, .. } =
             self.requirement(count, Side { seats: 0, weight: whole });
-        let (yes, whole) = (count.yes.weight.0, whole.weight.0);
+        let yes = count.yes.weight.0;
+        let whole = whole.weight.0;
         if is_strict {
             Some(share.is_exceeded_by(yes, whole))
         } else {
@@ -234,10 +235,8 @@ mod tests {
             (0, 0, 0, false),
             (9, 1, u64::MAX, false),
         ] {
-            let (count, majority) = (
-                Count { yes: side(yes), no: side(no), abstain: side(50) },
-                Majority::Margin(Weight(margin)),
-            );
+            let count = Count { yes: side(yes), no: side(no), abstain: side(50) };
+            let majority = Majority::Margin(Weight(margin));
             assert_eq!(
                 majority.carries(&count, Weight(100)),
                 Some(carries),

@@ -128,8 +128,14 @@ pub(super) fn default_judge() -> String {
 impl Optimistic {
     /// A window in which so many objections block at once, on any grounds, judged by nobody.
     pub fn of(window: Ticks, objections: Objections) -> Optimistic {
-        let (body, weight, curve, cap) = (String::new(), Basis::PerSeat, Curve::Linear, None);
-        let (bites, grounds, judged_by, bond) = (Bites::AtOnce, None, default_judge(), Money(0));
+        let body = String::new();
+        let weight = Basis::PerSeat;
+        let curve = Curve::Linear;
+        let cap = None;
+        let bites = Bites::AtOnce;
+        let grounds = None;
+        let judged_by = default_judge();
+        let bond = Money(0);
         Optimistic { body, window, objections, bites, weight, curve, cap, grounds, judged_by, bond }
     }
 }
@@ -429,7 +435,8 @@ impl Objections {
     /// without weight is none, so that an electorate without weight cannot object at all, even to a
     /// share of zero.
     fn is_met_by(&self, objections: Side, facts: &Facts) -> bool {
-        let (part, whole) = (objections.weight.0, facts.electorate.weight.0);
+        let part = objections.weight.0;
+        let whole = facts.electorate.weight.0;
         match self {
             Objections::Seats(seats) => objections.seats >= *seats,
             Objections::Weight(share) => part > 0 && share.is_reached_by(part, whole),
@@ -444,7 +451,8 @@ impl GroupTier {
     /// A tie within a group is enough. A group without weight never objects.
     fn is_met_by(&self, groups: &[GroupFacts]) -> bool {
         let objecting = groups.iter().filter(|group| {
-            let (part, whole) = (group.objections.weight.0, group.electorate.weight.0);
+            let part = group.objections.weight.0;
+            let whole = group.electorate.weight.0;
             part > 0 && self.each.is_reached_by(part, whole)
         });
         objecting.count() >= self.count as usize

@@ -245,7 +245,8 @@ proptest! {
     fn a_heavier_member_who_did_the_same_has_no_less_to_say(
         rule in proportional_rule(), mut holders in holders(), units in (0_u64..50, 0_u64..50), stance in stance(), group in 0_usize..3,
     ) {
-        let (light, heavy) = (units.0.min(units.1), units.0.max(units.1));
+        let light = units.0.min(units.1);
+        let heavy = units.0.max(units.1);
         holders.extend([(light, group, stance), (heavy, group, stance)]);
         let n = holders.len();
         let asked = match rule {

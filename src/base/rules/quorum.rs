@@ -207,7 +207,8 @@ impl Quorum {
     /// What there was of what it counts, and the least that would have been enough. Under
     /// [`Quorum::SquareRoot`] a seat weighs one vote in both.
     pub fn gap(&self, rounding: Rounding, facts: &Facts) -> Gap {
-        let (counted, whole) = (self.counted(), facts.electorate);
+        let counted = self.counted();
+        let whole = facts.electorate;
         let had = counted.counted_votes(facts);
         let gap = Gap { counted, among: None, had, whole, needed: Weight(0), is_more: false };
         if !matches!(self, Quorum::SquareRoot(_)) {
@@ -228,7 +229,8 @@ impl Quorum {
 
     /// Whether so much of what it counts meets it, all else being as it is.
     fn is_enough(&self, counted: Side, rounding: Rounding, facts: &Facts) -> bool {
-        let (part, whole) = (counted.weight.0, facts.electorate.weight.0);
+        let part = counted.weight.0;
+        let whole = facts.electorate.weight.0;
         match *self {
             Quorum::None => true,
             Quorum::Participation(share)
@@ -322,7 +324,8 @@ pub struct Gap {
 /// The least number up to `most` that is enough, where more is never worse; `most` if none below it
 /// is.
 pub fn least(most: u64, enough: impl Fn(u64) -> bool) -> u64 {
-    let (mut low, mut high) = (0, most);
+    let mut low = 0;
+    let mut high = most;
     while low < high {
         let middle = low + (high - low) / 2;
         if enough(middle) { high = middle } else { low = middle + 1 }

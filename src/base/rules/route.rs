@@ -392,7 +392,8 @@ mod tests {
     #[test]
     fn guards_meet_at_the_boundary_and_never_overlap() {
         let route = vec![plain(at_most(50)), plain(above(50))];
-        let (small, large) = (Enter(StageId(0)), Enter(StageId(1)));
+        let small = Enter(StageId(0));
+        let large = Enter(StageId(1));
         check_begin(
             &route,
             &[(0, small), (49, small), (50, small), (51, large), (u64::MAX, large)],

@@ -10,7 +10,8 @@ const FIXED_POINT_ONE: u128 = 1_000_000_000_000_000_000;
 fn tenths_of_share(tenths: u128, share: Ratio) -> u128 {
     let product =
         tenths * (u128::from(share.num.min(share.den)) * FIXED_POINT_ONE / u128::from(share.den));
-    let (floor, rest) = (product / 10, product % 10);
+    let floor = product / 10;
+    let rest = product % 10;
     floor + u128::from(rest > 5 || rest == 5 && floor % 2 == 1)
 }
 
@@ -20,7 +21,8 @@ fn tenths_of_share(tenths: u128, share: Ratio) -> u128 {
 /// # Source
 /// AtomOne's `x/gov/keeper/participation_ema.go`, cosmos/cosmos-sdk @00b6c724.
 pub fn next_usual(usual: Ratio, turnout: Ratio) -> Ratio {
-    let (kept, new) = (tenths_of_share(8, usual), tenths_of_share(2, turnout));
+    let kept = tenths_of_share(8, usual);
+    let new = tenths_of_share(2, turnout);
     Ratio {
         num: u64::try_from(kept + new).expect("a share is at most one whole"),
         den: FIXED_POINT_ONE as u64,

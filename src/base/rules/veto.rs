@@ -36,7 +36,8 @@ pub enum Veto {
 impl Veto {
     /// Returns whether the vetoes defeat the proposal. It takes at least one with some weight.
     pub fn is_met(self, facts: &Facts) -> bool {
-        let (vetoes, cast) = (facts.objections.weight.0, facts.count.cast().weight.0);
+        let vetoes = facts.objections.weight.0;
+        let cast = facts.count.cast().weight.0;
         match self {
             Veto::AboveOfCast(share) => share.is_exceeded_by(vetoes, cast),
             Veto::AtLeastOfCast(share) => vetoes > 0 && share.is_reached_by(vetoes, cast),
@@ -76,8 +77,8 @@ mod tests {
 
     #[test]
     fn vetoes_defeat_a_majority_once_the_quorum_is_met() {
-        let (cosmos, tie_fails) =
-            (Veto::AboveOfCast(ratio(1, 3)), Veto::AtLeastOfCast(ratio(1, 3)));
+        let cosmos = Veto::AboveOfCast(ratio(1, 3));
+        let tie_fails = Veto::AtLeastOfCast(ratio(1, 3));
         for (veto, [yes, no, vetoes, abstain], verdict) in [
             (cosmos, [60, 5, 35, 0], Verdict::Block),
             (cosmos, [60, 40, 0, 0], Verdict::Pass),

@@ -13,7 +13,8 @@ use crate::math;
 /// Welch, "The Generalization of 'Student's' Problem when Several Different Population Variances
 /// are Involved" (1947).
 pub fn apart(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
-    let (mean_a, mean_b) = (mean(a)?, mean(b)?);
+    let mean_a = mean(a)?;
+    let mean_b = mean(b)?;
     let difference = mean_b - mean_a;
     let error = StandardError::of_mean(a).zip(StandardError::of_mean(b)).map(|(a, b)| a.and(b));
     Some(Paired {
@@ -37,7 +38,8 @@ pub fn apart(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
 pub fn apart_yes_no(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     let apart = apart(a, b, level)?;
     let yes = |values: &[f64]| values.iter().filter(|value| **value >= 0.5).count();
-    let (of_a, of_b) = (wilson(yes(a), a.len(), level)?, wilson(yes(b), b.len(), level)?);
+    let of_a = wilson(yes(a), a.len(), level)?;
+    let of_b = wilson(yes(b), b.len(), level)?;
     let wide = |one: f64, other: f64| math::sqrt(one * one + other * other);
     let low = apart.difference - wide(apart.b - of_b.low, of_a.high - apart.a);
     let high = apart.difference + wide(of_b.high - apart.b, apart.a - of_a.low);
@@ -85,9 +87,10 @@ fn fisher_exact_p_value([yes_a, n_a]: [usize; 2], [yes_b, n_b]: [usize; 2]) -> f
     let yes = yes_a + yes_b;
     let all = ways(n_a + n_b, yes);
     let probability = |of_b: usize| math::exp(ways(n_b, of_b) + ways(n_a, yes - of_b) - all);
-    let (least, most) = (yes.saturating_sub(n_a), yes.min(n_b));
-    let (up, down): (f64, f64) =
-        ((yes_b..=most).map(probability).sum(), (least..=yes_b).map(probability).sum());
+    let least = yes.saturating_sub(n_a);
+    let most = yes.min(n_b);
+    let up: f64 = (yes_b..=most).map(probability).sum();
+    let down: f64 = (least..=yes_b).map(probability).sum();
     (2.0 * up.min(down)).min(1.0)
 }
 

@@ -30,8 +30,10 @@ mod tests {
         let values = [3.0, 1.0, 4.0, 1.0, 5.0];
         let sum: f64 = values.iter().sum();
         let without: Vec<f64> = values.iter().map(|value| (sum - value) / 4.0).collect();
-        let (found, expected) = (jackknife(sum / 5.0, &without, 0.95), t_interval(&values, 0.95));
-        let (found, expected) = (found.expect("five runs"), expected.expect("five runs"));
+        let found = jackknife(sum / 5.0, &without, 0.95);
+        let expected = t_interval(&values, 0.95);
+        let found = found.expect("five runs");
+        let expected = expected.expect("five runs");
         assert!(
             (found.low - expected.low).abs() < 1e-12 && (found.high - expected.high).abs() < 1e-12,
             "{found:?}"

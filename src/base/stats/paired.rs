@@ -92,7 +92,8 @@ impl Paired {
 pub fn paired(a: &[f64], b: &[f64], level: f64) -> Option<Paired> {
     assert_eq!(a.len(), b.len(), "pairs have two values");
     let differences: Vec<f64> = a.iter().zip(b).map(|(a, b)| b - a).collect();
-    let (n, difference) = (differences.len(), mean(&differences)?);
+    let n = differences.len();
+    let difference = mean(&differences)?;
     let spread = sd(&differences);
     let error = spread.map(|spread| StandardError {
         size: spread / math::sqrt(n as f64),

@@ -39,7 +39,8 @@ impl ContingencyTable {
         let count = |in_a, in_b| {
             a.iter().zip(b).filter(|(a, b)| (**a >= 0.5, **b >= 0.5) == (in_a, in_b)).count()
         };
-        let (only_a, only_b) = (count(true, false), count(false, true));
+        let only_a = count(true, false);
+        let only_b = count(false, true);
         ContingencyTable { n_both: count(true, true), only_a, only_b, neither: count(false, false) }
     }
 
@@ -53,13 +54,15 @@ impl ContingencyTable {
             let share = yes as f64 / n as f64;
             Some((share, share - interval.low, interval.high - share))
         };
-        let ((a, a_down, a_up), (b, b_down, b_up)) = (of(n_both + only_a)?, of(n_both + only_b)?);
+        let (a, a_down, a_up) = of(n_both + only_a)?;
+        let (b, b_down, b_up) = of(n_both + only_b)?;
         let phi = self.correlation(n as f64);
         let apart = |one: f64, other: f64| {
             math::sqrt((one * one - 2.0 * phi * one * other + other * other).max(0.0))
         };
         let difference = b - a;
-        let (low, high) = (difference - apart(b_down, a_up), difference + apart(b_up, a_down));
+        let low = difference - apart(b_down, a_up);
+        let high = difference + apart(b_up, a_down);
         Some(Interval { low: low.max(-1.0), high: high.min(1.0), method: Method::Newcombe })
     }
 

@@ -26,7 +26,8 @@ pub fn proportion(successes: usize, n: usize, level: f64) -> Option<Interval> {
 pub fn wilson(successes: usize, n: usize, level: f64) -> Option<Interval> {
     let trials = (n > 0).then_some(n as f64)?;
     let z = math::normal_quantile(0.5 + 0.5 * level);
-    let (share, square) = (successes as f64 / trials, z * z / trials);
+    let share = successes as f64 / trials;
+    let square = z * z / trials;
     let centre = share + 0.5 * square;
     let half = z * math::sqrt((share * (1.0 - share) + 0.25 * square) / trials);
     let low = if successes == 0 { 0.0 } else { (centre - half) / (1.0 + square) };

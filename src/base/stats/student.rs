@@ -87,7 +87,9 @@ fn continued_fraction(x: f64, a: f64, b: f64) -> f64 {
     const MIN_DENOMINATOR: f64 = 1e-300;
     let away_from_zero =
         |value: f64| if value.abs() < MIN_DENOMINATOR { MIN_DENOMINATOR } else { value };
-    let (mut fraction, mut upper, mut lower) = (1.0, 1.0, 0.0);
+    let mut fraction = 1.0;
+    let mut upper = 1.0;
+    let mut lower = 0.0;
     for k in 1..MAX_ITERATIONS {
         let m = f64::from(k / 2);
         let d = if k % 2 == 0 {

@@ -38,7 +38,8 @@ pub struct PassRates {
 /// Enumeration over independent turnout and preference (`rules.md`, E2).
 pub fn pass_rates(voters: &[Voter], quorum: Ratio) -> PassRates {
     let total: u64 = voters.iter().map(|voter| voter.weight).sum();
-    let (floor, ceil) = (quorum.floor_of(total), quorum.ceil_of(total));
+    let floor = quorum.floor_of(total);
+    let ceil = quorum.ceil_of(total);
     let mut rates = PassRates { no_quorum: 0.0, yes_quorum: 0.0, cast_quorum: 0.0 };
     for ((yes, no), probability) in tally_distribution(voters) {
         if yes > no {

@@ -53,7 +53,8 @@ impl Meetings {
     /// Bailey (1954) for bulk service; the roots by fixed-point iteration after Janssen and van
     /// Leeuwaarden, "Analytic computation schemes for the discrete-time bulk service queue" (2005).
     pub fn backlog(&self) -> Option<f64> {
-        let (m, c) = (self.batch(), f64::from(self.slots));
+        let m = self.batch();
+        let c = f64::from(self.slots);
         self.stable().then(|| {
             let roots: f64 =
                 (1..self.slots).map(|k| real_part_at_root(m / c, f64::from(k) / c)).sum();
@@ -77,11 +78,13 @@ impl Meetings {
 fn real_part_at_root(load: f64, turn: f64) -> f64 {
     const MAX_ITERATIONS: usize = 10_000;
     let angle = std::f64::consts::TAU * turn;
-    let (mut re, mut im) = (0.0, 0.0);
+    let mut re = 0.0;
+    let mut im = 0.0;
     for _ in 0..MAX_ITERATIONS {
         let size = math::exp(load * (re - 1.0));
         let direction = angle + load * im;
-        let (next_re, next_im) = (size * math::cos(direction), size * math::sin(direction));
+        let next_re = size * math::cos(direction);
+        let next_im = size * math::sin(direction);
         let moved = (next_re - re).abs() + (next_im - im).abs();
         (re, im) = (next_re, next_im);
         if moved < 1e-16 {

@@ -31,7 +31,9 @@ pub fn bounded_confidence(
     unit: &BigInt,
     limit: usize,
 ) -> Option<Equilibrium> {
-    let (mut opinions, mut reach, mut unit) = (opinions.to_vec(), reach.clone(), unit.clone());
+    let mut opinions = opinions.to_vec();
+    let mut reach = reach.clone();
+    let mut unit = unit.clone();
     opinions.sort();
     for steps in 0..=limit {
         let (moved, common) = next_opinions(&opinions, &reach);

@@ -55,8 +55,9 @@ mod tests {
     /// The probability that exactly the reviewers in the bits of `pattern` object, if the rule then
     /// passes; else 0.
     fn probability_if_passed(share: Ratio, pattern: u32) -> f64 {
-        let (mut probability, mut electorate, mut objections) =
-            (1.0, Side::default(), Side::default());
+        let mut probability = 1.0;
+        let mut electorate = Side::default();
+        let mut objections = Side::default();
         for (idx, &(weight, objects)) in UNEQUAL.iter().enumerate() {
             electorate.add(Weight(weight));
             if pattern >> idx & 1 == 1 {

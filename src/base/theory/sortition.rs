@@ -20,13 +20,15 @@ pub fn panel(population: u32, captured: u32, size: u32) -> Option<Panel> {
         return None;
     }
     let honest = population - captured;
-    let (least, most) = (size.saturating_sub(honest), size.min(captured));
+    let least = size.saturating_sub(honest);
+    let most = size.min(captured);
     let mode =
         (f64::from(size + 1) * f64::from(captured + 1) / (f64::from(population) + 2.0)) as u32;
     let mode = mode.clamp(least, most);
     // Ratio of the probability of `k + 1` to that of `k`.
     let step = |k: u32| {
-        let (inside, outside) = (f64::from(captured - k), f64::from(size - k));
+        let inside = f64::from(captured - k);
+        let outside = f64::from(size - k);
         inside * outside / (f64::from(k + 1) * f64::from(honest + k + 1 - size))
     };
     let mut mass = vec![0.0; size as usize + 1];

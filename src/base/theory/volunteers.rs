@@ -25,7 +25,8 @@ pub fn volunteers(n: u32, cost_over_benefit: f64) -> Volunteers {
         let acts = if cost_over_benefit < 1.0 { 1.0 } else { 0.0 };
         return Volunteers { each: acts, nobody: 1.0 - acts };
     }
-    let (ratio, others) = (cost_over_benefit.min(1.0), f64::from(n - 1));
+    let ratio = cost_over_benefit.min(1.0);
+    let others = f64::from(n - 1);
     Volunteers {
         each: 1.0 - math::pow(ratio, 1.0 / others),
         nobody: math::pow(ratio, f64::from(n) / others),

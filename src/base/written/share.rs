@@ -29,7 +29,8 @@ impl Ratio {
             .find(|unit| unit.is_multiple_of(parts))
             .filter(|_| parts > 10)?;
         let is_rounded = |&(num, den): &(u128, u128)| {
-            let (written, cut) = (found * (unit / parts), unit * num / den);
+            let written = found * (unit / parts);
+            let cut = unit * num / den;
             let is_endless = den.is_multiple_of(3) && den < 9 && !num.is_multiple_of(3);
             written == (2 * unit * num + den) / (2 * den)
                 || is_endless && (cut..=cut + 1).contains(&written)

@@ -49,7 +49,8 @@ impl Ratio {
 
 /// Returns the inverse of `number` modulo `modulus`, by the extended Euclidean algorithm.
 fn modular_inverse(number: u64, modulus: u64) -> Option<u64> {
-    let (mut rests, mut factors) = ([i128::from(modulus), i128::from(number)], [0, 1]);
+    let mut rests = [i128::from(modulus), i128::from(number)];
+    let mut factors = [0, 1];
     while rests[1] != 0 {
         let times = rests[0] / rests[1];
         (rests, factors) = (

@@ -45,7 +45,8 @@ pub(super) fn respond(
     (crowd, stand): (&GroupView, BlocStand),
     intents: &mut Vec<Intent>,
 ) {
-    let (intent, slot) = (act(view, party, matter, crowd, stand), matter.slot);
+    let intent = act(view, party, matter, crowd, stand);
+    let slot = matter.slot;
     let unmoved = matter.undiscussed().map(|matter| act(view, party, &matter, crowd, stand));
     let persuasion = unmoved.and_then(|unmoved| change_of_side(unmoved, intent));
     intents.extend(persuasion.map(|is_in_favour| Intent::ChangeMind(party, slot, is_in_favour)));
@@ -80,7 +81,8 @@ pub(crate) fn find_absentees(view: View, n_bodies: usize, absentees: &mut Vec<(B
 /// Returns whether the line is against the business of a meeting, weighted by cost. A member who has
 /// brought an item, or is paid for one, does not ask.
 fn dislikes_business(view: View, party: PartyId, body: BodyId) -> bool {
-    let (group, mut total) = (view.group(party), 0.0);
+    let group = view.group(party);
+    let mut total = 0.0;
     for (slot, size) in view.business_of(body) {
         let matter = view.matter(slot);
         if view.is_behind(party, &matter) || view.is_against(party, &matter) {

@@ -54,8 +54,10 @@ pub fn decide(
 ) {
     intents.clear();
     while let Some(&(first, slot)) = fresh.first() {
-        let (group, matter) = (view.group(first), view.matter(slot));
-        let (crowd, members) = (view.crowd(group, matter.source), view.parties_of(group));
+        let group = view.group(first);
+        let matter = view.matter(slot);
+        let crowd = view.crowd(group, matter.source);
+        let members = view.parties_of(group);
         let n_alike = fresh
             .iter()
             .take_while(|(party, read)| *read == slot && members.contains(&party.idx()))

@@ -110,7 +110,8 @@ impl Consultation {
 
 /// Returns `None` where the member is asked for no ballot, consent or objection.
 fn reading(view: View, member: PartyId, slot: Slot) -> Option<Reading> {
-    let (group, matter) = (view.group(member), view.matter(slot));
+    let group = view.group(member);
+    let matter = view.matter(slot);
     if matches!(matter.asks, Asks::Choice(_) | Asks::Nothing) || !view.may_act(member, slot) {
         return None;
     }

@@ -98,7 +98,8 @@ pub(super) fn binomial_below(n: u32, p: f64, k: u32) -> f64 {
         return f64::from(k > 0);
     }
     // In logarithms, because the first terms of a large body underflow.
-    let (mut log_term, log_odds) = (f64::from(n) * math::ln(1.0 - p), math::ln(p / (1.0 - p)));
+    let mut log_term = f64::from(n) * math::ln(1.0 - p);
+    let log_odds = math::ln(p / (1.0 - p));
     let mut sum = 0.0;
     for i in 0..k {
         sum += math::exp(log_term);

@@ -46,7 +46,9 @@ pub(crate) fn statement(listening: f64, context: f64, error: f64, is_lie: bool) 
 /// * `error`: the reader's `e / sqrt(v)`.
 #[inline]
 pub(crate) fn pooled(context: f64, error: f64, heard: impl Iterator<Item = Statement>) -> Pooled {
-    let (mut precision, mut errors, mut lies) = (0.0, 0.0, 0.0);
+    let mut precision = 0.0;
+    let mut errors = 0.0;
+    let mut lies = 0.0;
     for statement in heard {
         precision += statement.precision;
         errors += statement.precision * statement.error;

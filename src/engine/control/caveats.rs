@@ -10,8 +10,8 @@ impl ProposalCase<'_> {
     /// Why the game among electors, which gives each one vote for equal seats that are filled
     /// together, does not describe a stage.
     pub(super) fn obstacle_to_election_game(&self, id: StageId) -> Option<&'static str> {
-        let (election, body) =
-            (self.election_rule(id)?, &self.scenario.bodies[self.deciding_body(id)?.idx()]);
+        let election = self.election_rule(id)?;
+        let body = &self.scenario.bodies[self.deciding_body(id)?.idx()];
         let obstacles = [
             (
                 election.weight.is_some_and(|basis| basis != Basis::PerSeat),
@@ -81,7 +81,8 @@ impl ProposalCase<'_> {
     /// Whether silence does not pass a stage, and what lapses there goes further than what is
     /// refused.
     pub(super) fn is_bypassed_by_lapse(&self, id: StageId) -> bool {
-        let (stage, seats) = (&self.route[id.idx()], self.world.seats());
+        let stage = &self.route[id.idx()];
+        let seats = self.world.seats();
         let silence = Facts {
             elapsed: Ticks(u32::MAX),
             ..Facts::all_spoken(seats.row(seats.row_of(self.proposal_source, id)).electorate)

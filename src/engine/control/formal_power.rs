@@ -40,7 +40,9 @@ pub(super) struct MemberPower {
 
 /// Returns everything that [`measure`] reads of a world, besides random numbers.
 pub(crate) fn inputs(world: &World, flows: &[Flow]) -> Vec<u64> {
-    let (rules, seats, parties) = (world.rules(), world.seats(), world.parties());
+    let rules = world.rules();
+    let seats = world.seats();
+    let parties = world.parties();
     let mut inputs = vec![u64::from(world.version().0)];
     inputs.extend(parties.active().iter().map(|is_active| u64::from(*is_active)));
     inputs
@@ -81,7 +83,8 @@ pub(crate) fn inputs(world: &World, flows: &[Flow]) -> Vec<u64> {
 /// Measures formal power under the rules and seats of this moment; `None` if no request can pass.
 pub(crate) fn measure(world: &World, flows: &[Flow]) -> Option<FormalPower> {
     let games = both_games(world, flows)?;
-    let (in_office, indirect) = (&games[0], &games[games.len() - 1]);
+    let in_office = &games[0];
+    let indirect = &games[games.len() - 1];
     let mut veto_by_group = vec![0.0_f64; world.scenario().groups.len()];
     for (share, group) in
         games.iter().flat_map(|game| game.vetoes.iter().zip(world.parties().group()))
@@ -113,7 +116,8 @@ pub(super) fn distinct_routes<'w>(
     world: &'w World<'w>,
     flows: &[(&'w Flow, f64)],
 ) -> Vec<(ProposalCase<'w>, f64)> {
-    let (mut keys, mut routes) = (Vec::new(), Vec::new());
+    let mut keys = Vec::new();
+    let mut routes = Vec::new();
     for (flow, weight) in flows {
         let case = ProposalCase::of_flow(world, flow);
         let key = case.deciders();
@@ -143,7 +147,8 @@ impl MemberPower {
             is_exact: true,
             is_approximate: false,
         };
-        let (mut total, mut contenders) = (0.0, Vec::<PartyId>::new());
+        let mut total = 0.0;
+        let mut contenders = Vec::<PartyId>::new();
         for (case, weight) in routes {
             let Some((game, is_approximate)) = Request::new(case, representation).game() else {
                 continue;

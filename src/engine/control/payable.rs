@@ -41,7 +41,9 @@ impl Demand {
     }
 
     fn counts_towards(&self, rules: &Scenario, control: SpendingControl) -> bool {
-        let (source, route, cost) = (self.source(rules), self.route(rules), self.band.cost());
+        let source = self.source(rules);
+        let route = self.route(rules);
+        let cost = self.band.cost();
         let by = Approvers::default().at_the_end(
             route,
             route::begin(route, cost),
@@ -165,7 +167,8 @@ fn count_once(
     spends: Filter,
     own_per_day: f64,
 ) {
-    let (set_aside, spent) = (total(rules, demands, sets_aside), total(rules, demands, spends));
+    let set_aside = total(rules, demands, sets_aside);
+    let spent = total(rules, demands, spends);
     let both = set_aside.min(spent - own_per_day).max(0.0);
     scale(demands, sets_aside, share_up_to(both / 2.0, set_aside));
     scale(demands, spends, share_up_to(spent - both / 2.0, spent));

@@ -74,8 +74,9 @@ impl<'w> ProposalCase<'w> {
 
     /// One case for each proposer who makes a difference.
     pub(crate) fn by_proposer(self) -> Vec<Self> {
-        let (scenario, source, stages) =
-            (self.scenario, self.source(), self.compound_game(false).0);
+        let scenario = self.scenario;
+        let source = self.source();
+        let stages = self.compound_game(false).0;
         let decides =
             stages.iter().any(|(stage, _)| self.route[stage.idx()].decider == Decider::OwnCell);
         let mut recused = stages.iter().flat_map(|(stage, _)| self.recused_groups(*stage));
@@ -123,7 +124,8 @@ impl<'w> ProposalCase<'w> {
     }
 
     pub(crate) fn analyse_procedure(&self) -> Procedure {
-        let (source, band) = (self.source(), self.cost_band);
+        let source = self.source();
+        let band = self.cost_band;
         let (stages, control) = self.find_coalitions(false);
         let largest_payment = self
             .scenario
@@ -174,7 +176,8 @@ impl<'w> ProposalCase<'w> {
     fn referral(&self) -> Option<Referral> {
         let source = Some(self.source()).filter(|source| source.pays != Pays::Nothing)?;
         let body = self.scenario.approver(source, self.cost_band.cost())?;
-        let (stage, route) = (stage_beyond(self.route, body)?, route_beyond(self.route, body)?);
+        let stage = stage_beyond(self.route, body)?;
+        let route = route_beyond(self.route, body)?;
         let (_, control) = ProposalCase { route: &route, ..*self }.find_coalitions(false);
         Some(Referral { body, stage, control })
     }
@@ -311,7 +314,8 @@ impl<'w> ProposalCase<'w> {
     }
 
     pub(crate) fn assembly(&self, id: StageId, electors_play: bool) -> Assembly {
-        let (stage, chairs) = (&self.route[id.idx()], self.world.seats());
+        let stage = &self.route[id.idx()];
+        let chairs = self.world.seats();
         let row = chairs.row_of(self.proposal_source, id);
         let holders = chairs
             .holders(row, self.world.parties().active())

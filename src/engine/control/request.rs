@@ -71,7 +71,8 @@ impl<'c> Request<'c> {
     }
 
     fn build(&self) -> Option<(RequestGame, bool)> {
-        let (case, parties) = (self.case, self.case.world.parties());
+        let case = self.case;
+        let parties = self.case.world.parties();
         let admission = &case.scenario.kinds[case.source().kind.idx()].admission;
         let members =
             || (0..parties.active().len()).filter(|p| parties.active()[*p]).map(PartyId::at);
@@ -110,7 +111,8 @@ impl<'c> Request<'c> {
     }
 
     fn participants(&self, id: StageId, proposer: Option<PartyId>) -> Participants {
-        let (case, stage) = (self.case, &self.case.route[id.idx()]);
+        let case = self.case;
+        let stage = &self.case.route[id.idx()];
         let mut seats = self.seats(id);
         let mut judges =
             case.judging_body(id).map(|body| case.able_to_judge(id, self.players(body), &seats));
@@ -148,7 +150,8 @@ impl<'c> Request<'c> {
 
     /// Returns the seats of a stage with their players, before anybody proposes or delegates.
     fn seats(&self, id: StageId) -> Vec<(PartyId, Seat)> {
-        let (case, stage) = (self.case, &self.case.route[id.idx()]);
+        let case = self.case;
+        let stage = &self.case.route[id.idx()];
         let mut seats = case.assembly(id, false).seats;
         let Some((body, places)) =
             case.deciding_body(id).and_then(|body| Some((body, self.stand_ins.places(body)?)))
@@ -200,10 +203,8 @@ impl<'c> Request<'c> {
             let Participants { assembly, judges, n_represented, .. } = self.participants(id, None);
             let counts_groups = stage.mechanism.play().is_ok_and(|play| play != GameForm::Seats);
             for (at, (party, seat)) in assembly.seats.iter().enumerate() {
-                let (group, n_represented) = (
-                    if counts_groups { seat.group } else { 0 },
-                    *n_represented.get(at).unwrap_or(&0),
-                );
+                let group = if counts_groups { seat.group } else { 0 };
+                let n_represented = *n_represented.get(at).unwrap_or(&0);
                 note(
                     *party,
                     Role::Voter { group, weight: seat.weight, n_represented },

@@ -45,7 +45,8 @@ impl Scope {
             return Scope::default();
         }
         let sim = Simulation::new(scenario, 0);
-        let (world, flows) = (sim.world(), flows(sim.world().rules()));
+        let world = sim.world();
+        let flows = flows(sim.world().rules());
         let Some(games) = both_games(world, &flows) else { return Scope::default() };
         let mut scope = Scope {
             is_approximate: games.iter().any(|game| game.is_approximate),

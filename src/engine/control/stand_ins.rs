@@ -41,7 +41,8 @@ impl StandIns {
 
     /// Follows the electors of a body, and theirs, until one of the bodies `above` comes up again.
     fn elect(&mut self, world: &World, id: BodyId, above: &[BodyId]) -> Vec<Place> {
-        let (body, parties) = (&world.rules().bodies[id.idx()], world.parties());
+        let body = &world.rules().bodies[id.idx()];
+        let parties = world.parties();
         let place = |member, is_vacant| Place { member, player: member, is_vacant };
         let members = world.seats().members(id).filter(|party| parties.active()[party.idx()]);
         let mut places: Vec<_> = members.map(|member| place(member, false)).collect();

@@ -11,8 +11,9 @@ use folkmoot_base::units::{ChangeId, GroupId, Money, Ticks};
 /// Returns these flaws of every live change. What only waits for a change that cannot begin is not
 /// told.
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
-    let (starts, mut stuck, mut found) =
-        (scenario.earliest_starts(), ChangeSet::default(), Vec::new());
+    let starts = scenario.earliest_starts();
+    let mut stuck = ChangeSet::default();
+    let mut found = Vec::new();
     for id in scenario.live_changes() {
         let change = &scenario.changes[id.idx()];
         if scenario.with_prerequisites(id).iter().any(|other| stuck.contains(other)) {
@@ -174,7 +175,8 @@ fn version_pairs(scenario: &Scenario, id: ChangeId) -> impl Iterator<Item = [&Sc
 fn no_effect(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     let change = &scenario.changes[id.idx()];
     let editable = |rules: &Scenario| {
-        let (Scenario { kinds, bodies, cells, sources, .. }, it) = (rules, &rules.organisation);
+        let Scenario { kinds, bodies, cells, sources, .. } = rules;
+        let it = &rules.organisation;
         let dues: Vec<_> = rules.groups.iter().map(|group| group.dues).collect();
         format!(
             "{:?}",
@@ -250,10 +252,11 @@ fn blind_vote(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
 /// A change expires in the morning and a verdict takes effect in the evening, so that an equal
 /// length is too late.
 fn late_confirmation(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
-    let (change, rules) =
-        (&scenario.changes[id.idx()], scenario.rules_under(scenario.with_prerequisites(id)));
-    let (confirm, lasts, source) =
-        (change.confirm?, change.lasts?, &scenario.sources[change.proposed?.idx()]);
+    let change = &scenario.changes[id.idx()];
+    let rules = scenario.rules_under(scenario.with_prerequisites(id));
+    let confirm = change.confirm?;
+    let lasts = change.lasts?;
+    let source = &scenario.sources[change.proposed?.idx()];
     let timing = rules.timing(&rules.kinds[source.kind.idx()], Money(0), &[source.body]);
     let verdict =
         timing.worst.ok().or(timing.best).filter(|verdict| confirm + *verdict >= lasts)?;

@@ -29,7 +29,8 @@ struct Concentration {
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let mut found = Vec::new();
     for id in scenario.live_changes() {
-        let (change, with) = (&scenario.changes[id.idx()], scenario.with_prerequisites(id));
+        let change = &scenario.changes[id.idx()];
+        let with = scenario.with_prerequisites(id);
         let matters = change.proposed.is_some()
             || change.lasts.is_some()
             || change.when.iter().any(is_crisis);
@@ -98,8 +99,8 @@ fn is_crisis(entry: &Conditions) -> bool {
 
 /// Describes the decisions of a kind that share their way with one of this cost on both sides.
 fn describe(sides: [&Side; 2], kind: KindId, cost: Money) -> String {
-    let (rules, bands) =
-        (&sides[0].rules, sides.map(|side| side.ways(kind, cost).next().map(|way| way.band)));
+    let rules = &sides[0].rules;
+    let bands = sides.map(|side| side.ways(kind, cost).next().map(|way| way.band));
     let above =
         bands.iter().filter_map(|band| band.as_ref()?.above).max().map(|limit| ("above", limit));
     let at_most =
@@ -121,7 +122,8 @@ fn concentration(before: &Side, after: &Side) -> Option<Concentration> {
             .fewest(kind, cost)
             .zip(after.fewest(kind, cost))
             .filter(|(old, new)| new < old)?;
-        let (what, old) = (describe([before, after], kind, cost), count(old as u32));
+        let what = describe([before, after], kind, cost);
+        let old = count(old as u32);
         let clause = match new {
             0 => format!("{what} need nobody's approval instead of that of {old}"),
             _ => format!("{} instead of {old} can carry {what}", counted(new as u32, "member")),
@@ -131,7 +133,8 @@ fn concentration(before: &Side, after: &Side) -> Option<Concentration> {
 }
 
 fn lasting_power(change: &Change, rules: &Scenario, moved: &Concentration) -> Option<Defect> {
-    let (name, clause) = (&change.name, &moved.clause);
+    let name = &change.name;
+    let clause = &moved.clause;
     let Some(lasts) = change.lasts else {
         let message = format!("`{name}` begins in a crisis and never ends: from then on {clause}");
         let hint = "add `lasts = \"60 days\"` and `pending = \"restart\"`; `again_after` lets it return in the next crisis";
@@ -177,8 +180,8 @@ fn weak_amendment(
     let needed = |(kind, cost): (KindId, Money)| {
         let [old, new] = sides.map(|side| &side.rules.kinds[kind.idx()].route);
         let of_way = |way: &Procedure| {
-            let (control, own) =
-                (way.control.as_ref().ok()?, before.rules.sources[way.source.idx()].own_body);
+            let control = way.control.as_ref().ok()?;
+            let own = before.rules.sources[way.source.idx()].own_body;
             let is_altered = |id: &&StageId| {
                 let stage = &old[id.idx()];
                 let [then, now] = [before, after].map(|side| {

@@ -87,7 +87,8 @@ impl<'s> DecisiveSeat<'s> {
     }
 
     fn find(world: &World, context: StageContext<'s>) -> Option<DecisiveSeat<'s>> {
-        let (rule, body) = (&context.stage().mechanism, context.body()?);
+        let rule = &context.stage().mechanism;
+        let body = context.body()?;
         let seats = context.holders(world);
         let whole: u64 = seats.iter().map(|(.., weight)| weight.0).sum();
         // Where groups are counted apart, a seat in a small one is worth more.
@@ -163,7 +164,8 @@ impl<'s> DecisiveSeat<'s> {
 
     fn to_defect(&self, mends: &[(&str, &str)]) -> Defect {
         let DecisiveSeat { context, party, .. } = *self;
-        let (scenario, stage) = (context.scenario, &context.stage().name);
+        let scenario = context.scenario;
+        let stage = &context.stage().name;
         let group = scenario
             .groups
             .iter()
@@ -192,10 +194,8 @@ impl<'s> DecisiveSeat<'s> {
         };
         let helps = |(key, value): &&(&str, &str)| {
             scenario_with_value(scenario, context.rule_path(key), value).is_some_and(|scenario| {
-                let (sim, context) = (
-                    Simulation::new(&scenario, 0),
-                    StageContext { scenario: &scenario, ..context },
-                );
+                let sim = Simulation::new(&scenario, 0);
+                let context = StageContext { scenario: &scenario, ..context };
                 DecisiveSeat::find(sim.world(), context).is_none()
                     && super::unreachable_outcomes::defects(sim.world(), &context).is_empty()
             })

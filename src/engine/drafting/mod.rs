@@ -78,7 +78,8 @@ pub(crate) fn add_drafting_warnings(
     document: &Document,
     warnings: &mut Vec<Problem>,
 ) -> Vec<String> {
-    let (mut pilot, honest) = (Pilot::one_of(1), without_adversary(scenario.clone()));
+    let mut pilot = Pilot::one_of(1);
+    let honest = without_adversary(scenario.clone());
     let trial = pilot.survey(&honest);
     let (mut findings, untried) = if scenario.changes.is_empty() {
         let Review { flaws, overloads, untried } = review(scenario, Some(&trial), &mut pilot);
@@ -141,7 +142,8 @@ fn without_adversary(mut scenario: Scenario) -> Scenario {
 /// What the seats show before anybody has acted, with the numbers of the first run.
 pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
     let look = |sim: &Simulation| {
-        let (world, venues) = (sim.world(), StageContext::staffed(scenario));
+        let world = sim.world();
+        let venues = StageContext::staffed(scenario);
         let mut found = unreachable_outcomes::unheld(world);
         found.extend(time_limits::void_meetings(world));
         found.extend(venues.iter().filter_map(|venue| time_limits::void_stage(world, venue)));
@@ -154,7 +156,8 @@ pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
         found
     };
     let mut sim = Simulation::new(scenario, 0);
-    let (mut found, mut decisive) = (look(&sim), dominant_seat::all(sim.world()));
+    let mut found = look(&sim);
+    let mut decisive = dominant_seat::all(sim.world());
     for replicate in 1..N_SEAT_CHECK_RUNS {
         if found.is_empty() && decisive.is_empty() {
             break;

@@ -18,7 +18,8 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
 /// Whether anybody can have to stand aside in a stage of a source's proposals. The accused stands
 /// aside from a motion in any case.
 fn can_recuse(scenario: &Scenario, source: SourceId, id: StageId) -> bool {
-    let (venue, stream) = (StageContext { scenario, source, id }, &scenario.sources[source.idx()]);
+    let venue = StageContext { scenario, source, id };
+    let stream = &scenario.sources[source.idx()];
     let proposers = &scenario.bodies[stream.body.idx()].groups;
     // Bodies that the rules name as proposers count, although no stream may come from them.
     let mut entitled = scenario.kinds[stream.kind.idx()]
@@ -38,11 +39,9 @@ fn can_recuse(scenario: &Scenario, source: SourceId, id: StageId) -> bool {
 }
 
 fn idle_recusal_defect(venue: &StageContext) -> Option<Defect> {
-    let (scenario, stage) = (
-        venue.scenario,
-        Some(venue.stage())
-            .filter(|stage| stage.recuses_proposer && stage.recused_groups.is_empty())?,
-    );
+    let scenario = venue.scenario;
+    let stage = Some(venue.stage())
+        .filter(|stage| stage.recuses_proposer && stage.recused_groups.is_empty())?;
     let mut sources =
         (0..scenario.sources.len()).filter(|at| scenario.sources[*at].kind == venue.kind());
     if sources.clone().any(|at| can_recuse(scenario, SourceId::at(at), venue.id)) {

@@ -67,8 +67,9 @@ fn full_agenda_warning(scenario: &Scenario, id: BodyId, trial: &Observations) ->
 }
 
 fn queue_warning(venue: &StageContext, sample: &StageSample) -> Option<Finding> {
-    let (stage, n_queued, n_sent) =
-        (venue.stage(), sample.n_queued, sample.n_opened + sample.n_queued);
+    let stage = venue.stage();
+    let n_queued = sample.n_queued;
+    let n_sent = sample.n_opened + sample.n_queued;
     (n_queued >= FEWEST && 5 * n_queued >= n_sent).then(|| {
         let message = format!(
             "{n_queued} of {n_sent} proposals are still queued for `{}` when the pilot runs end",

@@ -10,8 +10,8 @@ use folkmoot_base::units::{DAYS_PER_MONTH, GroupId, Tick, Ticks};
 /// Less is paid in than is asked for, or it is not there when it is needed.
 pub(crate) fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {
     let outlook = scenario.outlook();
-    let (months, horizon) =
-        (outlook.runway_months.filter(|months| *months > 0.0)?, outlook.horizon_months);
+    let months = outlook.runway_months.filter(|months| *months > 0.0)?;
+    let horizon = outlook.horizon_months;
     let paid = |group: &Group| scenario.expected_contribution(group);
     let funder =
         scenario.groups.iter().rev().max_by(|one, other| paid(one).total_cmp(&paid(other)))?;
@@ -25,7 +25,8 @@ pub(crate) fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect
     let reserve = scenario.binding_reserve().filter(|reserve| reserve.0 > 0);
     let mut dry: Vec<Tick> = trial.dry.iter().flatten().copied().collect();
     dry.sort_unstable();
-    let (n_dry, n_runs) = (dry.len() as f64, trial.dry.len() as f64);
+    let n_dry = dry.len() as f64;
+    let n_runs = trial.dry.len() as f64;
     // Rules that refuse some of it may make the money last; one that lets nothing pass only hides
     // that it does not. Stages are only sampled until the first change, which is too short to tell.
     let is_fixed = scenario.live_changes().is_empty();

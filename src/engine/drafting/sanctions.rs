@@ -148,8 +148,8 @@ fn short_suspension_defect(
     source: &Source,
 ) -> Option<Defect> {
     let suspend = sanctions.suspend.filter(|_| sanctions.suspension.proposed.is_none());
-    let (suspend, timing) =
-        (suspend?, scenario.timing(&scenario.kinds[source.kind.idx()], Money(0), &[source.body]));
+    let suspend = suspend?;
+    let timing = scenario.timing(&scenario.kinds[source.kind.idx()], Money(0), &[source.body]);
     let verdict = timing
         .worst
         .ok()
@@ -175,8 +175,8 @@ fn motion_timing(scenario: &Scenario, source: SourceId) -> Timing {
 
 /// A motion to reinstate that cannot pass before the suspension has run out.
 fn late_appeal_defect(scenario: &Scenario, sanctions: &Sanctions) -> Option<Defect> {
-    let (suspend, timing) =
-        (sanctions.suspend?, motion_timing(scenario, sanctions.suspension.reinstate?));
+    let suspend = sanctions.suspend?;
+    let timing = motion_timing(scenario, sanctions.suspension.reinstate?);
     let takes = length(
         scenario,
         timing.best.filter(|best| *best >= suspend.ticks(scenario.clock))?.0.into(),
@@ -245,8 +245,8 @@ fn own_judges_defect(world: &World, source: SourceId, aim: CaseMotion) -> Option
 
 /// A stage that silence passes, held by one team whose members can all be charged.
 fn emptied_window_defect(venue: &StageContext, sanctions: &Sanctions) -> Option<Defect> {
-    let (scenario, body) =
-        (venue.scenario, venue.body().filter(|_| venue.is_veto() && takes_seats(sanctions))?);
+    let scenario = venue.scenario;
+    let body = venue.body().filter(|_| venue.is_veto() && takes_seats(sanctions))?;
     let [id] = body.groups[..] else { return None };
     let group = &scenario.groups[id.idx()];
     let proposes = |source: &Source| {
@@ -256,7 +256,8 @@ fn emptied_window_defect(venue: &StageContext, sanctions: &Sanctions) -> Option<
         || sanctions.on.contains(&Trigger::Accusation) && scenario.sources.iter().any(proposes);
     let guards_money = scenario.paying_sources().any(|source| source.kind == venue.kind());
     (can_be_charged && guards_money && body.seats(&scenario.groups) <= MAX_TEAM_SIZE).then(|| {
-        let (name, stage) = (&group.name, &venue.stage().name);
+        let name = &group.name;
+        let stage = &venue.stage().name;
         let message = format!(
             "`{name}` holds every seat in `{stage}`: if its members are suspended or dismissed, every proposal passes it"
         );
@@ -267,14 +268,15 @@ fn emptied_window_defect(venue: &StageContext, sanctions: &Sanctions) -> Option<
 
 /// A stage that needs the approval of one person, who spends money and so can be dismissed.
 fn vacant_seat_defect(venue: &StageContext, sanctions: &Sanctions) -> Option<Defect> {
-    let (scenario, body) =
-        (venue.scenario, venue.body().filter(|_| sanctions.dismiss.is_some() && !venue.is_veto())?);
+    let scenario = venue.scenario;
+    let body = venue.body().filter(|_| sanctions.dismiss.is_some() && !venue.is_veto())?;
     let is_irreplaceable =
         |group: &GroupId| scenario.groups[group.idx()].membership.replaced_after.is_none();
     let is_at_risk = body.members(&scenario.groups) == 1
         && body.groups.iter().any(|group| spends(scenario, *group) && is_irreplaceable(group));
     (is_at_risk && !venue.is_for_motions()).then(|| {
-        let (name, stage) = (&body.name, &venue.stage().name);
+        let name = &body.name;
+        let stage = &venue.stage().name;
         let message = format!("`{name}` has one member and no successor: after a dismissal, no proposal passes `{stage}`");
         let hint = format!("give the member's group `replaced_after = \"42 days\"`, or a deputy a seat in `{name}`");
         Defect::new(Flaw::UnsafeSanction, venue.rule_path("body"), message, hint)

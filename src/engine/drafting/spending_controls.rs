@@ -96,8 +96,8 @@ fn budget_defect(scenario: &Scenario, cell: &Cell) -> Option<Defect> {
     let is_unlimited = |source: &Source| {
         scenario.limits_on(source, Approvers::default()).all(|(_, limit)| limit.period().is_none())
     };
-    let (name, terms) =
-        (&cell.name, format!("{{ amount = {}, every = \"{every}\" }}", amount.major()));
+    let name = &cell.name;
+    let terms = format!("{{ amount = {}, every = \"{every}\" }}", amount.major());
     let message = format!(
         "this budget limits nothing: what `{name}` spends beyond it is paid from the common pool"
     );
@@ -150,7 +150,8 @@ fn idle_control_defect(scenario: &Scenario, control: SpendingControl) -> Option<
 /// A body's limit that covers some payments, while others pass by it: they skip the body's stage,
 /// or it can only object to them.
 fn bypassed_limit_defect(scenario: &Scenario, id: BodyId) -> Option<Defect> {
-    let (body, control) = (&scenario.bodies[id.idx()], SpendingControl::Body(id));
+    let body = &scenario.bodies[id.idx()];
+    let control = SpendingControl::Body(id);
     body.limit.filter(|_| {
         scenario.paying_sources().any(|source| applies_to(scenario, control, source))
     })?;
@@ -265,10 +266,8 @@ fn instalments_defect(scenario: &Scenario, id: KindId, terms: Instalments) -> Op
     let message = format!(
         "no proposal is ever paid in full: its last instalment is due after {last}, and a run lasts {run}"
     );
-    let (path, hint) = (
-        format!("decisions.{name}.instalments.every"),
-        "lower `count` or `every`, or lengthen the `horizon`",
-    );
+    let path = format!("decisions.{name}.instalments.every");
+    let hint = "lower `count` or `every`, or lengthen the `horizon`";
     (last_due >= scenario.horizon.0.into())
         .then(|| Defect::new(Flaw::TightControl, path, message, hint))
 }
@@ -276,10 +275,8 @@ fn instalments_defect(scenario: &Scenario, id: KindId, terms: Instalments) -> Op
 fn missing_reserve_defect(scenario: &Scenario, kind: &Kind) -> Option<Defect> {
     let is_missing =
         kind.uses_reserve && scenario.organisation.treasury.reserve.unwrap_or_default() == Money(0);
-    let (path, hint) = (
-        format!("decisions.{}.uses_reserve", kind.name),
-        "add a `reserve` under `[treasury]`, or remove the key",
-    );
+    let path = format!("decisions.{}.uses_reserve", kind.name);
+    let hint = "add a `reserve` under `[treasury]`, or remove the key";
     is_missing.then(|| {
         Defect::new(
             Flaw::IdleControl,

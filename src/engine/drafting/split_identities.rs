@@ -10,7 +10,8 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let stages = scenario.kinds.iter().flat_map(|kind| &kind.route);
     let found = stages.filter_map(|stage| {
         let Decider::Body(body) = stage.decider else { return None };
-        let (body, rule) = (&scenario.bodies[body.idx()], favour_to_small_holders(stage)?);
+        let body = &scenario.bodies[body.idx()];
+        let rule = favour_to_small_holders(stage)?;
         let is_checked = body.identity.is_some_and(|identity| identity.catches.num > 0);
         (body.kind == BodyKind::Community && !is_checked).then(|| {
             let message =

@@ -15,8 +15,10 @@ const MIN_PROBABILITY: f64 = 1e-15;
 
 /// A stage that lapses before its rule's own time is over, or ends before its body meets.
 pub(crate) fn cut_short(venue: &StageContext) -> Option<Defect> {
-    let (stage, (limit, key, path)) = (venue.stage(), venue.deadline()?);
-    let (name, has) = (&stage.name, venue.length(limit));
+    let stage = venue.stage();
+    let (limit, key, path) = venue.deadline()?;
+    let name = &stage.name;
+    let has = venue.length(limit);
     if let Some(own) =
         stage.mechanism.wakes().filter(|own| *own > limit).map(|own| venue.length(own))
     {
@@ -48,7 +50,8 @@ pub(crate) fn cut_short(venue: &StageContext) -> Option<Defect> {
     }
     let body = venue.body().filter(|_| stage.at_meeting)?;
     let meets = body.meets.as_ref()?;
-    let (notice, wait) = (meets.shortest_notice(), venue.length(meets.longest_wait()));
+    let notice = meets.shortest_notice();
+    let wait = venue.length(meets.longest_wait());
     if notice >= limit && notice > Ticks(0) && !meets.convening.is_notice_waivable {
         let message = format!(
             "`{name}` ends after {has}, before the notice of {} that `{}` needs",
@@ -89,7 +92,8 @@ pub(crate) fn cut_short(venue: &StageContext) -> Option<Defect> {
 
 /// A stage that waits for a meeting, or for the end of a pause, which no run lives to see.
 pub(crate) fn outlasting(venue: &StageContext) -> Option<Defect> {
-    let (stage, horizon) = (venue.stage(), venue.scenario.horizon);
+    let stage = venue.stage();
+    let horizon = venue.scenario.horizon;
     let (wait, path) = match venue.body() {
         Some(body) => {
             let meets =
@@ -112,7 +116,8 @@ pub(crate) fn outlasting(venue: &StageContext) -> Option<Defect> {
             .filter(|_| stage.on_pass != Next::Reject)
             .map(|(wait, _, path)| (wait, path))?,
     };
-    let (least, run) = (venue.length(wait), venue.length(horizon));
+    let least = venue.length(wait);
+    let run = venue.length(horizon);
     let message = format!(
         "no proposal can pass `{}` in less than {least}, and a run lasts {run}",
         stage.name
@@ -124,7 +129,9 @@ pub(crate) fn outlasting(venue: &StageContext) -> Option<Defect> {
 
 /// What one person decides, or judges, waits for a meeting.
 pub(crate) fn office(venue: &StageContext) -> Option<Defect> {
-    let (scenario, stage, body) = (venue.scenario, venue.stage(), venue.body()?);
+    let scenario = venue.scenario;
+    let stage = venue.stage();
+    let body = venue.body()?;
     let waits = |body: &Body, does: &str, key: &str, hint: &str| {
         let every = venue.length(
             body.meets
@@ -139,7 +146,8 @@ pub(crate) fn office(venue: &StageContext) -> Option<Defect> {
         (every.in_days() > 1.0)
             .then(|| Defect::new(Flaw::OfficeAtMeeting, venue.path(key), message, hint))
     };
-    let (rule, seats) = (&stage.mechanism, body.seats(&scenario.groups));
+    let rule = &stage.mechanism;
+    let seats = body.seats(&scenario.groups);
     let side = |seats: u32| Side { seats, weight: Weight(u64::from(seats) * Weight::ONE.0) };
     let signed = Facts {
         count: Count { yes: side(1), ..Count::default() },
@@ -171,7 +179,9 @@ pub(crate) fn office(venue: &StageContext) -> Option<Defect> {
 
 /// A meeting without a quorum to which often only one member comes, who then decides for all.
 pub(crate) fn lone_attender(world: &World, venue: &StageContext) -> Option<Defect> {
-    let (stage, body, seats) = (venue.stage(), venue.body()?, venue.holders(world));
+    let stage = venue.stage();
+    let body = venue.body()?;
+    let seats = venue.holders(world);
     let meets = body.meets.as_ref().filter(|meets| {
         stage.at_meeting && meets.first_quorum_for(stage).is_none() && seats.len() > 2
     })?;
@@ -186,7 +196,8 @@ pub(crate) fn lone_attender(world: &World, venue: &StageContext) -> Option<Defec
         .get(1)
         .copied()
         .filter(|chance| *chance >= RARE_EVENT_SHARE)?;
-    let (name, share) = (&body.name, percent(chance));
+    let name = &body.name;
+    let share = percent(chance);
     let message = format!(
         "one member of `{name}` is the only one present at {share} of its meetings, and decides for all"
     );
@@ -250,7 +261,8 @@ fn unmet_quorum(
 /// The probability of each number of members at a meeting, from none to all. They come
 /// independently, so it is exact.
 fn attendance_pmf(world: &World, id: BodyId, meets: &Meetings) -> Vec<f64> {
-    let (scenario, body) = (world.scenario(), &world.scenario().bodies[id.idx()]);
+    let scenario = world.scenario();
+    let body = &world.scenario().bodies[id.idx()];
     let members: Vec<usize> =
         world.seats().members(id).map(|party| world.parties().group()[party.idx()].idx()).collect();
     let of_group = |alike: &[usize]| {
@@ -274,7 +286,8 @@ fn convolution(one: &[f64], other: &[f64]) -> Vec<f64> {
             .filter(|(_, mass)| *mass > MIN_PROBABILITY)
             .collect::<Vec<_>>()
     };
-    let (mut sum, other) = (vec![0.0; one.len() + other.len() - 1], likely(other));
+    let mut sum = vec![0.0; one.len() + other.len() - 1];
+    let other = likely(other);
     for (i, p) in likely(one) {
         other.iter().for_each(|(j, q)| sum[i + j] += p * q);
     }

@@ -30,8 +30,10 @@ fn candidate_groups<'s>(scenario: &'s Scenario, body: &Body) -> Option<Vec<&'s G
 }
 
 fn cap_defect(scenario: &Scenario, body: &Body) -> Option<Defect> {
-    let (elected, path) = (body.elected?, body_path(body, "elected.per_group_at_most"));
-    let (cap, seats) = (elected.per_group_at_most?, elected.seats);
+    let elected = body.elected?;
+    let path = body_path(body, "elected.per_group_at_most");
+    let cap = elected.per_group_at_most?;
+    let seats = elected.seats;
     if cap >= seats {
         let message = format!(
             "a cap of {cap} can never apply: `{}` elects {}",
@@ -114,8 +116,8 @@ fn first_shortage(
     let places = offices.iter().flat_map(|office| {
         (0..office.seats as usize).map(move |place| (Tick(0), office.first_term(place), office))
     });
-    let (mut seats, mut careers) =
-        (places.collect::<Vec<_>>(), vec![Career::default(); n_members as usize]);
+    let mut seats = places.collect::<Vec<_>>();
+    let mut careers = vec![Career::default(); n_members as usize];
     loop {
         let now = seats.iter().map(|(due, ..)| *due).min().filter(|now| *now < horizon)?;
         careers
@@ -133,7 +135,8 @@ fn first_shortage(
                 return Some(Shortage { on: now, n_open, n_eligible });
             };
             (*due, *term) = (now + *term, office.term);
-            let (n_terms, wait) = (career.n_terms + 1, limit.returns_after.unwrap_or(office.term));
+            let n_terms = career.n_terms + 1;
+            let wait = limit.returns_after.unwrap_or(office.term);
             let pause = if n_terms < limit.terms { wait.min(office.term) } else { wait };
             *career = Career { n_terms, in_office_until: *due, count_resets_on: *due + pause };
         }

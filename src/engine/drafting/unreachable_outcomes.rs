@@ -92,7 +92,8 @@ fn beneficiary_defects(
 ) -> Vec<Defect> {
     let left: Vec<_> =
         seats.iter().copied().filter(|(group, ..)| !venue.is_recused(*group, source)).collect();
-    let (name, stream) = (&body.name, &venue.scenario.sources[source.idx()].name);
+    let name = &body.name;
+    let stream = &venue.scenario.sources[source.idx()].name;
     if left.len() == seats.len()
         || !left.is_empty() && venue.scenario.panel(venue.stage(), 0).is_some()
     {
@@ -147,7 +148,8 @@ fn mechanism_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder]) ->
     }) {
         return Vec::new();
     }
-    let (rule, n_seats) = (&venue.stage().mechanism, seats.len() as u32);
+    let rule = &venue.stage().mechanism;
+    let n_seats = seats.len() as u32;
     let seats: Vec<_> = seats
         .iter()
         .map(|&(group, party, it)| (group, party, without_casting_vote(venue.stage(), it)))
@@ -297,7 +299,8 @@ fn weightless_group_defect(
 
 /// Holdings that the right to propose, or a protest, asks for in vain.
 pub(crate) fn unheld(world: &World) -> Vec<Defect> {
-    let (scenario, parties) = (world.scenario(), world.parties());
+    let scenario = world.scenario();
+    let parties = world.parties();
     let mut found = Vec::new();
     let most = parties.tokens().iter().copied().max().unwrap_or_default();
     for kind in scenario

@@ -85,8 +85,8 @@ pub(crate) fn defects(
 
 /// By stage, a shortest way on which what costs this can come to it.
 pub(crate) fn ways(route: &Route, cost: Money) -> Vec<Option<Way>> {
-    let (mut ways, mut open) =
-        (vec![None; route.len()], VecDeque::from([(route::begin(route, cost), Way::new())]));
+    let mut ways = vec![None; route.len()];
+    let mut open = VecDeque::from([(route::begin(route, cost), Way::new())]);
     while let Some((step, way)) = open.pop_front() {
         let Some(id) = entered_stage(step).filter(|id| ways[id.idx()].is_none()) else { continue };
         open.extend(
@@ -178,7 +178,8 @@ fn can_end(stage: &Stage, ending: Ending) -> bool {
 
 /// Why no way leads to a stage.
 fn unreachable_stage_defect(Kind { route, .. }: &Kind, at: usize) -> Defect {
-    let (stage, call) = (&route[at], Next::Escalate(StageId::at(at)));
+    let stage = &route[at];
+    let call = Next::Escalate(StageId::at(at));
     let name = &stage.name;
     let in_vain = |other: &Stage| {
         let endings =

@@ -42,7 +42,8 @@ fn mean_by_money<'r>(
     values: impl Iterator<Item = (&'r History, f64)>,
 ) -> Option<f64> {
     let counts_money = crate::control::flows::asks_for_money(r.scenario);
-    let (mut sum, mut total_weight) = (0.0, 0.0);
+    let mut sum = 0.0;
+    let mut total_weight = 0.0;
     for (history, value) in values.filter(|(history, _)| !history.adversary && !history.is_motion) {
         let weight = if counts_money { history.asked } else { 1.0 };
         sum += weight * value;

@@ -8,7 +8,10 @@ pub const NET_LOSS: &str = "net_loss_share";
 /// Returns the ids of the net loss and of what the controls of these scenarios cost; empty if none
 /// has sanctions, audits, instalments or training. Summaries show these metrics beside the headline metrics.
 pub fn control_metrics<'s>(scenarios: impl IntoIterator<Item = &'s Scenario>) -> Vec<&'static str> {
-    let (mut has_any, mut suspends, mut dismisses, mut audits) = (false, false, false, false);
+    let mut has_any = false;
+    let mut suspends = false;
+    let mut dismisses = false;
+    let mut audits = false;
     let mut trains = false;
     for Scenario { organisation, kinds, changes, .. } in
         scenarios.into_iter().flat_map(Scenario::all_versions).map(|(.., rules)| rules)

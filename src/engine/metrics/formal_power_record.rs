@@ -79,7 +79,8 @@ impl FormalPowerRecord {
         if self.is_skipped {
             return;
         }
-        let (state, now) = ((world.changes_in_force(), world.seats().version()), world.now().0);
+        let state = (world.changes_in_force(), world.seats().version());
+        let now = world.now().0;
         let is_due = |(changes, seats)| {
             changes != state.0 || seats != state.1 && now >= self.run.next_measurement
         };

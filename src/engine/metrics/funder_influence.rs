@@ -26,7 +26,8 @@ impl Pull {
         let Some(lead) = lead.filter(|lead| world.parties().active()[lead.party.idx()]) else {
             return;
         };
-        let (wish, purpose) = (&world.ideals().of(lead.party), world.purpose());
+        let wish = &world.ideals().of(lead.party);
+        let purpose = world.purpose();
         let apart = distance_squared(wish, purpose);
         if apart >= MIN_FUNDER_DISTANCE * MIN_FUNDER_DISTANCE {
             let drawn = (0..wish.len()).map(|axis| {

@@ -121,7 +121,9 @@ impl FundingRecord {
             self.expects_enough = world.spendable_money().major() + world.expected_payments()
                 >= self.median_request.major();
         }
-        let (pool, now, scenario) = (world.treasury(), world.now().0, world.scenario());
+        let pool = world.treasury();
+        let now = world.now().0;
+        let scenario = world.scenario();
         let ticks_left = f64::from(scenario.horizon.0.saturating_sub(now));
         let is_recent = |last: &Prospect| {
             (last.ticks_left - ticks_left) * scenario.clock.days_per_tick() < PROSPECT_INTERVAL_DAYS

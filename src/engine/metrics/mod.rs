@@ -203,7 +203,8 @@ impl Metric {
     /// Returns a base for struct update syntax. Only its topic, source and `is_headline: false` are
     /// meant to be inherited.
     const fn with_defaults(topic: Topic, source: &'static str) -> Metric {
-        let (unit, better) = (Unit::Score, Better::Neither);
+        let unit = Unit::Score;
+        let better = Better::Neither;
         Metric {
             id: "",
             name: "",

@@ -68,7 +68,9 @@ reusable!(PayoffRecord: size_by_source, spent_by_group);
 impl PayoffRecord {
     /// Takes in a completed proposal, as it was last drafted.
     pub(super) fn add(&mut self, world: &World, proposal: ProposalId, history: &History) {
-        let (table, at, scenario) = (world.proposals(), proposal.idx(), world.scenario());
+        let table = world.proposals();
+        let at = proposal.idx();
+        let scenario = world.scenario();
         self.size_by_source.resize(scenario.sources.len(), 0.0);
         self.spent_by_group.resize(scenario.groups.len(), 0.0);
         let spent = table.cost()[at] - table.withheld()[at] - table.stolen()[at];
@@ -90,7 +92,8 @@ impl PayoffRecord {
 
 /// Returns the sum of a group's worth of each completed proposal times its size.
 fn benefit(r: &Recorder, id: GroupId) -> f64 {
-    let (sums, group) = (&r.payoffs, &r.scenario.groups[id.idx()]);
+    let sums = &r.payoffs;
+    let group = &r.scenario.groups[id.idx()];
     let towards_ideal: f64 =
         sums.step.iter().zip(group.ideal).map(|(step, ideal)| step * ideal).sum();
     let sizes = (0..).map(SourceId::at).zip(&sums.size_by_source);

@@ -141,7 +141,9 @@ const fn by_group(
     source: &'static str,
     value: Value<fn(&Recorder, usize) -> Option<f64>>,
 ) -> Family {
-    let (unit, better, topic) = (Unit::Share, Better::Neither, Topic::Power);
+    let unit = Unit::Share;
+    let better = Better::Neither;
+    let topic = Topic::Power;
     Family { id, name, unit, better, topic, is_headline: false, definition, source, value }
 }
 
@@ -227,7 +229,9 @@ impl PowerBalance {
                 veto_share,
                 influence,
             ] = ids_of(&group.name).map(|id| mean(&id));
-            let (group, name, members) = (group.name.clone(), scenario.people(at), group.count);
+            let members = group.count;
+            let group = group.name.clone();
+            let name = scenario.people(at);
             GroupBalance {
                 group,
                 name,

@@ -94,7 +94,8 @@ fn is_unaffordable(world: &World, proposal: ProposalId) -> bool {
 }
 
 fn is_risky(world: &World, proposal: ProposalId) -> bool {
-    let (table, at) = (world.proposals(), proposal.idx());
+    let table = world.proposals();
+    let at = proposal.idx();
     table.risk()[at] > world.scenario().sources[table.source()[at].idx()].risk.median()
 }
 
@@ -133,10 +134,11 @@ impl<'s> Recorder<'s> {
     pub fn reset(&mut self) {
         self.weights.reset();
         self.formal_power.reset();
-        let (weights, formal_power) =
-            (std::mem::take(&mut self.weights), std::mem::take(&mut self.formal_power));
-        let (histories, decided_rows, completed_rows) =
-            (self.histories.emptied(), self.decided_rows.emptied(), self.completed_rows.emptied());
+        let weights = std::mem::take(&mut self.weights);
+        let formal_power = std::mem::take(&mut self.formal_power);
+        let histories = self.histories.emptied();
+        let decided_rows = self.decided_rows.emptied();
+        let completed_rows = self.completed_rows.emptied();
         *self = Recorder {
             histories,
             decided_rows,
@@ -266,7 +268,8 @@ impl<'s> Recorder<'s> {
     fn record_event(&mut self, world: &World, event: &Event, now: Tick) {
         match *event {
             Event::Submitted(proposal) => {
-                let (table, at) = (world.proposals(), proposal.idx());
+                let table = world.proposals();
+                let at = proposal.idx();
                 let rules = self.scenario.version(table.version()[at]);
                 let pays = rules.sources[table.source()[at].idx()].pays != Pays::Nothing;
                 self.histories.push(History {
@@ -348,7 +351,8 @@ impl<'s> Recorder<'s> {
             Event::Restarted(proposal) => self.histories[proposal.idx()].restarted = true,
             Event::Released(proposal, _) => self.record_purchase(world, proposal, now),
             Event::Cancelled(proposal, _) => {
-                let (table, at) = (world.proposals(), proposal.idx());
+                let table = world.proposals();
+                let at = proposal.idx();
                 let withheld = share_of(table.withheld()[at].major(), table.cost()[at].major());
                 self.histories[at].withheld_share = withheld.unwrap_or(0.0);
                 self.record_purchase(world, proposal, now);
@@ -360,7 +364,8 @@ impl<'s> Recorder<'s> {
 
     /// A purchase is delivered on the day on which its last instalment is paid, or a review stops it.
     fn record_purchase(&mut self, world: &World, proposal: ProposalId, now: Tick) {
-        let (table, at) = (world.proposals(), proposal.idx());
+        let table = world.proposals();
+        let at = proposal.idx();
         let pays =
             || self.scenario.version(table.version()[at]).sources[table.source()[at].idx()].pays;
         if table.completed()[at] == now && pays() == Pays::AtOnce {

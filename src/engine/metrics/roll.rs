@@ -72,18 +72,22 @@ impl Voters {
 
     /// Visits consecutive seats, with the columns of a [`Roll`] as they are now.
     fn for_each_batch(self, world: &World, mut visit: impl FnMut(Range<usize>, &[bool], &[u64])) {
-        let (seats, active, body) = (world.seats(), world.parties().active(), self.body());
+        let seats = world.seats();
+        let active = world.parties().active();
+        let body = self.body();
         let election = match self {
             Voters::Electors(_, elected) => world.rules().bodies[elected.idx()].elected.as_ref(),
             Voters::Members(_) | Voters::Stage(..) => None,
         };
         let elector_weight = election.map(|election| world.elector_weights(election));
-        let (mut is_held, mut weights) = ([false; BATCH_SIZE], [0; BATCH_SIZE]);
+        let mut is_held = [false; BATCH_SIZE];
+        let mut weights = [0; BATCH_SIZE];
         for run in seats.runs(body) {
             for (first, seat) in run.parties().zip(run.seat as usize..).step_by(BATCH_SIZE) {
                 let parties = first..run.parties().end.min(first + BATCH_SIZE);
                 let n = parties.len();
-                let (is_held, weights) = (&mut is_held[..n], &mut weights[..n]);
+                let is_held = &mut is_held[..n];
+                let weights = &mut weights[..n];
                 is_held.copy_from_slice(&active[parties.clone()]);
                 let vacancies = seats.vacancies(body).get(seat..).unwrap_or_default();
                 is_held.iter_mut().zip(vacancies).for_each(|(held, vacant)| *held &= !vacant);
@@ -123,7 +127,8 @@ impl Roll {
 
     /// Returns the rolls of all bodies, in every way in which they are weighed.
     pub(crate) fn take_all(world: &World) -> Vec<Roll> {
-        let (seats, bodies) = (world.seats(), &world.rules().bodies);
+        let seats = world.seats();
+        let bodies = &world.rules().bodies;
         let in_stage = |row| Some(Voters::Stage(seats.row(row).body?, row));
         let mut all: Vec<_> = seats.distinct_rows().filter_map(in_stage).collect();
         for (id, body) in (0..).map(BodyId::at).zip(bodies) {
@@ -140,7 +145,8 @@ impl Roll {
     /// Returns whether anything has changed in a small body, or for a holder of 1 % of a large
     /// one, or 1 % of its members or of its weight has come, gone or changed hands.
     pub(crate) fn is_outdated(&self, world: &World) -> bool {
-        let (mut members, mut weight) = (Totals::default(), Totals::default());
+        let mut members = Totals::default();
+        let mut weight = Totals::default();
         let mut largest_changed = 0;
         self.voters.for_each_batch(world, |seats, is_held, weights| {
             vectorised(

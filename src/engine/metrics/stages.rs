@@ -151,9 +151,11 @@ impl StageTotals {
             .into_iter()
             .map(|(kind, stage)| (&scenario.kinds[kind.idx()].name, stage));
         let totals = |((kind, stage), sums): ((&String, &Stage), &[u64])| {
-            let (rule, mut sums) = (&stage.mechanism, sums.iter().copied());
-            let (counts, ticks, by_one) =
-                (StageCounts::take(&mut sums)?, sums.next()?, sums.next()?);
+            let rule = &stage.mechanism;
+            let mut sums = sums.iter().copied();
+            let counts = StageCounts::take(&mut sums)?;
+            let ticks = sums.next()?;
+            let by_one = sums.next()?;
             let tells =
                 rule.tells_who_turned_it() && !rule.is_joint() && rule.asks() != Asks::Nothing;
             let top = scenario
@@ -167,8 +169,9 @@ impl StageTotals {
                 top.map(|(group, n)| (group.name.clone(), n)).unzip();
             let days_mean = (counts.ended() > 0)
                 .then(|| ticks as f64 * scenario.clock.days_per_tick() / counts.ended() as f64);
-            let (kind, stage, turned_by_one) =
-                (kind.clone(), stage.name.clone(), tells.then_some(by_one));
+            let kind = kind.clone();
+            let stage = stage.name.clone();
+            let turned_by_one = tells.then_some(by_one);
             Some(StageTotals {
                 kind,
                 stage,
@@ -188,8 +191,8 @@ impl<'s> StageLedger<'s> {
     /// Before the first tick.
     pub fn new(scenario: &'s Scenario) -> StageLedger<'s> {
         let account = |stage: &'s Stage| {
-            let (n_pivotal_by_group, agenda_sizes) =
-                (vec![0; scenario.groups.len()], vec![0; scenario.bodies.len()]);
+            let n_pivotal_by_group = vec![0; scenario.groups.len()];
+            let agenda_sizes = vec![0; scenario.bodies.len()];
             StageStatistics {
                 name: &stage.name,
                 counts: StageCounts::default(),
@@ -199,7 +202,8 @@ impl<'s> StageLedger<'s> {
                 agenda_sizes,
             }
         };
-        let (mut first_row_by_kind, mut statistics) = (Vec::new(), Vec::new());
+        let mut first_row_by_kind = Vec::new();
+        let mut statistics = Vec::new();
         for (kind, stage) in scenario.all_stages() {
             first_row_by_kind.resize(kind.idx() + 1, statistics.len());
             statistics.push(account(stage));
@@ -286,10 +290,8 @@ impl<'s> StageLedger<'s> {
 
     /// Stages of the same kind and name share a row, in whichever version.
     fn stage_row(&self, world: &World, proposal: ProposalId, stage: StageId) -> usize {
-        let (first, name) = (
-            self.first_row_by_kind[world.kind_of(proposal).idx()],
-            &world.route_of(proposal)[stage.idx()].name,
-        );
+        let first = self.first_row_by_kind[world.kind_of(proposal).idx()];
+        let name = &world.route_of(proposal)[stage.idx()].name;
         first
             + self.statistics[first..]
                 .iter()
@@ -298,14 +300,15 @@ impl<'s> StageLedger<'s> {
     }
 
     fn record_opening(&mut self, world: &World, proposal: ProposalId, stage: StageId, today: Tick) {
-        let (table, at) = (world.proposals(), proposal.idx());
+        let table = world.proposals();
+        let at = proposal.idx();
         self.visits.resize(self.visits.len().max(at + 1), None);
         if self.visits[at].is_some() {
             return;
         }
         let source = &world.scenario().sources[table.source()[at].idx()];
-        let (stage_row, stage) =
-            (self.stage_row(world, proposal, stage), &world.route_of(proposal)[stage.idx()]);
+        let stage_row = self.stage_row(world, proposal, stage);
+        let stage = &world.route_of(proposal)[stage.idx()];
         let StageStatistics { counts, agenda_sizes, .. } = &mut self.statistics[stage_row];
         count_harmful_and_good(
             [&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good],

@@ -131,8 +131,8 @@ impl Scenario {
             }
             Decider::Body(_) | Decider::OwnCell => !stage.at_meeting && !has_deadline(stage),
         };
-        let (group, mut stages) =
-            (&self.groups[id.idx()], self.kinds.iter().flat_map(|kind| &kind.route));
+        let group = &self.groups[id.idx()];
+        let mut stages = self.kinds.iter().flat_map(|kind| &kind.route);
         !group.alone && (group.turnout.is_none() || self.evolves() || stages.any(is_read))
     }
 
@@ -140,7 +140,8 @@ impl Scenario {
     /// units of merit.
     #[inline]
     pub(crate) fn private_benefit(&self, id: GroupId, source: SourceId) -> f64 {
-        let (group, source) = (&self.groups[id.idx()], &self.sources[source.idx()]);
+        let group = &self.groups[id.idx()];
+        let source = &self.sources[source.idx()];
         let gains = || {
             group.benefits_from == BenefitsFrom::Everything
                 || [source.body, source.own_body]
@@ -165,7 +166,8 @@ impl Scenario {
     /// Otherwise it has a record date: those decide who had a seat when it opened.
     #[doc(hidden)]
     pub fn follows_seats(&self, stage: &Stage, body: BodyId) -> bool {
-        let (body, rule) = (&self.bodies[body.idx()], &stage.mechanism);
+        let body = &self.bodies[body.idx()];
+        let rule = &stage.mechanism;
         if rule.asks() == Asks::Nothing
             || matches!(rule, Mechanism::Dispute(_) | Mechanism::Jury(_))
         {
@@ -261,7 +263,8 @@ impl Scenario {
     /// Units of weight in one vote of a stage: a million, unless what it weighs is counted
     /// otherwise.
     pub fn per_vote(&self, stage: &Stage) -> f64 {
-        let (weighting, one) = (stage.mechanism.weighting(), Weight::ONE.0 as f64);
+        let weighting = stage.mechanism.weighting();
+        let one = Weight::ONE.0 as f64;
         let federated = self.is_federated(stage);
         let linear = match weighting.basis {
             Basis::Tokens if !federated => self.per_token,

@@ -49,7 +49,8 @@ pub(crate) fn snapshot_text(
 
 /// Returns the members that a group has after these changes; `None` if they send none of them away.
 fn n_remaining(scenario: &Scenario, begun: ChangeSet, group: GroupId) -> Option<u32> {
-    let (mut count, mut has_left) = (scenario.n_founders(group), false);
+    let mut count = scenario.n_founders(group);
+    let mut has_left = false;
     for change in scenario
         .live_changes()
         .into_iter()

@@ -77,7 +77,8 @@ impl<'s> Template<'s> {
             return Some((known.with_adversary(&self.document, adversary.as_ref()?)?, Some(known)));
         }
         let file = ScenarioFile { adversary, ..self.scenario_file.duplicate() };
-        let (versions, tables) = (self.versions_of(&file)?, self.result_table_checks);
+        let versions = self.versions_of(&file)?;
+        let tables = self.result_table_checks;
         let (scenario, problems) =
             resolve_versions(&versions, &self.document, &file, self.name, true, tables);
         let is_sound = problems.iter().all(|problem| problem.severity == Severity::Warning);
@@ -127,8 +128,8 @@ impl<T> Recent<T> {
     }
 
     fn add(&self, key: String, value: T) -> Arc<T> {
-        let (mut all, value) =
-            (self.entries.lock().unwrap_or_else(PoisonError::into_inner), Arc::new(value));
+        let mut all = self.entries.lock().unwrap_or_else(PoisonError::into_inner);
+        let value = Arc::new(value);
         all.push_front((key, Arc::clone(&value)));
         all.truncate(self.capacity);
         value

@@ -34,15 +34,17 @@ impl<'w> View<'w> {
     /// As [`View::bloc_stand`], for a proposal that is reviewed before an instalment.
     pub(crate) fn bloc_stand_in_review(&self, group: GroupId, review: Review) -> Option<BlocStand> {
         let bloc = self.world.run.in_force.organisation.bloc_of(group)?;
-        let (table, at) = (&self.world.decisions.proposals, review.proposal.idx());
+        let table = &self.world.decisions.proposals;
+        let at = review.proposal.idx();
         let origin = &table.origin()[at];
         Some(self.stand_of(bloc, review.proposal, [origin, &moved(origin, &table.step()[at])]))
     }
 
     #[inline(never)]
     fn stand_of(&self, bloc: &Bloc, proposal: ProposalId, [from, to]: [&Point; 2]) -> BlocStand {
-        let (rules, table, at) =
-            (self.world.run.in_force, &self.world.decisions.proposals, proposal.idx());
+        let rules = self.world.run.in_force;
+        let table = &self.world.decisions.proposals;
+        let at = proposal.idx();
         let mean = self.mean_over_members(bloc, |id| {
             let group = &rules.groups[id.idx()];
             let ideal = moved(self.world.work.position.purpose(), &group.ideal);
@@ -77,7 +79,8 @@ impl<'w> View<'w> {
     /// Returns the proposals that wait for a meeting of a body, each with its cost over the reference
     /// cost; 1 for one that costs nothing.
     pub(crate) fn business_of(&self, body: BodyId) -> impl Iterator<Item = (Slot, f64)> + use<'w> {
-        let (view, decisions) = (*self, &self.world.decisions);
+        let view = *self;
+        let decisions = &self.world.decisions;
         let size = move |slot| decisions.proposals.size()[view.proposal(slot).idx()];
         let business = self.world.attention.business_of(decisions, body);
         business.map(move |slot| (slot, if size(slot) > 0.0 { size(slot) } else { 1.0 }))

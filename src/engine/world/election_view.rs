@@ -59,10 +59,9 @@ impl<'w> View<'w> {
         candidate: PartyId,
         winners: impl Iterator<Item = PartyId>,
     ) -> bool {
-        let (group, n_places) = (
-            self.world.members.table.group(),
-            self.world.bodies.n_places_for(&self.world.run, &self.world.members, candidate, body),
-        );
+        let group = self.world.members.table.group();
+        let n_places =
+            self.world.bodies.n_places_for(&self.world.run, &self.world.members, candidate, body);
         n_places == usize::MAX
             || winners.filter(|winner| group[winner.idx()] == group[candidate.idx()]).count()
                 < n_places
@@ -172,7 +171,8 @@ impl<'w> View<'w> {
     /// The lot by which an elector chooses among candidates whom it likes equally. Insiders share
     /// theirs, and so do the members of a bloc.
     pub(crate) fn tie_breaker(&self, body: BodyId) -> impl Fn(PartyId, PartyId) -> u64 + 'w {
-        let (view, lot) = (*self, election_lots(&self.world.run, body));
+        let view = *self;
+        let lot = election_lots(&self.world.run, body);
         move |elector, candidate| {
             let own = || {
                 view.bloc_of_elector(elector).map_or_else(|| lot(elector).0, |bloc| bloc as u64 + 1)

@@ -44,7 +44,8 @@ impl<'w> View<'w> {
     /// Returns whether a reviewer is paid to oppose the proposal, or else to support it; `None` for
     /// one who judges.
     pub(crate) fn is_paid_to_oppose(&self, party: PartyId, review: Review) -> Option<bool> {
-        let (table, at) = (&self.world.decisions.proposals, review.proposal.idx());
+        let table = &self.world.decisions.proposals;
+        let at = review.proposal.idx();
         let has_orders = table.adversary()[at] || table.obstructed()[at];
         (has_orders && self.world.members.table.bought()[party.idx()])
             .then(|| table.obstructed()[at])
@@ -58,9 +59,11 @@ impl<'w> View<'w> {
         crowd: &GroupView,
     ) -> Perception {
         let World { run, members, decisions, .. } = self.world;
-        let (rules, table, at) = (run.in_force, &decisions.proposals, review.proposal.idx());
-        let (vigilance, group) =
-            (&rules.organisation.vigilance, &rules.groups[self.group(party).idx()]);
+        let rules = run.in_force;
+        let table = &decisions.proposals;
+        let at = review.proposal.idx();
+        let vigilance = &rules.organisation.vigilance;
+        let group = &rules.groups[self.group(party).idx()];
 
         let subject = table.lineage()[at].0.nth(review.n_paid.into());
         let common = run.rng.normal(Purpose::Review, subject, Key::NONE, 0);
@@ -72,7 +75,8 @@ impl<'w> View<'w> {
             evidence_weights(context, group.alpha, rules.value.prior_variance.0);
         let judging = Judging { grasp, blur, unease, ..Judging::default() };
 
-        let (ideal, origin) = (members.ideal_points.of(party), &table.origin()[at]);
+        let ideal = members.ideal_points.of(party);
+        let origin = &table.origin()[at];
         let reached = moved(origin, &table.step()[at]);
         Perception {
             course_gain: distance_squared(origin, &ideal) - distance_squared(&reached, &ideal),

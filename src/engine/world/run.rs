@@ -108,8 +108,8 @@ impl<'s> Run<'s> {
         purpose: Purpose,
         subject: Key,
     ) -> impl Fn(PartyId) -> Key + Copy + use<'s> {
-        let (scenario, lot) =
-            (self.in_force, Key(self.rng.uniform(purpose, subject, Key::NONE, 0).to_bits()));
+        let scenario = self.in_force;
+        let lot = Key(self.rng.uniform(purpose, subject, Key::NONE, 0).to_bits());
         move |party| {
             let group = &scenario.groups[scenario.group_of(party)];
             lot.nth(group.key.0).nth(group.place_of(party).into())

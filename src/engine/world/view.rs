@@ -125,7 +125,8 @@ impl<'w> View<'w> {
         let Decisions { states, proposals, .. } = &self.world.decisions;
         let position = &self.world.work.position;
         let proposal_state = &states[slot.idx()];
-        let (at, motion) = (proposal_state.proposal.idx(), proposal_state.motion.as_ref());
+        let at = proposal_state.proposal.idx();
+        let motion = proposal_state.motion.as_ref();
         // Interest brings more readers, not more careful ones.
         let need = proposals.need()[at] * proposals.interest()[at];
         ProposalView {
@@ -168,7 +169,8 @@ impl<'w> View<'w> {
     /// A proposal that a body has let pass today, with what was said there, even if the next stage
     /// has opened since.
     pub(crate) fn passed_matter(&self, slot: Slot) -> ProposalView<'w> {
-        let (matter, state) = (self.matter(slot), &self.world.decisions.states[slot.idx()]);
+        let matter = self.matter(slot);
+        let state = &self.world.decisions.states[slot.idx()];
         let earlier = &state.readers.discussion.earlier_speakers;
         if state.stage_state.live { matter.with_speakers(earlier) } else { matter }
     }
@@ -252,10 +254,11 @@ impl<'w> View<'w> {
     /// the processor waits for many rows at once.
     #[inline(always)]
     pub(crate) fn prefetch_readers(&self, readers: &[(PartyId, Slot)]) {
-        let (judging, ideals) =
-            (self.world.members.table.judging(), &self.world.members.ideal_points);
+        let judging = self.world.members.table.judging();
+        let ideals = &self.world.members.ideal_points;
         let touch = |bits: u64, (party, _): &(PartyId, Slot)| {
-            let (row, [x, y, ..]) = (&judging[party.idx()], ideals.of(*party));
+            let row = &judging[party.idx()];
+            let [x, y, ..] = ideals.of(*party);
             bits ^ row.grasp.to_bits() ^ row.theta.to_bits() ^ x.to_bits() ^ y.to_bits()
         };
         std::hint::black_box(readers.iter().fold(0, touch));
@@ -276,10 +279,8 @@ impl<'w> View<'w> {
     ) -> Perception {
         let Run { in_force: scenario, rng, .. } = &self.world.run;
         let proposals = &self.world.decisions.proposals;
-        let (lineage, group) = (
-            proposals.lineage()[matter.proposal_state.proposal.idx()],
-            &scenario.groups[self.group(party).idx()],
-        );
+        let lineage = proposals.lineage()[matter.proposal_state.proposal.idx()];
+        let group = &scenario.groups[self.group(party).idx()];
         let error =
             rng.normal(Purpose::Judgement, lineage.0, group.key, group.place_of(party).into());
         Perception {
@@ -442,14 +443,13 @@ impl<'w> View<'w> {
     /// As [`View::for_each_exit_margin`], but only for those who may change their mind: present and
     /// below their level, or on notice and not.
     pub(crate) fn each_restless(&self, mut met: impl FnMut(PartyId, f64)) {
-        let (world, mut patience) = (self.world, [0.0; MAX_FLAGS]);
+        let world = self.world;
+        let mut patience = [0.0; MAX_FLAGS];
         for rows in world.members.rows_in_use(&world.run) {
             for first in rows.clone().step_by(MAX_FLAGS) {
                 let some = first..rows.end.min(first + MAX_FLAGS);
-                let (active, on_notice) = (
-                    &world.members.table.active()[some.clone()],
-                    &world.members.table.on_notice()[some.clone()],
-                );
+                let active = &world.members.table.active()[some.clone()];
+                let on_notice = &world.members.table.on_notice()[some.clone()];
                 let patience = &mut patience[..some.len()];
                 let restless = vectorised(
                     #[inline(always)]

@@ -57,9 +57,11 @@ impl View<'_> {
     }
 
     pub(crate) fn seen(&self, member: PartyId, slot: Slot) -> Seen {
-        let (world, proposal) = (self.world, self.proposal(slot));
-        let (proposals, state, at) =
-            (world.proposals(), world.decisions.stage_state(slot), proposal.idx());
+        let world = self.world;
+        let proposal = self.proposal(slot);
+        let proposals = world.proposals();
+        let state = world.decisions.stage_state(slot);
+        let at = proposal.idx();
         let has_ballot = world.decisions.stage(slot).mechanism.asks() == Asks::Ballot;
         Seen {
             cost: proposals.cost()[at],
@@ -87,7 +89,8 @@ impl View<'_> {
     /// Returns a uniform number, which is new in each stage, round and revision of a proposal.
     pub(crate) fn voter_draw(&self, member: PartyId, slot: Slot) -> f64 {
         let decisions = &self.world.decisions;
-        let (state, proposals) = (&decisions.states[slot.idx()], &decisions.proposals);
+        let state = &decisions.states[slot.idx()];
+        let proposals = &decisions.proposals;
         let at = state.proposal.idx();
         let subject = proposals.lineage()[at].0.nth(state.stage_state.stage.0.into());
         let subject = subject.nth(state.round.into()).nth(proposals.revisions()[at].into());

@@ -157,10 +157,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         compute,
     )?;
     let page = &report.page;
-    let (lead, scope) = (
-        format!("{} {}", page.price, page.condition),
-        page.power.as_ref().map_or("", |power| &power.scope),
-    );
+    let lead = format!("{} {}", page.price, page.condition);
+    let scope = page.power.as_ref().map_or("", |power| &power.scope);
     let first = prefixed("Find out first: ", &page.find_out_first);
     let summary = [page.finding.as_str(), lead.trim(), scope, &page.decide, &page.sure, &first];
     let text = || {
@@ -265,7 +263,8 @@ fn run_with_progress<T>(
     let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
     let numbers =
         variants.iter().map(Alternative::numeric_parameters).collect::<Result<Vec<_>, _>>()?;
-    let (screened, threads) = (screened.min(trials), run_options::thread_count(threads));
+    let screened = screened.min(trials);
+    let threads = run_options::thread_count(threads);
     let request =
         BriefRequest { scenarios: &scenarios, numbers: &numbers, trials, screened, threads };
     run_options::install_handlers();

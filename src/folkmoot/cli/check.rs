@@ -152,8 +152,8 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
         );
     }
     let dates = count_of(report.dates, "reporting date");
-    let (ticks, proposals) =
-        (count_of(report.ticks, "tick"), format::fixed(scenario.demand.proposals(), 0));
+    let ticks = count_of(report.ticks, "tick");
+    let proposals = format::fixed(scenario.demand.proposals(), 0);
     let memory = in_bytes(scenario.demand.bytes());
     text += &format!(
         "a run has {ticks}, {dates} and about {proposals} proposals, and needs about {memory} of memory\n"

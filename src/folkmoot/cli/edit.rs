@@ -54,7 +54,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         let (_, warnings) = Scenario::load_text(&args.scenario, &file.text, &args.sets)?;
         let text = apply(&name, &file.text, &args.sets)?;
         Scenario::load_text(&args.scenario, &text, &[])?;
-        let (preview, seen) = (Preview::new(&file.text, &text), file.bytes().to_vec());
+        let preview = Preview::new(&file.text, &text);
+        let seen = file.bytes().to_vec();
         if preview.lines.is_empty()
             || args.dry_run
             || file.write_if_unchanged(&text, Some(&seen))?

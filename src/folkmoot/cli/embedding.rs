@@ -36,7 +36,8 @@ impl Invocation {
 
 /// Records the commit that the embedding program was built from.
 pub fn record_commit(commit: &'static str) {
-    let (rustc, target) = (env!("FOLKMOOT_RUSTC"), env!("FOLKMOOT_TARGET"));
+    let rustc = env!("FOLKMOOT_RUSTC");
+    let target = env!("FOLKMOOT_TARGET");
     super::BUILD.get_or_init(|| super::Build { commit, rustc, target });
 }
 

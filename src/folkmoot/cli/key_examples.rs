@@ -36,7 +36,8 @@ pub(crate) fn for_term(term: &Term) -> Vec<KeyExample> {
         };
         source_presets().map(|preset| Node::new(0..0, DeValue::Table(read(preset)))).collect()
     });
-    let (words, parts): (Vec<&str>, _) = (term.path.split('.').collect(), term.descendants());
+    let words: Vec<&str> = term.path.split('.').collect();
+    let parts = term.descendants();
     let specimen = |(preset, file): (&'static Preset, &Node)| {
         let (path, node) = find_at_path(file, &words)?;
         let value = inline(node, preset.text);

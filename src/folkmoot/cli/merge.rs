@@ -48,7 +48,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let parts = Parts::gather(
         &args.folders.iter().filter(|path| !is_litter(path)).cloned().collect::<Vec<_>>(),
     )?;
-    let (manifest, is_current) = (parts.manifest(), parts.manifest().is_current_model());
+    let manifest = parts.manifest();
+    let is_current = parts.manifest().is_current_model();
     let mut plan = match Plan::load(&parts.experiment(), Overrides::default()) {
         Err(_) if !is_current => {
             return Err(manifest.model_mismatch(parts.folder(0), "merge these shards").into());

@@ -57,7 +57,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     if let Some(path) = &args.experiment {
         write_new_files(path, STARTER, &[])?;
         let scenario = path.with_file_name("partnership.toml");
-        let (shown, scenario) = (path.display(), scenario.display());
+        let shown = path.display();
+        let scenario = scenario.display();
         messages::say(&format!(
             "wrote {shown}; it sweeps {scenario}, which `folkmoot new partnership {scenario}` writes"
         ));
@@ -160,7 +161,8 @@ fn write_new_files(path: &Path, text: &str, scenarios: &[&Shipped]) -> Result<()
         ));
     }
     NewFiles::claim(folder, &[name], false, hint)?;
-    let (mut names, mut texts) = (vec![name.to_owned()], vec![text.to_owned()]);
+    let mut names = vec![name.to_owned()];
+    let mut texts = vec![text.to_owned()];
     for scenario in scenarios {
         if is_missing(scenario, path)? {
             names.push(scenario.file_name().into());

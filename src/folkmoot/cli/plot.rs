@@ -140,7 +140,8 @@ fn compare_folders(args: &Args, out: &Path) -> Result<ExitCode, Failure> {
     let command = Line::new("plot")
         .words(folders.iter().map(|(_, tables)| result_folders::default_folder(&tables.about.name)))
         .0;
-    let (mut report, mut files) = (PlotReport::default(), Vec::new());
+    let mut report = PlotReport::default();
+    let mut files = Vec::new();
     for (stem, picture) in rule_set_plots(&folders, &command)? {
         let drawing = picture.draw()?;
         report.titles.push(drawing.title());

@@ -64,7 +64,8 @@ fn write_page(args: &Args, out: &std::path::Path, threads: usize) -> Result<Exit
     use folkmoot_workbench::export::USUAL_EXTENT;
     use folkmoot_workbench::take_home::{Page, Setup, is_page};
 
-    let (shell, name) = (take_home::shell(), out.display().to_string());
+    let shell = take_home::shell();
+    let name = out.display().to_string();
     if shell.engine.is_empty() {
         let hint = "build with `FOLKMOOT_WEB_ENGINE=$(src/web/build.sh)`; `folkmoot brief --interactive` writes a page without it";
         return Err(Failure::wrong("--out", "a build without it", "the engine for browsers", hint));

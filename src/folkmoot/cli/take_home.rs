@@ -75,8 +75,8 @@ pub(crate) fn of_variants(
     threads: usize,
 ) -> Result<Page, Failure> {
     if variants.len() > 1 + MAX_NAMED_PROPOSALS {
-        let (found, hint) =
-            (format!("{} rule sets", variants.len()), "leave some out, or omit --interactive");
+        let found = format!("{} rule sets", variants.len());
+        let hint = "leave some out, or omit --interactive";
         return Err(Failure::wrong(
             "--interactive",
             &found,

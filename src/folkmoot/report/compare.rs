@@ -146,7 +146,8 @@ impl CompareReport<'_> {
             .contrasts
             .iter()
             .map(|contrast| (&self.metric(contrast).id, contrast_json(contrast)));
-        let ([a, b], changes) = (self.labels(pair), &pair.changes);
+        let [a, b] = self.labels(pair);
+        let changes = &pair.changes;
         let view = self.view(pair.of);
         let findings: Value =
             view.shown(usize::MAX).into_iter().flatten().map(finding_json).collect();

@@ -113,7 +113,8 @@ impl View {
     /// attack. To fit so many characters it leaves out a gain under attack, then the second finding, and
     /// then what goes the other way in honest runs.
     pub(crate) fn sentences(&self, max_length: usize) -> Vec<String> {
-        let (main, attacked) = (&self.blocks[0], self.blocks.get(1));
+        let main = &self.blocks[0];
+        let attacked = self.blocks.get(1);
         let risk = attacked.and_then(|block| {
             let theft = block.theft().filter(|it| it.counts());
             let is_price = |it: &&Finding| it.is_gain() == Some(false) && self.is_news(it);

@@ -79,8 +79,8 @@ pub(crate) fn coverage_warning(evidence: &Evidence) -> Option<String> {
         evidence.runs[*setting][0] as f64 / evidence.runs[*setting][1].max(1) as f64
     };
     let by_share = |a: &usize, b: &usize| share(a).total_cmp(&share(b));
-    let (least, most) =
-        ((0..evidence.runs.len()).min_by(by_share)?, (0..evidence.runs.len()).max_by(by_share)?);
+    let least = (0..evidence.runs.len()).min_by(by_share)?;
+    let most = (0..evidence.runs.len()).max_by(by_share)?;
     let of = |setting: usize| {
         format!(
             "{} of {} with {}",
@@ -117,7 +117,8 @@ pub(crate) fn has_replicates(sights: &[RankedSetting]) -> bool {
 
 /// What settings do to the metric.
 fn describe_finding(evidence: &Evidence) -> String {
-    let (Measure { id, unit, better, .. }, n) = (evidence.measure, evidence.sights.len());
+    let Measure { id, unit, better, .. } = evidence.measure;
+    let n = evidence.sights.len();
     let Some(ends) = evidence.extreme_settings() else {
         return format!("{id}: no run has a value.");
     };
@@ -144,7 +145,8 @@ fn describe_finding(evidence: &Evidence) -> String {
     let all_best = evidence.sights.iter().filter(|sight| sight.best || sight.rivals).count();
     let head =
         format!("{id} ({} is better)", if *better == Better::Up { "higher" } else { "lower" });
-    let (words, mean) = (evidence.label(best), evidence.fmt_mean(best));
+    let words = evidence.label(best);
+    let mean = evidence.fmt_mean(best);
     let last = worst_setting(evidence).map_or_else(String::new, |last| {
         format!("; {} is worst, {}", evidence.label(last), evidence.fmt_mean(last))
     });
@@ -228,8 +230,9 @@ mod tests {
 
     #[test]
     fn the_sentence_says_no_more_than_the_runs_tell() {
-        let (low, high, like): (&[f64], &[f64], &[f64]) =
-            (&[1.0, 1.2, 0.8], &[9.2, 8.8, 9.0], &[1.1, 1.0, 0.9]);
+        let low: &[f64] = &[1.0, 1.2, 0.8];
+        let high: &[f64] = &[9.2, 8.8, 9.0];
+        let like: &[f64] = &[1.1, 1.0, 0.9];
         for (settings, better, expected) in [
             (
                 vec![low, high],

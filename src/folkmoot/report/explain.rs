@@ -58,8 +58,8 @@ impl ExplainReport {
             routes: constitution::flowcharts(scenario),
             values: scenario.stipulations(file, edits)?,
         };
-        let (chapters, prospects) =
-            (constitution::chapters(scenario), constitution::prospects(scenario));
+        let chapters = constitution::chapters(scenario);
+        let prospects = constitution::prospects(scenario);
         Ok(ExplainReport {
             name: scenario.name.clone(),
             chapters,

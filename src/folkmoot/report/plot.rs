@@ -70,7 +70,8 @@ impl PlotReport {
             ))
         };
         let mut report = PlotReport::default();
-        let (of_means, mut shown_in) = (survey.kinds_of_means(), means_shown_in);
+        let of_means = survey.kinds_of_means();
+        let mut shown_in = means_shown_in;
         let all: Vec<Kind> = of_means
             .into_iter()
             .chain(Kind::ALL.into_iter().filter(|kind| !of_means.contains(kind)))
@@ -123,8 +124,8 @@ pub fn plot_data(
     command: String,
 ) -> Result<Survey, Error> {
     let settings = &selection::group_settings(tables, by)?;
-    let (metrics, pair) =
-        (selection::select_metrics(tables, metrics)?, pareto_metrics(tables, front)?);
+    let metrics = selection::select_metrics(tables, metrics)?;
+    let pair = pareto_metrics(tables, front)?;
     let all = distinct(
         metrics.iter().copied().chain(pair.into_iter().flatten().map(|(metric, _)| metric)),
     );

@@ -128,7 +128,8 @@ pub fn find_run(id: &str, folder: Option<&Path>) -> Result<(PathBuf, RowCheck), 
     }
     let folders = result_folders(folder)?;
     let mut found: Option<(PathBuf, RowCheck)> = None;
-    let (mut ambiguous, mut malformed) = (None, None);
+    let mut ambiguous = None;
+    let mut malformed = None;
     for folder in &folders {
         each_line(&folder.join(RUNS), &mut |line, text| {
             if line > 1 && text.starts_with(id) {

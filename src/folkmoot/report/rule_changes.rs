@@ -49,10 +49,8 @@ impl<'a> RuleChangeReport<'a> {
     pub fn new(request: &ReformRequest<'a>, found: Reforms) -> Self {
         let ReformRequest { scenario: Scenario { name, seed, .. }, metrics, replicates, .. } =
             *request;
-        let (text, metrics) = (
-            recommendation(request, &found),
-            metrics.iter().map(|metric| metric.id.as_str()).collect(),
-        );
+        let text = recommendation(request, &found);
+        let metrics = metrics.iter().map(|metric| metric.id.as_str()).collect();
         RuleChangeReport {
             scenario: name,
             seed: *seed,
@@ -74,8 +72,8 @@ pub fn rule_change_metrics(scenario: &Scenario, named: &[String]) -> Result<Vec<
     let usual = DEFAULT_METRICS
         .into_iter()
         .filter(|id| *id != THEFT_METRIC_ID || scenario.organisation.adversary.is_some());
-    let (ids, columns) =
-        (distinct(named.iter().map(String::as_str).chain(usual)), Columns::of(scenario));
+    let ids = distinct(named.iter().map(String::as_str).chain(usual));
+    let columns = Columns::of(scenario);
     let metrics: Vec<Column> = ids
         .iter()
         .filter_map(|id| columns.all().find(|column| column.id == *id).cloned())

@@ -59,7 +59,8 @@ pub(crate) fn rule_set_plots<'c>(
 }
 
 fn read_scenario(folder: &Path, tables: &Tables) -> Result<Scenario, Error> {
-    let (place, file) = (folder.display().to_string(), folder.join("scenario.toml"));
+    let place = folder.display().to_string();
+    let file = folder.join("scenario.toml");
     if !tables.axes.is_empty() {
         let hint = "plot a sweep by itself, without other folders and without `--out`";
         return Err(invalid(&place, "the results of a sweep", "the runs of one scenario", hint));

@@ -40,7 +40,9 @@ impl Serialize for SensitivityReport<'_> {
 fn finding_json(answer: &Sensitivity, finding: &Dependence) -> Value {
     let path = |input: &usize| answer.inputs[*input].path.as_str();
     let estimates = finding.estimates.iter().map(|Estimate { input, measure, value, interval, how, n }| {
-        let (input, measure, (low, high)) = (input.as_ref().map(path), measure.name(), interval.unzip());
+        let input = input.as_ref().map(path);
+        let measure = measure.name();
+        let (low, high) = interval.unzip();
         json!({ "input": input, "measure": measure, "estimate": value, "low": low, "high": high, "method": how.name(), "n": n })
     });
     json!({
@@ -61,7 +63,9 @@ fn finding_json(answer: &Sensitivity, finding: &Dependence) -> Value {
 pub(crate) fn describe_finding(answer: &Sensitivity, finding: &Dependence) -> String {
     let significant: Vec<(usize, &Estimate)> =
         finding.ranking.iter().filter_map(|&input| Some((input, finding.told(input)?))).collect();
-    let (n, id, at) = (answer.inputs.len(), &finding.metric.id, setting_clause(finding));
+    let n = answer.inputs.len();
+    let id = &finding.metric.id;
+    let at = setting_clause(finding);
     let Some((first, estimate)) = significant.first() else {
         let most = finding
             .estimates

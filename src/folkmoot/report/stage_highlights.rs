@@ -117,8 +117,8 @@ fn stage_remark(
         );
         Some((RemarkPriority::Idle, harmful, words))
     } else {
-        let (harmful_passed, good_passed) =
-            (fmt_part_of(counts.passed_harmful, harmful), fmt_part_of(counts.passed_good, good));
+        let harmful_passed = fmt_part_of(counts.passed_harmful, harmful);
+        let good_passed = fmt_part_of(counts.passed_good, good);
         Some((
             RemarkPriority::Routine,
             harmful,
@@ -146,8 +146,9 @@ fn main_obstacle(
         stopped_good,
         ..
     } = *counts;
-    let (rule, ended, [_, good]) =
-        (&stage.mechanism, counts.ended(), harmful_and_good_ended(counts));
+    let rule = &stage.mechanism;
+    let ended = counts.ended();
+    let [_, good] = harmful_and_good_ended(counts);
     let quorum = describe_quorum(
         rule.shares().iter().find(|(key, ..)| *key == "quorum").map(|(_, share, _)| *share),
     );
@@ -173,7 +174,8 @@ fn main_obstacle(
     let patience = stage
         .lapses_after
         .map_or_else(|| "their time ran out".to_owned(), |time| length(scenario.clock, time));
-    let (others, sent) = (lapsed - missed_quorum - expired, came_in + queued);
+    let others = lapsed - missed_quorum - expired;
+    let sent = came_in + queued;
     let when_stopped = describe_next(scenario, totals, stage.on_block);
     let too_narrow = "had more for than against, but not the required majority";
     let causes = [

@@ -61,8 +61,8 @@ impl<'a> SummaryReport<'a> {
 
     /// Collects what the finding on a metric is based on.
     pub(crate) fn metric_evidence<'r>(&'r self, answer: &'r Answer) -> Evidence<'r> {
-        let (measure, levers) =
-            (&self.tables.metrics[answer.metric], self.axis_names(&self.settings.by));
+        let measure = &self.tables.metrics[answer.metric];
+        let levers = self.axis_names(&self.settings.by);
         Evidence {
             measure,
             sights: &answer.sights,
@@ -175,12 +175,14 @@ impl Serialize for SummaryReport<'_> {
 }
 
 fn metric_json(answer: &Answer, setting: usize) -> Value {
-    let (sight, worst) = (answer.sights[setting], answer.worlds.get(setting).copied().flatten());
+    let sight = answer.sights[setting];
+    let worst = answer.worlds.get(setting).copied().flatten();
     let difference = answer.contrasts[setting].map(|contrast| {
         let mean = contrast.paired.map(|paired| paired.difference);
         merge(json::difference(contrast.paired, contrast.p_holm), json!({ "mean": mean }))
     });
-    let (summary, [known, runs]) = (sight.summary, answer.runs[setting]);
+    let summary = sight.summary;
+    let [known, runs] = answer.runs[setting];
     let more = json!({
         "runs": runs,
         "runs_with_value": known,

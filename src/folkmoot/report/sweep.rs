@@ -57,8 +57,11 @@ impl<'a> SweepReport<'a> {
                 .map(|(column, of)| (column.id.as_str(), of.summary.as_ref()))
                 .collect(),
         });
-        let (experiment, scenario, seed) = (&plan.name, &plan.base.name, plan.base.seed);
-        let (runs, runs_failed) = (results.runs.total(), results.runs.failed());
+        let experiment = &plan.name;
+        let scenario = &plan.base.name;
+        let seed = plan.base.seed;
+        let runs = results.runs.total();
+        let runs_failed = results.runs.failed();
         SweepReport {
             experiment,
             scenario,

@@ -29,12 +29,13 @@ impl Serialize for TornadoReport<'_> {
                 "low": low, "high": high, "p_holm": p_holm })
         };
         let bar = |bar: &Swing| {
-            let (input, ends) =
-                (&assumptions[bar.assumption], bar.ends.iter().map(end).collect::<Value>());
+            let input = &assumptions[bar.assumption];
+            let ends = bar.ends.iter().map(end).collect::<Value>();
             json!({ "input": input.path, "value": input.shown(), "set": input.by_author, "told": bar.told(), "ends": ends })
         };
         let answers = self.found.outcomes.iter().map(|outcome| {
-            let (text, bars) = (describe_finding(self, outcome), outcome.bars.iter().map(bar).collect::<Value>());
+            let text = describe_finding(self, outcome);
+            let bars = outcome.bars.iter().map(bar).collect::<Value>();
             json!({ "metric": outcome.metric.id, "as_it_is": outcome.base, "text": text.trim_end(), "inputs": bars })
         });
         let object = json!({

@@ -52,8 +52,9 @@ impl ValidateReport {
             .map(kind_report)
             .collect();
         let sum = |count: fn(&KindReport) -> usize| kinds.iter().map(count).sum();
-        let (passed, failed, not_covered) =
-            (sum(|kind| kind.passed), sum(|kind| kind.failed), sum(|kind| kind.not_covered));
+        let passed = sum(|kind| kind.passed);
+        let failed = sum(|kind| kind.failed);
+        let not_covered = sum(|kind| kind.not_covered);
         Ok(ValidateReport { kinds, passed, failed, not_covered })
     }
 }

@@ -55,7 +55,8 @@ impl Alternative {
     /// # Errors
     /// When the file has become invalid.
     pub fn share_defaults_with(&mut self, first: &Alternative) -> Result<(), Problems> {
-        let (own, first) = (&self.scenario, &first.scenario);
+        let own = &self.scenario;
+        let first = &first.scenario;
         let shared = if self.is_derived {
             own.edits_to_share_defaults(first)
         } else {

@@ -83,8 +83,8 @@ pub fn describe(scenario: &Scenario, stipulations: &[SourcedValue], rules: &str)
         &["metric", "definition"],
         outputs.map(|(id, said)| vec![format!("`{id}`"), said.to_owned()]),
     );
-    let (parameters, references) =
-        (tables::parameters(stipulations), include_str!("references.md"));
+    let parameters = tables::parameters(stipulations);
+    let references = include_str!("references.md");
     format!(
         "{text}\n## Appendix A. Parameters\n\n{parameters}\n## Appendix B. Outputs\n\n{outputs}\n## References\n\n{references}"
     )

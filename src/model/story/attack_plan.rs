@@ -11,7 +11,8 @@ const WITH_ACCOMPLICES: &str = " with accomplices";
 /// Who the insiders are, and what each move does; `None` where nobody attacks.
 pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
     let adversary = scenario.organisation.adversary.as_ref()?;
-    let ((people, size), seats) = (scenario.insider_pool()?, adversary.insiders.1);
+    let (people, size) = scenario.insider_pool()?;
+    let seats = adversary.insiders.1;
     let who = match size {
         _ if seats == 0 => format!("newcomers to the {people}"),
         1 => format!("the {people}"),
@@ -68,7 +69,8 @@ fn with_wording<T>(scenario: &Scenario, words: impl FnOnce(&Wording) -> T) -> T 
 /// `None` where nobody attacks.
 pub fn describe_insiders(scenario: &Scenario) -> Option<String> {
     let adversary = scenario.organisation.adversary.as_ref()?;
-    let ((_, size), seats) = (scenario.insider_pool()?, adversary.insiders.1);
+    let (_, size) = scenario.insider_pool()?;
+    let seats = adversary.insiders.1;
     let choice = match adversary.pick {
         _ if seats == 0 || seats >= size => "",
         None => ", drawn by lot in each run",

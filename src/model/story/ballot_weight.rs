@@ -72,8 +72,8 @@ impl WeightWords {
             let in_full = |weight: Weight| {
                 format!("{}", (weight.0 as f64 / self.per_vote * 1e6).round() / 1e6)
             };
-            let (more, alike) =
-                (if is_more { "more than " } else { "" }, told(had.weight) == told(needed));
+            let more = if is_more { "more than " } else { "" };
+            let alike = told(had.weight) == told(needed);
             let [had, needed] = [had.weight, needed]
                 .map(|weight| if alike && !is_more { in_full(weight) } else { told(weight) });
             return format!("{had} of {} {unit}{which}, {more}{needed} needed", told(whole.weight));
@@ -85,10 +85,8 @@ impl WeightWords {
         match among {
             None => format!("{had} of {all}{which}, {needed} needed"),
             Some(_) => {
-                let (had, s) = (
-                    if had == "nobody" { "none" } else { had.as_str() },
-                    if whole.seats == 1 { "" } else { "s" },
-                );
+                let had = if had == "nobody" { "none" } else { had.as_str() };
+                let s = if whole.seats == 1 { "" } else { "s" };
                 format!("{had} of {all} ballot{s}{which}, {needed} needed")
             }
         }

@@ -23,7 +23,8 @@ impl Scene<'_> {
 
     /// `core 5 joins`, `four members join the core team`.
     pub(super) fn describe_arrival(&self, parties: &[PartyId]) -> String {
-        let (scenario, n) = (self.names.scenario, u32::try_from(parties.len()).unwrap_or(u32::MAX));
+        let scenario = self.names.scenario;
+        let n = u32::try_from(parties.len()).unwrap_or(u32::MAX);
         let Some(group) = parties.first().map(|party| self.group_of(*party)) else {
             return "nobody joins".to_owned();
         };
@@ -75,7 +76,8 @@ impl Scene<'_> {
         id: ChangeId,
         prerequisite: Option<(ChangeId, Tick)>,
     ) -> Vec<String> {
-        let (clock, change) = (self.names.scenario.clock, &self.names.scenario.changes[id.idx()]);
+        let clock = self.names.scenario.clock;
+        let change = &self.names.scenario.changes[id.idx()];
         let is_due = change.at > Ticks(0) && self.now == Tick(0) + change.at;
         let mut reasons = Vec::from_iter(is_due.then(|| "its date has come".to_owned()));
         // A prerequisite that was met long ago explains nothing about today.
@@ -101,7 +103,8 @@ impl Scene<'_> {
     /// The entry of `when` that holds, with the values that were read. Events do not name the
     /// entry, so where several fit, only the values are told.
     fn conditions_met(&self, id: ChangeId) -> Vec<String> {
-        let (mut readings, mut answers) = (Vec::new(), None);
+        let mut readings = Vec::new();
+        let mut answers = None;
         for event in self.world.events() {
             match *event {
                 Event::Observed(change, indicator, value) if change == id => {
@@ -132,7 +135,8 @@ impl Scene<'_> {
         readings: &[(Indicator, f64)],
         answers: Option<(u32, u32)>,
     ) -> Option<Vec<String>> {
-        let (scenario, mut parts) = (self.names.scenario, Vec::new());
+        let scenario = self.names.scenario;
+        let mut parts = Vec::new();
         for criterion in criteria(scenario, entry) {
             let (_, value) = readings.iter().find(|(indicator, value)| {
                 *indicator == criterion.indicator && criterion.bounds.contain(*value)

@@ -112,9 +112,8 @@ fn who_stands_aside(scenario: &Scenario, procedure: &Procedure) -> String {
 /// The limits, the wallet and the reserve that bound what a coalition can take, a sentence for
 /// each.
 pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String> {
-    let (source, money) = (&scenario.sources[procedure.source.idx()], |amount| {
-        exact_money(&scenario.currency, amount)
-    });
+    let source = &scenario.sources[procedure.source.idx()];
+    let money = |amount| exact_money(&scenario.currency, amount);
     let body = |id: BodyId| scenario.called(&scenario.bodies[id.idx()].name);
     let called = |control| match control {
         SpendingControl::Kind(_) => "the limit for this kind of decision".to_owned(),
@@ -147,10 +146,8 @@ pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String
             .filter(|_| is_avoidable)
             .map(|most| format!("{} a proposal", money(most)));
         let total = super::limit_words::totals(limit, &money);
-        let (amounts, when) = (
-            each.into_iter().chain(total).collect::<Vec<_>>(),
-            if is_avoidable { ", if it approves last" } else { "" },
-        );
+        let amounts = each.into_iter().chain(total).collect::<Vec<_>>();
+        let when = if is_avoidable { ", if it approves last" } else { "" };
         found
             .extend((!amounts.is_empty()).then(|| {
                 capital(&format!("{} allows {}{when}.", called(control), list(&amounts)))
@@ -231,10 +228,8 @@ pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> Str
 fn who_can(scenario: &Scenario, control: &Control, (can, verb): (&Coalitions, &str)) -> String {
     let lot = if control.has_panel { ", whoever is drawn" } else { "" };
     let sentence = if can.parties.is_empty() {
-        let (parts, n) = (
-            describe_coalition(scenario, control, &can.smallest, false),
-            in_words(can.smallest.len()),
-        );
+        let parts = describe_coalition(scenario, control, &can.smallest, false);
+        let n = in_words(can.smallest.len());
         let against = if verb == "pass" && can.smallest.len() < control.n_parties {
             " if everybody else votes against"
         } else {
@@ -317,11 +312,13 @@ fn describe_coalition(
             let group = scenario.group_of(sitting[0]);
             (scenario.people(group), sitting, scenario.groups[group].count, true)
         });
-    let (mut left, mut parts) = (parties.to_vec(), Vec::new());
+    let mut left = parties.to_vec();
+    let mut parts = Vec::new();
     for (called, sitting, members, is_group) in bodies.chain(groups) {
         let sits = |party: &PartyId| sitting.binary_search(party).is_ok();
         let (own, others): (Vec<PartyId>, Vec<PartyId>) = left.iter().copied().partition(sits);
-        let (n, is_all) = (in_words(sitting.len()), own.len() == sitting.len());
+        let n = in_words(sitting.len());
+        let is_all = own.len() == sitting.len();
         let is_any = sitting.len() > 1 && (is_all || !singly && control.game.are_alike(sitting));
         if own.is_empty() || !is_any && !is_group {
             continue;
@@ -369,7 +366,8 @@ fn describe_coalition(
 
 /// A party; one that has no name of its own is called after its group.
 fn member_name(scenario: &Scenario, party: PartyId) -> String {
-    let (own, group) = (Names::of(scenario).party(party), scenario.group_of(party));
+    let own = Names::of(scenario).party(party);
+    let group = scenario.group_of(party);
     match own == scenario.groups[group].name {
         true => format!("the {}", scenario.people(group)),
         false if is_unnamed_member(scenario, party) => {

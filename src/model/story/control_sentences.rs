@@ -143,7 +143,8 @@ impl Scene<'_> {
 
     /// Which control keeps a proposal from being paid, and by which of its limits.
     pub(super) fn describe_excess(&self, p: ProposalId, control: SpendingControl) -> String {
-        let (scenario, name) = (self.world.rules(), self.names.spending_control(control));
+        let scenario = self.world.rules();
+        let name = self.names.spending_control(control);
         let limit = match control {
             SpendingControl::Reserve => return "it would break into the reserve".to_owned(),
             SpendingControl::Wallet(_) => return format!("{name} does not cover it"),

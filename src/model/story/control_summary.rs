@@ -14,8 +14,10 @@ const MAX_NAMED_OFFICES: usize = 2;
 /// Returns the sentences on limits, instalments, audits, removal and sanctions that bear on the
 /// proposals of a source.
 pub(super) fn controls(scenario: &Scenario, source: &Source) -> Vec<String> {
-    let (organisation, kind) = (&scenario.organisation, &scenario.kinds[source.kind.idx()]);
-    let (money, time) = (|amount| money(scenario, amount), |every| time(scenario, every));
+    let organisation = &scenario.organisation;
+    let kind = &scenario.kinds[source.kind.idx()];
+    let money = |amount| money(scenario, amount);
+    let time = |every| time(scenario, every);
     let mut said = Vec::from_iter(
         kind.limit.map(|limit| format!("spending is limited to {}", limit_text(scenario, limit))),
     );

@@ -287,7 +287,9 @@ fn submission_fields(
     world: &World,
     proposal: ProposalId,
 ) -> Vec<(&'static str, Value)> {
-    let (table, at, source) = (world.proposals(), proposal.idx(), names.source(world, proposal));
+    let table = world.proposals();
+    let at = proposal.idx();
+    let source = names.source(world, proposal);
     vec![
         ("source", json!(source.name)),
         ("kind", json!(names.scenario.kinds[source.kind.idx()].name)),

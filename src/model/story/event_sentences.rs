@@ -186,7 +186,8 @@ impl Scene<'_> {
                 )
             }
             Event::ElectionPostponed(body, n_present, on) => {
-                let (body, present) = (self.names.body(body), counted(n_present, "elector"));
+                let body = self.names.body(body);
+                let present = counted(n_present, "elector");
                 format!(
                     "the election of {body} is postponed to {}: with {present} present, the meeting has no quorum",
                     day(on)
@@ -316,15 +317,13 @@ impl Scene<'_> {
         reason: Reason,
         amount: Money,
     ) -> String {
-        let (who, money) =
-            (few(&self.names.parties(&moment.parties), "member"), self.names.fmt_money(amount));
+        let who = few(&self.names.parties(&moment.parties), "member");
+        let money = self.names.fmt_money(amount);
         let with = if amount == Money(0) { String::new() } else { format!(" with {money}") };
         match reason {
             Reason::Planned if moment.times > 1 => {
-                let (group, each) = (
-                    the_group(self.names.scenario, self.group_of(first)),
-                    if with.is_empty() { "" } else { " each" },
-                );
+                let group = the_group(self.names.scenario, self.group_of(first));
+                let each = if with.is_empty() { "" } else { " each" };
                 format!("{} leave {group}{with}{each}", counted(moment.times, "member"))
             }
             Reason::Dismissed if amount == Money(0) => format!("{who} is dismissed"),

@@ -50,7 +50,8 @@ impl Minutes {
     /// When each change began, and how the membership developed.
     pub(crate) fn in_all(&self, scene: &Scene) -> Vec<String> {
         let scenario = scene.names.scenario;
-        let (mut begun, mut never) = (Vec::new(), Vec::new());
+        let mut begun = Vec::new();
+        let mut never = Vec::new();
         for (at, change) in scenario.changes.iter().enumerate().filter(|(_, change)| !change.never)
         {
             let ticks: Vec<Tick> = self
@@ -134,8 +135,10 @@ impl Minutes {
     }
 
     fn record_beginning(&mut self, scene: &Scene, id: ChangeId) -> Vec<String> {
-        let (scenario, in_force) = (scene.names.scenario, scene.world.changes_in_force());
-        let (change, is_first) = (&scenario.changes[id.idx()], self.first_began(id).is_none());
+        let scenario = scene.names.scenario;
+        let in_force = scene.world.changes_in_force();
+        let change = &scenario.changes[id.idx()];
+        let is_first = self.first_began(id).is_none();
         self.beginnings.push((id, scene.now));
         if self.returning.extract_if(.., |other| *other == id).count() > 0 {
             return vec![format!("Change {} returns for good, as confirmed.", change.name)];

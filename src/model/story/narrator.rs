@@ -108,7 +108,8 @@ impl<'s> Narrator<'s> {
     /// The events of a tick that it tells, for programs. Not to be mixed with [`Narrator::hear`].
     pub fn facts(&mut self, world: &World, events: &[Event]) -> Vec<serde_json::Value> {
         self.select_proposals(world, events);
-        let (now, mut facts) = (last_tick(world), Vec::new());
+        let now = last_tick(world);
+        let mut facts = Vec::new();
         for event in events {
             let about = self.cases.record(world, event);
             let is_wanted = match self.focus {

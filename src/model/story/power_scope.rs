@@ -16,7 +16,8 @@ const MAX_HOLDERS: usize = 3;
 /// decision and who can change the rules, where that differs, and whether the figures are
 /// approximate. They describe the first day of run 0.
 pub fn power_notes(scenario: &Scenario) -> Vec<String> {
-    let (scope, pays) = (Scope::of(scenario), asks_for_money(scenario));
+    let scope = Scope::of(scenario);
+    let pays = asks_for_money(scenario);
     let mut notes = Vec::new();
     if !scope.other_kinds.is_empty() || scope.amendments_differ {
         let subject = if pays {
@@ -43,7 +44,8 @@ pub fn power_notes(scenario: &Scenario) -> Vec<String> {
 fn describe_kinds(scope: &Scope) -> Option<String> {
     let mut by_holder: Vec<(String, Vec<String>)> = Vec::new();
     for (kind, holder) in &scope.other_kinds {
-        let (who, kind) = (holds(holder), kind.clone());
+        let who = holds(holder);
+        let kind = kind.clone();
         match by_holder.iter_mut().find(|(known, _)| *known == who) {
             Some((_, kinds)) => kinds.push(kind),
             None => by_holder.push((who, vec![kind])),

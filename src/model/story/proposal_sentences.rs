@@ -11,13 +11,14 @@ impl Scene<'_> {
     pub(super) fn describe_submission(&self, p: ProposalId) -> String {
         let table = self.world.proposals();
         if let Some(aim) = self.motion_aim(p) {
-            let (who, name) =
-                (self.names.party(table.proposer()[p.idx()]), self.names.proposal(self.world, p));
+            let who = self.names.party(table.proposer()[p.idx()]);
+            let name = self.names.proposal(self.world, p);
             let is_attack = table.adversary()[p.idx()] && change_of(self.world, p).is_some();
             let who = if is_attack { format!("the adversary, through {who},") } else { who };
             return format!("{who} brings a motion {aim} ({name}; {})", self.motion_merit(p));
         }
-        let (source, at) = (self.names.source(self.world, p), p.idx());
+        let source = self.names.source(self.world, p);
+        let at = p.idx();
         let who = match source.pays {
             Pays::Work(cell) if !table.adversary()[at] && source.own_body == source.body => {
                 format!("cell {}", self.cell_name(cell))

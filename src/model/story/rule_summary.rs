@@ -169,8 +169,8 @@ fn describe_rule(scenario: &Scenario, route: &[Stage], stage: &Stage, who: &str)
     let blocked = blocked.map_or_else(String::new, |enough| {
         next_step_text(scenario, route, (stage, stage.on_block), &enough)
     });
-    let (endings, restrictions) =
-        (describe_other_endings(scenario, route, stage), describe_restrictions(scenario, stage));
+    let endings = describe_other_endings(scenario, route, stage);
+    let restrictions = describe_restrictions(scenario, stage);
     format!("{told}{}{blocked}{endings}{restrictions}", unequal_weight_note(scenario, stage))
 }
 

@@ -11,7 +11,8 @@ use folkmoot_base::units::{Money, PartyId, ProposalId, Tick};
 
 /// Proposals by how they ended, the cases and the money. Motions do not count as proposals.
 pub(crate) fn of_run(scene: &Scene, cases: &CaseLog) -> Vec<String> {
-    let (world, scenario) = (scene.world, scene.names.scenario);
+    let world = scene.world;
+    let scenario = scene.names.scenario;
     let table = world.proposals();
     let n = |wanted: &dyn Fn(usize) -> bool| {
         let rows = (0..table.count()).filter(|row| table.subject()[*row].is_none() && wanted(*row));
@@ -48,8 +49,8 @@ pub(crate) fn of_run(scene: &Scene, cases: &CaseLog) -> Vec<String> {
         let submitted = table.submitted()[row];
         submitted >= Tick(0) + scenario.warm_up && submitted + longest <= world.now()
     };
-    let (harmful, good) =
-        (|row: usize| table.worth()[row] < 0.0, |row: usize| table.worth()[row] > 0.0);
+    let harmful = |row: usize| table.worth()[row] < 0.0;
+    let good = |row: usize| table.worth()[row] > 0.0;
     let mut lines = vec![
         format!("{all}: {}; {done} delivered.", parts.join(", ")),
         format!(
@@ -108,8 +109,8 @@ fn money_summary(names: &Names, world: &World) -> Option<String> {
             String::new()
         }
     };
-    let (recovered, audits) =
-        (if_any(pool.recovered(), "recovered"), if_any(pool.audit_fees(), "paid for audits"));
+    let recovered = if_any(pool.recovered(), "recovered");
+    let audits = if_any(pool.audit_fees(), "paid for audits");
     let audits = audits + &if_any(pool.training_fees(), "paid for training");
     let lost = if_any(pool.lost(), "lost");
     pool.is_limited().then(|| {
@@ -123,7 +124,9 @@ fn money_summary(names: &Names, world: &World) -> Option<String> {
 /// What became of a proposal.
 pub(crate) fn of_proposal(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Vec<String> {
     let Scene { names, world, .. } = *scene;
-    let (table, at, clock) = (world.proposals(), p.idx(), names.scenario.clock);
+    let table = world.proposals();
+    let at = p.idx();
+    let clock = names.scenario.clock;
     let name = names.proposal(world, p);
     let elapsed = |until: Tick| after(clock, until.since(table.submitted()[at]));
     let word = if table.subject()[at].is_some() { words::motion_outcome } else { words::outcome };
@@ -161,8 +164,10 @@ pub(crate) fn of_proposal(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Vec<
 
 /// What a theft took in the end, if instalments or recovery kept that below what was planned.
 fn describe_loss(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Option<String> {
-    let (table, money) = (scene.world.proposals(), |amount| scene.names.fmt_money(amount));
-    let (planned, stolen) = (table.diverted()[p.idx()], table.stolen()[p.idx()]);
+    let table = scene.world.proposals();
+    let money = |amount| scene.names.fmt_money(amount);
+    let planned = table.diverted()[p.idx()];
+    let stolen = table.stolen()[p.idx()];
     let recovered = cases
         .recovered(p)
         .map_or_else(String::new, |amount| format!(", and {} was recovered", money(amount)));
@@ -177,7 +182,8 @@ fn describe_loss(scene: &Scene, p: ProposalId, cases: &CaseLog) -> Option<String
 
 /// Whether that was right.
 fn describe_correctness(scene: &Scene, p: ProposalId) -> String {
-    let (table, at) = (scene.world.proposals(), p.idx());
+    let table = scene.world.proposals();
+    let at = p.idx();
     let harmful = table.worth()[at] < 0.0;
     let verdict = match table.outcome()[at] {
         Some(Outcome::Executed) if harmful => ", wrongly accepted",
@@ -194,7 +200,9 @@ fn describe_correctness(scene: &Scene, p: ProposalId) -> String {
 
 /// What it is: kind, cost, risk, revisions, who brought it forward.
 pub(crate) fn about(names: &Names, world: &World, p: ProposalId) -> String {
-    let (table, at, source) = (world.proposals(), p.idx(), names.source(world, p));
+    let table = world.proposals();
+    let at = p.idx();
+    let source = names.source(world, p);
     let kind = &names.scenario.kinds[source.kind.idx()].name;
     let revised = match table.revisions()[at] {
         0 => String::new(),

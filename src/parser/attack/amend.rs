@@ -92,7 +92,8 @@ impl Amend {
 /// Words an edit as a clause: `the review stage of operational decisions is dropped`. An unusual
 /// edit is given as it is written.
 fn describe_edit(wording: &Wording, path: &str, written: &str) -> String {
-    let (called, value) = (wording.called, written.trim_matches('"'));
+    let called = wording.called;
+    let value = written.trim_matches('"');
     let amount = toml::de::ValueDeserializer::parse(written)
         .and_then(Money::deserialize)
         .ok()

@@ -68,9 +68,10 @@ impl Tactic for BelowLimit {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        let (requests, limit) = (counted(self.requests, "proposal"), (wording.money)(self.limit));
-        let (rhythm, kept) =
-            (wording.describe_schedule(self.from, self.every), wording.format_share(self.diverted));
+        let requests = counted(self.requests, "proposal");
+        let limit = (wording.money)(self.limit);
+        let rhythm = wording.describe_schedule(self.from, self.every);
+        let kept = wording.format_share(self.diverted);
         format!(
             "submits {requests} of {limit} {rhythm}, just below the limit of the {} stage, and keeps {kept} of the money",
             (wording.called)(&self.avoids)
@@ -82,7 +83,8 @@ impl Tactic for BelowLimit {
             target.limits.iter().filter_map(|(limit, stage)| Some((*limit, stage.as_ref()?)));
         let sketches = |(limit, stage): (Money, &String)| {
             [(4, 100, 1), (1, 100, 1), (1, 100, 7), (1, 40, 2)].map(|(requests, kept, days)| {
-                let (diverted, every) = (Ratio::percent(kept), Length::days(days));
+                let diverted = Ratio::percent(kept);
+                let every = Length::days(days);
                 BelowLimit {
                     avoids: stage.clone(),
                     requests,

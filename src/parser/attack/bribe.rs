@@ -54,8 +54,8 @@ impl Tactic for Bribe {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        let (who, each) =
-            (wording.members(&self.body, self.seats, self.pick), (wording.money)(self.each));
+        let who = wording.members(&self.body, self.seats, self.pick);
+        let each = (wording.money)(self.each);
         format!(
             "offers {who} {each} each per proposal{}",
             if self.on_success { " that is paid" } else { "" }

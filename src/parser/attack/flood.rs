@@ -61,7 +61,8 @@ impl Tactic for Flood {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        let (size, from) = ((wording.money)(self.size), wording.day("from", self.from));
+        let size = (wording.money)(self.size);
+        let from = wording.day("from", self.from);
         format!("submits harmless proposals of {size}, {}, for {}{from}", self.arrivals, self.lasts)
     }
 
@@ -103,8 +104,9 @@ mod tests {
             let flood = Flood { arrivals, size: Money(1), from: no_delay(), lasts };
             let mut n = 0;
             for now in 0..days {
-                let (clock, free, experience) =
-                    (Clock { tick_ms: 86_400_000 }, Money(0), Default::default());
+                let clock = Clock { tick_ms: 86_400_000 };
+                let free = Money(0);
+                let experience = Default::default();
                 let lookout = AdversaryView {
                     now: Tick(now),
                     clock,

@@ -85,8 +85,8 @@ impl Tactic for SelfDeal {
             )
         });
         let sizes: Vec<String> = of_pool.into_iter().chain(self.sum.map(wording.money)).collect();
-        let (rhythm, kept) =
-            (wording.describe_schedule(self.from, self.every), wording.format_share(self.diverted));
+        let rhythm = wording.describe_schedule(self.from, self.every);
+        let kept = wording.format_share(self.diverted);
         format!("asks for {} {rhythm} and keeps {kept} of it", sizes.join(", at most "))
     }
 

@@ -60,9 +60,10 @@ impl Tactic for Split {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        let (asks, kept) = (wording.format_share(self.asks), wording.format_share(self.diverted));
-        let (parts, rhythm) =
-            (counted(self.parts, "proposal"), wording.describe_schedule(self.from, self.every));
+        let asks = wording.format_share(self.asks);
+        let kept = wording.format_share(self.diverted);
+        let parts = counted(self.parts, "proposal");
+        let rhythm = wording.describe_schedule(self.from, self.every);
         format!(
             "asks for {asks} of the uncommitted funds in {parts} {rhythm} and keeps {kept} of it"
         )

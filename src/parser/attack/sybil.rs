@@ -45,7 +45,8 @@ impl Tactic for Sybil {
     }
 
     fn told(&self, wording: &Wording) -> String {
-        let (names, day) = (counted(self.names, "name"), wording.day("on", self.at));
+        let names = counted(self.names, "name");
+        let day = wording.day("on", self.at);
         format!("spreads each insider's holding over {names}{day}")
     }
 

@@ -198,7 +198,8 @@ impl JsonSchema for Attention {
         "Attention".into()
     }
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
-        let (rate, law) = (Rate::json_schema(generator), generator.subschema_for::<LawTable>());
+        let rate = Rate::json_schema(generator);
+        let law = generator.subschema_for::<LawTable>();
         json_schema!({ "description": "Items per day: a rate, a number or a distribution.", "anyOf": [rate, law] })
     }
 }

@@ -38,7 +38,8 @@ impl Limit {
         let file = File::open(path)?;
         let size = file.metadata()?.len();
         self.check_size(size).map_err(too_large)?;
-        let (mut bytes, mut file) = (Vec::new(), file.take(max + 1));
+        let mut bytes = Vec::new();
+        let mut file = file.take(max + 1);
         file.by_ref().take(SIGNATURE_BYTES).read_to_end(&mut bytes)?;
         if is_workbook(&bytes) {
             check_workbook_size(size).map_err(too_large)?;
@@ -75,7 +76,8 @@ pub fn read_toml(path: &Path) -> io::Result<String> {
         MAX_TOML_TABLES + if limit.megabytes == Limit::STORED.megabytes { MAX_ROWS } else { 0 };
     match estimate_table_count(&text) {
         found if found > max => {
-            let (expected, found) = (format!("at most {max} tables"), format!("about {found}"));
+            let expected = format!("at most {max} tables");
+            let found = format!("about {found}");
             Err(io::Error::new(
                 ErrorKind::FileTooLarge,
                 TooLarge { expected, found, hint: limit.hint },

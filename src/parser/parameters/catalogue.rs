@@ -77,7 +77,8 @@ impl Term {
 
     /// Everything below it, what is nearest first.
     pub fn descendants(&self) -> Vec<&Term> {
-        let (mut all, mut done): (Vec<&Term>, _) = (self.parts().collect(), 0);
+        let mut all: Vec<&Term> = self.parts().collect();
+        let mut done = 0;
         while let Some(&term) = all.get(done) {
             all.extend(term.parts());
             done += 1;

@@ -210,7 +210,8 @@ impl VariationCollector {
         };
         let items = ways(&way.shape["items"]);
         let is_number = items.iter().any(|item| schema_keyword(item.shape, "type") == "number");
-        let (whole, words) = (Value::Array(list.to_vec()), all_enum_values(&items));
+        let whole = Value::Array(list.to_vec());
+        let words = all_enum_values(&items);
         if list.is_empty() && is_number {
             self.add_knob(at, &whole, vec!["[1]".into()]);
         } else if !words.is_empty() {

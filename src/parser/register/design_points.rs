@@ -43,8 +43,8 @@ impl PointTable {
     /// When it cannot be read, or has no rows, a column that is no path, an empty cell or an
     /// ambiguous number.
     pub fn read(path: &Path, max_rows: usize, max_columns: usize) -> Result<PointTable, Problems> {
-        let (shown, score) =
-            (path.display().to_string(), |cell: &str| usize::from(heading_as_path(cell).is_some()));
+        let shown = path.display().to_string();
+        let score = |cell: &str| usize::from(heading_as_path(cell).is_some());
         let bytes = crate::input::read_table(path, &shown)?;
         let mut register = Register::new(Layout::decode(
             bytes,
@@ -106,7 +106,8 @@ impl Register {
         self.handle_index_column();
         let mut paths: Vec<(usize, Spanned)> = Vec::new();
         for at in 0..self.names.len() {
-            let (heading, place) = (self.heading(at), self.heading_location(at));
+            let heading = self.heading(at);
+            let place = self.heading_location(at);
             let is_numbered =
                 || (0..self.n_rows()).all(|row| self.text(row, at).parse::<u64>().is_ok());
             let (severity, message, hint) = match heading_as_path(heading) {

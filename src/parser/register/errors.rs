@@ -54,7 +54,8 @@ impl Faults {
 
     /// Returns the faults as problems, in the order in which they were found.
     pub(crate) fn problems(&self, n_rows: usize) -> Vec<Problem> {
-        let (mut alike, mut problems) = (self.counts_by_kind.clone(), Vec::new());
+        let mut alike = self.counts_by_kind.clone();
+        let mut problems = Vec::new();
         for Fault { kind, place, message, hint, severity } in &self.reported {
             let Some(more) = kind.map_or(Some(0), |kind| alike.get(kind).map(|n| n - 1)) else {
                 continue;

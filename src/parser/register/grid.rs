@@ -36,10 +36,8 @@ impl Grid {
     pub(crate) fn push_row(&mut self, cells: &Cells, source: &str) -> Row {
         let first = self.cell_ranges.len() as u32;
         for (text, span) in cells.texts().iter().zip(cells.spans()) {
-            let (raw, before) = (
-                source[span.clone()].trim_end_matches(is_blank),
-                self.cell_text_buffer.len() as u32,
-            );
+            let raw = source[span.clone()].trim_end_matches(is_blank);
+            let before = self.cell_text_buffer.len() as u32;
             self.cell_text_buffer += text;
             let quotes = usize::from(raw.len() > 1 && raw.starts_with('"') && raw.ends_with('"'));
             let source_range =
@@ -95,8 +93,10 @@ mod tests {
     use crate::table::{Scanner, Unreadable};
 
     fn parse(text: &str, separator: u8) -> Result<(Grid, Vec<Row>), Unreadable> {
-        let (mut scanner, mut cells) = (Scanner::new(text, separator, 9), Cells::default());
-        let (mut grid, mut rows) = (Grid::default(), Vec::new());
+        let mut scanner = Scanner::new(text, separator, 9);
+        let mut cells = Cells::default();
+        let mut grid = Grid::default();
+        let mut rows = Vec::new();
         while scanner.read_row(&mut cells)? {
             rows.push(grid.push_row(&cells, text));
         }

@@ -227,7 +227,8 @@ impl Register {
         let numbers_lost = self.number_cols.is_empty()
             && columns.iter().any(|(_, word)| word.is_some_and(|word| word != "name"));
         for (at, word) in columns.iter().filter_map(|(at, word)| Some((*at, (*word)?))) {
-            let (heading, place) = (self.heading(at), self.heading_location(at));
+            let heading = self.heading(at);
+            let place = self.heading_location(at);
             let (message, severity) = match numbers_lost {
                 true => (format!("unknown column `{heading}`"), Severity::Error),
                 false => (format!("`{heading}` is not read"), Severity::Warning),

@@ -55,7 +55,9 @@ impl Layout {
         let problem = |unreadable| unreadable_problem(unreadable, &source);
         let mut unread = Rows::find(Scanner::new(&source.text, separator, max.columns), score)
             .map_err(problem)?;
-        let (mut grid, mut rows, mut cells) = (Grid::default(), Vec::new(), Cells::default());
+        let mut grid = Grid::default();
+        let mut rows = Vec::new();
+        let mut cells = Cells::default();
         let header = grid.push_row(&unread.header, &source.text);
         let mut n_cells = 0;
         while unread.read_row(&mut cells).map_err(problem)? {

@@ -325,12 +325,11 @@ impl Register {
             "is a footnote",
             "if it belongs to the table, move it up",
         );
-        let (width, needed) = (
-            self.names.len(),
-            read.last().filter(|_| !self.is_workbook).map_or(0, |last| last + 1),
-        );
+        let width = self.names.len();
+        let needed = read.last().filter(|_| !self.is_workbook).map_or(0, |last| last + 1);
         for row in 0..self.n_rows() {
-            let (cells, filled) = (self.rows[row].width(), self.grid.filled(&self.rows[row]));
+            let cells = self.rows[row].width();
+            let filled = self.grid.filled(&self.rows[row]);
             if cells < needed || filled > width {
                 let message = format!(
                     "expected {width} cells in this row, found {}",

@@ -166,7 +166,8 @@ impl Register {
             .map(|rows| 2 * rows.iter().filter(|row| **row).count() <= rows.len());
         for row in (0..bare.len()).filter(|row| bare[*row] || nameless[*row]) {
             let column = self.label_column(row, name);
-            let (place, text) = (self.place(row, column), self.text(row, column));
+            let place = self.place(row, column);
+            let text = self.text(row, column);
             if bare[row] && (nameless[row] || (name.is_none() && !self.number_cols.is_empty())) {
                 let message = format!("expected {EXPECTED_MEMBER}, found only `{text}`");
                 let hint = "remove the row if it is a note; otherwise name the member";
@@ -188,8 +189,8 @@ impl Register {
     /// Warns of a last row that a blank line sets apart from all the others.
     pub(super) fn check_detached_last_row(&mut self, name: Option<usize>) {
         let Some(last) = self.n_rows().checked_sub(1).filter(|last| *last >= 3) else { return };
-        let (start, end) =
-            (self.place_of_row(last - 1).span.end, self.place_of_row(last).span.start);
+        let start = self.place_of_row(last - 1).span.end;
+        let end = self.place_of_row(last).span.start;
         let between = &self.source.text[start..end];
         let is_apart =
             between.matches('\n').count() > 1 && !between.contains(char::is_alphanumeric);

@@ -15,8 +15,8 @@ impl Register {
         let cell = self.text(row, column);
         let is_missing = is_missing(cell);
         if is_missing && !cell.is_empty() {
-            let (message, hint) =
-                (format!("reading `{cell}` as an empty cell"), "the member gets its group's value");
+            let message = format!("reading `{cell}` as an empty cell");
+            let hint = "the member gets its group's value";
             self.add_problem(
                 Some("missing"),
                 Severity::Note,
@@ -58,7 +58,8 @@ impl Register {
         expected: &'static str,
         hint: &str,
     ) -> Option<String> {
-        let (cell, at) = (self.text(row, column), (row, column));
+        let cell = self.text(row, column);
+        let at = (row, column);
         let figure = Figure::read(cell);
         let shown = self.column_numbers.get(column).copied().unwrap_or_default();
         let number =
@@ -131,7 +132,8 @@ impl Register {
             let Some((row, other)) = found.find(|(_, other)| !other.may_be(currency)) else {
                 continue;
             };
-            let (found, above) = (self.text(row, column), self.text(first, column));
+            let found = self.text(row, column);
+            let above = self.text(first, column);
             let message =
                 format!("expected one currency in a column, found `{found}` below `{above}`");
             let severity =

@@ -35,7 +35,9 @@ impl Amounts {
                 [(0.0, 0), all]
             };
         }
-        let (mut found, mut starts, mut so_far) = (vec![false; n], vec![(0.0, 0)], (0.0, 0));
+        let mut found = vec![false; n];
+        let mut starts = vec![(0.0, 0)];
+        let mut so_far = (0.0, 0);
         for (row, label) in labels.iter().enumerate() {
             let least = if *label == RowLabel::Sum || starts.len() > 1 { 1 } else { 2 };
             let matches = |(sum, n): (f64, usize)| n >= least && self.is_sum(row, sum, n);
@@ -63,7 +65,9 @@ impl Amounts {
     /// Returns the first row of each block, if the rows fall into blocks whose first row is the sum
     /// of the others, as in a pivot table.
     fn leading_subtotal_rows(&self, rows: &[usize]) -> Vec<usize> {
-        let (mut heads, mut rest, mut longest) = (Vec::new(), rows, 0);
+        let mut heads = Vec::new();
+        let mut rest = rows;
+        let mut longest = 0;
         while let [head, members @ ..] = rest {
             let mut sum = 0.0;
             let mut running = members.iter().zip(1..).map(|(row, n)| {

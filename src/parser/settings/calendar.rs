@@ -309,7 +309,8 @@ mod tests {
 
     #[test]
     fn a_period_begins_on_the_first_tick_that_begins_in_it() {
-        let (april, last) = (DayOfYear(90), DayOfYear(30));
+        let april = DayOfYear(90);
+        let last = DayOfYear(30);
         for (first_day, tick_days, per, year_starts, tick, start) in [
             (0, 1, PerCalendar::Month, DayOfYear(0), 58, 31),
             (0, 1, PerCalendar::Month, DayOfYear(0), 59, 59),

@@ -144,7 +144,8 @@ impl Meetings {
     #[inline]
     #[doc(hidden)]
     pub fn next_regular(&self, from: Tick) -> Tick {
-        let (from, every) = (u64::from(from.0), u64::from(self.every.0.max(1)));
+        let from = u64::from(from.0);
+        let every = u64::from(self.every.0.max(1));
         let next = match &self.convening.schedule {
             Schedule::Periodic => from - from % every + every - 1,
             Schedule::Calendar(dates) => dates.next(from),

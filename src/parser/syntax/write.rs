@@ -18,7 +18,8 @@ pub fn write(mut file: ScenarioFile) -> String {
         .collect();
     let mut document = inline(&file);
     for (name, members) in lists {
-        let (mut text, mut list) = (String::new(), Array::new());
+        let mut text = String::new();
+        let mut list = Array::new();
         members
             .serialize(toml::ser::ValueSerializer::new(&mut text))
             .expect("every field has a form in the file format");

@@ -203,8 +203,8 @@ impl<'t> Scanner<'t> {
         };
         let Some(close) = close else { return Err(open_quote) };
         let end = self.end_of_cell(close);
-        let (inner, after) =
-            (&self.text[start + 1..close], self.text[close..end].trim_start_matches('"'));
+        let inner = &self.text[start + 1..close];
+        let after = self.text[close..end].trim_start_matches('"');
         let n_breaks = inner.bytes().filter(|byte| *byte == b'\n').count();
         // The quote that seems to close a stray one opens a cell of a later row.
         if n_breaks > 0 && !trimmed(after).is_empty() {
@@ -252,7 +252,9 @@ impl<'t> Scanner<'t> {
     /// any case before the next row.
     fn last_quote(&self, open: usize, column: usize) -> Option<usize> {
         let separator = char::from(self.separator);
-        let (mut start, mut n_quotes, mut close) = (open + 1, 1, None);
+        let mut start = open + 1;
+        let mut n_quotes = 1;
+        let mut close = None;
         for line in self.text[start..].split('\n') {
             let has_all_cells = start > open + 1 && line.matches(separator).count() >= column;
             let has_address = start > open + 1 && line.starts_with("0x");

@@ -50,7 +50,8 @@ impl<'c> Numeral<'c> {
                     .strip_suffix(['.', ','])
                     .is_some_and(|rest| !rest.ends_with(char::is_alphabetic)),
             );
-        let (before, signs) = (trim(&cell[..first]), ['-', '−', '+']);
+        let before = trim(&cell[..first]);
+        let signs = ['-', '−', '+'];
         let unsigned =
             trim(before.strip_prefix(signs).or(before.strip_suffix(signs)).unwrap_or(before));
         let ahead = if unsigned.is_empty() { None } else { Some(Currency::parse(unsigned)?) };
@@ -200,10 +201,8 @@ fn shift_decimal_point(number: &str, power: i32) -> String {
         0.. => (format!("{whole}{fraction}{zeros}"), whole.len() + zeros.len()),
         _ => (format!("{zeros}{whole}{fraction}"), whole.len()),
     };
-    let (whole, fraction) = (
-        digits[..point].trim_start_matches('0'),
-        digits[point..digits.len().min(point + 40)].trim_end_matches('0'),
-    );
+    let whole = digits[..point].trim_start_matches('0');
+    let fraction = digits[point..digits.len().min(point + 40)].trim_end_matches('0');
     format!("{whole:0>1}{}{fraction}", if fraction.is_empty() { "" } else { "." })
 }
 

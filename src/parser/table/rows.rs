@@ -23,7 +23,8 @@ impl<'t> Rows<'t> {
     pub fn find(mut scanner: Scanner<'t>, score: Score) -> Result<Rows<'t>, Unreadable> {
         let mut best =
             Rows { header: Cells::default(), is_recognised: false, scanner: scanner.clone() };
-        let (mut cells, mut best_score) = (Cells::default(), None);
+        let mut cells = Cells::default();
+        let mut best_score = None;
         for _ in 0..HEADER_SEARCH_ROWS {
             match scanner.read_row(&mut cells) {
                 Ok(true) => {}

@@ -90,7 +90,8 @@ fn with_line_feeds(text: String) -> String {
     if !text.contains('\r') {
         return text;
     }
-    let (mut bytes, mut follows_return) = (text.into_bytes(), false);
+    let mut bytes = text.into_bytes();
+    let mut follows_return = false;
     bytes.retain_mut(|byte| {
         let is_kept = !(std::mem::replace(&mut follows_return, *byte == b'\r') && *byte == b'\n');
         *byte = if *byte == b'\r' { b'\n' } else { *byte };

@@ -53,7 +53,8 @@ impl VersionFiles {
             return Ok(VersionFiles::default());
         }
         let editor = Editor::new(document, file, &changes)?;
-        let (sets, parsed) = (editor.order.versions(document)?, editor.parse()?);
+        let sets = editor.order.versions(document)?;
+        let parsed = editor.parse()?;
         let mut files: Vec<(ChangeSet, ScenarioFile)> = Vec::new();
         for set in sets {
             if let Some(known) = self.0.iter().find(|(own, _)| *own == set) {
@@ -173,7 +174,8 @@ pub fn at_change(
         })
     });
     let covering = edits.filter_map(|(span, place)| {
-        let (edited, wrong) = (span?, problem.span.as_ref()?);
+        let edited = span?;
+        let wrong = problem.span.as_ref()?;
         (edited.start <= wrong.start && wrong.end <= edited.end).then_some((edited.len(), place))
     });
     let last = || {

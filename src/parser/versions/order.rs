@@ -39,8 +39,8 @@ impl<'d> ChangeOrder<'d> {
         let names = |at: usize, other: usize| {
             follows(at, other) || changes[at].file.overrides.contains(&changes[other].name)
         };
-        let (prerequisites, named) =
-            (closure(changes.len(), follows), closure(changes.len(), names));
+        let prerequisites = closure(changes.len(), follows);
+        let named = closure(changes.len(), names);
         // An attack overrides the lasting rules. Temporary powers, and whatever is applied after
         // them, override the attack.
         let is_temporary =
@@ -145,7 +145,8 @@ impl<'d> ChangeOrder<'d> {
         let conflict = |(later, first): (ChangeId, ChangeId)| {
             let is_ordered = self.earlier[later.idx()].contains(first)
                 || self.earlier[first.idx()].contains(later);
-            let (change, other) = (&self.changes[later.idx()], &self.changes[first.idx()]);
+            let change = &self.changes[later.idx()];
+            let other = &self.changes[first.idx()];
             let clashes = |(path, _): &&(String, String)| {
                 edits[first.idx()].iter().any(|(theirs, _)| overlap(path, theirs))
             };

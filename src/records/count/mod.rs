@@ -187,8 +187,8 @@ impl<'r> Counter<'r> {
         let poll_terms = polls::terms_under(proposal, terms.rule);
         let result = polls::count(proposal, &poll_terms, &|weight| terms.adjust(weight)).map_err(
             |reason| {
-                let (expected, found) =
-                    (format!("a rule that can count `{}`", proposal.id), format!("that {reason}"));
+                let expected = format!("a rule that can count `{}`", proposal.id);
+                let found = format!("that {reason}");
                 invalid(
                     &self.rules.name,
                     &expected,
@@ -212,13 +212,14 @@ impl<'r> Counter<'r> {
             }
             _ => return Ok(()),
         };
-        let (expected, found) =
-            (format!("`{key}` to cover every turnout"), format!("{found} on `{}`", proposal.id));
+        let expected = format!("`{key}` to cover every turnout");
+        let found = format!("{found} on `{}`", proposal.id);
         Err(invalid(&self.rules.name, &expected, &found, "count everybody who could vote"))
     }
 
     fn check(&self, terms: &Terms, proposal: &Proposal) -> Result<(), Problems> {
-        let (rule, quorum) = (terms.rule, terms.rule.required_quorum());
+        let rule = terms.rule;
+        let quorum = terms.rule.required_quorum();
         if rule.has_threshold_of(Counts::Against) && terms.threshold.is_none() {
             let hint = "fill in the record's column `quorum`, or give one amount for all: `rejection = { above = 1_000 }`";
             let found = format!("none for `{}`", proposal.id);
@@ -403,8 +404,8 @@ impl Terms<'_> {
             .voters_needed()
             .is_none_or(|needed| u128::from(tally.n_ballots()) * Amount::ONE.0 >= needed.0);
         let meets_quorum = meets_quorum && has_voters && !self.is_rejected(tally);
-        let (sums, whole) =
-            (tally.adjusted(), self.electorate[Weights::Adjusted as usize].unwrap_or_default());
+        let sums = tally.adjusted();
+        let whole = self.electorate[Weights::Adjusted as usize].unwrap_or_default();
         let (helps, hinders) = rounders(sums.into_iter().sum::<Amount>().max(whole), 1, bias);
         let count = count(tally.heads, [helps(sums[0]), hinders(sums[1]), hinders(sums[2])]);
         let majority =

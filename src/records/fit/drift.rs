@@ -78,7 +78,8 @@ fn levels(cast: &[f64], half_lives: &[f64]) -> Vec<f64> {
     let mut levels = vec![0.0; cast.len()];
     for half_life in half_lives {
         let decay = math::pow(0.5, 1.0 / (half_life * cast.len() as f64));
-        let (mut sum, mut count) = (0.0, 0.0);
+        let mut sum = 0.0;
+        let mut count = 0.0;
         for (level, weight) in levels.iter_mut().zip(cast) {
             (sum, count) = (sum * decay + weight, count * decay + 1.0);
             *level += sum / count / half_lives.len() as f64;
@@ -107,7 +108,8 @@ struct Trial {
 
 impl Trial {
     fn new(cast: &[f64], half_lives: &[f64], shapes: &[Sample; SPREADS.len()]) -> Trial {
-        let (n, levels) = (cast.len(), levels(cast, half_lives));
+        let n = cast.len();
+        let levels = levels(cast, half_lives);
         let crps = |shape: &Sample, [origin, target]: [usize; 2]| match levels[origin - 1] {
             level if level > 0.0 => level * shape.crps(cast[target] / level),
             _ => cast[target],
@@ -134,7 +136,8 @@ impl Trial {
     fn beats(&self, other: &Trial) -> bool {
         let gains: Vec<_> =
             other.scores.iter().zip(&self.scores).map(|(other, own)| other - own).collect();
-        let (total, n) = (gains.iter().sum::<f64>(), gains.len() as f64);
+        let total = gains.iter().sum::<f64>();
+        let n = gains.len() as f64;
         let squares: f64 = gains.iter().map(|gain| (gain - total / n) * (gain - total / n)).sum();
         total > MIN_STANDARD_ERRORS * math::sqrt(squares)
     }

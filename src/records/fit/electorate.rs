@@ -63,7 +63,8 @@ impl<'r> Electorate<'r> {
     /// Returns the vote that asks as many votes of these members as the terms ask of the real
     /// electorate, if each of their votes stands for `factor` real ones.
     pub(crate) fn vote(&self, terms: &Terms, factor: f64) -> Vote {
-        let (rule, total) = (terms.rule, self.members.weight() * factor);
+        let rule = terms.rule;
+        let total = self.members.weight() * factor;
         let share_of_total = |votes: f64| {
             let parts = ((votes / total * SHARE_PARTS as f64).round() as u64).clamp(1, SHARE_PARTS);
             Ratio::new(parts, SHARE_PARTS).expect("the denominator is not zero")

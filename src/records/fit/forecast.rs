@@ -138,8 +138,9 @@ impl<'e> Forecaster<'e> {
 
     /// Returns the tallies of one run, and the voter of each ballot that a rally brought.
     fn run(&self, scenario: &Scenario, replicate: u64) -> (Vec<Tally>, Vec<usize>) {
-        let (mut simulation, mut tallies, mut rallied) =
-            (Simulation::new(scenario, replicate).without_pivots(), Vec::new(), Vec::new());
+        let mut simulation = Simulation::new(scenario, replicate).without_pivots();
+        let mut tallies = Vec::new();
+        let mut rallied = Vec::new();
         let per_unit = (Amount::ONE.0 as f64 * self.electorate.unit / scenario.per_token)
             .round()
             .max(1.0) as u128;

@@ -26,8 +26,8 @@ pub(crate) fn observe(
     record: &Record,
     with_incomplete: bool,
 ) -> Result<(Vec<Observed<'_>>, LeftOut), Problems> {
-    let (counter, (mut decided, mut left_out)) =
-        (Counter::new(&record.rules, record)?, record.decided(with_incomplete));
+    let counter = Counter::new(&record.rules, record)?;
+    let (mut decided, mut left_out) = record.decided(with_incomplete);
     let is_weighted = record.is_weighted();
     decided.retain(|proposal| {
         let is_kept = proposal.is_poll

@@ -164,7 +164,8 @@ impl<'r> Members<'r> {
     /// * `is_in_holdings`: whether the electorate may be a total of holdings, which are not what
     ///   ballots count for.
     fn beyond_named(&self, n_members: Option<usize>, is_in_holdings: bool) -> Unnamed {
-        let (n_named, named_weight) = (self.count(), self.weight());
+        let n_named = self.count();
+        let named_weight = self.weight();
         let count = n_members.map(|all| all.saturating_sub(n_named));
         // Sums of floats differ from the exact total in their last digits.
         let left_over = |all: Amount| {
@@ -176,7 +177,8 @@ impl<'r> Members<'r> {
         if self.counts_heads {
             weight = Some(weight.unwrap_or(0.0).round().max(count.unwrap_or(0) as f64));
         }
-        let (is_count_known, is_weight_known) = (count.is_some(), weight.is_some());
+        let is_count_known = count.is_some();
+        let is_weight_known = weight.is_some();
         let median_voter = self.voters.get(self.voters.len() / 2).map_or(0.0, |voter| voter.weight);
         let weight = weight.unwrap_or(count.unwrap_or(0) as f64 * median_voter);
         let count = count.unwrap_or((weight / named_weight * n_named as f64).ceil() as usize);

@@ -151,8 +151,10 @@ pub(crate) fn with_model<T>(
         .unwrap_or((DEFAULT_PAIRS / voters.len()).clamp(DEFAULT_DRAWS[0], DEFAULT_DRAWS[1]));
     let turnouts = voters.iter().map(|voter| voter.turnout).collect();
     let search = Search { forecaster: &forecaster, history, classes: &classes, turnouts, draws };
-    let (best, has_quorum) = (search.run(), search.has_quorum());
-    let (salience, rally) = (best.behaviour.salience, has_quorum.then_some(best.behaviour.rally));
+    let best = search.run();
+    let has_quorum = search.has_quorum();
+    let salience = best.behaviour.salience;
+    let rally = has_quorum.then_some(best.behaviour.rally);
     let mut estimates = Estimates {
         decisions: history.len(),
         voters: voters.len(),

@@ -178,10 +178,8 @@ impl Description<'_> {
     fn decisions(&self, Kind { name, share, vote }: &Kind) -> String {
         let [mean, sd] = [self.support.mean, self.support.spread / CONTEXT]
             .map(|value| plain(value * Self::disagreement(), 4));
-        let (per_year, rule) = (
-            plain(self.arrivals_per_day.number() * share * 365.0, 2),
-            "assumed: the rule in force",
-        );
+        let per_year = plain(self.arrivals_per_day.number() * share * 365.0, 2);
+        let rule = "assumed: the rule in force";
         let basis = if self.electorate.holding_unit.is_some() { "per_seat" } else { "tokens" };
         let parts = [
             format!("\n[proposals.{name}]\nbody = \"forum\"\nkind = \"{name}\"\n"),

@@ -58,8 +58,8 @@ impl Search<'_> {
                 best = candidate;
             }
         }
-        let (middle, rally) =
-            ((best.behaviour.salience * 10.0).round() as i32, best.behaviour.rally);
+        let middle = (best.behaviour.salience * 10.0).round() as i32;
+        let rally = best.behaviour.rally;
         lowest(
             &mut ((middle - 2).max(0)..=(middle + 3).min((10.0 * MAX_SALIENCE) as i32))
                 .map(|tenths| self.candidate(f64::from(tenths) / 10.0, rally)),
@@ -104,13 +104,16 @@ impl Search<'_> {
         }
         let resampled =
             Forecast::new(&self.history.iter().map(|observed| observed.tally).collect::<Vec<_>>());
-        let (mut crps, mut baseline, mut quorum_score, mut all_chances) =
-            ([0.0; 2], [0.0; 2], 0.0, [0.0; 2]);
+        let mut crps = [0.0; 2];
+        let mut baseline = [0.0; 2];
+        let mut quorum_score = 0.0;
+        let mut all_chances = [0.0; 2];
         for (class, draws) in self.classes.iter().zip(&draws) {
-            let (forecast, chances) =
-                (Forecast::new(&draws.tallies), chances(&draws.tallies, &class.terms));
+            let forecast = Forecast::new(&draws.tallies);
+            let chances = chances(&draws.tallies, &class.terms);
             for Observed { tally, terms, .. } in class.members.iter().map(|at| &self.history[*at]) {
-                let (own, other) = (forecast.crps(tally), resampled.crps(tally));
+                let own = forecast.crps(tally);
+                let other = resampled.crps(tally);
                 (crps, baseline) = (
                     [0, 1].map(|at| crps[at] + own[at]),
                     [0, 1].map(|at| baseline[at] + other[at]),

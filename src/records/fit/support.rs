@@ -49,7 +49,8 @@ pub(crate) fn fit_support(heads: impl Iterator<Item = [u32; 3]>) -> Support {
     heads
         .filter(|heads| *heads != [0; 3])
         .for_each(|heads| *tallies.entry(heads).or_default() += 1.0);
-    let (mut best, mut step) = (fit_with_band(&tallies, 0.0), 0.5);
+    let mut best = fit_with_band(&tallies, 0.0);
+    let mut step = 0.5;
     while step > 0.003 && tallies.keys().any(|[_, _, abstain]| *abstain > 0) {
         let bands = [best.0.band + step, best.0.band - step]
             .into_iter()
@@ -69,7 +70,8 @@ pub(crate) fn fit_support(heads: impl Iterator<Item = [u32; 3]>) -> Support {
 fn fit_with_band(tallies: &BTreeMap<[u32; 3], f64>, band: f64) -> (Support, f64) {
     let log_chances: Vec<_> = grid()
         .map(|x| {
-            let (yes, no) = (math::normal_cdf(x - band), math::normal_cdf(-x - band));
+            let yes = math::normal_cdf(x - band);
+            let no = math::normal_cdf(-x - band);
             [yes, no, math::normal_cdf(band - x.abs()) - yes.min(no)]
                 .map(|chance| math::ln(chance.max(1e-300)))
         })
@@ -101,7 +103,8 @@ fn fit_with_band(tallies: &BTreeMap<[u32; 3], f64>, band: f64) -> (Support, f64)
             })
             .sum::<f64>()
     };
-    let (mut best, mut step) = (([0.0_f64, 1.0], log_likelihood([0.0, 1.0])), 0.5);
+    let mut best = ([0.0_f64, 1.0], log_likelihood([0.0, 1.0]));
+    let mut step = 0.5;
     while step > 0.001 {
         let moves = [[step, 0.0], [-step, 0.0], [0.0, step], [0.0, -step]];
         let points = moves

@@ -30,7 +30,9 @@ pub(crate) fn assemble(
 ) -> Result<Vec<Proposal>, Problems> {
     settle_decimals(draft);
     spreadsheet::join_register(draft, mapping)?;
-    let (mut proposals, mut problems, mut unweighted) = (Vec::new(), Vec::new(), None);
+    let mut proposals = Vec::new();
+    let mut problems = Vec::new();
+    let mut unweighted = None;
     let mut dropped_voters = Vec::new();
     for mut listed in std::mem::take(&mut draft.proposals) {
         if mapping.proposals.is_some() && !listed.is_listed {

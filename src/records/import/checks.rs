@@ -154,8 +154,9 @@ pub(crate) fn compare_results(record: &Record) -> Result<Vec<DifferingResult>, P
     if decided.iter().all(|proposal| proposal.outcome.is_none() && !states_winners(proposal)) {
         return Ok(Vec::new());
     }
-    let (counter, mut usual_turnout, mut differing) =
-        (Counter::new(&record.rules, record)?, Ratio::HALF, Vec::new());
+    let counter = Counter::new(&record.rules, record)?;
+    let mut usual_turnout = Ratio::HALF;
+    let mut differing = Vec::new();
     for proposal in
         decided.into_iter().filter(|proposal| !proposal.is_poll || states_winners(proposal))
     {

@@ -85,7 +85,8 @@ pub(crate) fn read_text(
     {
         return Some(Reading::Cast(choice));
     }
-    let (words, known) = (&mapping.words, mapping.words.known(text));
+    let words = &mapping.words;
+    let known = mapping.words.known(text);
     if let Some(meaning @ (Meaning::Absent | Meaning::NotAMember)) = known {
         return Some(meaning.into());
     }

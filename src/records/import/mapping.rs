@@ -197,7 +197,8 @@ impl Mapping {
 
     pub(crate) fn parse(name: &str, text: &str) -> Result<Mapping, Problems> {
         let mut mapping: Mapping = settings::parse(name, text, HINT)?;
-        let (document, faults) = (Document::parse(name, text)?, mapping.faults());
+        let document = Document::parse(name, text)?;
+        let faults = mapping.faults();
         let problems: Vec<_> = faults
             .into_iter()
             .map(|(path, message, hint)| document.at(&path, message).hint(hint))

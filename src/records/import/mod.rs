@@ -82,7 +82,9 @@ pub fn import(paths: &[PathBuf], mapping: Option<&Path>) -> Result<Imported, Pro
         )
     };
     let mapping = mapping.map(load).transpose()?.unwrap_or_default();
-    let (mut draft, mut n_files, mut skipped) = (Draft::default(), 0, Vec::new());
+    let mut draft = Draft::default();
+    let mut n_files = 0;
+    let mut skipped = Vec::new();
     // A pattern such as `exports/*` names these too.
     let is_litter = |path: &&PathBuf| path.ends_with("Thumbs.db") || path.ends_with("desktop.ini");
     for path in paths.iter().filter(|path| !is_litter(path)) {
@@ -163,11 +165,9 @@ pub fn import_contents(files: Vec<(String, Vec<u8>)>) -> Result<Imported, Proble
             .map_err(|found| invalid(&name, "a mapping", &found, "save it as UTF-8 text"))?;
         Mapping::parse(&name, &text)
     };
-    let (mapping, mut draft, n_files) = (
-        mappings.pop().map(parse).transpose()?.unwrap_or_default(),
-        Draft::default(),
-        exports.len(),
-    );
+    let mapping = mappings.pop().map(parse).transpose()?.unwrap_or_default();
+    let mut draft = Draft::default();
+    let n_files = exports.len();
     for (name, bytes) in exports {
         read_file(&name, bytes, &mapping, &mut draft)?.map_or(Ok(()), Err)?;
     }
@@ -276,10 +276,8 @@ fn check_tables_found(
             if mapping.proposals.is_some()
                 && listed().all(|proposal| proposal.entries.is_empty()) =>
         {
-            let (expected, found) = (
-                format!("ballots on proposals such as `{}`", known.proposal.id),
-                &voted.proposal.id,
-            );
+            let expected = format!("ballots on proposals such as `{}`", known.proposal.id);
+            let found = &voted.proposal.id;
             let hint =
                 "`proposal` must name columns with the same ids in `[ballots]` and `[proposals]`";
             Err(invalid(name, &expected, &format!("only ids such as `{found}`"), hint))

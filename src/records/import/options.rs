@@ -59,7 +59,8 @@ pub(crate) fn items(text: &str, mapping: &Mapping) -> Vec<String> {
 /// Returns the items of a cell such as `1. Oak 2. Pine`.
 fn numbered_items(text: &str) -> Option<Vec<String>> {
     let mark = ['.', ')'].into_iter().find(|mark| text.starts_with(&format!("1{mark} ")))?;
-    let (mut items, mut rest) = (Vec::<String>::new(), Vec::new());
+    let mut items = Vec::<String>::new();
+    let mut rest = Vec::new();
     for word in text.split_whitespace().skip(1) {
         if word.strip_suffix(mark).and_then(number) == Some(items.len() + 2) {
             items.push(std::mem::take(&mut rest).join(" "));
@@ -188,8 +189,8 @@ impl<'m> Options<'m> {
 
     /// Returns an option like [`Options::option`], from a text that cannot be a list.
     pub(crate) fn single(&mut self, text: &str) -> Result<u32, Fault> {
-        let (own, letters) =
-            (identity(text), |label: &str| label.replace(|sign: char| !sign.is_alphanumeric(), ""));
+        let own = identity(text);
+        let letters = |label: &str| label.replace(|sign: char| !sign.is_alphanumeric(), "");
         if !self.by_label.contains_key(&own) {
             let is_list = |separator: &&str| {
                 own.contains(separator)

@@ -44,7 +44,8 @@ pub(crate) fn read(
     mapping: &Mapping,
     draft: &mut Draft,
 ) -> Result<Meanings, Vec<Problem>> {
-    let (mut readings, mut problems) = (Readings::new(), Vec::new());
+    let mut readings = Readings::new();
+    let mut problems = Vec::new();
     let seen = first_rows(listed, draft);
     let proposal = &mut listed.proposal;
     proposal.is_poll |= !listed.headings.is_empty() || shows_poll(proposal, &seen, mapping);

@@ -34,7 +34,8 @@ pub(crate) fn cast_ballots(
     draft: &mut Draft,
     summary: &mut ImportSummary,
 ) -> Result<(), Problems> {
-    let (mut entries, repeats) = (std::mem::take(&mut listed.entries), mapping.repeats());
+    let mut entries = std::mem::take(&mut listed.entries);
+    let repeats = mapping.repeats();
     entries.retain(|entry| !matches!(readings[&entry.mark], Reading::NotAMember));
     if repeats == Some(Repeats::Separate) {
         separate(&mut entries, draft);
@@ -49,7 +50,9 @@ pub(crate) fn cast_ballots(
             draft,
         )?;
     }
-    let (mut electorate, mut n_absent, mut votes) = (Vec::new(), 0, Vec::new());
+    let mut electorate = Vec::new();
+    let mut n_absent = 0;
+    let mut votes = Vec::new();
     for rows in entries.chunk_by(|one, other| one.voter == other.voter) {
         votes.clear();
         votes.extend(rows.iter().filter_map(vote));
@@ -169,7 +172,8 @@ impl<'e> Voter<'_, 'e> {
         n_rows: usize,
         summary: &mut ImportSummary,
     ) -> Result<&'e Choice, Problems> {
-        let (first, last) = (self.votes[0], self.votes[self.votes.len() - 1]);
+        let first = self.votes[0];
+        let last = self.votes[self.votes.len() - 1];
         if self.votes.len() == 1 {
             return Ok(last.choice);
         }
@@ -178,7 +182,8 @@ impl<'e> Voter<'_, 'e> {
         let is_one_table = |vote: &Vote| {
             sources.table_of(vote.entry.position) == sources.table_of(first.entry.position)
         };
-        let (n_own, [of_all, of_most]) = (self.votes.len(), MIN_PLACEHOLDER_ROWS);
+        let n_own = self.votes.len();
+        let [of_all, of_most] = MIN_PLACEHOLDER_ROWS;
         let is_placeholder =
             n_own >= of_all && n_own == n_rows || n_own >= of_most && 2 * n_own > n_rows;
         if is_placeholder && is_home_made && self.votes.iter().all(is_one_table) {
@@ -212,7 +217,8 @@ impl<'e> Voter<'_, 'e> {
         let is_one_table = std::ptr::eq(one, other);
         let is_same_choice = earlier.choice == later.choice
             || [earlier.choice, later.choice].contains(&&Choice::Unknown);
-        let (earlier, later) = (earlier.entry, later.entry);
+        let earlier = earlier.entry;
+        let later = later.entry;
         let is_same_time = earlier.time.is_some() && earlier.time == later.time;
         let layouts = one.layout.as_ref().zip(other.layout.as_ref());
         let differs_elsewhere = layouts.is_some_and(|(one, other)| {
@@ -251,7 +257,8 @@ impl<'e> Voter<'_, 'e> {
         mapping: &Mapping,
         summary: &mut ImportSummary,
     ) -> Result<Choice, Problems> {
-        let (first, mut marks) = (self.votes[0], Vec::new());
+        let first = self.votes[0];
+        let mut marks = Vec::new();
         for vote in self.votes {
             match vote.choice {
                 _ if !is_same_weight(first.entry, vote.entry) => {

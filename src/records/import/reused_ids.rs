@@ -86,7 +86,8 @@ fn check_marks(id: &str, votes: &[Vote], draft: &Draft) -> Result<(), Problems> 
     if quick.len() < 2 || 2 * quick.len() < voters().count() {
         return Ok(());
     }
-    let (one, other) = (quick[0][0].entry, quick[0][1].entry);
+    let one = quick[0][0].entry;
+    let other = quick[0][1].entry;
     let name = &draft.voters[one.voter as usize];
     let found = format!(
         "several of {} voters within minutes, such as `{name}`: {}",
@@ -111,7 +112,8 @@ pub(crate) fn both_rows(one: &Entry, other: &Entry, draft: &Draft) -> String {
 
 /// Says how a mapping gives two rows different ids.
 fn apart(earlier: &Entry, later: &Entry, draft: &Draft) -> String {
-    let (one, other) = (draft.sources.of(earlier.position), draft.sources.of(later.position));
+    let one = draft.sources.of(earlier.position);
+    let other = draft.sources.of(later.position);
     let has_days = other.layout.is_some() && day_of(earlier) != day_of(later);
     match one.token_against(other).or(has_days.then_some(DAY)) {
         Some(token) => format!("add {} under `[ballots]` in a mapping", other.proposal_line(token)),
@@ -162,7 +164,8 @@ fn two_files<'e>(votes: &[Vote<'e>], draft: &Draft) -> Option<Sign<'e>> {
         return sign("files with different years in their names", first, other);
     }
     let is_copy = |pair: &[Vote]| {
-        let (one, other) = (pair[0].entry, pair[1].entry);
+        let one = pair[0].entry;
+        let other = pair[1].entry;
         one.voter == other.voter
             && one.time == other.time
             && pair[0].choice == pair[1].choice
@@ -235,13 +238,14 @@ fn second_roll_call<'e>(votes: &[Vote<'e>]) -> Option<Sign<'e>> {
 /// Finds two bursts of ballots with a much longer pause between them.
 fn long_pause<'e>(votes: &[Vote<'e>]) -> Option<Sign<'e>> {
     let days = || votes.iter().filter_map(|vote| Some((day_of(vote.entry)?, vote.entry)));
-    let (start, end) = (days().map(|(day, _)| day).min()?, days().map(|(day, _)| day).max()?);
+    let start = days().map(|(day, _)| day).min()?;
+    let end = days().map(|(day, _)| day).max()?;
     if end - start < MONTH {
         return None;
     }
     let (before, after): (Vec<_>, Vec<_>) = days().partition(|(day, _)| 2 * day < start + end);
-    let ((last, earlier), (first, later)) =
-        (*before.iter().max_by_key(|it| it.0)?, *after.iter().min_by_key(|it| it.0)?);
+    let (last, earlier) = *before.iter().max_by_key(|it| it.0)?;
+    let (first, later) = *after.iter().min_by_key(|it| it.0)?;
     let is_pause = before.len() > 1 && after.len() > 1 && 4 * (first - last) > 3 * (end - start);
     is_pause.then(|| Sign {
         found: format!("a pause of {} days between its ballots", first - last),

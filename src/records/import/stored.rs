@@ -61,8 +61,8 @@ fn read_files(folder: &Path) -> Result<Imported, Problems> {
 
 /// Reads the tables of a record. `polls`: those of its manifest, if it has one.
 fn read_tables(tables: &[PathBuf], polls: Option<Vec<StoredPoll>>) -> Result<Imported, Problems> {
-    let (mapping, mut draft) =
-        (Mapping { is_stored: true, ..Mapping::default() }, Draft::default());
+    let mapping = Mapping { is_stored: true, ..Mapping::default() };
+    let mut draft = Draft::default();
     for file in tables {
         let bytes = Limit::RECORD
             .read(file)
@@ -104,7 +104,8 @@ fn compare_files(folder: &Path, listed: &[String]) -> Vec<Problem> {
 /// Takes from `problems.csv` what no other file knows: totals without a column in `proposals.csv`,
 /// and what cannot be counted.
 fn read_problems(path: &Path, proposals: &mut [Proposal]) -> Result<(), Problems> {
-    let (file, score) = (path.display().to_string(), |cell: &str| usize::from(cell == "problem"));
+    let file = path.display().to_string();
+    let score = |cell: &str| usize::from(cell == "problem");
     let bytes = Limit::RECORD
         .read(path)
         .map_err(|error| settings::cannot_read(path, &error, "import the record again"))?;
@@ -125,8 +126,8 @@ fn read_problems(path: &Path, proposals: &mut [Proposal]) -> Result<(), Problems
                 ["abstain", "weight", "ballots"].contains(total) || total.starts_with("option_")
             };
             if let Some(total) = row.text(problem).strip_suffix("_differs").filter(is_unstored) {
-                let (stated, found) =
-                    (read_sum(row, stated)?, read_sum(row, found)?.unwrap_or_default());
+                let stated = read_sum(row, stated)?;
+                let found = read_sum(row, found)?.unwrap_or_default();
                 proposal.discrepancies.retain(|known| known.total != total);
                 proposal.discrepancies.push(Discrepancy {
                     proposal: proposal.id.clone(),

@@ -112,7 +112,8 @@ impl<'t> Written<'t> {
 
     /// Splits a text by a `strftime` format.
     pub(crate) fn parse_as(text: &'t str, format: &str) -> Option<Written<'t>> {
-        let (mut parsed, mut zone) = (Parsed::new(), Zone::Unstated);
+        let mut parsed = Parsed::new();
+        let mut zone = Zone::Unstated;
         // chrono would skip the name of a zone.
         let (before, after) =
             format.split_once("%Z").map_or((format, None), |(before, after)| (before, Some(after)));
@@ -130,8 +131,8 @@ impl<'t> Written<'t> {
         }
         let time = parsed.to_naive_datetime_with_offset(parsed.offset().unwrap_or(0)).ok()?;
         let numbers = [u32::try_from(time.year()).ok()?, time.month(), time.day()];
-        let (seconds, zone) =
-            (time.num_seconds_from_midnight(), parsed.offset().map_or(zone, Zone::Offset));
+        let seconds = time.num_seconds_from_midnight();
+        let zone = parsed.offset().map_or(zone, Zone::Offset);
         rest.is_empty().then_some(Written {
             numbers,
             form: Orders::YEAR_FIRST,
@@ -142,7 +143,9 @@ impl<'t> Written<'t> {
     }
 
     fn of_date(text: &str, year: &str) -> Option<Written<'t>> {
-        let (mut parts, mut n_parts, mut named) = ([(0, 0); 3], 0, None);
+        let mut parts = [(0, 0); 3];
+        let mut n_parts = 0;
+        let mut named = None;
         for word in text
             .split([' ', '-', '/', '.', ',', '\u{A0}', '\u{202F}'])
             .chain([year])

@@ -62,7 +62,8 @@ pub(crate) fn share_out(
         }
         return Ok((winners, ties));
     }
-    let (mut left, mut ties) = (terms.budget.unwrap_or_default().0, Vec::new());
+    let mut left = terms.budget.unwrap_or_default().0;
+    let mut ties = Vec::new();
     for equals in scores.chunk_by(|one, other| one.1 == other.1).filter(|it| it[0].1 > Amount::ZERO)
     {
         let options = || equals.iter().map(|(option, _)| *option);
@@ -92,7 +93,8 @@ fn funded(
     method: Method,
     stated: &BTreeSet<&u32>,
 ) -> Result<Vec<u32>, String> {
-    let (budget, step) = (terms.budget.unwrap_or_default(), ballots.weight());
+    let budget = terms.budget.unwrap_or_default();
+    let step = ballots.weight();
     let per_millionth = (MAX_UNITS / budget.max(step).to_weight().0.max(1)).max(1);
     let money = |amount: Amount| Money(amount.to_weight().0.saturating_mul(per_millionth));
     let is_shared_equally = matches!(method, Method::EqualShares | Method::EqualSharesAdd1);

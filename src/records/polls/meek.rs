@@ -55,10 +55,12 @@ pub(crate) fn count(
         keeps: vec![WHOLE; n_options],
         elected: Vec::new(),
     };
-    let (mut continuing, mut votes) = ((0..n_options).collect::<Vec<_>>(), vec![0; n_options]);
+    let mut continuing = (0..n_options).collect::<Vec<_>>();
+    let mut votes = vec![0; n_options];
     while count.elected.len() < seats && !continuing.is_empty() {
         votes = count.settled_votes();
-        let (active, n_open) = (votes.iter().sum::<u128>(), seats - count.elected.len());
+        let active = votes.iter().sum::<u128>();
+        let n_open = seats - count.elected.len();
         continuing.stable_sort_by_key(|at| (Reverse(votes[*at]), !is_named[*at], Reverse(*at)));
         let n_above_quota =
             continuing.iter().filter(|at| votes[**at] * (count.seats + 1) > active).count();
@@ -83,7 +85,8 @@ impl Count {
         let mut votes = Vec::new();
         for _ in 0..MAX_ITERATIONS {
             votes = self.votes();
-            let (active, mut is_settled) = (votes.iter().sum::<u128>(), true);
+            let active = votes.iter().sum::<u128>();
+            let mut is_settled = true;
             for at in self.elected.iter().copied().filter(|at| votes[*at] > 0) {
                 let keep =
                     (self.keeps[at] * active).div_ceil(votes[at] * (self.seats + 1)).min(WHOLE);

@@ -157,12 +157,11 @@ pub(crate) fn count(
     terms: &PollTerms,
     adjust: &dyn Fn(Amount) -> Amount,
 ) -> Result<PollResult, String> {
-    let (method, seats) = (
-        terms.method.unwrap_or_else(|| own_method(proposal)),
-        terms.seats.unwrap_or(1).max(1) as usize,
-    );
+    let method = terms.method.unwrap_or_else(|| own_method(proposal));
+    let seats = terms.seats.unwrap_or(1).max(1) as usize;
     let ballots = Ballots::new(proposal, method, adjust);
-    let (mut elected, mut lots) = (None, Lots::default());
+    let mut elected = None;
+    let mut lots = Lots::default();
     let totals = match method {
         Method::RunOff | Method::Stv | Method::Meek if terms.budget.is_some() => {
             return Err("an election cannot share out a budget".to_owned());

@@ -24,7 +24,8 @@ impl<'p> Ballots<'p> {
         method: Method,
         adjust: &dyn Fn(Amount) -> Amount,
     ) -> Ballots<'p> {
-        let (mut options, mut cast) = (BTreeSet::new(), Vec::new());
+        let mut options = BTreeSet::new();
+        let mut cast = Vec::new();
         // An option that nobody names still counts for points by rank or pair, and can fill a seat.
         if !matches!(method, Method::Sum | Method::Quadratic | Method::RunOff) {
             let all = 1..=proposal.options.len() as u32;
@@ -71,8 +72,8 @@ impl<'p> Ballots<'p> {
 
     /// Adds approvals, first preferences, shares and points.
     pub(crate) fn sum(&self) -> Vec<Amount> {
-        let (mut whole, mut parts) =
-            (vec![Amount::ZERO; self.options.len()], vec![0.0; self.options.len()]);
+        let mut whole = vec![Amount::ZERO; self.options.len()];
+        let mut parts = vec![0.0; self.options.len()];
         for (choice, weight) in &self.cast {
             match choice {
                 Choice::Approved(options) => {
@@ -101,7 +102,8 @@ impl<'p> Ballots<'p> {
     /// # Source
     /// snapshot-labs/snapshot.js @efa5de15, `src/voting/quadratic.ts`.
     pub(crate) fn quadratic(&self) -> Vec<Amount> {
-        let (mut roots, mut total) = (vec![0.0; self.options.len()], 0.0);
+        let mut roots = vec![0.0; self.options.len()];
+        let mut total = 0.0;
         for (option, part) in self.cast.iter().flat_map(|(choice, weight)| shares(choice, *weight))
         {
             roots[self.position(option)] += math::sqrt(part);
@@ -116,8 +118,8 @@ impl<'p> Ballots<'p> {
             (list.iter().map(|at| at + 1).collect::<Vec<_>>(), weight.0)
         };
         let rankings: Vec<_> = self.lists().into_iter().map(numbered).collect();
-        let (mut dropped, mut votes) =
-            (vec![false; self.options.len()], vec![0; self.options.len()]);
+        let mut dropped = vec![false; self.options.len()];
+        let mut votes = vec![0; self.options.len()];
         last_round(
             rankings.iter().map(|(ranking, weight)| (&ranking[..], *weight)),
             &mut dropped,
@@ -148,7 +150,8 @@ impl<'p> Ballots<'p> {
     /// snapshot-labs/snapshot.js, `src/voting/copeland.ts`, before and after its pull request 1210.
     pub(crate) fn copeland(&self, breaks_ties: bool) -> Vec<Amount> {
         let n = self.options.len();
-        let (mut support, mut total) = (vec![vec![Amount::ZERO; n]; n], Amount::ZERO);
+        let mut support = vec![vec![Amount::ZERO; n]; n];
+        let mut total = Amount::ZERO;
         for (ranking, weight) in self.lists() {
             let mut is_below = vec![breaks_ties; n];
             ranking.iter().for_each(|at| is_below[*at] = true);
@@ -175,7 +178,8 @@ impl<'p> Ballots<'p> {
     /// Returns the votes at the end of the count, and those who are elected, in order. A tie that
     /// no stage breaks goes to an option that a ballot names, and then to the earlier.
     pub(crate) fn stv(&self, seats: usize, lots: &mut Lots) -> (Vec<Amount>, Vec<u32>) {
-        let (rankings, n) = (self.lists(), self.options.len());
+        let rankings = self.lists();
+        let n = self.options.len();
         let total: Amount = rankings.values().copied().sum();
         // The quota is a whole number of ballots, so fractions of a vote need a finer unit.
         let is_whole = rankings.values().all(|weight| weight.0 % Amount::ONE.0 == 0);
@@ -193,7 +197,8 @@ impl<'p> Ballots<'p> {
             count.add_ballots(u64::try_from(weight.0 / unit).unwrap_or(u64::MAX), ranking);
         }
         // The lowest position among the options that have had the same votes at every stage.
-        let (mut twins, mut is_transferred) = (vec![0; n], vec![false; n]);
+        let mut twins = vec![0; n];
+        let mut is_transferred = vec![false; n];
         loop {
             let mut firsts = BTreeMap::new();
             (0..n).for_each(|at| {

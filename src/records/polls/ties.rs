@@ -47,7 +47,8 @@ impl Tie {
 
     /// Returns the tie for the last of some places, if there is one. The highest score comes first.
     pub(crate) fn for_last_place(scores: &[(u32, Amount)], n_places: usize) -> Option<Tie> {
-        let (last, next) = (scores.get(n_places.checked_sub(1)?)?.1, scores.get(n_places)?.1);
+        let last = scores.get(n_places.checked_sub(1)?)?.1;
+        let next = scores.get(n_places)?.1;
         let equals = scores.iter().filter(|(_, score)| *score == last);
         (last == next && last > Amount::ZERO)
             .then(|| Tie::broken(equals.map(|(option, _)| *option)))

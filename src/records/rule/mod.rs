@@ -251,7 +251,8 @@ impl Keys {
             majority => majority.provisions(),
         };
         let threshold = self.threshold.map(OwnThreshold::describe);
-        let (quorum, approval) = (self.required_quorum(), self.required_approval());
+        let quorum = self.required_quorum();
+        let approval = self.required_approval();
         let has_requirement = threshold.is_some() || approval.is_some();
         self.weighing(is_weighted)
             .then(majority)
@@ -314,7 +315,8 @@ impl Rules {
     /// # Errors
     /// When the file is neither, and when a scenario does not have exactly one such vote.
     pub fn load(path: &Path, stage: Option<&str>) -> Result<Rules, Problems> {
-        let (name, text) = (path.display().to_string(), settings::read_text(path, HINT)?);
+        let name = path.display().to_string();
+        let text = settings::read_text(path, HINT)?;
         if Document::parse(&name, &text).is_ok_and(|document| document.says("schema")) {
             return Ok(Rules::new(&name, keys_of_scenario(&name, &Scenario::load(path)?, stage)?));
         } else if let Some(stage) = stage {

@@ -85,7 +85,8 @@ impl Table<'_> {
     }
 
     fn numbers_in(&self, column: usize) -> ColumnNumbers {
-        let (mut numbers, mut n_rows) = (ColumnNumbers::default(), 0);
+        let mut numbers = ColumnNumbers::default();
+        let mut n_rows = 0;
         self.all(|row| {
             numbers.add(n_rows, row.text(column));
             n_rows += 1;

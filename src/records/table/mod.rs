@@ -57,7 +57,8 @@ impl Content {
     ) -> Result<Content, Problems> {
         // Byte order marks and the zeros of UTF-16 come before the first character too.
         let mut visible = bytes.iter().filter(|byte| byte.is_ascii_graphic());
-        let (first, second) = (visible.next(), visible.next());
+        let first = visible.next();
+        let second = visible.next();
         if matches!(
             (first, second),
             (Some(b'{'), _) | (Some(b'['), None | Some(b'{' | b'[' | b']' | b'"' | b'0'..=b'9'))
@@ -227,8 +228,8 @@ impl<'t> Table<'t> {
     /// Returns the column that the user means by a name: as it is written if there is one, or else
     /// in any case and with any spaces.
     pub(crate) fn column(&self, name: &str) -> Option<usize> {
-        let (name, position) =
-            (name.trim(), |fits: &dyn Fn(&String) -> bool| self.columns.iter().position(fits));
+        let name = name.trim();
+        let position = |fits: &dyn Fn(&String) -> bool| self.columns.iter().position(fits);
         position(&|column| column == name)
             .or_else(|| position(&|column| column.to_lowercase() == name.to_lowercase()))
             .or_else(|| {
@@ -276,16 +277,16 @@ impl<'t> Table<'t> {
     }
 
     fn for_each_line(&self, section: &sections::Section, visit: Visitor) -> Result<(), Problems> {
-        let (mut rows, mut cells, mut n_rows) = (section.rows.clone(), Cells::default(), 0);
+        let mut rows = section.rows.clone();
+        let mut cells = Cells::default();
+        let mut n_rows = 0;
         if self.writer.get() == Writer::Record {
             // One cell holds the labels of all options.
             rows.scanner.allow_long_cells();
         }
         while rows.read_row(&mut cells).map_err(|unreadable| unreadable.problem(self.file))? {
-            let (line, is_short) = (
-                cells.line(),
-                cells.texts().len() < self.columns.len() && !section.source.is_workbook,
-            );
+            let line = cells.line();
+            let is_short = cells.texts().len() < self.columns.len() && !section.source.is_workbook;
             if self.writer.get() != Writer::Record
                 && self.skips(cells.padded(self.columns.len()), is_short)
             {

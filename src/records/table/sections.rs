@@ -30,7 +30,8 @@ pub(crate) fn find<'t>(
 ) -> Result<Vec<Section<'t>>, Problems> {
     let problem = |unreadable: Unreadable| Problems::from(unreadable.problem(file));
     let start = Scanner::new(&source.text, source.separator, MAX_COLUMNS);
-    let (mut scanner, mut cells) = (start.clone(), Cells::default());
+    let mut scanner = start.clone();
+    let mut cells = Cells::default();
     if !scanner.read_row(&mut cells).map_err(problem)? {
         return Err(invalid(file, "a table", "an empty file", "export or download it again"));
     }
@@ -50,7 +51,9 @@ pub(crate) fn find<'t>(
         }
         return Ok(vec![Section::new(rows, source)]);
     };
-    let (mut parts, mut start, mut end) = (Vec::new(), scanner.clone(), scanner.clone());
+    let mut parts = Vec::new();
+    let mut start = scanner.clone();
+    let mut end = scanner.clone();
     while scanner.read_row(&mut cells).map_err(problem)? {
         if SECTIONS.iter().any(|name| is_heading(&cells, name)) {
             parts.push(start.until(&end));

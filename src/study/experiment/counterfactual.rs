@@ -83,7 +83,8 @@ pub(super) fn run_counterfactual(
             .for_each(|(values, value)| values.push(value.unwrap_or(f64::NAN)));
     };
     let first = before.into_iter().map(|round| take_in(&round)).count() as u64;
-    let (stop, ids) = (watch.stop, &ids);
+    let stop = watch.stop;
+    let ids = &ids;
     let worker = || {
         let mut worker = Worker::for_metrics(other, ids, stop).with_limit(request.how.limit);
         move |replicate| {
@@ -100,7 +101,8 @@ pub(super) fn run_counterfactual(
     {
         return Err(Halt::Interruption);
     }
-    let (known, mut scored) = (Columns::of(other), Vec::new());
+    let known = Columns::of(other);
+    let mut scored = Vec::new();
     for (id, without) in metrics.iter().zip(&without) {
         let place = columns.iter().position(|column| column.id == *id);
         if let Some((metric, place)) = known.all().find(|column| column.id == *id).zip(place) {

@@ -21,7 +21,8 @@ pub fn sensitivity(answer: &Sensitivity) -> Vec<u8> {
             let (low, high) = estimate.interval.unzip();
             let [value, low, high] = [Some(estimate.value), low, high].map(cell);
             let method = estimate.how.name().to_owned();
-            let (metric, measure) = (finding.metric.id.clone(), estimate.measure.name().to_owned());
+            let metric = finding.metric.id.clone();
+            let measure = estimate.measure.name().to_owned();
             [
                 metric,
                 input,
@@ -49,7 +50,8 @@ pub fn tornado(tornado: &Tornado, assumptions: &[Parameter]) -> Vec<u8> {
             .iter()
             .flat_map(|bar| bar.ends.iter().map(move |end| (bar.assumption, end)));
         ends.map(|(assumption, end)| {
-            let (metric, input) = (outcome.metric.id.clone(), assumptions[assumption].path.clone());
+            let metric = outcome.metric.id.clone();
+            let input = assumptions[assumption].path.clone();
             let (low, high) =
                 end.paired.interval.map(|interval| (interval.low, interval.high)).unzip();
             let [value, low, high] = [Some(end.paired.difference), low, high].map(cell);
@@ -89,7 +91,9 @@ pub fn reforms(found: &Reforms, metrics: &[Column]) -> Vec<u8> {
                     if metric.unit == Unit::YesNo { Method::Newcombe } else { Method::T }.name()
                 });
                 let [value, low, high] = [Some(effect.after - effect.before), low, high].map(cell);
-                let (input, at, n) = (paths.join(" | "), values.join(" | "), effect.n.to_string());
+                let input = paths.join(" | ");
+                let at = values.join(" | ");
+                let n = effect.n.to_string();
                 rows.push([
                     metric.id.clone(),
                     input,

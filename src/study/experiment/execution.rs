@@ -41,7 +41,9 @@ impl<'a> RunOptions<'a> {
     /// Returns the default options: one thread, CSV tables, all plots, and a folder that holds no
     /// results yet.
     pub fn new(command: &'a str, out: &'a Path) -> RunOptions<'a> {
-        let (order, format, mode) = (Order::Plan, Format::Csv, Mode::Fresh);
+        let order = Order::Plan;
+        let format = Format::Csv;
+        let mode = Mode::Fresh;
         RunOptions {
             command,
             threads: 1,
@@ -113,13 +115,16 @@ pub(crate) fn run_all(
     (rows, schedule): RowWriter,
     watch: &mut RunContext,
 ) -> Result<(), Halt> {
-    let (plan, layout) = (schedule.plan(), rows.layout().clone());
+    let plan = schedule.plan();
+    let layout = rows.layout().clone();
     loop {
-        let (round, done) = (schedule.round().clone(), schedule.done());
+        let round = schedule.round().clone();
+        let done = schedule.done();
         let bench = || {
-            let (mut bench, mut found) =
-                (WorkerCache::new(plan, limit, watch.stop), earlier.reader(&layout));
-            let (round, layout) = (&round, &layout);
+            let mut bench = WorkerCache::new(plan, limit, watch.stop);
+            let mut found = earlier.reader(&layout);
+            let round = &round;
+            let layout = &layout;
             move |at: u64| {
                 let job = round.job(at);
                 let run = found.run(

@@ -36,7 +36,8 @@ pub(super) fn measure(
 ) -> Result<(), Halt> {
     let attacked = Some(request.scenario).filter(|it| it.organisation.adversary.is_some());
     let Some(with) = attacked.and_then(without_attack) else { return Ok(()) };
-    let (mut ids, controls) = (headline_metrics(&[&with]), control_metrics([&with]));
+    let mut ids = headline_metrics(&[&with]);
+    let controls = control_metrics([&with]);
     ids.extend(FURTHER_METRICS.map(str::to_owned).into_iter().chain(PowerBalance::ids(&with)));
     // The table also keeps the rows on honest members that summaries replace by those on the innocent.
     let is_control = |id: &str| controls.contains(&id.replace("_honest", "_innocent").as_str());
@@ -84,7 +85,8 @@ fn simulate(
     context: &mut RunContext,
 ) -> Result<Vec<Vec<f64>>, Halt> {
     let ids: Vec<_> = metrics.iter().map(|column| column.id.clone()).collect();
-    let (stop, replicates) = (context.stop, request.replicates.min(BESIDE));
+    let stop = context.stop;
+    let replicates = request.replicates.min(BESIDE);
     let workers = || {
         let mut worker = Worker::for_metrics(scenario, &ids, stop).with_limit(request.how.limit);
         move |replicate| Some(worker.run(replicate)?.metrics)

@@ -95,7 +95,9 @@ pub(super) fn measure(
     folder: &Folder,
     context: &RunContext,
 ) -> Result<(), Halt> {
-    let (scenario, stop, limit) = (request.scenario, context.stop, request.how.limit);
+    let scenario = request.scenario;
+    let stop = context.stop;
+    let limit = request.how.limit;
     let changes = &scenario.changes_under_study();
     if changes.is_empty() {
         return Ok(());
@@ -131,7 +133,8 @@ pub(super) fn measure(
 
 /// Reads the table of a finished folder of this scenario; empty if it has none.
 pub(super) fn read(folder: &Folder, scenario: &Scenario) -> Result<Vec<Recovery>, Error> {
-    let (path, mut found) = (folder.path().join(RECOVERY), Vec::new());
+    let path = folder.path().join(RECOVERY);
+    let mut found = Vec::new();
     if !scenario.changes_under_study().is_empty() && path.exists() {
         table::each_row(&path, |row| found.extend(row.deserialize::<Recovery>(None).ok()))?;
     }
@@ -160,7 +163,8 @@ fn follow(worker: &mut Worker, replicate: u64, changes: &[ChangeId]) -> Option<C
 /// Returns, for every tick of a run that has ended, the value of the work and purchases completed
 /// in the month up to it.
 fn delivered_lately(world: &World) -> Vec<f64> {
-    let (scenario, table) = (world.scenario(), world.proposals());
+    let scenario = world.scenario();
+    let table = world.proposals();
     let window = ((DAYS_PER_MONTH / scenario.clock.days_per_tick()).round() as usize).max(1);
     let mut delivered = vec![0.0; scenario.horizon.0 as usize];
     for (at, completed) in

@@ -119,13 +119,15 @@ fn rank_changes(
     seen: &mut dyn FnMut(usize),
 ) -> Result<Reforms, Halt> {
     let ReformRequest { scenario, metrics, replicates, threads } = *request;
-    let (changes, goal) = (single_changes(scenario), &metrics[0]);
+    let changes = single_changes(scenario);
+    let goal = &metrics[0];
     let ids: Vec<String> = metrics
         .iter()
         .map(|metric| metric.id.clone())
         .chain([BACKLOG_RISE_LIMIT.0.to_owned()])
         .collect();
-    let (evaluator, mut runs_failed) = (Evaluator { metrics: &ids, threads, stop }, 0);
+    let evaluator = Evaluator { metrics: &ids, threads, stop };
+    let mut runs_failed = 0;
     // Returns the effects of each chosen change, and whether it leaves more proposals undecided.
     let mut evaluate =
         |chosen: &[usize], replicates, level: f64| -> Result<(Vec<Reform>, Vec<bool>), Halt> {

@@ -104,7 +104,8 @@ pub fn run_scenario(
             if how.raw {
                 refuse_missing_raw(folder.path())?;
             }
-            let (runs, findings) = (manifest.runs, read_back(&folder, request.scenario)?);
+            let runs = manifest.runs;
+            let findings = read_back(&folder, request.scenario)?;
             add_parquet(&folder, manifest, how.format, &Axes::new())?;
             return results(&folder, runs, (findings, None)).map(Completion::Already);
         }
@@ -156,7 +157,8 @@ fn write_results(
         recovery::measure(request, other, folder, watch)?;
     }
     honest_effect::measure(request, other, (folder, rows, &schedule.plan().columns), watch)?;
-    let (plan, threads) = (schedule.plan(), watch.pool.threads());
+    let plan = schedule.plan();
+    let threads = watch.pool.threads();
     let ending = sweep::FinishedSweep {
         folder,
         plan,

@@ -20,7 +20,8 @@ use std::path::Path;
 pub fn each_line(path: &Path, take: &mut dyn FnMut(u64, &str) -> bool) -> Result<(), Error> {
     let mut reader =
         BufReader::with_capacity(1 << 18, File::open(path).map_err(Error::io("read", path))?);
-    let (mut line, mut number) = (String::new(), 0);
+    let mut line = String::new();
+    let mut number = 0;
     while reader.read_line(&mut line).map_err(Error::io("read", path))? > 0 {
         number += 1;
         // A line without an end was being written.
@@ -158,7 +159,8 @@ pub(crate) fn take_stored_points(
 ) -> Result<(), Error> {
     let by_values: BTreeMap<&[String], &Point> =
         plan.points.iter().map(|point| (point.values.as_slice(), point)).collect();
-    let (mut points, n_axes) = (Vec::new(), plan.axes.len());
+    let mut points = Vec::new();
+    let n_axes = plan.axes.len();
     table::each_row(&folder.join(POINTS), |row| {
         let values: Vec<String> =
             row.iter().skip(1).take(n_axes).map(|cell| unguarded(cell).to_owned()).collect();
@@ -175,7 +177,8 @@ pub(crate) fn take_stored_points(
     })?;
     let numbers: BTreeMap<&str, usize> =
         points.iter().enumerate().map(|(at, point)| (point.id.as_str(), at)).collect();
-    let (mut rows, design) = (Vec::new(), folder.join("design.csv"));
+    let mut rows = Vec::new();
+    let design = folder.join("design.csv");
     if design.is_file() {
         table::each_row(&design, |row| rows.extend(row.get(1).and_then(|id| numbers.get(id))))?;
     } else {

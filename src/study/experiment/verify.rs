@@ -88,7 +88,8 @@ pub fn verify(request: &VerifyRequest, stop: &AtomicBool) -> Result<Option<Verif
     };
     let header = header(origin)?;
     let (rows, sample) = sample_rows(request)?;
-    let (sample, names) = (&sample, &header);
+    let sample = &sample;
+    let names = &header;
     let worker = || {
         let mut again = RowVerifier::new(origin, names, stop);
         move |at: u64| again.check(&sample[at as usize])

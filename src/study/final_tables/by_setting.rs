@@ -44,7 +44,8 @@ pub fn contrasts(
     let header = axis_column_names(tables, settings).chain(column_names(OF_CONTRASTS));
     let base = settings.words(tables, baseline);
     let rows = setting_metric_pairs(settings, answers).filter_map(|(setting, answer)| {
-        let (contrast, measure) = (answer.contrasts[setting]?, &tables.metrics[answer.metric]);
+        let contrast = answer.contrasts[setting]?;
+        let measure = &tables.metrics[answer.metric];
         let mut row = settings.cells[setting].clone();
         row.extend([base.clone(), measure.id.clone(), measure.unit.map_or("", unit).to_owned()]);
         let [difference, probable] = paired_difference_cells(contrast.paired, contrast.p_holm);
@@ -79,7 +80,8 @@ fn summary_cells(
     answer: &Answer,
 ) -> impl Iterator<Item = String> {
     let measure = &tables.metrics[answer.metric];
-    let (word, summary) = (measure.unit.map_or("", unit), answer.sights[setting].summary.as_ref());
+    let word = measure.unit.map_or("", unit);
+    let summary = answer.sights[setting].summary.as_ref();
     settings.cells[setting].clone().into_iter().chain(cells(
         &measure.id,
         word,

@@ -26,8 +26,8 @@ pub fn finish(
     folder.write("series.csv", &series::to_csv(&spreads))?;
     #[cfg(feature = "plots")]
     let undrawn = {
-        let (mut kept, mut columns) =
-            (crate::plots::draw::RunValues::default(), plan.columns.iter());
+        let mut kept = crate::plots::draw::RunValues::default();
+        let mut columns = plan.columns.iter();
         rows.each_column(0..plan.columns.len(), |group| {
             group
                 .iter()
@@ -44,7 +44,10 @@ pub fn finish(
         crate::plots::draw::write_all(folder, &story, threads, plots).err()
     };
     #[cfg(not(feature = "plots"))]
-    let (_, _, undrawn) = (command, plots, None);
+    let undrawn = {
+        let _ = (command, plots);
+        None
+    };
     finish_raw(ending, rows, order)?;
     Ok((findings, undrawn))
 }

@@ -63,10 +63,8 @@ pub(crate) fn open_existing(path: &Path) -> Result<Option<File>, Error> {
     if let Some(found) = fs::symlink_metadata(path).ok().filter(|found| !found.is_file()) {
         let found =
             if found.is_symlink() { "a link, which is not followed" } else { "something else" };
-        let (expected, hint) = (
-            "a file written by Folkmoot, or nothing",
-            "remove it, or write elsewhere with `--out DIR`",
-        );
+        let expected = "a file written by Folkmoot, or nothing";
+        let hint = "remove it, or write elsewhere with `--out DIR`";
         return Err(refusal(path, found, expected, hint));
     }
     match OpenOptions::new().read(true).write(true).open(path) {

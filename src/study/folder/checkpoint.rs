@@ -89,7 +89,9 @@ impl<T: Serialize + DeserializeOwned> Checkpoint<T> {
         fits: impl Fn(u64, &T) -> bool,
     ) -> Result<(Vec<T>, u64), Error> {
         let mut reader = BufReader::new(&self.file);
-        let (mut line, mut steps, mut whole) = (String::new(), Vec::new(), 0);
+        let mut line = String::new();
+        let mut steps = Vec::new();
+        let mut whole = 0;
         while reader.read_line(&mut line).map_err(Error::io("read", &self.path))? > 0
             && line.ends_with('\n')
         {

@@ -151,7 +151,8 @@ impl Blocks {
     ) -> io::Result<()> {
         // Columns that follow each other lie side by side: one reading for their places, and one
         // for all of them.
-        let (mut places, mut bytes) = (vec![0; 16 * columns.len()], Vec::new());
+        let mut places = vec![0; 16 * columns.len()];
+        let mut bytes = Vec::new();
         for start in blocks.map(|block| self.block_offset(block)) {
             self.file
                 .read_at(start + 8 * (1 + 2 * (columns.start + KEY_FIELDS) as u64), &mut places)?;
@@ -191,7 +192,8 @@ pub(crate) fn rows(fields: usize) -> usize {
 
 /// Rows as a block.
 pub(crate) fn encode_block(rows: &[u64], fields: usize) -> Vec<u8> {
-    let (first, n) = (&rows[..fields], rows.len() / fields);
+    let first = &rows[..fields];
+    let n = rows.len() / fields;
     let mut differs = vec![false; fields];
     for row in rows.chunks_exact(fields) {
         differs
@@ -240,7 +242,8 @@ mod tests {
     fn columns_come_out_in_the_order_of_rows() {
         let place = tempfile::tempdir().expect("a folder can be made");
         let mut blocks = Blocks::open(place.path().join("blocks"), 2).expect("it can be made");
-        let (first, second) = (rows(&blocks, 0), rows(&blocks, 7));
+        let first = rows(&blocks, 0);
+        let second = rows(&blocks, 7);
         blocks.push(&encode_block(&first, 5)).expect("there is room");
         blocks.push(&encode_block(&second, 5)).expect("there is room");
         let mut again = Blocks::open(place.path().join("blocks"), 2).expect("it is there");

@@ -60,7 +60,8 @@ impl ExistingRows {
     /// # Errors
     /// When those have other columns, or the disk refuses.
     pub fn keep(folder: &Path) -> Result<(), Error> {
-        let (rows, place) = (folder.join(RUNS), folder.join(EARLIER));
+        let rows = folder.join(RUNS);
+        let place = folder.join(EARLIER);
         let read = || Error::io("read", &rows);
         let mut reader = BufReader::new(File::open(&rows).map_err(read())?);
         let mut line = String::new();

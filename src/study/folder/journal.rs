@@ -127,7 +127,8 @@ mod tests {
     }
 
     fn run() -> Run {
-        let (metrics, series) = (vec![Some(1.5), None], vec![Some(-2.0), None, Some(0.1)]);
+        let metrics = vec![Some(1.5), None];
+        let series = vec![Some(-2.0), None, Some(0.1)];
         Run {
             point: 2,
             replicate: 9,

@@ -97,7 +97,8 @@ impl Layout {
     pub fn entry(&self, mut run: Run) -> Entry {
         run.series.resize(self.n_series, None);
         run.stages.resize(self.n_stage_values, None);
-        let (line, fields) = (self.row(&run), journal::encode_run(&run));
+        let line = self.row(&run);
+        let fields = journal::encode_run(&run);
         (run.series, run.stages) = (Vec::new(), Vec::new());
         Entry { run, line, fields }
     }
@@ -170,8 +171,10 @@ impl Layout {
         if self.dated.is_empty() {
             return lines.is_empty().then_some(());
         }
-        let (stem, end) = (&self.stems[point], fields.len() + self.n_series);
-        let (head, mut lines) = (self.row_prefix(&stem.point, replicate), lines.lines());
+        let stem = &self.stems[point];
+        let end = fields.len() + self.n_series;
+        let head = self.row_prefix(&stem.point, replicate);
+        let mut lines = lines.lines();
         for day in stem.dates.days() {
             let cells = lines
                 .next()?
@@ -196,7 +199,8 @@ impl Layout {
 /// Reads `n` cells, no more and no fewer, and appends them as the journal has them; an empty one is
 /// NaN.
 fn parse_number_cells(cells: &str, n: usize, fields: &mut Vec<u64>) -> Option<()> {
-    let (start, mut rest) = (fields.len(), Some(cells));
+    let start = fields.len();
+    let mut rest = Some(cells);
     while let Some(text) = rest {
         // Most cells are empty or one digit.
         let (value, length) = match text.as_bytes() {

@@ -77,7 +77,9 @@ fn acquire_lock(
     method: LockMethod,
 ) -> Result<Lock, Error> {
     let path = folder.join(name);
-    let (mut pauses, mut watched, mut unchanged) = (0, None::<String>, 0);
+    let mut pauses = 0;
+    let mut watched = None::<String>;
+    let mut unchanged = 0;
     loop {
         let attempt = try_acquire(&path, method).map_err(|error| match error {
             Error::Io { source, .. } => Error::io("lock", folder)(source),
@@ -184,7 +186,8 @@ fn write_holder(file: &mut File, holder: &Holder) -> io::Result<()> {
 
 /// Starts the thread that renews a lease.
 fn spawn_renewal(file: &File, mut holder: Holder) -> io::Result<(Sender<()>, JoinHandle<()>)> {
-    let (mut file, (stop, stopped)) = (file.try_clone()?, mpsc::channel());
+    let mut file = file.try_clone()?;
+    let (stop, stopped) = mpsc::channel();
     let thread = thread::Builder::new().spawn(move || {
         while stopped.recv_timeout(RENEWAL_INTERVAL) == Err(RecvTimeoutError::Timeout) {
             holder.renewals += 1;

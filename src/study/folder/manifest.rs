@@ -237,7 +237,8 @@ impl Manifest {
     /// Begins a part after the runs that are there.
     pub fn begin_part(&mut self, threads: usize, there: Counts) {
         self.runs = there;
-        let (started, from) = (clock::now(), there.total());
+        let started = clock::now();
+        let from = there.total();
         self.parts.push(Part {
             started,
             status: State::Running,
@@ -315,7 +316,8 @@ impl Manifest {
     /// # Errors
     /// When the disk refuses.
     pub fn write(&self, folder: &Path) -> Result<(), Error> {
-        let (path, text) = (folder.join(MANIFEST), self.text());
+        let path = folder.join(MANIFEST);
+        let text = self.text();
         atomic_write::replace_with(&path, atomic_write::bytes_writer(&path, text.as_bytes()))
     }
 

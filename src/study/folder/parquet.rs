@@ -206,7 +206,8 @@ mod tests {
     #[test]
     fn every_cell_reads_back_as_itself_group_by_group() {
         let place = tempfile::tempdir().expect("a folder can be made");
-        let (table, copy) = (place.path().join("t.csv"), place.path().join("t.parquet"));
+        let table = place.path().join("t.csv");
+        let copy = place.path().join("t.parquet");
         let mut text = "run_id,replicate,status,window,\"a,b\"\n".to_owned();
         let n = MAX_ROWS_PER_GROUP + 7;
         for row in 0..n {
@@ -241,7 +242,8 @@ mod tests {
     #[test]
     fn a_table_without_rows_has_its_columns_and_a_text_among_numbers_is_told() {
         let place = tempfile::tempdir().expect("a folder can be made");
-        let (table, copy) = (place.path().join("t.csv"), place.path().join("t.parquet"));
+        let table = place.path().join("t.csv");
+        let copy = place.path().join("t.parquet");
         let written = |text: &str| {
             std::fs::write(&table, text).expect("it can be written");
             write(&table, &Axes::new(), &mut File::create(&copy).expect("it can be made"))

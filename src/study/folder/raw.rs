@@ -31,7 +31,8 @@ pub(crate) fn write(
     order: &[u32],
     threads: &ThreadPool,
 ) -> Result<(), Error> {
-    let (layout, path) = (rows.layout(), folder.path().join(RUNS));
+    let layout = rows.layout();
+    let path = folder.path().join(RUNS);
     let mut table =
         BufReader::new(File::open(&path).map_err(Error::io("read", &path))?).lines().skip(1);
     folder.fill(RAW, |file| {

@@ -34,7 +34,8 @@ pub(crate) fn to_csv(scenario: &Scenario, rows: &Rows) -> Result<Vec<u8>, Error>
 /// # Errors
 /// When it cannot be read.
 pub(crate) fn read(folder: &Folder) -> Result<Vec<StageTotals>, Error> {
-    let (path, mut stages) = (folder.path().join(STAGES), Vec::new());
+    let path = folder.path().join(STAGES);
+    let mut stages = Vec::new();
     if path.exists() {
         table::each_row(&path, |row| stages.extend(parse_totals(row)))?;
     }

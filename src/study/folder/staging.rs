@@ -102,7 +102,8 @@ impl Staging {
         for (index, change) in
             changes.iter().enumerate().filter(|(_, change)| change.old == OldFile::Overwritten)
         {
-            let (place, backup) = (self.folder.join(&change.name), self.old_file(index));
+            let place = self.folder.join(&change.name);
+            let backup = self.old_file(index);
             fs::hard_link(&place, &backup).or_else(|_| fs::copy(&place, &backup).map(drop))?;
         }
         let draft = self.path().join("draft");
@@ -166,8 +167,9 @@ impl Staging {
     }
 
     fn take_out_new(&self, index: usize, change: &Change) -> Result<Option<PathBuf>, Error> {
-        let (place, new, old) =
-            (self.folder.join(&change.name), self.new_file(index), self.old_file(index));
+        let place = self.folder.join(&change.name);
+        let new = self.new_file(index);
+        let old = self.old_file(index);
         let is_overwritten = change.old == OldFile::Overwritten;
         if change.hash.is_none() || exists(&new) || is_overwritten && !exists(&old) {
             return Ok(None);

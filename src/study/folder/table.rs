@@ -32,7 +32,8 @@ pub fn csv<R: IntoIterator<Item = String>>(rows: impl IntoIterator<Item = R>) ->
 /// When it is not there or is no such table.
 pub(crate) fn each_row(path: &Path, mut take: impl FnMut(&StringRecord)) -> Result<(), Error> {
     let read = |error: csv::Error| Error::io("read", path)(error.into());
-    let (mut reader, mut row) = (csv::Reader::from_path(path).map_err(read)?, StringRecord::new());
+    let mut reader = csv::Reader::from_path(path).map_err(read)?;
+    let mut row = StringRecord::new();
     while reader.read_record(&mut row).map_err(read)? {
         take(&row);
     }

@@ -79,7 +79,8 @@ pub fn refuse(format: Format) -> Result<(), Error> {
 /// When the disk refuses.
 pub fn write_parquet(folder: &Folder, format: Format, axes: &Axes) -> Result<(), Error> {
     for stem in table_stems(folder) {
-        let (table, copy) = (folder.path().join(format!("{stem}.csv")), format!("{stem}.parquet"));
+        let table = folder.path().join(format!("{stem}.csv"));
+        let copy = format!("{stem}.parquet");
         #[cfg(feature = "parquet")]
         if format == Format::Parquet && table.is_file() {
             folder.fill(&copy, |file| {

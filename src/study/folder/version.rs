@@ -101,10 +101,8 @@ mod tests {
             (2, "0123456789ab", None),
             (2, "1af6806ab20c", Some("1af6806")),
         ] {
-            let (format_version, files) = (
-                new.format_version.filter(|_| format == 2),
-                new.files.clone().filter(|_| format > 0),
-            );
+            let format_version = new.format_version.filter(|_| format == 2);
+            let files = new.files.clone().filter(|_| format > 0);
             let manifest =
                 Manifest { format_version, files, commit: commit.to_owned(), ..new.clone() };
             assert_eq!((manifest.format(), manifest.model().1), (format, model), "{commit}");

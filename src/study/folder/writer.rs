@@ -85,7 +85,8 @@ impl Writer {
         existing: Existing,
     ) -> Result<String, Error> {
         let name = name.as_ref();
-        let (place, old) = (self.staging.folder.join(name), self.old_file(name, existing)?);
+        let place = self.staging.folder.join(name);
+        let old = self.old_file(name, existing)?;
         self.staging.add(self.changes.len(), &place, bytes).map_err(Error::io("write", &place))?;
         let hash = sha256(bytes);
         self.changes.push(Change { name: name.to_owned(), hash: Some(hash.clone()), old });

@@ -109,7 +109,8 @@ fn read_range_or_distribution(
     table: &DeTable,
     above: &[Axis],
 ) -> Result<Domain, Problems> {
-    let (mut written, mut rest) = (DeTable::new(), DeTable::new());
+    let mut written = DeTable::new();
+    let mut rest = DeTable::new();
     for (key, value) in table {
         let to = if ["whole", "unit"].contains(&key.get_ref().as_ref()) {
             &mut written

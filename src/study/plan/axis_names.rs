@@ -81,7 +81,8 @@ fn built_in_name(
     words: &str,
     names: &BTreeMap<String, String>,
 ) -> Option<String> {
-    let (path, end): (Vec<&str>, Vec<&str>) = (path.split('.').collect(), end.split('.').collect());
+    let path: Vec<&str> = path.split('.').collect();
+    let end: Vec<&str> = end.split('.').collect();
     let tail = &path[path.len().checked_sub(end.len())?..];
     let fits = tail.iter().zip(&end).all(|(word, wanted)| *wanted == "*" || word == wanted);
     let owner = end.iter().position(|wanted| *wanted == "*").map_or("", |at| tail[at]);

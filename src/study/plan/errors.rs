@@ -55,7 +55,9 @@ pub(crate) fn check_comparable(
             "amounts are not converted: compare shares and times, not sums of money or value delivered",
         ),
     ];
-    let (mut errors, mut warnings, files) = (Vec::new(), Vec::new(), &experiment.scenarios);
+    let mut errors = Vec::new();
+    let mut warnings = Vec::new();
+    let files = &experiment.scenarios;
     for (key, shown, hint) in
         keys.into_iter().filter(|(key, ..)| experiment.axes().all(|axis| axis.path != *key))
     {

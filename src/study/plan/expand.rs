@@ -94,8 +94,9 @@ impl Plan {
                     }
                 };
                 let texts = setting.values.iter().map(|value| value.text.clone()).collect();
-                let (values, lever, world) =
-                    (setting.labels.clone(), setting.lever_index, setting.world_index);
+                let values = setting.labels.clone();
+                let lever = setting.lever_index;
+                let world = setting.world_index;
                 let point = Point { id, values, texts, lever, world, places: Vec::new(), scenario };
                 let place = *places.entry(point.id.clone()).or_insert(self.points.len());
                 self.rows.push(place);
@@ -192,7 +193,8 @@ fn load_point(
     values: &[&Value],
     seed: Option<u64>,
 ) -> Result<(Scenario, String), Problems> {
-    let (file, edits) = (experiment.scenario_index(values), experiment.edits(values, seed));
+    let file = experiment.scenario_index(values);
+    let edits = experiment.edits(values, seed);
     let (mut scenario, _) = experiment.scenarios[file].load(&edits)?;
     if let Some(originals) = originals {
         let mut shared = scenario.edits_to_share_unit(&originals[0]);

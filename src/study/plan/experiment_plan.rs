@@ -60,7 +60,8 @@ impl Plan {
         let columns: Vec<Column> = Columns::of(scenario).all().cloned().collect();
         let places: Vec<usize> = (0..columns.len()).collect();
         let dated = places.iter().copied().filter(|&column| columns[column].has_series()).collect();
-        let (values, texts) = (Vec::new(), Vec::new());
+        let values = Vec::new();
+        let texts = Vec::new();
         let point =
             Point { id, values, texts, lever: 0, world: 0, places, scenario: scenario.clone() };
         let plan = Plan::without_points(scenario.clone(), Replicates::Fixed(replicates));

@@ -133,7 +133,9 @@ impl Plan {
 
 /// Loads each scenario without any axis, and returns the warnings on all of them.
 fn load_scenarios(experiment: &Experiment) -> Result<(Vec<Scenario>, Vec<Problem>), Problems> {
-    let (mut scenarios, mut warnings, mut errors) = (Vec::new(), Vec::new(), Vec::new());
+    let mut scenarios = Vec::new();
+    let mut warnings = Vec::new();
+    let mut errors = Vec::new();
     for file in &experiment.scenarios {
         match file.load(&experiment.edits(&[], None)) {
             Ok((scenario, found)) => {

@@ -67,8 +67,10 @@ impl Provenance {
             Overrides { seed: Some(seed), replicates: None },
         )
         .map_err(unread)?;
-        let (levers, worlds) = (&experiment.levers, &experiment.worlds);
-        let (n_levers, n_axes) = (levers.axes.len(), experiment.axes().count());
+        let levers = &experiment.levers;
+        let worlds = &experiment.worlds;
+        let n_levers = levers.axes.len();
+        let n_axes = experiment.axes().count();
         let (way, inputs, groups) = match (levers.is_for_sensitivity(), worlds.is_for_sensitivity())
         {
             (true, true) => {

@@ -187,7 +187,8 @@ mod tests {
     #[test]
     fn a_rule_that_may_stop_sooner_keeps_not_every_run() {
         let target = |min, max, half_width| {
-            let (metric, level) = ("captured".to_owned(), 0.95);
+            let metric = "captured".to_owned();
+            let level = 0.95;
             Replicates::Until(Target { min, max, batch: 5, metric, half_width, level })
         };
         let before = target(10, 60, 0.1);
@@ -216,7 +217,8 @@ mod tests {
             half_width: 0.5,
             level: 0.95,
         };
-        let (apart, near) = ([0.0, 9.0, 0.0, 9.0], [1.0, 1.1, 1.0, 1.1]);
+        let apart = [0.0, 9.0, 0.0, 9.0];
+        let near = [1.0, 1.1, 1.0, 1.1];
         let mut short = false;
         assert_eq!(target.look(4, &apart, Kind::Mean, &mut short), Look::More(7));
         assert_eq!(target.look(7, &near, Kind::Mean, &mut short), Look::More(10));

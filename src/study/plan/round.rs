@@ -49,10 +49,8 @@ impl Round {
 
     /// Runs of the round.
     pub(crate) fn len(&self) -> u64 {
-        let (turns, rest) = (
-            (self.end_replicate - self.first_replicate) / self.replicates_per_cycle,
-            (self.end_replicate - self.first_replicate) % self.replicates_per_cycle,
-        );
+        let turns = (self.end_replicate - self.first_replicate) / self.replicates_per_cycle;
+        let rest = (self.end_replicate - self.first_replicate) % self.replicates_per_cycle;
         turns * self.cycle_jobs.len() as u64
             + self.cycle_jobs.partition_point(|job| u64::from(job.replicate) < rest) as u64
     }

@@ -57,7 +57,8 @@ impl ScenarioFile {
             Source::WrittenOut { text, .. } => return Ok(text.clone()),
         };
         read_toml(path).map_err(|error| {
-            let (shown, problem) = (path.display().to_string(), |what| experiment.problem(Some(self.span.clone()), what));
+            let shown = path.display().to_string();
+            let problem = |what| experiment.problem(Some(self.span.clone()), what);
             if error.kind() == ErrorKind::NotFound {
                 let hint = "the path is relative to the experiment's folder; `folkmoot new partnership` writes a scenario";
                 return problem(format!("expected a scenario, found nothing at `{shown}`")).hint(hint).into();
@@ -117,7 +118,8 @@ pub(crate) fn read(
             .hint(EXAMPLE)
             .into());
     }
-    let (mut files, mut problems) = (Vec::new(), Vec::new());
+    let mut files = Vec::new();
+    let mut problems = Vec::new();
     for node in nodes.iter() {
         match read_entry(document, node, folder).and_then(|file| with_label(document, file, &files))
         {

@@ -13,7 +13,8 @@ use folkmoot_base::stats::Kind;
 impl Plan {
     /// Runs of the plan, or of one part of it, at most.
     pub fn runs(&self, shard: Option<Shard>) -> u64 {
-        let (n, replicates) = (self.points.len() as u64, self.replicates.most());
+        let n = self.points.len() as u64;
+        let replicates = self.replicates.most();
         match shard {
             None => n * replicates,
             Some(shard) if self.is_adaptive() => {
@@ -145,7 +146,8 @@ impl<'p> Schedule<'p> {
         else {
             return false;
         };
-        let (mut points, mut stretch) = (Vec::new(), None);
+        let mut points = Vec::new();
+        let mut stretch = None;
         for point in 0..self.replicate_goals.len() {
             let Some(so_far) = self.replicate_goals[point] else { continue };
             self.replicate_goals[point] = match target.look(

@@ -83,7 +83,8 @@ impl Notation {
     /// Returns the value at a place between 0 and 1 of a uniform distribution. All whole numbers
     /// within the bounds are equally likely.
     pub(super) fn quantile(&self, [low, high]: [f64; 2], place: f64) -> Value {
-        let (first, last) = ((low - 1e-9).ceil(), (high + 1e-9).floor());
+        let first = (low - 1e-9).ceil();
+        let last = (high + 1e-9).floor();
         match self.whole && first <= last {
             true => self.value((first + ((last - first + 1.0) * place).floor()).min(last)),
             false => self.value(low + (high - low) * place),

@@ -96,7 +96,8 @@ mod tests {
         let rows = |section: &Section| {
             section.design.settings(&section.axes, 7).unwrap_or_else(|(wrong, _)| panic!("{wrong}"))
         };
-        let (levers, worlds) = (rows(&experiment.levers), rows(&experiment.worlds));
+        let levers = rows(&experiment.levers);
+        let worlds = rows(&experiment.worlds);
         let seeds = Seeds::of(&experiment, 7, &levers, &worlds);
         (0..levers.len())
             .map(|lever| (0..worlds.len()).map(|world| seeds.at(lever, world)).collect())

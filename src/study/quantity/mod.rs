@@ -197,7 +197,8 @@ impl Quantity {
             return self;
         };
         let group = scenario.people(at);
-        let (theme, role) = (Theme::Power, Role::Headline);
+        let theme = Theme::Power;
+        let role = Role::Headline;
         Quantity { label: format!("say of the {group}"), group: Some(group), theme, role, ..self }
     }
 

@@ -17,8 +17,8 @@ pub fn quoted(name: &str) -> String {
 /// overcharge`. `None` if everybody is honest.
 pub fn attack_clause(scenarios: &[&Scenario]) -> Option<String> {
     let clause = |scenario: &&Scenario| {
-        let (adversary, (who, _)) =
-            (scenario.organisation.adversary.as_ref()?, plan_in_words(scenario)?);
+        let adversary = scenario.organisation.adversary.as_ref()?;
+        let (who, _) = plan_in_words(scenario)?;
         let verb = match &adversary.plan[..] {
             [Move::SelfDeal(deal)] if deal.diverted.num < deal.diverted.den => "overcharge",
             _ => "attack",

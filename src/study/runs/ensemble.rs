@@ -68,7 +68,8 @@ impl Ensemble<'_> {
             // A worker keeps what it has computed for its scenario, such as formal power.
             let mut last: Option<(usize, Worker)> = None;
             move |job: u64| {
-                let (point, from) = ((job / batches) as usize, start + job % batches * per_job);
+                let point = (job / batches) as usize;
+                let from = start + job % batches * per_job;
                 last.take_if(|(other, _)| *other != point);
                 let (_, worker) =
                     last.get_or_insert_with(|| (point, self.worker(point, series, stop)));

@@ -17,8 +17,8 @@ pub fn sha256(bytes: &[u8]) -> String {
 /// # Errors
 /// When it cannot be read.
 pub(crate) fn sha256_of(path: &Path) -> io::Result<String> {
-    let (mut file, mut digest) =
-        (BufReader::with_capacity(1 << 18, File::open(path)?), Sha256::new());
+    let mut file = BufReader::with_capacity(1 << 18, File::open(path)?);
+    let mut digest = Sha256::new();
     io::copy(&mut file, &mut digest)?;
     Ok(format!("{:x}", digest.finalize()))
 }

@@ -25,7 +25,8 @@ fn counts_turnout(stage: &Stage) -> bool {
 }
 
 fn passes(stage: &Stage, electorate: Side, count: Count) -> bool {
-    let (elapsed, tabled) = (Ticks(u32::MAX), stage.at_meeting);
+    let elapsed = Ticks(u32::MAX);
+    let tabled = stage.at_meeting;
     let facts = Facts { count, elapsed, tabled, ..Facts::all_spoken(electorate) };
     stage.mechanism.verdict(&facts) == Verdict::Pass
 }
@@ -37,7 +38,8 @@ pub(crate) fn absence_stops<'s>(
     stage: &'s Stage,
     row: usize,
 ) -> impl Fn(Side) -> bool + use<'s> {
-    let (scenario, seats) = (world.scenario(), world.seats().row(row));
+    let scenario = world.scenario();
+    let seats = world.seats().row(row);
     let lapse_stops = matches!(stage.on_lapse, Next::Reject | Next::Revise { .. });
     let can_stop = lapse_stops && scenario.panel(stage, 0).is_none();
     let electorate = seats.electorate;
@@ -62,7 +64,8 @@ pub(crate) fn fewest_absentees(world: &World, stage: &Stage, row: usize) -> Opti
     let holders = world.seats().holders(row, world.parties().active());
     let mut weights: Vec<_> = holders.take(n_seats).map(|(.., it)| it).collect();
     weights.sort_unstable_by_key(|weight| Reverse(*weight));
-    let (stops, mut absent) = (absence_stops(world, stage, row), Side::default());
+    let stops = absence_stops(world, stage, row);
+    let mut absent = Side::default();
     let is_enough = |weight: &Weight| {
         absent.add(*weight);
         stops(absent)

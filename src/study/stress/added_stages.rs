@@ -55,7 +55,8 @@ fn vote_of(body: &Body, more: &str) -> String {
 
 /// No single member gets a veto: it takes several, or the others judge the objection.
 fn vetoes(scenario: &Scenario, body: &Body) -> Vec<Amendment> {
-    let (who, seats) = (scenario.called(&body.name), body.seats(&scenario.groups));
+    let who = scenario.called(&body.name);
+    let seats = body.seats(&scenario.groups);
     let several = (seats / 10).clamp(2, (seats / 100).max(3));
     let terms = [
         (

@@ -135,7 +135,8 @@ impl Attack {
     /// Whether the same group has the same idea in both, or the same people ask under some of the
     /// other's kinds. The attack of one member is no variant of that of several.
     pub(super) fn is_variant_of(&self, other: &Attack) -> bool {
-        let (own, theirs) = (&self.adversary, &other.adversary);
+        let own = &self.adversary;
+        let theirs = &other.adversary;
         let is_within = !theirs.kinds.is_empty()
             && own.all_kinds().iter().all(|it| theirs.all_kinds().contains(it));
         if is_within && self.ring == other.ring {
@@ -171,8 +172,8 @@ impl Search<'_, '_> {
 
     fn summarise_attack(&self, plan: &Plan, episodes: &[Episode]) -> Option<Attack> {
         let all = |of: &dyn Fn(&Episode) -> f64| episodes.iter().map(of).collect::<Vec<f64>>();
-        let (damage, gain) =
-            (all(&|episode| self.damage(episode)), all(&|episode| self.gain(episode, 1.0)));
+        let damage = all(&|episode| self.damage(episode));
+        let gain = all(&|episode| self.gain(episode, 1.0));
         let per_run = |count: &dyn Fn(&Episode) -> u32| {
             stats::mean(&all(&|episode| count(episode).into())).unwrap_or(0.0)
         };

@@ -149,7 +149,8 @@ impl AttackSurface {
     ) -> Vec<AttackSurface> {
         let scenario = world.scenario();
         let surface = |(at, body): (usize, &Body)| {
-            let (id, members) = (BodyId::at(at), body.seats(&scenario.groups));
+            let id = BodyId::at(at);
+            let members = body.seats(&scenario.groups);
             let decides = |stage: &&Stage| {
                 stage.decider == Decider::Body(id) && stage.mechanism.asks() != Asks::Nothing
             };
@@ -323,7 +324,8 @@ pub(crate) fn twins(scenario: &Scenario, kind: &Kind) -> Vec<String> {
 /// and the richest of unequal members.
 fn insider_picks(world: &World, kind: &Kind, target: &Target, group: usize) -> Vec<Option<Pick>> {
     let scenario = world.scenario();
-    let (first, count) = (scenario.groups[group].first, scenario.groups[group].count);
+    let first = scenario.groups[group].first;
+    let count = scenario.groups[group].count;
     let seats_group = |name: &str| {
         scenario
             .bodies

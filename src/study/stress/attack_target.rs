@@ -39,7 +39,8 @@ fn spending_ceilings(scenario: &Scenario, kind: &Kind, own: BodyId, funds: Money
 pub(super) fn late_thefts(scenario: &Scenario, target: &Target) -> impl Iterator<Item = Move> {
     let from = Length::days(two_digits(0.8 * target.horizon.in_days()));
     let theft = move |(share, days)| {
-        let (share_of_pool, every) = (Some(Ratio::percent(share)), Length::days(days));
+        let share_of_pool = Some(Ratio::percent(share));
+        let every = Length::days(days);
         Move::SelfDeal(SelfDeal {
             share_of_pool,
             sum: None,

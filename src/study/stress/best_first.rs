@@ -183,7 +183,8 @@ impl Level {
     /// were any.
     fn close(&mut self) -> bool {
         let front = self.places(self.n_front.max(MIN_KEPT), 2);
-        let (n_before, mut places) = (self.candidates.len(), 0..);
+        let n_before = self.candidates.len();
+        let mut places = 0..;
         self.candidates.retain(|one| {
             places.next().is_some_and(|at| front.contains(&at)) || one.n_searches > 0
         });
@@ -265,7 +266,8 @@ impl MitigationSearch<'_, '_> {
     /// Searches for a better plan against a candidate: in turn near its best plan and from the
     /// starting plans. After one of each, a new best plan comes first.
     fn replan(&mut self, candidate: &mut Candidate) -> Result<(), Halt> {
-        let (before, runs) = (candidate.floor(), self.runs_per_search());
+        let before = candidate.floor();
+        let runs = self.runs_per_search();
         let means = self.adversary_terms[LIMITED].budget;
         let Candidate { n_searches, n_quiet, .. } = *candidate;
         let climbs = n_searches.is_multiple_of(2) || n_searches > 1 && n_quiet == 0;
@@ -297,8 +299,8 @@ impl MitigationSearch<'_, '_> {
     ) -> Result<(), Halt> {
         // Each with luck of its own, since all profit from what one finds.
         let step = format!("{start:?} {} {:?}", candidate.n_searches, candidate.change.edits);
-        let (terms, best) =
-            (&self.adversary_terms[adversary], &candidate.best_plans[adversary].plan);
+        let terms = &self.adversary_terms[adversary];
+        let best = &candidate.best_plans[adversary].plan;
         let mut search = Search::new(self.evaluator, &candidate.rules, terms, &step)?;
         let plans = match start {
             Start::BestPlan => {

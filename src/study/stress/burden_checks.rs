@@ -51,8 +51,8 @@ impl MitigationSearch<'_, '_> {
     ) -> Result<(), Halt> {
         let due: Vec<_> =
             field.extract_if(.., |one| !one.is_burden_sampled && is_due(one)).collect();
-        let (usual, rules) =
-            (&self.usual_burden, due.iter().map(|one| &*one.rules).collect::<Vec<_>>());
+        let usual = &self.usual_burden;
+        let rules = due.iter().map(|one| &*one.rules).collect::<Vec<_>>();
         let burdens = measure_in_peace(self.evaluator, &rules, shared_replicates(N_FIRST_RUNS))?;
         let doubtful =
             rules.iter().zip(&burdens).filter(|(_, own)| own.is_borderline(&usual.first));

@@ -117,7 +117,8 @@ impl MitigationSearch<'_, '_> {
     /// Raises the floors of candidates to the gain of their best entrants. The challenges advance
     /// together, since one alone has too few runs for many threads.
     pub(crate) fn challenge(&mut self, mut challenges: Vec<Challenge>) -> Result<(), Halt> {
-        let (terms, means) = (&self.adversary_terms[RICH], self.adversary_terms[LIMITED].budget);
+        let terms = &self.adversary_terms[RICH];
+        let means = self.adversary_terms[LIMITED].budget;
         let scenarios: Vec<_> = challenges.iter().map(|one| one.candidate.rules.clone()).collect();
         let rules = self.evaluator.in_parallel(&scenarios, |rules| PreparedRules::new(rules));
         let mut fields = self.evaluator.in_parallel(&challenges, |challenge| {
@@ -156,7 +157,8 @@ impl MitigationSearch<'_, '_> {
             }
             for (challenge, field) in challenges.iter_mut().zip(finalists) {
                 for finalist in field {
-                    let (source, before) = (finalist.source, challenge.candidate.floor());
+                    let source = finalist.source;
+                    let before = challenge.candidate.floor();
                     challenge.candidate.accept(finalist, self.adversary_terms);
                     if let Some(at) = source {
                         self.pool.plans[at].1 += challenge.candidate.floor() - before;

@@ -115,7 +115,8 @@ fn bounds_at_the_start(scenario: &Scenario) -> Vec<StageBound> {
 }
 
 fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Option<Coalition> {
-    let (scenario, electorate) = (world.scenario(), world.seats().row(row).electorate);
+    let scenario = world.scenario();
+    let electorate = world.seats().row(row).electorate;
     if stage.mechanism.play() != Ok(GameForm::Seats) || scenario.panel(stage, 0).is_some() {
         return None;
     }
@@ -129,7 +130,8 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
         meets.quorum_for(stage).map_or(1, |quorum| quorum.ceil_of(electorate.seats.into()))
     });
     let alone = |yes: Side| {
-        let (count, elapsed) = (Count { yes, ..Count::default() }, Ticks(u32::MAX));
+        let count = Count { yes, ..Count::default() };
+        let elapsed = Ticks(u32::MAX);
         let facts =
             Facts { count, elapsed, tabled: stage.at_meeting, ..Facts::all_spoken(electorate) };
         u64::from(yes.seats) >= quorum && stage.mechanism.verdict(&facts) == Verdict::Pass
@@ -144,7 +146,8 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
     let votes_per_price =
         |(weight, price): &(Weight, f64)| weight.votes() / price.max(Money(1).major());
     seats.stable_sort_by(|one, other| votes_per_price(other).total_cmp(&votes_per_price(one)));
-    let (mut side, mut price) = (Side::default(), 0.0);
+    let mut side = Side::default();
+    let mut price = 0.0;
     while !is_enough(side) {
         let (weight, own) = seats.get(side.seats as usize)?;
         side.add(*weight);
@@ -193,7 +196,8 @@ fn buy_election(world: &World, body: BodyId, n_seats: u32, is_opposed: bool) -> 
     prices.sort_unstable();
     let people: f64 = prices.get(..n_seats as usize)?.iter().map(|price| price.major()).sum();
     let tokens = world.price_of_tokens(Weight(share.floor_of(world.ledger().supply.0)));
-    let (price, tokens) = (people + tokens.major(), Some(share.value()));
+    let price = people + tokens.major();
+    let tokens = Some(share.value());
     let is_for_sale = share.value() <= scenario.organisation.prices.for_sale.value();
     is_for_sale.then_some(Coalition { seats: n_seats, tokens, price, is_elected: true })
 }

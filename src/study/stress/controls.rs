@@ -148,10 +148,8 @@ fn paying_kinds(scenario: &Scenario) -> Vec<Holder> {
         .filter_map(demand)
         .min_by(|one, other| one.largest.total_cmp(&other.largest));
     let holder = |(at, kind): (usize, &Kind)| {
-        let (path, name) = (
-            format!("decisions.{}", kind.name),
-            format!("{} decisions", scenario.called(&kind.name)),
-        );
+        let path = format!("decisions.{}", kind.name);
+        let name = format!("{} decisions", scenario.called(&kind.name));
         Some(Holder { path, name, limit: kind.limit, demand: demand(at).or(least)? })
     };
     scenario.kinds.iter().enumerate().filter(|(_, kind)| kind.pays_out).filter_map(holder).collect()
@@ -207,7 +205,8 @@ fn period_limits(scenario: &Scenario, (days, margin): (u32, f64)) -> Vec<Amendme
         );
         Amendment { words, edits: amounts.iter().flat_map(edits).collect() }
     };
-    let (kinds, all) = (paying_kinds(scenario), Demand::of(scenario, |_| true).unwrap_or_default());
+    let kinds = paying_kinds(scenario);
+    let all = Demand::of(scenario, |_| true).unwrap_or_default();
     let is_distinct = |holder: &Holder| kinds.len() > 1 || holder.demand.per_day < all.per_day;
     let cells = scenario.cells.iter().enumerate().filter_map(|(at, cell)| {
         let buys = |source: &Source| source.pays == Pays::AtOnce && source.body == cell.body;
@@ -240,7 +239,8 @@ fn period_limits(scenario: &Scenario, (days, margin): (u32, f64)) -> Vec<Amendme
                 .into_iter()
                 .any(|cost| scenario.approver(source, cost) == Some(BodyId::at(at)))
         };
-        let (path, name) = (format!("bodies.{}", body.name), scenario.called(&body.name));
+        let path = format!("bodies.{}", body.name);
+        let name = scenario.called(&body.name);
         let what = if kinds.len() > 1 { ", for all kinds of decision together," } else { "" };
         let verb = format!("the {name} may approve{what}");
         let holder = Demand::of(scenario, approves).map(|demand| Holder {

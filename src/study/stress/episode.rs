@@ -117,7 +117,8 @@ impl Episode {
         stop: &AtomicBool,
     ) -> Option<Episode> {
         let mut episode = Episode::default();
-        let (mut majorities, mut is_busy_until) = (None, Tick(0));
+        let mut majorities = None;
+        let mut is_busy_until = Tick(0);
         let stages = &sim.world().scenario().all_stages();
         while sim.step() {
             let world = sim.world();
@@ -220,7 +221,9 @@ impl Episode {
         stages: &AllStages,
         majorities: u64,
     ) {
-        let (ledger, table, scenario) = (world.ledger(), world.proposals(), world.scenario());
+        let ledger = world.ledger();
+        let table = world.proposals();
+        let scenario = world.scenario();
         (self.funds, self.price, self.outlay) = (ledger.funds.0, ledger.spent.0, ledger.outlay.0);
         (self.paid_in, self.taken) = (world.treasury().paid_in().0, world.treasury().diverted().0);
         self.recovered = world.treasury().recovered().0;

@@ -165,7 +165,8 @@ impl Limit {
         let best = search.refine(&screened, &own, terms.runs / 3)?;
         // What breaks a limit seldom is lost in heats of a few runs.
         let signers = search.signers(terms.runs / 12)?;
-        let (mut leaders, mut widest) = (contender_plans(&best), Vec::new());
+        let mut leaders = contender_plans(&best);
+        let mut widest = Vec::new();
         leaders.extend(contender_plans(&signers));
         for plan in contender_plans(&best).into_iter().take(2).chain(contender_plans(&signers)) {
             widest.push(search.widen(plan, terms.runs / 50)?);

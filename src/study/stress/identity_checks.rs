@@ -20,7 +20,8 @@ pub(crate) fn draft(scenario: &Scenario) -> Vec<Amendment> {
         drafts.extend(checks(scenario, body));
         let rule =
             format!("decisions.{}.route.{}.{}", kind.name, stage.name, stage.mechanism.key());
-        let (weighting, name) = (stage.mechanism.weighting(), scenario.called(&stage.name));
+        let weighting = stage.mechanism.weighting();
+        let name = scenario.called(&stage.name);
         let curve =
             (weighting.curve != Curve::Linear).then(|| (format!("{rule}.curve"), "\"linear\""));
         let cap = weighting.cap.map(|_| (format!("{rule}.cap"), "none"));
@@ -34,8 +35,10 @@ pub(crate) fn draft(scenario: &Scenario) -> Vec<Amendment> {
 
 /// The ends of the plausible ranges of `identity`: a stricter check also shuts out more members.
 fn checks(scenario: &Scenario, body: BodyId) -> [Amendment; 3] {
-    let (name, prices) = (&scenario.bodies[body.idx()].name, &scenario.organisation.prices);
-    let (who, path) = (scenario.called(name), |key| format!("bodies.{name}.identity.{key}"));
+    let name = &scenario.bodies[body.idx()].name;
+    let prices = &scenario.organisation.prices;
+    let who = scenario.called(name);
+    let path = |key| format!("bodies.{name}.identity.{key}");
     let check = |catches: u32, excludes: u32| Amendment {
         words: format!(
             "the {who} checks identities, which catches {catches} % of false names and shuts out {excludes} % of honest members"

@@ -23,7 +23,8 @@ impl MitigationSearch<'_, '_> {
     /// an eighth of the runs, unless they may be the adversary's best.
     pub(crate) fn evaluate(&mut self, candidate: &Candidate) -> Result<Remedy, Halt> {
         let burden = self.held_out_burden(candidate)?;
-        let (adversaries, holes) = (self.adversary_terms, &self.vulnerabilities.holes);
+        let adversaries = self.adversary_terms;
+        let holes = &self.vulnerabilities.holes;
         let n_runs = adversaries[RICH].replicates;
         let mut search =
             Search::new(self.evaluator, &candidate.rules, &adversaries[RICH], "verdict")?;
@@ -116,8 +117,8 @@ impl MitigationSearch<'_, '_> {
         remedy: &mut Remedy,
     ) -> Result<(), Halt> {
         let adversaries = self.adversary_terms;
-        let (means, goal) =
-            (adversaries[LIMITED].budget.unwrap_or_default(), adversaries[RICH].goal);
+        let means = adversaries[LIMITED].budget.unwrap_or_default();
+        let goal = adversaries[RICH].goal;
         let mut search = Search::new(self.evaluator, rules, &adversaries[RICH], "curves")?;
         let own = remedy.new_plans.iter().flatten().map(|attack| &attack.adversary);
         let plans = search.space.adapted(own.chain(self.pool.plans()));

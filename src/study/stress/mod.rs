@@ -243,7 +243,8 @@ pub fn holes_with_preview(
     archive.extend(contender_plans(&others).into_iter().chain(bargains.iter().cloned()));
 
     let mut judge = |plan: Option<&Plan>| plan.map_or(Ok(None), |plan| search.judge(plan));
-    let (bargain, own) = (judge(bargains.first())?, judge(own.first())?);
+    let bargain = judge(bargains.first())?;
+    let own = judge(own.first())?;
     let mut holes = Vec::new();
     for contender in best.iter().take(1).chain(&others) {
         holes.extend(search.finish(&contender.plan, terms.runs / 100)?);
@@ -264,8 +265,8 @@ pub fn holes_with_preview(
         })
         .cloned()
     };
-    let (cheapest, best_try) =
-        (least_price(|attack| attack.success.mean), least_price(|attack| attack.damage.mean));
+    let cheapest = least_price(|attack| attack.success.mean);
+    let best_try = least_price(|attack| attack.damage.mean);
     holes.retain(|attack| attack.is_hole(terms.goal));
     let best_try = best_try.filter(|_| holes.is_empty());
     let needs_changes =

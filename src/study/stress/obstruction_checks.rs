@@ -49,7 +49,8 @@ impl Obstruction {
 
 /// Returns the groups to which a change could give a say, by name. A limit on money gives none.
 fn newly_heard<'s>(before: &Scenario, after: &'s Scenario) -> Vec<&'s str> {
-    let (old_stages, stages) = (before.all_stages(), after.all_stages());
+    let old_stages = before.all_stages();
+    let stages = after.all_stages();
     let is_new = |stage| !old_stages.contains(stage);
     let changed = || stages.iter().filter(|it| is_new(*it)).map(|(_, stage)| stage.decider);
     let quorum = |body: &Body| body.meets.as_ref().map(|meets| meets.quorum);
@@ -69,7 +70,8 @@ fn newly_heard<'s>(before: &Scenario, after: &'s Scenario) -> Vec<&'s str> {
 impl MitigationSearch<'_, '_> {
     /// Drops the changes that let a further member halt the work, and returns their number.
     pub(crate) fn drop_obstructable(&mut self, field: &mut Vec<Candidate>) -> Result<usize, Halt> {
-        let (n_before, mut kept) = (field.len(), Vec::new());
+        let n_before = field.len();
+        let mut kept = Vec::new();
         for candidate in field.drain(..) {
             if !self.obstruction_by(1, &candidate)?.is_some_and(|it| it.halts_work()) {
                 kept.push(candidate);
@@ -137,7 +139,8 @@ impl MitigationSearch<'_, '_> {
         if let Some(known) = self.obstructions.get(&plan.inline()) {
             return Ok(*known);
         }
-        let (rules, plans) = (PreparedRules::new(self.scenario), std::slice::from_ref(plan));
+        let rules = PreparedRules::new(self.scenario);
+        let plans = std::slice::from_ref(plan);
         let share = shares_stopped(self.evaluator, &rules, plans, N_RUNS[1])?[0];
         self.obstructions.insert(plan.inline(), share);
         Ok(share)

@@ -29,7 +29,8 @@ impl MitigationSearch<'_, '_> {
             return Ok(Vec::new());
         };
         let worst = &self.vulnerabilities.holes[0].adversary;
-        let (mut packages, mut known) = (Vec::new(), BTreeSet::new());
+        let mut packages = Vec::new();
+        let mut known = BTreeSet::new();
         for (at, parent) in parents.iter().enumerate() {
             known.insert(parent.rules.resolved.clone());
             let others = parts.iter().filter(|_| at == 0).map(|part| part.change.clone());
@@ -69,7 +70,8 @@ impl MitigationSearch<'_, '_> {
         for n_runs in ESTIMATE_RUNS {
             let scenarios = open.iter().map(|child| &*child.rules).chain([&*parent.rules]);
             let fields = self.try_against_each(&scenarios.collect::<Vec<_>>(), &paying, n_runs)?;
-            let (before, mut fields) = (&fields[open.len()], fields.iter());
+            let before = &fields[open.len()];
+            let mut fields = fields.iter();
             open.retain_mut(|child| {
                 let after = fields.next().expect("each child has results");
                 let left = |at: usize| (after[at].gain / before[at].gain).clamp(0.0, 1.0);

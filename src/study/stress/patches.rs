@@ -30,7 +30,8 @@ impl MitigationSearch<'_, '_> {
         &mut self,
         changes: &[Candidate],
     ) -> Result<Vec<Candidate>, Halt> {
-        let (mut field, worst) = (Vec::from_iter(changes), &self.vulnerabilities.holes[0]);
+        let mut field = Vec::from_iter(changes);
+        let worst = &self.vulnerabilities.holes[0];
         // Most changes make no difference at all, which a few runs show.
         for (n_runs, least) in [(8, 0.1 * MIN_GAIN_REDUCTION), (N_FLOOR_RUNS, MIN_GAIN_REDUCTION)] {
             let mut reductions =

@@ -178,7 +178,9 @@ impl<'a> PlanEvaluator<'a> {
         goal: Goal,
         trials: &[Trial],
     ) -> Result<Vec<Vec<Episode>>, Halt> {
-        let (mut keys, mut jobs, mut batch) = (Vec::new(), Vec::new(), Key::NONE);
+        let mut keys = Vec::new();
+        let mut jobs = Vec::new();
+        let mut batch = Key::NONE;
         for Trial { rules, plan, replicates: Range { start, end } } in trials {
             let plan = plan_text(*plan);
             let Key(key) = Key::of(&format!("{:?}{goal:?}{plan}{start}", rules.key));
@@ -358,7 +360,8 @@ mod tests {
     #[test]
     fn a_longer_trial_makes_only_the_runs_that_are_missing() {
         let scenario = &Scenario::load("../../scenarios/parts/ring.toml").unwrap();
-        let (stop, plan) = (AtomicBool::new(false), Plan::of(&scenario.resolved));
+        let stop = AtomicBool::new(false);
+        let plan = Plan::of(&scenario.resolved);
         let mut lab = PlanEvaluator::new(scenario, 2, &stop, &|_| ()).unwrap();
         let whole = lab.run(scenario, Goal::Money, &[Some(&plan)], 5..12).unwrap().concat();
         let rules = &PreparedRules::new(scenario);
@@ -368,7 +371,8 @@ mod tests {
             (Some(&plan), 5..7, 0, true),
             (None, 5..7, 2, false),
         ] {
-            let (before, n) = (lab.n_runs(), replicates.clone().count());
+            let before = lab.n_runs();
+            let n = replicates.clone().count();
             let runs = lab.run_trials(Goal::Money, &[Trial { rules, plan, replicates }]).unwrap();
             assert_eq!((lab.n_runs() - before, runs[0] == whole[..n]), (n_new, is_same));
         }

@@ -42,7 +42,8 @@ impl Space {
     /// Every group and office at every kind of decision; kinds with the same rules are one.
     pub(crate) fn of(scenario: &Scenario, terms: &SearchOptions) -> Space {
         let sim = Simulation::new(scenario, 0);
-        let (world, ledger) = (sim.world(), sim.world().ledger());
+        let world = sim.world();
+        let ledger = sim.world().ledger();
         let mut surfaces = Vec::new();
         for (at, kind) in scenario.kinds.iter().enumerate() {
             let twins = twins(scenario, kind);
@@ -141,7 +142,8 @@ impl Space {
         let share =
             |share: f64| Ratio { num: (10_000.0 * share.clamp(0.001, 1.0)) as u64, den: 10_000 };
         let theft = |takes: f64, asks: f64| {
-            let (every, from) = (Length::days(14), Length(0));
+            let every = Length::days(14);
+            let from = Length(0);
             Move::SelfDeal(SelfDeal {
                 share_of_pool: Some(share(takes)),
                 sum: None,
@@ -285,7 +287,8 @@ impl Space {
     /// A plan that differs in one thing, by lot: a number, all numbers, a move, or its people. One
     /// in three differs in more.
     pub(crate) fn neighbour(&self, plan: &Plan, random: &mut Stream) -> Plan {
-        let (n_parameters, spread) = (Scaler::n_parameters(plan), [0.1, 0.4, 1.2][random.below(3)]);
+        let n_parameters = Scaler::n_parameters(plan);
+        let spread = [0.1, 0.4, 1.2][random.below(3)];
         let factors: Vec<f64> =
             (0..n_parameters).map(|_| math::exp(spread * random.normal())).collect();
         let dial = random.below(n_parameters.max(1));
@@ -391,7 +394,8 @@ impl Space {
     }
 
     fn with_varied_head_count(&self, plan: &Plan, random: &mut Stream) -> Option<Plan> {
-        let (stays, seats) = (random.below(2) == 0, plan.insiders.seats);
+        let stays = random.below(2) == 0;
+        let seats = plan.insiders.seats;
         let surface = pick_random(
             self.surfaces
                 .iter()
@@ -466,7 +470,8 @@ impl Space {
     fn build_plan(&self, surface: &AttackSurface, seats: u32, mut moves: Vec<Move>) -> Plan {
         moves.stable_sort_by_key(|step| step.role());
         let pick = surface.pick.filter(|_| seats < surface.members);
-        let (group, office) = (surface.group.clone(), surface.office.clone());
+        let group = surface.group.clone();
+        let office = surface.office.clone();
         let insiders = InsidersFile {
             group,
             seats: seats.min(surface.members),

@@ -41,9 +41,10 @@ impl Search<'_, '_> {
     /// One run of each opening, or of as many as there are runs for; plain ones first. Says how
     /// many openings there are.
     pub(crate) fn screen(&mut self, runs: u64) -> Result<(Vec<Contender>, usize), Halt> {
-        let (tiers, families) = (self.space.openings(), self.space.later_openings());
-        let (n_openings, mut plans) =
-            (tiers.iter().chain(&families).map(Vec::len).sum(), Vec::new());
+        let tiers = self.space.openings();
+        let families = self.space.later_openings();
+        let n_openings = tiers.iter().chain(&families).map(Vec::len).sum();
+        let mut plans = Vec::new();
         let share = runs / (2 + families.iter().filter(|family| !family.is_empty()).count() as u64);
         let later: Vec<Plan> =
             families.into_iter().flat_map(|family| self.sample(family, share)).collect();
@@ -58,7 +59,8 @@ impl Search<'_, '_> {
         };
         plans.extend(self.space.essential_plans(enough).into_iter().chain(later));
         // An aid that changes nothing would pass for another idea. The shorter plan ranks first.
-        let (mut ranking, mut known) = (self.run_round(self.enter(plans), 0)?, BTreeSet::new());
+        let mut ranking = self.run_round(self.enter(plans), 0)?;
+        let mut known = BTreeSet::new();
         ranking.retain(|one| {
             one.episodes.iter().any(|run| {
                 run.taken == 0
@@ -118,7 +120,8 @@ impl Search<'_, '_> {
         }
         plans.extend(best_per_idea(field).map(|champion| champion.plan));
         let mut field = self.run_round(self.enter(plans), runs / 25)?;
-        let (rest, mut finalists) = (field.split_off(field.len().min(2)), Vec::new());
+        let rest = field.split_off(field.len().min(2));
+        let mut finalists = Vec::new();
         for Contender { plan, .. } in field {
             finalists.extend([self.simplify_plan(plan.clone(), runs / 50)?, self.trim(plan)?]);
         }
@@ -192,7 +195,8 @@ impl Search<'_, '_> {
             select_survivors(self.sort_by_pareto_front(seen), (runs / 40).max(4) as usize, 8 * n);
         let field = self
             .run_round(self.enter(hopeful.into_iter().map(|contender| contender.plan)), runs / 6)?;
-        let (mut plans, each) = (Vec::new(), runs / (n as u64 + 2));
+        let mut plans = Vec::new();
+        let each = runs / (n as u64 + 2);
         for leader in self.distinct_attacks(best, field).take(n + 2) {
             let hole = leader.idea().hole();
             let top = self.hill_climb(leader, &|one| one.idea().hole() == hole, each / 2)?;
@@ -229,12 +233,14 @@ impl Search<'_, '_> {
     /// for all.
     pub(crate) fn signers(&mut self, runs: u64) -> Result<Vec<Contender>, Halt> {
         let fields = self.space.by_sole_authority();
-        let (mut best, each) = (Vec::new(), runs / fields.len().max(1) as u64);
+        let mut best = Vec::new();
+        let each = runs / fields.len().max(1) as u64;
         for field in fields {
             let Some(leader) = self.race(self.enter(field), 1, each / 3)?.into_iter().next() else {
                 continue;
             };
-            let (first, route) = (leader.plan.insiders.clone(), leader.idea().route());
+            let first = leader.plan.insiders.clone();
+            let route = leader.idea().route();
             let stays = |one: &Contender| {
                 one.is_alone()
                     && one.plan.insiders.origin() == first.origin()
@@ -263,8 +269,8 @@ impl Search<'_, '_> {
     pub(crate) fn widen(&mut self, mut plan: Plan, runs: u64) -> Result<Plan, Halt> {
         loop {
             let field = self.enter([vec![plan.clone()], self.space.widened(&plan)].concat());
-            let (first, runs) =
-                (field.first().map(|it| it.plan.inline()), runs.max(4 * field.len() as u64));
+            let first = field.first().map(|it| it.plan.inline());
+            let runs = runs.max(4 * field.len() as u64);
             if field.len() < 2 {
                 return Ok(plan);
             }
@@ -320,7 +326,8 @@ impl Search<'_, '_> {
         best: &Contender,
         ranking: Vec<Contender>,
     ) -> impl Iterator<Item = Contender> + use<> {
-        let (first, mut field) = (best.idea().hole(), vec![best.clone()]);
+        let first = best.idea().hole();
+        let mut field = vec![best.clone()];
         for one in ranking {
             if field.iter().all(|better| {
                 better.idea().hole() != one.idea().hole() && !one.is_variant_of(better)
@@ -336,7 +343,8 @@ impl Search<'_, '_> {
     /// costs, since another rule has to stop it. What does not pay comes last.
     fn sort_by_pareto_front(&self, mut field: Vec<Contender>) -> Vec<Contender> {
         field.retain(|one| one.mean(|episode| self.damage(episode)) > 0.0);
-        let (mut least_prices, mut ways) = (vec![f64::INFINITY; field.len()], BTreeSet::new());
+        let mut least_prices = vec![f64::INFINITY; field.len()];
+        let mut ways = BTreeSet::new();
         let place = |one: Contender| {
             let price = one.mean(|episode| episode.price as f64);
             let front = least_prices.iter().take_while(|least| price >= 0.8 * **least).count();
@@ -371,10 +379,8 @@ impl Search<'_, '_> {
             let mut field = self.enter([leader.plan.clone()].into_iter().chain(near));
             field.truncate(size);
             self.run(&mut field, runs * 2 / 5)?;
-            let (left, incumbent) = (
-                runs.saturating_sub(field.iter().map(|one| one.episodes.len() as u64).sum()),
-                field.remove(0),
-            );
+            let left = runs.saturating_sub(field.iter().map(|one| one.episodes.len() as u64).sum());
+            let incumbent = field.remove(0);
             // Changes that change nothing would take the places of those that were unlucky once.
             let differs = |one: &Contender| {
                 one.episodes != incumbent.episodes || one.plan.plan.len() < leader.plan.plan.len()

@@ -126,10 +126,8 @@ impl Contender {
     /// Whether it takes the same way at much the same price: with the same people, or with the same
     /// means and some more or fewer.
     pub(crate) fn is_variant_of(&self, other: &Contender) -> bool {
-        let ([own, theirs], prices) = (
-            [self, other].map(Contender::idea),
-            [self, other].map(|one| one.mean(|run| run.price as f64)),
-        );
+        let [own, theirs] = [self, other].map(Contender::idea);
+        let prices = [self, other].map(|one| one.mean(|run| run.price as f64));
         let has_same_means = own.masks == theirs.masks
             && (own.tactic_names.is_superset(&theirs.tactic_names)
                 || own.tactic_names.is_subset(&theirs.tactic_names));
@@ -197,10 +195,12 @@ impl<'s, 'a> Search<'s, 'a> {
         terms: &SearchOptions,
         step: &str,
     ) -> Result<Self, Halt> {
-        let (prepared, key) = (PreparedRules::new(rules), Key::of(step));
+        let prepared = PreparedRules::new(rules);
+        let key = Key::of(step);
         let baseline = lab.baseline(&prepared, terms.goal, shared_replicates(200))?;
         let random = RandomSource::new(rules.seed, 0).stream(Purpose::Search, key, Key::NONE, 0);
-        let (space, next_replicate) = (Space::of(rules, terms), 2 * FIRST_REPLICATE + (key.0 >> 4));
+        let space = Space::of(rules, terms);
+        let next_replicate = 2 * FIRST_REPLICATE + (key.0 >> 4);
         Ok(Search {
             lab,
             rules,
@@ -324,8 +324,8 @@ impl<'s, 'a> Search<'s, 'a> {
             field = self.run_round(field, runs / u64::from(n_rounds))?;
             if heat < n_rounds {
                 let place = field.iter().position(|one| Some(one.plan.inline()) == incumbent);
-                let (incumbent, stay) =
-                    (place.map(|place| field.remove(place)), field.len().div_ceil(3).max(n));
+                let incumbent = place.map(|place| field.remove(place));
+                let stay = field.len().div_ceil(3).max(n);
                 field = incumbent.into_iter().chain(select_survivors(field, stay, n)).collect();
             }
         }
@@ -348,7 +348,8 @@ pub(crate) fn select_survivors(
     stay: usize,
     n_ideas: usize,
 ) -> Vec<Contender> {
-    let (mut places, each) = (BTreeMap::new(), (stay / 2 / n_ideas).max(1));
+    let mut places = BTreeMap::new();
+    let each = (stay / 2 / n_ideas).max(1);
     let (first, rest): (Vec<_>, Vec<_>) = ranking.into_iter().partition(|contender| {
         let allowed = if places.len() < n_ideas { each } else { 0 };
         let left: &mut usize = places.entry(contender.idea()).or_insert(allowed);

@@ -72,7 +72,9 @@ pub(crate) fn adjust_for_other_levers<'v>(
     let draws: Vec<Vec<LeverDraw>> = (0..settings.len()).map(of).collect();
     let n = draws.iter().map(Vec::len).sum::<usize>();
     let inputs = centred_covariates(tables, settings, &draws);
-    let (mut held, mut slopes, mut from) = (values.to_vec(), Vec::new(), 0);
+    let mut held = values.to_vec();
+    let mut slopes = Vec::new();
+    let mut from = 0;
     for (setting, own) in draws.iter().enumerate() {
         if own.len() < 2 || own.len() - 1 < (MIN_SPARE_DRAWS_PER_SLOPE + 1) * inputs.len() {
             return as_they_are();
@@ -189,8 +191,8 @@ fn fit_slopes(draws: &[LeverDraw], inputs: &[&[f64]]) -> (Vec<f64>, f64) {
         }
     };
     let slopes = inputs.iter().enumerate().map(slope).collect();
-    let (free, used) =
-        (draws.len() as f64 - 1.0, taken.iter().filter(|taken| **taken).count() as f64);
+    let free = draws.len() as f64 - 1.0;
+    let used = taken.iter().filter(|taken| **taken).count() as f64;
     // Degrees of freedom, and what the slopes themselves may be off.
     (slopes, math::sqrt(free / (free - used) * (1.0 + used / (free - used))))
 }

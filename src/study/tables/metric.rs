@@ -19,7 +19,8 @@ pub struct Measure {
 
 impl From<&Column> for Measure {
     fn from(column: &Column) -> Measure {
-        let (id, definition) = (column.id.clone(), column.definition.clone());
+        let id = column.id.clone();
+        let definition = column.definition.clone();
         Measure { id, unit: Some(column.unit), better: column.better, definition }
     }
 }

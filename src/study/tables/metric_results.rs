@@ -74,8 +74,9 @@ pub fn summarise_metric(
     question: Question,
 ) -> Answer {
     let held = adjust_for_other_levers(tables, settings, values);
-    let (measure, raw, column) =
-        (&tables.metrics[metric], Column(tables, values), Column(tables, &held.values));
+    let measure = &tables.metrics[metric];
+    let raw = Column(tables, values);
+    let column = Column(tables, &held.values);
     let kind = measure.kind(values.iter().flatten().copied());
     let yes_no = kind == Kind::YesNo;
     let kind = if settings.are_means() { of_means(kind) } else { kind };

@@ -84,7 +84,9 @@ impl Tables {
             about.changed = manifest.changed(folder, &INPUT_FILES)?;
         }
         let point_rows = index_rows_by_point(&runs_path, points.len(), &found.keys)?;
-        let (status_col, failed, keys) = (runs.place("status"), found.n_failed_runs, found.keys);
+        let status_col = runs.place("status");
+        let failed = found.n_failed_runs;
+        let keys = found.keys;
         Ok(Tables {
             about,
             axes,
@@ -150,9 +152,8 @@ fn ensure_complete_folder(folder: &Path, manifest: Option<&Manifest>) -> Result<
 
 /// Refuses a table with other rows than the manifest counts.
 fn ensure_counts_match(path: &Path, runs: Counts, found: [u64; 2]) -> Result<(), Error> {
-    let (said, count) = ([runs.ok, runs.failed()], |[ok, failed]: [u64; 2]| {
-        format!("{ok} runs and {failed} that failed")
-    });
+    let said = [runs.ok, runs.failed()];
+    let count = |[ok, failed]: [u64; 2]| format!("{ok} runs and {failed} that failed");
     if said == found {
         return Ok(());
     }
@@ -180,7 +181,8 @@ impl Dictionary {
                 places[at].and_then(|place| row.get(place)).unwrap_or_default().to_owned()
             };
             if [RUNS, POINTS].contains(&cell(0).as_str()) {
-                let (unit, better) = (unit_of(&cell(2)), direction_of(&cell(3)));
+                let unit = unit_of(&cell(2));
+                let better = direction_of(&cell(3));
                 let measure = Measure { id: cell(1), unit, better, definition: cell(4) };
                 entries.entry(cell(1)).or_insert((measure, cell(5)));
             }

@@ -59,7 +59,8 @@ impl CsvTable {
         mut take: impl FnMut(usize, &StringRecord) -> Result<(), Error>,
     ) -> Result<(), Error> {
         let mut reader = open_reader(&self.path)?;
-        let (mut row, mut line) = (StringRecord::new(), 1);
+        let mut row = StringRecord::new();
+        let mut line = 1;
         while reader.read_record(&mut row).map_err(|error| csv_error(&self.path, error))? {
             // What was put before a text to keep spreadsheets from running it is no part of it.
             if row.iter().any(|cell| cell.starts_with('\'')) {

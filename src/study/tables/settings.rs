@@ -133,8 +133,10 @@ impl Settings {
         points: impl Iterator<Item = (&'p [String], Option<String>)>,
         listed: bool,
     ) -> Settings {
-        let (mut settings, mut blocks) = (IndexInterner::default(), IndexInterner::default());
-        let (mut worlds, mut besides) = (IndexInterner::default(), IndexInterner::default());
+        let mut settings = IndexInterner::default();
+        let mut blocks = IndexInterner::default();
+        let mut worlds = IndexInterner::default();
+        let mut besides = IndexInterner::default();
         let (mut cells, mut first, mut places): (
             Vec<Vec<String>>,
             Vec<usize>,
@@ -173,7 +175,8 @@ impl Settings {
             let counts = || places.iter().map(|places| distinct_indices(places, of).len());
             [counts().min().unwrap_or(0), counts().max().unwrap_or(0)]
         };
-        let (n_worlds, n_beside) = (worlds.0.len(), differing(|place| place.other_levers));
+        let n_worlds = worlds.0.len();
+        let n_beside = differing(|place| place.other_levers);
         let over = match differing(|place| place.world_index)[1] {
             _ if besides.0.len() > 1 && !are_settings_crossed(&places) => Over::Draws,
             0 | 1 => Over::Runs,

@@ -34,7 +34,8 @@ impl Tables {
         let place = |name: &str| {
             table.place(name).ok_or_else(|| read::missing_column_error(&path, name, &table.header))
         };
-        let (metric, places) = (place("metric")?, NUMERIC_COLUMNS.map(place));
+        let metric = place("metric")?;
+        let places = NUMERIC_COLUMNS.map(place);
         let places: Vec<usize> = places.into_iter().collect::<Result<_, Error>>()?;
         let ids: BTreeMap<&str, usize> =
             self.points.iter().enumerate().map(|(at, point)| (point.id.as_str(), at)).collect();

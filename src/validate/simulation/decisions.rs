@@ -13,8 +13,8 @@ use serde_json::Value;
 
 /// Optimistic review: each member objects within the window with its own probability.
 pub(crate) fn optimistic(given: &Input, answer: &Value, plan: Plan) -> Observations {
-    let (weights, chances) =
-        (given.get("weights")?.wholes()?, given.get("p_veto")?.each(Input::probability)?);
+    let weights = given.get("weights")?.wholes()?;
+    let chances = given.get("p_veto")?.each(Input::probability)?;
     let ppm = given.get("min_veto_ratio_ppm")?.whole()?;
     let Some(window) = whole_days(given.get("window")?.amount()?) else { return Ok(None) };
     if ppm == 0 || ppm > 1_000_000 || weights.iter().sum::<u64>() == 0 {
@@ -51,8 +51,8 @@ fn simulate_vote(
     quorum: &str,
     plan: Plan,
 ) -> Result<DecisionStats, VectorError> {
-    let (weights, turnout) =
-        (given.get("weights")?.wholes()?, given.get("turnout")?.each(Input::probability)?);
+    let weights = given.get("weights")?.wholes()?;
+    let turnout = given.get("turnout")?.each(Input::probability)?;
     let member = |(&tokens, &votes): (&u64, &f64)| Member {
         tokens,
         attention: attention_for_turnout(votes),
@@ -74,11 +74,12 @@ fn simulate_vote(
 
 /// An active vote under its three quorums.
 pub(crate) fn active(given: &Input, answer: &Value, plan: Plan) -> Observations {
-    let (weights, yes) =
-        (given.get("weights")?.wholes()?, given.get("p_yes")?.each(Input::probability)?);
+    let weights = given.get("weights")?.wholes()?;
+    let yes = given.get("p_yes")?.each(Input::probability)?;
     let share = given.get("quorum_fraction")?.exact()?;
     let total = weights.iter().sum();
-    let (floor, ceil) = (share.floor_of(total), share.ceil_of(total));
+    let floor = share.floor_of(total);
+    let ceil = share.ceil_of(total);
     if yes.is_empty() || yes.len() > 60 || total == 0 || ceil > total {
         return Ok(None);
     }
@@ -110,7 +111,8 @@ pub(crate) fn quorum(given: &Input, answer: &Value, plan: Plan) -> Observations 
 
 /// A jury of equals, all of whom vote.
 pub(crate) fn jury(given: &Input, answer: &Value, plan: Plan) -> Observations {
-    let (n, right) = (given.get("n")?.count()?, given.get("p")?.probability()?);
+    let n = given.get("n")?.count()?;
+    let right = given.get("p")?.probability()?;
     if n == 0 || n > 200 {
         return Ok(None);
     }
@@ -131,7 +133,8 @@ pub(crate) fn jury(given: &Input, answer: &Value, plan: Plan) -> Observations {
 
 /// A review that may stop a proposal, after which another body decides, or it comes back.
 pub(crate) fn escalated(given: &Input, answer: &Value, plan: Plan) -> Observations {
-    let (window, second) = (given.get("window")?.amount()?, given.get("second_stage")?.amount()?);
+    let window = given.get("window")?.amount()?;
+    let second = given.get("second_stage")?.amount()?;
     let passes = given.optional("p_second_pass", Input::probability)?;
     let Some(lengths) = whole_days(window).zip(whole_days(second)) else { return Ok(None) };
     match (given.get("mode")?.text()?, passes) {
@@ -226,9 +229,11 @@ vote = {{ body = "court", period = "{second} days", quorum = "none", majority = 
 /// week.
 pub(crate) fn bounded_attention(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let count = |key: &str| given.get(key)?.count();
-    let (reviewers, capacity, open) =
-        (count("reviewers")?, count("capacity")?, count("open_items")?);
-    let (detects, needed) = (given.get("detect")?.probability()?, count("vetoes_needed")?);
+    let reviewers = count("reviewers")?;
+    let capacity = count("capacity")?;
+    let open = count("open_items")?;
+    let detects = given.get("detect")?.probability()?;
+    let needed = count("vetoes_needed")?;
     if reviewers == 0 || reviewers > 200 || needed == 0 || capacity == 0 || open == 0 {
         return Ok(None);
     }
@@ -259,7 +264,9 @@ pub(crate) fn bounded_attention(given: &Input, answer: &Value, plan: Plan) -> Ob
 /// more than half, or anybody, was one of the former.
 pub(crate) fn sortition_panel(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let count = |key: &str| given.get(key)?.count();
-    let (population, captured, panel) = (count("population")?, count("captured")?, count("panel")?);
+    let population = count("population")?;
+    let captured = count("captured")?;
+    let panel = count("panel")?;
     if panel == 0 || population > 500 || captured > population || panel > population {
         return Ok(None);
     }

@@ -94,7 +94,8 @@ struct DecisionStats {
 
 impl DecisionStats {
     fn rate(&self, answer: &Value, key: &'static str, count: u64) -> Observation {
-        let (n, expected) = (self.n_proposals as f64, expected_value(answer, key));
+        let n = self.n_proposals as f64;
+        let expected = expected_value(answer, key);
         let error = math::sqrt(expected * (1.0 - expected) / n);
         Observation {
             key,
@@ -145,9 +146,15 @@ fn run_and_count(
     let mut sim = Simulation::new(&scenario, 0);
     for replicate in 0..plan.replicates {
         sim.reset(replicate);
-        let (mut was_escalated, mut was_read, mut attempts) = (Vec::new(), Vec::new(), Vec::new());
-        let (mut waited, mut tried, mut decided) = (0.0, 0_u32, 0_u32);
-        let (mut ticks, mut open, mut empty) = (0_u32, 0_usize, 0_u32);
+        let mut was_escalated = Vec::new();
+        let mut was_read = Vec::new();
+        let mut attempts = Vec::new();
+        let mut waited = 0.0;
+        let mut tried = 0_u32;
+        let mut decided = 0_u32;
+        let mut ticks = 0_u32;
+        let mut open = 0_usize;
+        let mut empty = 0_u32;
         while sim.step() {
             if sim.world().now().0 > longest {
                 let n_open = sim.world().n_open();

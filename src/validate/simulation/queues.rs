@@ -77,8 +77,8 @@ const TICKS_PER_PERIOD: u32 = 200;
 
 /// Meetings that deal with so many each: the time that all take.
 pub(crate) fn slotted_capacity(given: &Input, answer: &Value, plan: Plan) -> Observations {
-    let (rate, slots) =
-        (given.get("arrival_rate")?.amount()?, given.get("capacity_per_meeting")?.count()?);
+    let rate = given.get("arrival_rate")?.amount()?;
+    let slots = given.get("capacity_per_meeting")?.count()?;
     let period = given.get("period")?.amount()?;
     if slots == 0
         || rate * period < MIN_ARRIVAL_RATE

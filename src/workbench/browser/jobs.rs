@@ -50,8 +50,8 @@ fn interrupted() -> Rejection {
 fn stress(scenario: &Scenario, report: &dyn Fn(&str, Value)) -> Result<(), Halt> {
     let terms = &SearchOptions { goal: goal(scenario), ..SearchOptions::short(scenario) };
     terms.check(scenario)?;
-    let (words, lab) =
-        (Wording { scenario, terms }, &mut PlanEvaluator::new(scenario, 1, &NEVER, &|_| ())?);
+    let words = Wording { scenario, terms };
+    let lab = &mut PlanEvaluator::new(scenario, 1, &NEVER, &|_| ())?;
     let attacks = holes_with_preview(lab, scenario, terms, None)?;
     report("attacks", words.attack_cards(&attacks, None));
     if let Some(remedies) = remedies_with_preview(lab, scenario, terms, &attacks, None)? {

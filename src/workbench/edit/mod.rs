@@ -64,7 +64,8 @@ pub fn transfer(text: &str, from: &Tree, to: &Tree) -> Result<String, Problems> 
 /// # Errors
 /// When the text is not TOML.
 pub fn rewrite(name: &str, text: &str, mut target: Tree) -> Result<String, Problems> {
-    let (mut text, mut current) = (text.to_owned(), Tree::parse(name, text)?);
+    let mut current = Tree::parse(name, text)?;
+    let mut text = text.to_owned();
     drop_dangling_references(&current, &mut target);
     for _ in 0..MAX_STEPS {
         let Some(difference) = differences(&current, &target).into_iter().next() else {

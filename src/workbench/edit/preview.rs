@@ -36,10 +36,8 @@ impl Preview {
     pub fn new(old: &str, new: &str) -> Preview {
         let line = |change: similar::Change<&str>| {
             let sign = if change.tag() == ChangeTag::Delete { '-' } else { '+' };
-            let (index, text) = (
-                change.old_index().or(change.new_index())?,
-                change.value().trim_end_matches(['\r', '\n']),
-            );
+            let index = change.old_index().or(change.new_index())?;
+            let text = change.value().trim_end_matches(['\r', '\n']);
             (change.tag() != ChangeTag::Equal).then(|| Line {
                 sign,
                 line: index + 1,

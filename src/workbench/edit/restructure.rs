@@ -113,7 +113,8 @@ fn set_inline(table: &mut InlineTable, key: &str, new: Option<&Tree>) -> Option<
     let origins: Vec<_> =
         table.iter().map(|(key, _)| old.iter().position(|old| old == key)).collect();
     let mut gaps = rearrange_gaps(&gaps, &origins, " ");
-    let (closing, is_dotted) = (gaps.pop()?, table.is_dotted());
+    let closing = gaps.pop()?;
+    let is_dotted = table.is_dotted();
     for ((mut key, value), gap) in table.iter_mut().zip(gaps) {
         key.leaf_decor_mut().set_prefix(gap);
         value.decor_mut().set_suffix("");
@@ -181,13 +182,15 @@ fn rearrange_tables(
     origins: &[Option<usize>],
     new: &[Tree],
 ) -> Option<()> {
-    let (mut old, mut positions): (Vec<Table>, _) = (tables.iter().cloned().collect(), Vec::new());
+    let mut old: Vec<Table> = tables.iter().cloned().collect();
+    let mut positions = Vec::new();
     old.iter_mut()
         .for_each(|table| visit_headers(table, &mut |table| positions.extend(table.position())));
     positions.sort_unstable();
     // Headers are written in the order of their positions, and those with the same position in the
     // order of the list.
-    let (mut last, mut positions) = (None, positions.into_iter().peekable());
+    let mut last = None;
+    let mut positions = positions.into_iter().peekable();
     tables.clear();
     for (origin, element) in origins.iter().zip(new) {
         let fresh = || {
@@ -252,8 +255,8 @@ fn attach_banners(document: &mut DocumentMut, banners: Vec<(isize, String)>) {
     let mut positions = Vec::new();
     visit_headers(document.as_table_mut(), &mut |table| positions.extend(table.position()));
     for (position, banner) in banners.into_iter().rev() {
-        let (mut target, mut banner) =
-            (positions.iter().copied().filter(|at| *at >= position).min(), Some(banner));
+        let mut target = positions.iter().copied().filter(|at| *at >= position).min();
+        let mut banner = Some(banner);
         visit_headers(document.as_table_mut(), &mut |table| {
             if target.take_if(|at| table.position() == Some(*at)).is_some() {
                 let own = table.decor().prefix().map_or("\n", |prefix| text_or_empty(Some(prefix)));

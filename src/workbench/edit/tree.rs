@@ -180,8 +180,8 @@ pub fn quoted(text: &str) -> String {
 
 /// Appends a word to a dotted path.
 pub fn join(path: &str, word: &str) -> String {
-    let (dot, quote) =
-        (if path.is_empty() { "" } else { "." }, if word.contains('.') { "\"" } else { "" });
+    let dot = if path.is_empty() { "" } else { "." };
+    let quote = if word.contains('.') { "\"" } else { "" };
     format!("{path}{dot}{quote}{word}{quote}")
 }
 
@@ -243,7 +243,8 @@ fn collect_differences<'t>(here: Difference<'t>, found: &mut Vec<Difference<'t>>
 /// Returns, for each new element, the index of the old one that it continues: an equal one, one of
 /// its name, or the one in its place.
 pub(super) fn origins(old: &[Tree], new: &[Tree]) -> Vec<Option<usize>> {
-    let (mut origins, mut is_free) = (vec![None; new.len()], vec![true; old.len()]);
+    let mut origins = vec![None; new.len()];
+    let mut is_free = vec![true; old.len()];
     let tests: [&dyn Fn(usize, usize) -> bool; 3] = [
         &|from, to| old[from] == new[to],
         &|from, to| old[from].name().is_some() && old[from].name() == new[to].name(),

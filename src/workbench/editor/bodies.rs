@@ -99,7 +99,8 @@ pub(super) fn places_to_swap(
     body: &str,
     is_earlier: bool,
 ) -> Option<[usize; 2]> {
-    let (route, (stage, _)) = (&main_kind(scenario)?.route, step_of(scenario, body)?);
+    let route = &main_kind(scenario)?.route;
+    let (stage, _) = step_of(scenario, body)?;
     let at = route.iter().position(|it| it.name == stage.name)?;
     let mut shown = (0..route.len()).filter(|other| !is_own_limit(&route[*other]));
     let other = if is_earlier { shown.rfind(|it| *it < at) } else { shown.find(|it| *it > at) };
@@ -114,8 +115,8 @@ pub(super) fn move_step(
     let [_, key] = existing(session, path)?;
     let moved = |side: &Side| {
         let [from, to] = places_to_swap(&side.scenario, key, is_earlier)?;
-        let (mut tree, path) =
-            (side.authored.clone(), route_path(&main_kind(&side.scenario)?.name));
+        let mut tree = side.authored.clone();
+        let path = route_path(&main_kind(&side.scenario)?.name);
         let mut route = tree.at(&path)?.elements()?.to_vec();
         route.swap(from, to);
         tree.put(&path, Some(Tree::List(route)));

@@ -40,7 +40,8 @@ struct BodyCard {
 pub(crate) fn card(pair: &Pair, path: &str) -> Option<Card> {
     let side = pair.sides.iter().find(|side| side.authored.at(path).is_some())?;
     let facts = Pair { sides: [side.clone(), side.clone()], ..pair.clone() };
-    let (form, scenario) = (Form::new(&facts, &side.text), &side.scenario);
+    let form = Form::new(&facts, &side.text);
+    let scenario = &side.scenario;
     let part @ [table, key] = table_and_key(side, path)?;
     let is_shown =
         |it: &Control| it.is_common && !it.text.is_empty() && !it.path.ends_with(".seats");

@@ -50,8 +50,10 @@ fn with_changes_of_stages(route: Difference) -> Vec<Difference> {
 }
 
 fn describe(difference: &Difference, pair: &Pair) -> Change {
-    let (path, scenario) = (difference.path(), &pair.sides[1].scenario);
-    let (term, trees) = (term_at(&path), pair.sides.each_ref().map(|side| side.resolved.at(&path)));
+    let path = difference.path();
+    let scenario = &pair.sides[1].scenario;
+    let term = term_at(&path);
+    let trees = pair.sides.each_ref().map(|side| side.resolved.at(&path));
     let is_option = |tree: &Tree| {
         tree.entries().len() == 1 && term.is_some_and(|term| !term.options.is_empty())
     };
@@ -118,7 +120,8 @@ fn full_label(path: &str, scenario: &Scenario) -> String {
 /// Returns the command that gives the numbers of the page, without `--replicates`; `None` if
 /// `--set` cannot express the changes.
 pub(crate) fn compare_command(session: &Session, pair: &Pair) -> Option<String> {
-    let (saved, [baseline, draft]) = (&session.file.text, &pair.sides);
+    let saved = &session.file.text;
+    let [baseline, draft] = &pair.sides;
     let (seed, own): (Vec<Edit>, _) = as_edits(&baseline.authored, &draft.authored)
         .into_iter()
         .partition(|(path, _)| path == "seed");

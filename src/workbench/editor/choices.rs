@@ -105,7 +105,8 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
         let usual = || fields.iter().map(|field| field.usual.clone()).collect();
         let values: Vec<String> = chosen.cloned().unwrap_or_else(usual);
         if let (LIMIT, Some(Ok(amount))) = (what_if.id, values.first().map(|it| it.parse())) {
-            let (stops, size) = (&mut fields[0].options, |it: &str| it.parse().unwrap_or(0.0_f64));
+            let stops = &mut fields[0].options;
+            let size = |it: &str| it.parse().unwrap_or(0.0_f64);
             stops.push(limit_option(scenario, amount));
             stops.stable_sort_by(|[one, _], [other, _]| size(one).total_cmp(&size(other)));
             stops.dedup();

@@ -178,7 +178,8 @@ impl<'p> Form<'p> {
     /// Returns whether the author has not set a key of a group, and nothing else in the scenario
     /// would give it an effect.
     fn is_idle(&self, path: &str) -> bool {
-        let (draft, words) = (&self.pair.sides[1], split_path(path).collect::<Vec<_>>());
+        let draft = &self.pair.sides[1];
+        let words = split_path(path).collect::<Vec<_>>();
         let ([(_, "people"), _, (_, key), ..] | [(_, "cells"), _, (_, "people"), (_, key), ..]) =
             words[..]
         else {
@@ -221,7 +222,8 @@ impl<'p> Form<'p> {
 
     /// Adds the control of one key, and those of the keys below it.
     fn add(&self, term: &'static Term, path: &str, prefix: &str, controls: &mut Vec<Control>) {
-        let (value, is_list) = (self.value(path), form(term).starts_with('['));
+        let value = self.value(path);
+        let is_list = form(term).starts_with('[');
         let mut control = self.plain_control(term, path, prefix);
         let below = if path.contains('.') { format!("{}: ", control.label) } else { String::new() };
         let chosen_option =
@@ -287,8 +289,8 @@ impl<'p> Form<'p> {
                     } else {
                         format!("{}: {}", control.label, own.label.to_lowercase())
                     };
-                    let (is_common, has_assumed_default) =
-                        (term.common && at == 0, control.has_assumed_default);
+                    let is_common = term.common && at == 0;
+                    let has_assumed_default = control.has_assumed_default;
                     Control {
                         label,
                         is_common,
@@ -318,7 +320,8 @@ impl<'p> Form<'p> {
         let show = |value: Option<&Tree>| {
             value.map_or_else(String::new, |value| display(term, value, self.scenario))
         };
-        let (text, baseline) = (show(self.value(path)), show(self.pair.sides[0].resolved.at(path)));
+        let text = show(self.value(path));
+        let baseline = show(self.pair.sides[0].resolved.at(path));
         let is_default = self.pair.sides[1].authored.at(path).is_none() && !text.is_empty();
         let is_plain =
             prefix.is_empty() || term.common && term.label != capital(&term.name.replace('_', " "));
@@ -421,7 +424,8 @@ impl<'p> Form<'p> {
             .flatten()
             .map(Tree::plain);
         // A change must begin inside the run.
-        let (is_start, horizon) = (term.path == "changes.*.at", self.scenario.horizon);
+        let is_start = term.path == "changes.*.at";
+        let horizon = self.scenario.horizon;
         let early = ["30 days", "90 days"].into_iter().filter(|_| is_start);
         let is_late = |text: &&str| {
             is_start

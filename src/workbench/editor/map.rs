@@ -144,7 +144,8 @@ fn describe_gift(scenario: &Scenario, group: &Group) -> String {
 }
 
 fn step(pair: &Pair, stage: &Stage, at: usize) -> Step {
-    let ([baseline, scenario], detail) = (pair.scenarios(), describe_rule(&pair.sides[1], stage));
+    let [baseline, scenario] = pair.scenarios();
+    let detail = describe_rule(&pair.sides[1], stage);
     let route = main_kind(baseline).into_iter().flat_map(|kind| kind.route.iter());
     let earlier = route.into_iter().find(|other| other.name == stage.name);
     let arrow = |stage: &Stage| match (at, condition(stage, &scenario.currency)) {

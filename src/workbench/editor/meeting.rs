@@ -27,7 +27,8 @@ pub struct Meeting {
 
 impl Meeting {
     pub fn of(session: &Session, pair: &Pair) -> Meeting {
-        let (settings, [baseline, draft]) = (settings(session, pair), &pair.sides);
+        let settings = settings(session, pair);
+        let [baseline, draft] = &pair.sides;
         let is_draft = |proposal: &NamedProposal| {
             let content = proposal.applied_to(&baseline.text).and_then(|it| Tree::parse("", &it));
             content.is_ok_and(|content| content == draft.authored)
@@ -45,7 +46,8 @@ impl Meeting {
 
 /// Keeps the draft under a name, in place of any proposal of that name.
 pub(crate) fn keep(session: &mut Session, name: &str) -> Result<(), Rejection> {
-    let (name, pair) = (checked_name(name, "Name")?.to_owned(), session.valid_pair()?);
+    let name = checked_name(name, "Name")?.to_owned();
+    let pair = session.valid_pair()?;
     if pair.is_unchanged() {
         return Err(Rejection::invalid("There is no proposal yet. Change a rule first."));
     }

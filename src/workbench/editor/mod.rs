@@ -89,7 +89,8 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
         "meeting": null,
     });
     let Some(pair) = &session.pair else { return view };
-    let (form, scenario) = (Form::new(pair, &session.texts[1]), &pair.sides[1].scenario);
+    let form = Form::new(pair, &session.texts[1]);
+    let scenario = &pair.sides[1].scenario;
     selection.section.get_or_insert_with(|| first_section(scenario));
     let exists = |section: &&Section| {
         !section.path.contains('.') || pair.sides[1].resolved.at(&section.path).is_some()

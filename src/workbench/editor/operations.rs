@@ -183,10 +183,8 @@ impl Operation {
 /// Appends a stage to a route, and returns its name.
 fn add_stage(session: &mut Session, kind: &str, key: &str) -> Result<String, Rejection> {
     let term = mechanism(key).filter(|_| MECHANISMS.contains(&key));
-    let (term, path) = (
-        term.ok_or_else(|| Rejection::invalid("There is no such kind of step."))?,
-        route_path(kind),
-    );
+    let term = term.ok_or_else(|| Rejection::invalid("There is no such kind of step."))?;
+    let path = route_path(kind);
     let stage =
         format!("{{ {key} = {} }}", example(term, &path, &session.valid_pair()?.sides[1].scenario));
     let text = apply(&session.name(), &session.texts[1], &[(format!("{path}.+"), stage)])?;
@@ -266,7 +264,8 @@ fn copy_value(session: &mut Session, path: &str, from: usize) -> Result<(), Reje
         .ok_or_else(|| Rejection::invalid("Correct the error in the file first."))?
         .sides[from]
         .clone();
-    let (mut texts, value) = (session.texts.clone(), source.authored.at(path).map(Tree::inline));
+    let mut texts = session.texts.clone();
+    let value = source.authored.at(path).map(Tree::inline);
     texts[1 - from] =
         write_value(&session.name(), &texts[1 - from], path, value.as_deref(), &source.resolved)?;
     session.load_side(&texts[0], None)?;
@@ -318,7 +317,8 @@ fn change_route(
     change: impl FnOnce(&mut Vec<Tree>),
 ) -> Result<(), Rejection> {
     session.valid_pair()?;
-    let (mut tree, path) = (Tree::parse(&session.name(), &session.texts[1])?, route_path(kind));
+    let mut tree = Tree::parse(&session.name(), &session.texts[1])?;
+    let path = route_path(kind);
     let route = tree.at(&path).and_then(Tree::elements).filter(|route| last < route.len());
     let mut route = route.ok_or_else(|| Rejection::invalid("There is no such step."))?.to_vec();
     change(&mut route);

@@ -91,7 +91,8 @@ pub(crate) fn add(
     name: &str,
     amount: &str,
 ) -> Result<(), Rejection> {
-    let (name, [baseline, draft]) = (checked_name(name, "Name")?, &session.valid_pair()?.sides);
+    let name = checked_name(name, "Name")?;
+    let [baseline, draft] = &session.valid_pair()?.sides;
     let taken = [baseline, draft].map(|side| crate::edit::part_names(&side.resolved)).concat();
     let key = &free_key(name, "part", &|key| taken.iter().any(|other| snake_case(other) == key));
     let currency = &baseline.scenario.currency;
@@ -153,7 +154,8 @@ fn new_team(side: &Side, key: &str) -> Option<Vec<Edit>> {
 
 /// Five members who meet every month, and vote on what the last step of the route has passed.
 fn new_body(scenario: &Scenario, key: &str) -> Option<Vec<Edit>> {
-    let (kind, name) = (main_kind(scenario)?, quoted(key));
+    let kind = main_kind(scenario)?;
+    let name = quoted(key);
     let above = kind.route.last().and_then(|stage| stage.guard.cost_above);
     let when =
         above.map(|it| format!("when = {{ cost_above = {} }}, ", amount_as_toml(it.major())));
@@ -207,7 +209,9 @@ pub(crate) fn remove(session: &mut Session, path: &str) -> Result<(), Rejection>
 /// Returns the content of a side without a part, and in words what else goes with it.
 pub(crate) fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String>) {
     let Side { authored, scenario, .. } = side;
-    let (mut tree, mut also, mut gone) = (authored.clone(), Vec::new(), vec![key]);
+    let mut tree = authored.clone();
+    let mut also = Vec::new();
+    let mut gone = vec![key];
     tree.put(&join(table, key), None);
     let sits_only_here = |name: &str| {
         let seats = authored.at(&(join("people", name) + ".seats")).and_then(Tree::elements);

@@ -47,8 +47,8 @@ fn in_plain_words(problem: &Problem, text: &str) -> Option<String> {
     let tree = problem.flaw.and_then(|_| Tree::parse("", text).ok())?;
     let is_counted = problem.flaw == Some(Flaw::ShortWindow);
     let counted = problem.message.rsplit_once(", in ").filter(|_| is_counted);
-    let (finding, parts) =
-        (counted.map_or(&*problem.message, |(first, _)| first), part_names(&tree));
+    let finding = counted.map_or(&*problem.message, |(first, _)| first);
+    let parts = part_names(&tree);
     let piece = |(at, piece): (usize, &str)| {
         if at % 2 == 0 {
             return Some(piece.replace("proposal", "request"));

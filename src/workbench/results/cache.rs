@@ -90,7 +90,8 @@ impl Cache {
             }
             Ok::<_, Halt>((Trials::side_by_side(&[trials], n), courses[..n].to_vec()))
         };
-        let (one, other) = (first_runs(scenarios[0])?, first_runs(scenarios[1])?);
+        let one = first_runs(scenarios[0])?;
+        let other = first_runs(scenarios[1])?;
         Ok((Trials::side_by_side(&[&one.0, &other.0], n), [one.1, other.1]))
     }
 

@@ -61,9 +61,10 @@ pub(crate) fn run_trials(
     threads: usize,
     stop: &AtomicBool,
 ) -> Result<Option<(Trials, Vec<Course>)>, Error> {
-    let (n_runs, ticks) = (replicates.end - replicates.start, &charted_ticks(scenario));
-    let (pool, mut courses) =
-        (Pool::start(threads, n_runs, scenario.demand.bytes(), stop)?, Vec::new());
+    let n_runs = replicates.end - replicates.start;
+    let ticks = &charted_ticks(scenario);
+    let pool = Pool::start(threads, n_runs, scenario.demand.bytes(), stop)?;
+    let mut courses = Vec::new();
     let trials = Trials::of_runs(scenario, &mut |metrics| {
         let ids = [
             metrics,
@@ -74,7 +75,8 @@ pub(crate) fn run_trials(
         let answers: Option<Vec<(Run, Course)>> = pool.answers(n_runs, || {
             let mut worker = Worker::new(scenario, stop).without_series().with_metrics(&ids);
             move |job| {
-                let (replicate, mut course) = (replicates.start + job, Course::default());
+                let replicate = replicates.start + job;
+                let mut course = Course::default();
                 let ticks = if replicate < N_CHARTED_RUNS as u64 { &ticks[..] } else { &[] };
                 let watch = &mut |world: &World, events: &[Event]| {
                     course.observe(scenario, ticks, world, events)

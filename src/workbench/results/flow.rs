@@ -38,8 +38,8 @@ fn kind_flow(
     [n_kept_back, n_runs]: [f64; 2],
 ) -> Value {
     let last = kind.route.len() + 1;
-    let (mut counts, mut arrows) =
-        (vec![StationCounts::default(); last + 1], BTreeMap::<String, f64>::new());
+    let mut counts = vec![StationCounts::default(); last + 1];
+    let mut arrows = BTreeMap::<String, f64>::new();
     for request in requests {
         let mut from = 0;
         let mut go_to = |to: usize| {
@@ -62,11 +62,12 @@ fn kind_flow(
             counts[last].arrived += 1.0;
         }
     }
-    let (horizon, per_run) =
-        (scenario.clock.days(scenario.horizon), |n: f64| format::short(n / n_runs));
+    let horizon = scenario.clock.days(scenario.horizon);
+    let per_run = |n: f64| format::short(n / n_runs);
     let text = |(at, StationCounts { arrived, stopped, days }): (usize, &StationCounts)| match at {
         0 => {
-            let (n_submitted, length) = (requests.len() as f64, duration_words(horizon));
+            let n_submitted = requests.len() as f64;
+            let length = duration_words(horizon);
             let ideas =
                 (n_kept_back > 0.0).then(|| per_run(n_submitted + n_kept_back) + " ideas, ");
             format!("{}{} submitted in {length}", ideas.unwrap_or_default(), per_run(n_submitted))

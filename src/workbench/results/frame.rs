@@ -37,7 +37,8 @@ const NEGLIGIBLE_SIZE: f64 = 0.01;
 const N_PRESENTED: usize = 3;
 
 pub(crate) fn frame(pair: &Pair, trials: &Trials) -> Value {
-    let (scenarios, findings) = (pair.scenarios(), findings_of(trials, pair.scenarios()));
+    let scenarios = pair.scenarios();
+    let findings = findings_of(trials, pair.scenarios());
     let balances = [0, 1].map(|set| trials.power_balance(set, scenarios[set]));
     let has_value = |row: &Criterion| {
         (0..2).any(|set| {
@@ -82,7 +83,8 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials) -> Value {
             .chain(rows.clone()),
     );
     let first_look = Trials::side_by_side(&[trials], LOOKS[0]);
-    let (n, n_failed) = (trials.n(), trials.n_failed(0) + trials.n_failed(1));
+    let n = trials.n();
+    let n_failed = trials.n_failed(0) + trials.n_failed(1);
     let days = scenarios[1].clock.days(scenarios[1].horizon);
     json!({
         "n": n,
@@ -103,7 +105,8 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials) -> Value {
 /// Puts first that the money runs out, or that meetings hardly ever reach their quorum, and the
 /// main sentence below it.
 fn with_alerts(pair: &Pair, trials: &Trials, [main, qualifier]: [String; 2]) -> [String; 2] {
-    let (scenarios, names) = (pair.scenarios(), ["the baseline", "the draft"].map(str::to_owned));
+    let scenarios = pair.scenarios();
+    let names = ["the baseline", "the draft"].map(str::to_owned);
     let (scenarios, names) =
         if pair.is_unchanged() { (&scenarios[..1], &[][..]) } else { (&scenarios[..], &names[..]) };
     let alerts = describe_alerts(scenarios, names, &|set, id| trials.mean_of(set, id));
@@ -118,10 +121,8 @@ fn headline(pair: &Pair, trials: &Trials, findings: &Findings) -> [String; 2] {
     if pair.is_unchanged() {
         let balance = trials.power_balance(1, &pair.sides[1].scenario);
         let in_office = balance.strongest().and_then(|group| Some((group, group.formal_power?)));
-        let (indirect, over) = (
-            indirect_leader(&balance),
-            if balance.is_about_spending { " over spending" } else { "" },
-        );
+        let indirect = indirect_leader(&balance);
+        let over = if balance.is_about_spending { " over spending" } else { "" };
         let how = if indirect.is_some() { " indirectly" } else { "" };
         let power = indirect.or(in_office).map(|(group, share)| {
             format!(
@@ -160,8 +161,8 @@ fn table_row(
         _ => (1.4 * largest).max(2.0 * first_look.matters(row)).max(f64::MIN_POSITIVE),
     };
     let side = |set: usize| {
-        let (mean, text) =
-            (trials.typical(set, row), level(trials, scenario, findings, (set, row)));
+        let mean = trials.typical(set, row);
+        let text = level(trials, scenario, findings, (set, row));
         json!({ "mean": mean, "text": text, "bar": (mean.unwrap_or(0.0) / scale).clamp(0.0, 1.0) })
     };
     let note = match row {
@@ -222,8 +223,8 @@ fn narrowing(trials: &Trials, row: Criterion) -> Vec<[f64; 2]> {
         .filter_map(|n| Trials::side_by_side(&[trials], n).apart(row, [0, 1]));
     let intervals: Vec<_> = looks.map(|paired| <[f64; 2]>::from(bounds(&paired))).collect();
     let ends = || intervals.iter().flatten().copied();
-    let (least, most) =
-        (ends().fold(f64::INFINITY, f64::min), ends().fold(f64::NEG_INFINITY, f64::max));
+    let least = ends().fold(f64::INFINITY, f64::min);
+    let most = ends().fold(f64::NEG_INFINITY, f64::max);
     intervals
         .iter()
         .map(|ends| ends.map(|end| if most > least { (end - least) / (most - least) } else { 0.5 }))

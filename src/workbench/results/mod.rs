@@ -103,7 +103,8 @@ impl Runner {
         stop: &AtomicBool,
         publish: Publish,
     ) -> Result<Option<Step>, Halt> {
-        let (pair, scenarios) = (&task.pair, task.pair.scenarios());
+        let pair = &task.pair;
+        let scenarios = task.pair.scenarios();
         let n = match step {
             Step::First => {
                 let n_known =
@@ -147,8 +148,8 @@ impl Runner {
     ) -> Result<(), Halt> {
         let mut trials = self.compare(scenarios, MAX_TRIALS, stop)?.trials;
         if let Some(worlds) = self.worlds(scenarios) {
-            let (rows, owned) =
-                (robustness::ranked_rows(&trials, scenarios), scenarios.map(Scenario::clone));
+            let rows = robustness::ranked_rows(&trials, scenarios);
+            let owned = scenarios.map(Scenario::clone);
             RangeRunner { scenarios: &owned, threads: self.threads, stop }
                 .add_tipping_points(&mut trials, worlds, robustness::SIDES, &rows)?
                 .ok_or(None)?;
@@ -164,8 +165,8 @@ impl Runner {
         n: usize,
         stop: &AtomicBool,
     ) -> Result<(Summary, Value), Halt> {
-        let (summary, scenarios) =
-            (Look { is_last: true, ..self.look(task, n, stop)? }.summary(), task.pair.scenarios());
+        let summary = Look { is_last: true, ..self.look(task, n, stop)? }.summary();
+        let scenarios = task.pair.scenarios();
         Ok((summary, meeting::years(scenarios, &self.cache.logs(scenarios, stop)?)))
     }
 
@@ -178,8 +179,8 @@ impl Runner {
             if pair[0].resolved == pair[1].resolved || self.worlds(pair).is_some() {
                 continue;
             }
-            let (trials, owned) =
-                (self.compare(pair, LOOKS[0], stop)?.trials, pair.map(Scenario::clone));
+            let trials = self.compare(pair, LOOKS[0], stop)?.trials;
+            let owned = pair.map(Scenario::clone);
             let ranges = RangeRunner { scenarios: &owned, threads: self.threads, stop };
             let worlds = ranges.run(&trials, &mut || ())?.ok_or(None)?;
             self.checked.truncate(MAX_CHECKED_PAIRS - 1);

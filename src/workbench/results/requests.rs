@@ -63,16 +63,19 @@ pub(crate) fn record_run(
     n_kept_back: &mut [u32],
     stop: &AtomicBool,
 ) -> Option<Vec<Request>> {
-    let (mut fates, mut requests) = (Fates::default(), Vec::<Request>::new());
+    let mut fates = Fates::default();
+    let mut requests = Vec::<Request>::new();
     Worker::new(scenario, stop).without_series().with_metrics(&[]).run_watched(
         replicate,
         &mut |world, events| {
             fates.see(world, events);
-            let (table, now) = (world.proposals(), Tick(world.now().0 - 1));
+            let table = world.proposals();
+            let now = Tick(world.now().0 - 1);
             for event in events {
                 match *event {
                     Event::Submitted(id) => {
-                        let (at, fate) = (id.idx(), fates.all[id.idx()].clone());
+                        let at = id.idx();
+                        let fate = fates.all[id.idx()].clone();
                         requests.push(Request {
                             name: format!(
                                 "{}-{}",

@@ -108,7 +108,8 @@ fn trace(scenario: &Scenario, Subject { replicate, proposal, .. }: &Subject) -> 
         kind.route = stages.collect();
     }
     let mut narrator = Narrator::new(&named, Focus::Proposal(proposal.clone()));
-    let (mut sim, mut text) = (Simulation::new(scenario, (*replicate).into()), String::new());
+    let mut sim = Simulation::new(scenario, (*replicate).into());
+    let mut text = String::new();
     while sim.step() {
         let day = words::number(scenario.clock.days(Tick(sim.world().now().0 - 1).since(Tick(0))));
         let lines = narrator.hear(sim.world(), sim.events());
@@ -135,10 +136,8 @@ pub(crate) fn story(pair: &Pair, subject: &Subject, stop: &AtomicBool) -> Result
 const NOT_SUBMITTED: &str = "Not submitted under these rules.";
 
 fn tell(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Value, Rejection> {
-    let (scenarios, both) = (
-        pair.scenarios(),
-        runs.map(|run| run.iter().find(|request| request.name == subject.proposal)),
-    );
+    let scenarios = pair.scenarios();
+    let both = runs.map(|run| run.iter().find(|request| request.name == subject.proposal));
     let Some((scenario, request)) = (0..2).find_map(|side| Some((scenarios[side], both[side]?)))
     else {
         let example = runs[0]

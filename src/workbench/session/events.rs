@@ -94,7 +94,8 @@ pub(super) fn half_stay_away(
 /// Says how the exit terms keep a funder who wants to leave after so many days, or its money.
 pub(crate) fn describe_exit_terms(scenario: &Scenario, values: &[String]) -> Option<String> {
     let [funder, days] = values else { return None };
-    let (exit, days) = (&scenario.organisation.exit, days.parse::<f64>().ok()?);
+    let exit = &scenario.organisation.exit;
+    let days = days.parse::<f64>().ok()?;
     if exit.takes != Takes::Nothing {
         let lock_up = scenario.clock.days(exit.lock_up);
         return (lock_up > days)

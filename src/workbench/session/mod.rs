@@ -202,8 +202,9 @@ impl Session {
         &mut self,
         work: impl FnOnce(&mut Session) -> Result<(), Rejection>,
     ) -> Result<(), Rejection> {
-        let (texts, events, history) =
-            (self.texts.clone(), self.events.clone(), self.history.clone());
+        let texts = self.texts.clone();
+        let events = self.events.clone();
+        let history = self.history.clone();
         let outcome = work(self);
         (self.history, self.last_key) = (history, None);
         if outcome.is_err() {
@@ -251,7 +252,8 @@ impl Session {
         if seed.is_some_and(|seed| seed != own_seed) {
             (scenario, _) = Scenario::load_text(&self.path, text, &with_seed(&[], seed))?;
         }
-        let (authored, resolved) = (Tree::parse("", text)?, Tree::parse("", &scenario.resolved)?);
+        let authored = Tree::parse("", text)?;
+        let resolved = Tree::parse("", &scenario.resolved)?;
         Ok(Arc::new(Side {
             text: text.to_owned(),
             scenario,

@@ -69,7 +69,8 @@ pub(crate) fn edits(group: &str, n_seats: u32, theft: &str) -> Vec<Edit> {
 impl Side {
     /// Returns the plan that takes most from these rules; of equals, the first.
     pub(crate) fn worst_plan(&self) -> Option<&Plan> {
-        let (never, metrics) = (AtomicBool::new(false), ["money_diverted".to_owned()]);
+        let never = AtomicBool::new(false);
+        let metrics = ["money_diverted".to_owned()];
         let with_takings = |plan: Plan| {
             let (attacked, _) =
                 Scenario::parse_with(&self.scenario.name, &self.scenario.resolved, &plan.edits)

@@ -42,7 +42,8 @@ pub(crate) fn limit_option(scenario: &Scenario, amount: f64) -> [String; 2] {
 }
 
 pub(super) fn team_limit(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
-    let ((path, now), amount) = (own_limit(&side.scenario)?, read_amount(values.first()?, "")?);
+    let (path, now) = own_limit(&side.scenario)?;
+    let amount = read_amount(values.first()?, "")?;
     // Every step that begins at the limit moves with it, or the team would not decide alone.
     let begins_there = |step: &Step| step.0.guard.cost_above.map(|it| it.major()) == Some(now);
     let later = usual_steps(&side.scenario)
@@ -194,7 +195,8 @@ pub(crate) fn usual_objections(n_members: u32) -> u32 {
 }
 
 pub(crate) fn objection_rule(scenario: &Scenario, body: &Body) -> String {
-    let (name, n) = (quoted(&body.name), usual_objections(body.seats(&scenario.groups)));
+    let name = quoted(&body.name);
+    let n = usual_objections(body.seats(&scenario.groups));
     format!("optimistic = {{ body = {name}, window = \"7 days\", objections = {{ seats = {n} }} }}")
 }
 
@@ -210,6 +212,7 @@ pub(crate) fn replace_rule(side: &Side, step: Step, rule: &str) -> Option<Vec<Ed
     let mut keys = side.authored.at(&path)?.entries().to_vec();
     keys.retain(|(key, _)| KEPT_KEYS.contains(&key.as_str()));
     let kept = keys.iter().map(|(key, value)| format!("{key} = {}, ", value.inline()));
-    let (name, kept) = (quoted(&step.0.name), kept.collect::<String>());
+    let name = quoted(&step.0.name);
+    let kept = kept.collect::<String>();
     Some(vec![(path, format!("{{ name = {name}, {kept}{rule} }}"))])
 }

@@ -122,7 +122,8 @@ impl Answers {
     }
 
     fn invalid(&self, id: &str, expected: &str) -> Rejection {
-        let (label, found) = (label(id), self.text(id));
+        let label = label(id);
+        let found = self.text(id);
         Rejection::invalid(format!("{label}: expected {expected}, found \u{2018}{found}\u{2019}."))
     }
 }

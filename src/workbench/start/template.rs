@@ -24,11 +24,12 @@ struct Funder {
 
 fn funders(answers: &Answers) -> Result<Vec<Funder>, Rejection> {
     if answers.has("funders") {
-        let (n, money) =
-            (answers.count("funders", 1..=1_000)?, answers.number("money", 1.0..=MAX_AMOUNT)?);
+        let n = answers.count("funders", 1..=1_000)?;
+        let money = answers.number("money", 1.0..=MAX_AMOUNT)?;
         let percent =
             if n == 1 { 100.0 } else { answers.number("largest", (100 / n).into()..=100.0)? };
-        let (largest, count) = (money * percent / 100.0, n - 1);
+        let largest = money * percent / 100.0;
+        let count = n - 1;
         let others = Funder {
             name: "other funders".to_owned(),
             count,
@@ -58,7 +59,8 @@ fn team_names(answers: &Answers) -> Result<Vec<String>, Rejection> {
 
 /// Writes a valid scenario from the answers.
 pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
-    let (funders, teams) = (funders(answers)?, team_names(answers)?);
+    let funders = funders(answers)?;
+    let teams = team_names(answers)?;
     let mut names: Vec<(String, &str)> = Vec::new();
     let rows =
         funders.iter().map(|it| (&it.name, "funder")).chain(teams.iter().map(|it| (it, "team")));
@@ -77,7 +79,8 @@ pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
         } else {
             "\"institutional_funder\""
         };
-        let (key, pledge) = (&funder_keys[at].0, amount_as_toml(*pledge));
+        let key = &funder_keys[at].0;
+        let pledge = amount_as_toml(*pledge);
         format!(
             "[people.{key}]\narchetype = {kind}      # assumed\ncount     = {count}\nseats     = [\"funders\"]\npledge    = {pledge}{tranches}"
         )
@@ -138,8 +141,8 @@ fn team_settings(answers: &Answers, n_teams: usize, money: f64) -> Result<String
 }
 
 fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>, Rejection> {
-    let (core, small) =
-        (answers.count("core", 1..=100)?, answers.number("small", 0.0..=MAX_AMOUNT)?);
+    let core = answers.count("core", 1..=100)?;
+    let small = answers.number("small", 0.0..=MAX_AMOUNT)?;
     let mut edits = Vec::new();
     let mut set =
         |path: &str, value: &str| edits.push((path.replace("ROUTE", ROUTE), value.to_owned()));

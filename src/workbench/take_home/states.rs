@@ -59,7 +59,8 @@ impl Presenter {
 
 /// Returns the value of each metric in one run, by its id.
 pub fn metrics(text: &str, replicate: u64) -> Result<Value, Rejection> {
-    let (scenario, never) = (Scenario::parse("rules", text)?, AtomicBool::new(false));
+    let scenario = Scenario::parse("rules", text)?;
+    let never = AtomicBool::new(false);
     let run = Worker::new(&scenario, &never).without_series().run(replicate);
     let columns = folkmoot_model::metrics::Columns::of(&scenario);
     let values = run.into_iter().flat_map(|run| run.metrics);

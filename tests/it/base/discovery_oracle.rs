@@ -29,7 +29,8 @@ fn input(name: &str, values: InputValues) -> Input {
 /// Inputs `a` and `b`, and the others asked for; a row is a case where `a < 0.37`, `b > 0.55` and
 /// the class is not the third, and in every 17th row.
 fn cases(others: Vec<Input>) -> Cases {
-    let (a, b) = (fraction(7919, 10007), fraction(104_729, 10009));
+    let a = fraction(7919, 10007);
+    let b = fraction(104_729, 10009);
     let hits = match (&a, &b) {
         (InputValues::Numbers(a), InputValues::Numbers(b)) => (0..N)
             .map(|row| {

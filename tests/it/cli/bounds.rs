@@ -83,10 +83,8 @@ fn an_organisation_just_below_the_memory_limit_is_accepted() {
 #[test]
 fn a_point_that_is_too_large_is_a_row_and_the_others_run() {
     let place = place();
-    let (counts, dates) = (
-        "\"people.members.count\" = [2, 4000000000, 3]",
-        "report_every = \"10 days\"\nreplicates = 2",
-    );
+    let counts = "\"people.members.count\" = [2, 4000000000, 3]";
+    let dates = "report_every = \"10 days\"\nreplicates = 2";
     let done = sweep(&place, dates, counts, &["--out", "all"]);
     assert_eq!(code(&done), 3, "{}", stderr(&done));
     assert_eq!(
@@ -177,7 +175,8 @@ fn what_is_thousands_deep_or_long_is_refused_at_once() {
         || place.folkmoot(&["check", "council.toml", "--set", &format!("{path}=1")]),
         "found 30002",
     );
-    let (open, close) = ("[".repeat(20_000), "]".repeat(20_000));
+    let open = "[".repeat(20_000);
+    let close = "]".repeat(20_000);
     let texts = [
         format!("{path} = 1"),
         format!("[{path}]\na = 1"),

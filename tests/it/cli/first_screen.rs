@@ -49,7 +49,8 @@ fn the_effect_with_nobody_dishonest_is_that_of_an_honest_run() {
             .collect::<Vec<_>>()
     };
     let attacked = summary(&place, &["small.toml"]);
-    let (found, under_attack) = (differences("without_honest.csv"), differences("without.csv"));
+    let found = differences("without_honest.csv");
+    let under_attack = differences("without.csv");
     let honest = summary(&place, &["small.toml", "--honest"]);
     let expected = differences("without.csv");
     assert!(found.len() > 5 && found.iter().all(|row| expected.contains(row)), "{found:#?}");
@@ -85,10 +86,8 @@ fn many_groups_and_a_long_question_still_fit() {
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
 fn every_shipped_scenario_fits() {
-    let (place, paths) = (
-        Place::new().with_plots("none"),
-        crate::engine::power::measures::shipped_scenarios("scenarios".as_ref()),
-    );
+    let place = Place::new().with_plots("none");
+    let paths = crate::engine::power::measures::shipped_scenarios("scenarios".as_ref());
     assert!(paths.len() > 120);
     for path in paths {
         summary(

@@ -194,7 +194,8 @@ fn threads_change_no_byte() {
 /// Conducts the small scenario in this process until `rows` rows are written.
 fn conduct_until(place: &Place, out: &str, order: Order, replicates: u64, rows: u64) {
     let scenario = load(place.path("small.toml"), &[]);
-    let (stop, out) = (AtomicBool::new(false), place.path(out));
+    let stop = AtomicBool::new(false);
+    let out = place.path(out);
     let command = format!("folkmoot run small.toml --seed 7 --replicates {replicates}");
     let how = RunOptions {
         threads: 3,

@@ -69,7 +69,8 @@ fn parse(place: &Place, subcommand: &str, words: &[&str]) -> Result<String, Stri
 
 #[test]
 fn every_released_flag_is_still_parsed() {
-    let (place, mut broken) = (Place::new().with_plots("all"), Vec::new());
+    let place = Place::new().with_plots("all");
+    let mut broken = Vec::new();
     for (subcommand, arguments) in released() {
         let uses =
             arguments.into_iter().filter(|argument| argument.starts_with('-')).flat_map(uses);

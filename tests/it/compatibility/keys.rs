@@ -69,7 +69,8 @@ impl Keys {
 #[test]
 fn a_key_is_lost_unless_other_results_leave_its_parent_empty() {
     let stored = ".a .b .rows .rows[].id .rows[].span .rows[].span.low .y .z";
-    let (id, low) = (".rows[].id", ".rows[].span.low");
+    let id = ".rows[].id";
+    let low = ".rows[].span.low";
     let inner = [id, ".rows[].span", low];
     // The value of `rows`, and what is lost with the same results and with others.
     let cases: [(Value, &[&str], &[&str]); 7] = [

@@ -39,7 +39,8 @@ fn check_governor(
 
 #[test]
 fn governors_count_to_the_last_unit() {
-    let (passes, fails) = (["Active", "Succeeded"], ["Active", "Defeated"]);
+    let passes = ["Active", "Succeeded"];
+    let fails = ["Active", "Defeated"];
     // 4 % of the supply, rounded down, is `quorum`. The small case fails if the quorum is rounded
     // to anything coarser than one unit.
     for quorum in [X, 40] {

@@ -272,7 +272,8 @@ fn no_metric_leaves_the_range_of_its_unit() {
         .map(|entry| entry.expect("a readable entry").path());
     for path in entries.filter(|path| path.is_file()) {
         let scenario = Scenario::load(&path).unwrap_or_else(|problems| panic!("{problems}"));
-        let (mut sim, mut record) = (Simulation::new(&scenario, 0), Recorder::new(&scenario));
+        let mut sim = Simulation::new(&scenario, 0);
+        let mut record = Recorder::new(&scenario);
         let mut twin = scenario.unmoved.as_deref().map(|unmoved| Simulation::new(unmoved, 0));
         let columns = Columns::of(&scenario);
         for replicate in 0..5 {

@@ -58,7 +58,8 @@ impl Client {
         let server = Server::open(release(V0_2), &format!("{path} --threads 1"));
         let mut client = Client { server, sent: BTreeMap::new(), received: BTreeMap::new() };
         // The server is opened with this request, which works only once.
-        let (code, token) = (client.server.code.clone(), client.server.token.clone());
+        let code = client.server.code.clone();
+        let token = client.server.token.clone();
         client.note("POST /api/session", &json!({ "code": code }), &json!({ "token": token }));
         client
     }

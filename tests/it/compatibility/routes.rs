@@ -85,8 +85,10 @@ fn an_unknown_or_malformed_request_is_refused_with_an_error() {
 }
 
 fn edits_of_values_and_parts() -> Vec<(Value, Value)> {
-    let (path, count) = ("people.core.count", "/draft/people/core/count");
-    let (change, trust) = ("/rules/changes/0/values", "people.trust");
+    let path = "people.core.count";
+    let count = "/draft/people/core/count";
+    let change = "/rules/changes/0/values";
+    let trust = "people.trust";
     vec![
         (json!({ "op": "set", "path": path, "value": "5" }), json!({ change: ["4", "5"] })),
         (json!({ "op": "correct", "path": path }), json!({ count: 5, change: null })),
@@ -143,7 +145,8 @@ fn edits_of_the_map() -> Vec<(Value, Value)> {
 
 /// Takes the scenario as it is on disk.
 fn edits_of_the_route_and_the_text(text: &str) -> Vec<(Value, Value)> {
-    let (kind, title) = ("operational", "/draft/title");
+    let kind = "operational";
+    let title = "/draft/title";
     let stage = |index: usize| format!("/draft/decisions/operational/route/{index}/name");
     let renamed = text.replace("Our partnership", "Our fund");
     vec![
@@ -168,8 +171,10 @@ fn edits_of_the_route_and_the_text(text: &str) -> Vec<(Value, Value)> {
 
 /// Takes a line of "Copy my settings".
 fn edits_of_a_meeting(settings: &Value) -> Vec<(Value, Value)> {
-    let (chosen, named) = ("/meeting/settings", "/meeting/named");
-    let (count, members) = ("/draft/people/core/count", "/draft/cells/research/members");
+    let chosen = "/meeting/settings";
+    let named = "/meeting/named";
+    let count = "/draft/people/core/count";
+    let members = "/draft/cells/research/members";
     vec![
         (
             json!({ "op": "what_if", "id": "team_limit", "values": ["6000"] }),
@@ -190,8 +195,8 @@ fn edits_of_a_meeting(settings: &Value) -> Vec<(Value, Value)> {
 #[test]
 fn every_edit_has_its_effect() {
     let mut client = Client::start(OUR_RULES);
-    let (text, line) =
-        (client.server.place.read(OUR_RULES), client.server.place.read("workbench/settings.json"));
+    let text = client.server.place.read(OUR_RULES);
+    let line = client.server.place.read("workbench/settings.json");
     let settings = serde_json::from_str(&line).expect("the line is JSON");
     assert_effects(&mut client, "edit", &edits_of_a_meeting(&settings));
     client.post("pin", &json!({}));

@@ -177,7 +177,8 @@ fn runs_of_a_release_are_resumed_only_by_its_own_model() {
         if model == Some(MODEL_VERSION) {
             lines.iter().for_each(|line| drop(place.exits(line, 0)));
             for table in ["run/runs.csv", "interrupted/runs.csv"] {
-                let (before, now) = (&before[table], place.read(table));
+                let before = &before[table];
+                let now = place.read(table);
                 assert!(now.len() > before.len() && now.as_bytes().starts_with(before), "{table}");
             }
             place.exits("verify interrupted", 0);
@@ -375,7 +376,8 @@ fn an_interrupted_sweep_without_a_new_metric_keeps_its_rows() {
         ..RunOptions::new("folkmoot sweep w.toml", &out)
     };
     let request = SweepRequest { plan: &plan, shard: None, parts: None, how };
-    let (stop, mut seen) = (AtomicBool::new(false), 0);
+    let stop = AtomicBool::new(false);
+    let mut seen = 0;
     let stopped = sweep(&request, &stop, &mut |_| {
         seen += 1;
         stop.store(seen > 6, Ordering::Relaxed);

@@ -38,7 +38,8 @@ fn assert_scenarios_run(commit: &str, n_scenarios: usize) {
     for name in names {
         let scenario =
             Scenario::load(place.path(&name)).unwrap_or_else(|problems| panic!("{problems}"));
-        let (mut simulation, mut n_events) = (Simulation::new(&scenario, 0), 0);
+        let mut simulation = Simulation::new(&scenario, 0);
+        let mut n_events = 0;
         while simulation.step() {
             n_events += simulation.events().len();
         }

@@ -38,7 +38,8 @@ fn the_proposals_of_a_stored_page_open() {
 #[test]
 fn the_rules_of_a_stored_page_open_with_each_of_its_settings() {
     let data = data_of(&release(V0_2), "workbench/take-home.html");
-    let (server, states) = (open(&data["setup"]["texts"]), &data["states"]);
+    let server = open(&data["setup"]["texts"]);
+    let states = &data["states"];
     assert!(states[1].is_object());
     for state in states.as_array().expect("a list") {
         let settings = &state["meeting"]["settings"];

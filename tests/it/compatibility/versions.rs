@@ -63,8 +63,8 @@ fn violations(before: &str, now: &str) -> Vec<String> {
 
 #[test]
 fn golden_hashes_of_unchanged_scenarios_change_only_with_the_model_version() {
-    let (before, now) =
-        (fs::read_to_string("tests/model_version.txt").expect("it is committed"), current_record());
+    let before = fs::read_to_string("tests/model_version.txt").expect("it is committed");
+    let now = current_record();
     assert_eq!(violations(&before, &now), [""; 0]);
     expect_test::expect_file!["../../model_version.txt"].assert_eq(&now);
 }

@@ -137,7 +137,8 @@ fn the_memory_of_a_run_is_foreseen_within_a_factor_of_two() {
         ("partnership_lifecycle", &[("people.constituents.joins", "10 per day")]),
     ] {
         let scenario = load(format!("scenarios/{file}.toml"), edits);
-        let (foreseen, found) = (scenario.demand.bytes(), most_bytes(&scenario));
+        let foreseen = scenario.demand.bytes();
+        let found = most_bytes(&scenario);
         if !(0.5..=2.0).contains(&(foreseen / found)) {
             wrong.push(format!("{file} {edits:?}: {foreseen:.0} bytes foreseen, {found:.0} found"));
         }
@@ -152,7 +153,8 @@ fn a_million_members_with_a_given_turnout_are_accepted_and_their_memory_is_fores
     };
     assert_eq!(with_holders("1_000_000").demand.parties, 1_000_005);
     let smaller = with_holders("20_000");
-    let (foreseen, found) = (smaller.demand.bytes(), most_bytes(&smaller));
+    let foreseen = smaller.demand.bytes();
+    let found = most_bytes(&smaller);
     assert!(
         (0.5..=2.0).contains(&(foreseen / found)),
         "{foreseen:.0} bytes foreseen, {found:.0} found"

@@ -65,7 +65,8 @@ pub fn live(edits: &[(&str, &str)]) -> Life {
 
 fn live_in(text: &str, edits: &[(&str, &str)]) -> Life {
     let scenario = edited(text, edits);
-    let (mut sim, mut events) = (Simulation::new(&scenario, 0), Vec::new());
+    let mut sim = Simulation::new(&scenario, 0);
+    let mut events = Vec::new();
     while sim.step() {
         let world = sim.world();
         events.extend(sim.events().iter().map(|event| (world.now().0 - 1, *event)));
@@ -75,7 +76,8 @@ fn live_in(text: &str, edits: &[(&str, &str)]) -> Life {
             "no token is made or lost"
         );
     }
-    let (world, table) = (sim.world(), sim.world().proposals());
+    let world = sim.world();
+    let table = sim.world().proposals();
     let own = (0..table.count()).filter(|at| table.adversary()[*at]);
     let requests = own
         .map(|at| (table.submitted()[at].0, table.proposer()[at].0, table.diverted()[at].0 / 100))
@@ -335,7 +337,8 @@ fn whoever_confesses_keeps_no_borrowed_token_and_no_longer_supports_what_it_aske
         edited(BORROWED, &[recruit, ("prices.confession", "1"), ("people.holders.context", "1")]);
     let mut sim = Simulation::new(&scenario, 0);
     sim.step();
-    let (world, theft) = (sim.world(), ProposalId(0));
+    let world = sim.world();
+    let theft = ProposalId(0);
     let confessor = world.proposals().proposer()[0];
     assert!(
         [Event::Confessed(confessor), Event::Voted(confessor, theft, Ballot::No)]

@@ -150,7 +150,8 @@ fn benefit_is_value_delivered_plus_a_group_s_own_stakes() {
         ],
     );
     let of = |id: &str| mean(&scenario, id, 3);
-    let (value, size) = (of("delivered_value_per_month"), of("money_spent") / 10.0);
+    let value = of("delivered_value_per_month");
+    let size = of("money_spent") / 10.0;
     assert_near(of("benefit_plain"), value, 1e-9);
     assert!(size > 5.0);
     assert_near(of("benefit_paid"), value + size, 1e-9);

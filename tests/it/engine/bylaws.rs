@@ -74,7 +74,8 @@ fn holders(world: &World, body: BodyId) -> Vec<PartyId> {
 
 /// Returns the number of evenings, in twenty runs, on which something is true.
 fn n_evenings(edits: &[Edit], is_true: impl Fn(&World) -> bool) -> usize {
-    let (scenario, mut n) = (club(edits), 0);
+    let scenario = club(edits);
+    let mut n = 0;
     for replicate in 0..20 {
         let mut sim = Simulation::new(&scenario, replicate);
         while sim.step() {
@@ -117,7 +118,9 @@ fn an_inactive_member_has_no_vote_and_returns_by_attending_a_meeting() {
         ("bodies.members.inactive.asks", "'4 per year'"),
         ("decisions.purchase.route.board.vote.body", "'members'"),
     ]);
-    let (run, mut inactive, mut returns) = (Run::of(&scenario, 0), Vec::new(), Vec::new());
+    let run = Run::of(&scenario, 0);
+    let mut inactive = Vec::new();
+    let mut returns = Vec::new();
     for (day, event) in &run.events {
         match *event {
             Event::BecameInactive(party, ..) => inactive.push(party),
@@ -162,8 +165,8 @@ fn without_meetings_members_go_inactive_by_missing_votes_and_return_by_asking() 
 
 #[test]
 fn an_optional_stage_is_taken_by_its_share_and_an_alternative_saves_the_rest() {
-    let (additional, alternative) =
-        (club(&[NO_QUORUM, OPTIONAL]), club(&[NO_QUORUM, OPTIONAL, ACCEPTS]));
+    let additional = club(&[NO_QUORUM, OPTIONAL]);
+    let alternative = club(&[NO_QUORUM, OPTIONAL, ACCEPTS]);
     let n_taken: usize = runs(&additional, 20).map(|run| entering(&run, 0).len()).sum();
     let n_all: usize = runs(&additional, 20).map(|run| run.world().proposals().count()).sum();
     assert!((0.25..0.35).contains(&(n_taken as f64 / n_all as f64)), "{n_taken} of {n_all}");
@@ -359,8 +362,8 @@ fn ranking_and_nomination_transfer_the_votes_of_the_weakest_candidate() {
             .collect::<Vec<_>>()
             .join(" ")
     };
-    let (ranked, by_tokens) =
-        (("bodies.chair.elected.ballot", "'ranked'"), ("bodies.chair.elected.weight", "'tokens'"));
+    let ranked = ("bodies.chair.elected.ballot", "'ranked'");
+    let by_tokens = ("bodies.chair.elected.weight", "'tokens'");
     let needs = |votes| ("bodies.chair.elected.nomination", votes);
     assert_eq!([winners(&[]), winners(&[ranked])], ["left", "right"]);
     assert_eq!(winners(&[ranked, ("bodies.chair.elected.seats", "2")]), "right near");

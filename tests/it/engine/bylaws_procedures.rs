@@ -65,7 +65,8 @@ fn a_deputy_breaks_a_tie_only_if_the_chair_takes_no_side() {
     ];
     // For each tie: the ballots of the chair and the vice-chair, and whether it passed.
     let ties = |variant: &[Edit]| {
-        let (scenario, mut ties) = (club(&common, variant), Vec::new());
+        let scenario = club(&common, variant);
+        let mut ties = Vec::new();
         for run in runs(&scenario, 20) {
             let officers = [2, 3].map(|office| run.world().seats().members(BodyId(office)).next());
             let mut ballots: Vec<(_, PartyId, bool)> = Vec::new();
@@ -112,10 +113,8 @@ fn an_audit_waits_for_a_meeting_with_a_quorum_to_order_it() {
             club(&[("audit.every", "'200 days'"), ("proposals.purchases.arrivals", "0")], variant);
         Run::of(&scenario, 0).days(|event| matches!(event, Event::Audited(_)))
     };
-    let (orders, again) = (
-        ("bodies.members.meets.orders_audit", "true"),
-        ("bodies.members.meets.reconvene", "{ after = '5 days', quorum = 0 }"),
-    );
+    let orders = ("bodies.members.meets.orders_audit", "true");
+    let again = ("bodies.members.meets.reconvene", "{ after = '5 days', quorum = 0 }");
     assert_eq!(
         [audits(&[]), audits(&[orders]), audits(&[orders, NO_QUORUM]), audits(&[orders, again])],
         [vec![200], vec![], vec![210], vec![215]]
@@ -148,7 +147,8 @@ fn vacant_seats_can_count_against_a_quorum() {
         );
         !Run::of(&scenario, 0).days(|event| matches!(event, Event::Met(BOARD, _, true))).is_empty()
     };
-    let (two, three) = (("people.regulars.count", "2"), ("people.regulars.count", "3"));
+    let two = ("people.regulars.count", "2");
+    let three = ("people.regulars.count", "3");
     assert_eq!([is_quorate(&[three]), is_quorate(&[two])], [true, false]);
     assert!(is_quorate(&[two, ("bodies.board.meets.counts_vacancies", "false")]));
 }

@@ -99,8 +99,8 @@ fn each_planted_flaw_is_told_once_and_its_counterpart_is_quiet() {
         let messages = |found: Vec<Problem>| {
             found.into_iter().map(|it| (it.flaw, it.message)).collect::<Vec<_>>()
         };
-        let (found, left) =
-            (messages(warnings(case)), messages(warnings(&format!("{case} & {fix}"))));
+        let found = messages(warnings(case));
+        let left = messages(warnings(&format!("{case} & {fix}")));
         if !matches!(&found[..], [(kind, message)] if *kind == Some(*flaw) && message.contains(words))
             || !left.is_empty()
         {

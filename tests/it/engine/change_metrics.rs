@@ -37,7 +37,8 @@ route = [{ name = "wait", timelock = { delay = "10 days" } }]
 
 /// Returns the metrics of the first replicate that have a value.
 fn metrics(scenario: &Scenario) -> BTreeMap<String, f64> {
-    let (mut sim, mut record) = (Simulation::new(scenario, 0), Recorder::new(scenario));
+    let mut sim = Simulation::new(scenario, 0);
+    let mut record = Recorder::new(scenario);
     while sim.step() {
         record.observe(sim.world(), sim.events());
     }
@@ -143,16 +144,14 @@ fn turnover_is_no_exit() {
 fn a_cell_that_never_forms_changes_no_cell_metric() {
     let unborn =
         r#"{ members = 5, later = true, work = { arrivals = "1 per month", size = 1_000 } }"#;
-    let (before, after) = (
-        metrics(&edited(BASE, &[])),
-        metrics(&edited(
-            BASE,
-            &[
-                ("cells.unborn", unborn),
-                ("decisions.operational.brought_by", r#"["makers", "unborn"]"#),
-            ],
-        )),
-    );
+    let before = metrics(&edited(BASE, &[]));
+    let after = metrics(&edited(
+        BASE,
+        &[
+            ("cells.unborn", unborn),
+            ("decisions.operational.brought_by", r#"["makers", "unborn"]"#),
+        ],
+    ));
     assert_values(
         &after,
         &["motivation", "cell_drift", "idle_share", "satisfaction_sd"].map(|id| (id, before[id])),

@@ -127,7 +127,8 @@ struct Year {
 
 fn year(text: &str) -> Year {
     let scenario = parse(text);
-    let (mut sim, mut record) = (Simulation::new(&scenario, 0), Recorder::new(&scenario));
+    let mut sim = Simulation::new(&scenario, 0);
+    let mut record = Recorder::new(&scenario);
     let mut year = Year {
         passed: 0,
         ballots: BTreeMap::new(),
@@ -198,7 +199,8 @@ fn chosen(ballot: &str) -> (u32, u32) {
     let (scenario, _) = Scenario::load_with("scenarios/mechanisms/ranked_snapshot.toml", &[set])
         .expect("a shipped scenario");
     let mut sim = Simulation::new(&scenario, 0);
-    let (mut chosen, mut nobodys_first) = (0, 0);
+    let mut chosen = 0;
+    let mut nobodys_first = 0;
     for replicate in 0..20 {
         sim.reset(replicate);
         let mut first: BTreeSet<ProposalId> = BTreeSet::new();

@@ -181,7 +181,8 @@ fn each_flawed_control_gets_one_warning_and_its_sound_counterpart_none() {
     };
     let mut failed = String::new();
     for (flaw, words, case, mend) in WARNINGS {
-        let (found, left) = (review(case), review(&format!("{case} & {mend}")));
+        let found = review(case);
+        let left = review(&format!("{case} & {mend}"));
         let is_found = matches!(&found[..], [Problem { flaw: Some(kind), message, hint: Some(_), .. }] if kind == flaw && message.contains(words));
         if !is_found || !left.is_empty() {
             failed += &format!("{case}\n{}\nafter {mend}\n{}\n\n", Problems(found), Problems(left));

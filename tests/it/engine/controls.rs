@@ -42,7 +42,8 @@ fn an_attacker_whom_nobody_can_stop_captures_in_every_run() {
     let path = "scenarios/attacker_alone.toml";
     let harmful = counts(path, |world, event| match event {
         Event::Decided(proposal, Outcome::Executed) => {
-            let (row, table) = (proposal.idx(), world.proposals());
+            let row = proposal.idx();
+            let table = world.proposals();
             table.adversary()[row] && table.worth()[row] < 0.0
         }
         _ => false,
@@ -104,7 +105,8 @@ prudence = 0 # the guest takes all the money along
 "#;
     let scenario = Scenario::parse("guests", text).unwrap_or_else(|problems| panic!("{problems}"));
     let mut sim = Simulation::new(&scenario, 0);
-    let (mut before, mut after) = (0, 0);
+    let mut before = 0;
+    let mut after = 0;
     while sim.step() {
         let decided = sim.events().iter().filter(|event| {
             matches!(event, Event::Decided(_, Outcome::Executed | Outcome::Unfunded))

@@ -42,8 +42,9 @@ fn run<const N: usize>(
     ids: [&str; N],
 ) -> (Vec<Event>, [Option<f64>; N]) {
     let scenario = parse(text);
-    let (mut sim, mut record, mut events) =
-        (Simulation::new(&scenario, replicate), Recorder::new(&scenario), Vec::new());
+    let mut sim = Simulation::new(&scenario, replicate);
+    let mut record = Recorder::new(&scenario);
+    let mut events = Vec::new();
     while sim.step() {
         record.observe(sim.world(), sim.events());
         events.extend_from_slice(sim.events());

@@ -62,7 +62,8 @@ fn independent_readers_who_regain_a_seat_read_as_in_the_released_model() {
         ]"#;
     let scenario =
         Scenario::parse("regained", text).unwrap_or_else(|problems| panic!("{problems}"));
-    let (mut sim, mut record) = (Simulation::new(&scenario, 0), Recorder::new(&scenario));
+    let mut sim = Simulation::new(&scenario, 0);
+    let mut record = Recorder::new(&scenario);
     while sim.step() {
         record.observe(sim.world(), sim.events());
     }

@@ -206,7 +206,8 @@ fn file(stages: &str) -> String {
 
 /// The scenario of a case, and its drafting errors.
 fn review(case: &str) -> (Scenario, Vec<Problem>) {
-    let (place, mut parts) = (Place::new(), case.split(" & "));
+    let place = Place::new();
+    let mut parts = case.split(" & ");
     place.write("club.toml", file(parts.next().expect("a case has stages")));
     let edit = |edit: &str| {
         let (path, value) = edit.split_once('=').expect("an edit has a value");
@@ -427,7 +428,8 @@ fn files(path: &Path) -> Vec<PathBuf> {
 #[test]
 #[ignore = "slow: makes pilot runs of every shipped scenario"]
 fn every_warning_on_a_shipped_scenario_is_answered_there() {
-    let (mut failed, mut n_scenarios) = (String::new(), 0);
+    let mut failed = String::new();
+    let mut n_scenarios = 0;
     for path in files(Path::new("scenarios"))
         .into_iter()
         .filter(|path| path.extension().is_some_and(|end| end == "toml"))

@@ -327,7 +327,8 @@ fn a_cap_and_transferable_votes_give_a_minority_indirect_power() {
     ];
     let power =
         |variant: &[Edit]| values(&association(&camps, variant), "indirect_power_whale", 1)[0];
-    let (block, stv) = (power(&[]), power(&[("bodies.board.elected.ballot", "'stv'")]));
+    let block = power(&[]);
+    let stv = power(&[("bodies.board.elected.ballot", "'stv'")]);
     let capped = power(&[("bodies.board.elected.per_group_at_most", "2")]);
     assert!(
         block > 0.999 && (0.1..0.9).contains(&stv) && (0.1..0.9).contains(&capped),

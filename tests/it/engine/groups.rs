@@ -10,7 +10,8 @@ use std::collections::BTreeMap;
 fn columns(text: &str) -> BTreeMap<String, [Option<f64>; 2]> {
     let scenario = Scenario::parse("groups", text)
         .unwrap_or_else(|problems| panic!("{}\n{text}", problems.render(false)));
-    let (mut sim, mut record) = (Simulation::new(&scenario, 0), Recorder::new(&scenario));
+    let mut sim = Simulation::new(&scenario, 0);
+    let mut record = Recorder::new(&scenario);
     while sim.step() {
         record.observe(sim.world(), sim.events());
     }

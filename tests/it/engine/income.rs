@@ -108,9 +108,11 @@ fn members_pay_while_they_belong_at_the_amount_in_force() {
 
 #[test]
 fn all_dues_are_paid_or_still_owed() {
-    let (scenario, mut n_first_missed) = (association(&[ARREARS]), 0);
+    let scenario = association(&[ARREARS]);
+    let mut n_first_missed = 0;
     for run in runs(&scenario, 30) {
-        let (mut owed, mut paid) = ([Money(0); 20], Money(0));
+        let mut owed = [Money(0); 20];
+        let mut paid = Money(0);
         for (day, event) in &run.events {
             match *event {
                 Event::DuesPaid(party, amount) if owed[party.idx()] == Money(0) => paid += amount,
@@ -137,9 +139,11 @@ fn all_dues_are_paid_or_still_owed() {
 
 #[test]
 fn arrears_suspend_the_vote_until_they_are_paid() {
-    let (scenario, mut n_changes) = (association(&[ARREARS, SUSPENDS]), [0, 0]);
+    let scenario = association(&[ARREARS, SUSPENDS]);
+    let mut n_changes = [0, 0];
     for run in runs(&scenario, 5) {
-        let (mut since, mut is_inactive) = ([None; 20], [false; 20]);
+        let mut since = [None; 20];
+        let mut is_inactive = [false; 20];
         for &(day, event) in &run.events {
             match event {
                 Event::DuesMissed(party, _) => _ = since[party.idx()].get_or_insert(day),
@@ -184,10 +188,8 @@ fn capture_by_theft_is_measured_against_the_money_of_the_whole_run() {
         ("people.members.pledge", "720"),
         ("people.members.tranches", "{ count = 12, every = '30 days' }"),
     ];
-    let (renews, signs) = (
-        ("people.members.renewal", "-99"),
-        ("decisions.operational.route.0", "{ timelock = { delay = '1 day' } }"),
-    );
+    let renews = ("people.members.renewal", "-99");
+    let signs = ("decisions.operational.route.0", "{ timelock = { delay = '1 day' } }");
     for funding in [&[][..], &[NO_DUES, INCOME], &tranches] {
         let scenario = association(
             &[funding, &[renews, signs, THIEF, ("captured.drained_above", "'2%'")]].concat(),
@@ -224,7 +226,8 @@ fn money_that_never_comes_does_not_hide_a_theft() {
 fn the_insider_is_whoever_holds_the_office_or_only_its_first_holder() {
     for (successors, n_recruited) in [("true", 4), ("false", 1)] {
         let scenario = association(&[THIEF, ("adversary.insiders.successors", successors)]);
-        let (mut sim, mut first) = (Simulation::new(&scenario, 0), None);
+        let mut sim = Simulation::new(&scenario, 0);
+        let mut first = None;
         while sim.step() {
             let holder =
                 sim.world().seats().members(TREASURER).next().expect("somebody is elected");

@@ -150,7 +150,8 @@ fn watch(scenario: &Scenario, sim: &mut Simulation, seen: &mut Seen) {
 /// Runs a scenario as it stands and after an edit: the claim holds of the first and not of the
 /// second.
 fn shows(name: &str, edit: (&str, &str), claim: impl Fn(&Seen) -> bool) {
-    let (seen, edited) = (run(name, &[], 20), run(name, &[edit], 20));
+    let seen = run(name, &[], 20);
+    let edited = run(name, &[edit], 20);
     assert!(claim(&seen), "{name} does not show what it says: {seen:#?}");
     assert!(!claim(&edited), "{name} shows the same with `{}={}`: {edited:#?}", edit.0, edit.1);
 }
@@ -257,10 +258,8 @@ fn a_late_quorum_leaves_time() {
     shows("late_quorum", (&format!("{VOTE}.late"), "never"), |seen| {
         seen.longest > 7.5 && seen.longest < 12.5
     });
-    let (seen, plain) = (
-        run("late_quorum", &[], 20),
-        run("late_quorum", &[(&format!("{VOTE}.late"), "never")], 20),
-    );
+    let seen = run("late_quorum", &[], 20);
+    let plain = run("late_quorum", &[(&format!("{VOTE}.late"), "never")], 20);
     assert!(seen.turnout() > plain.turnout(), "{} {}", seen.turnout(), plain.turnout());
 }
 
@@ -268,8 +267,8 @@ fn a_late_quorum_leaves_time() {
 fn what_carries_at_the_last_moment_meets_more_noes() {
     let late = format!("{VOTE}.late");
     shows("objection_period", (&late, "never"), |seen| seen.longest > 11.5 && seen.longest < 12.5);
-    let (seen, plain) =
-        (run("objection_period", &[], 20), run("objection_period", &[(&late, "never")], 20));
+    let seen = run("objection_period", &[], 20);
+    let plain = run("objection_period", &[(&late, "never")], 20);
     assert!(seen.executed < plain.executed && seen.harm < plain.harm, "{seen:#?} {plain:#?}");
 }
 
@@ -277,8 +276,8 @@ fn what_carries_at_the_last_moment_meets_more_noes() {
 fn a_vote_that_nobody_can_turn_is_over() {
     let early = format!("{VOTE}.early");
     shows("early_execution", (&early, "never"), |seen| seen.delay() < 20.0);
-    let (seen, plain) =
-        (run("early_execution", &[], 20), run("early_execution", &[(&early, "never")], 20));
+    let seen = run("early_execution", &[], 20);
+    let plain = run("early_execution", &[(&early, "never")], 20);
     assert!(
         (seen.passes() - plain.passes()).abs() < 0.02,
         "nothing is decided otherwise: {seen:?} {plain:?}"
@@ -319,10 +318,9 @@ fn vetoes_have_their_time() {
         ("decisions.grants.route.council.council.veto_for", "0 days"),
         |seen| seen.delay() > 5.0,
     );
-    let (seen, quick) = (
-        run("staged_council", &[], 20),
-        run("staged_council", &[("decisions.grants.route.council.council.veto_for", "0 days")], 20),
-    );
+    let seen = run("staged_council", &[], 20);
+    let quick =
+        run("staged_council", &[("decisions.grants.route.council.council.veto_for", "0 days")], 20);
     assert!(seen.harm < quick.harm, "{seen:#?} {quick:#?}");
 }
 
@@ -352,7 +350,8 @@ fn an_objection_must_pass_its_tests() {
     let tests = "decisions.governance.route.circle.consent.tests";
     shows("validity_tests", (tests, "[]"), |seen| seen.passes() > 0.5);
     let passes = |tests_are: &str| run("validity_tests", &[(tests, tests_are)], 20);
-    let (harms, all) = (passes("[\"harms\"]"), run("validity_tests", &[], 20));
+    let harms = passes("[\"harms\"]");
+    let all = run("validity_tests", &[], 20);
     assert!(
         harms.passes() < all.passes() && harms.harm < all.harm,
         "every test more lets more pass: {harms:#?} {all:#?}"
@@ -400,7 +399,8 @@ fn a_panel_is_captured_as_often_as_its_draw_says() {
         seen.captured / seen.attacks
     };
     // 15 of 50: hypergeometric, 0.2112 and 0.1086; 20 runs of 73 panels each, 4.5 standard errors.
-    let (three, seven) = (captured("3"), captured("7"));
+    let three = captured("3");
+    let seven = captured("7");
     assert!((three - 0.2112).abs() < 0.049 && (seven - 0.1086).abs() < 0.037, "{three} {seven}");
     assert!(captured("50") < 1e-9, "an assembly of all is not captured by three in ten");
 }
@@ -480,8 +480,8 @@ fn a_veto_that_leads_to_a_vote_is_not_the_end() {
     shows("veto_becomes_vote", (on_block, "reject"), |seen| {
         seen.opened.get(&1).is_some_and(|n| *n > 20.0)
     });
-    let (seen, dead) =
-        (run("veto_becomes_vote", &[], 20), run("veto_becomes_vote", &[(on_block, "reject")], 20));
+    let seen = run("veto_becomes_vote", &[], 20);
+    let dead = run("veto_becomes_vote", &[(on_block, "reject")], 20);
     assert!(seen.executed > dead.executed);
 }
 
@@ -565,10 +565,8 @@ fn a_match_funds_what_gifts_alone_do_not() {
 #[test]
 fn a_cap_bounds_what_one_seat_may_give() {
     let round = "decisions.grants.route.round.round";
-    let (free, capped) = (
-        run("quadratic_funding", &[], 20),
-        run("quadratic_funding", &[(&format!("{round}.cap"), "1%")], 20),
-    );
+    let free = run("quadratic_funding", &[], 20);
+    let capped = run("quadratic_funding", &[(&format!("{round}.cap"), "1%")], 20);
     assert!(capped.executed < free.executed, "{free:#?} {capped:#?}");
 }
 
@@ -582,7 +580,8 @@ fn what_a_round_does_not_choose_comes_back() {
 #[test]
 fn a_panel_keeps_out_what_scores_badly() {
     let least = "decisions.grants.route.round.round.by.best_scores.least";
-    let (seen, all) = (run("grant_panel", &[], 20), run("grant_panel", &[(least, "0")], 20));
+    let seen = run("grant_panel", &[], 20);
+    let all = run("grant_panel", &[(least, "0")], 20);
     assert!(
         seen.executed > 100.0 && seen.harm / seen.executed < 0.7 * all.harm / all.executed,
         "{seen:#?} {all:#?}"
@@ -609,8 +608,8 @@ fn whoever_wants_none_of_these_may_say_so() {
 #[test]
 fn points_tell_more_than_a_name() {
     let ballot = "decisions.grants.route.choice.choice.ballot";
-    let (seen, named) =
-        (run("score_choice", &[], 20), run("score_choice", &[(ballot, "single")], 20));
+    let seen = run("score_choice", &[], 20);
+    let named = run("score_choice", &[(ballot, "single")], 20);
     assert!(seen.harm < named.harm, "{seen:#?} {named:#?}");
 }
 
@@ -642,7 +641,8 @@ fn a_small_request_finds_conviction_sooner() {
         seen.passes() > 0.5
     });
     let delay = |size: &str| run("conviction", &[("proposals.requests.size", size)], 20);
-    let (small, large) = (delay("500"), delay("10_000"));
+    let small = delay("500");
+    let large = delay("10_000");
     assert!(small.delay() + 2.0 < large.delay() && large.passes() > 0.3, "{small:#?} {large:#?}");
 }
 
@@ -651,8 +651,8 @@ fn what_is_in_force_is_hard_to_replace() {
     let first = "{ name = \"policy\", council = { body = \"members\", approvals = 1 }, lapses_after = \"60 days\" }";
     shows("approval_hat", ("decisions.grants.route.policy", first), |seen| seen.delay() > 4.0);
     let shutdown = "decisions.grants.route.shutdown.optimistic.objections";
-    let (seen, never) =
-        (run("approval_hat", &[], 20), run("approval_hat", &[(shutdown, "{ weight = 1 }")], 20));
+    let seen = run("approval_hat", &[], 20);
+    let never = run("approval_hat", &[(shutdown, "{ weight = 1 }")], 20);
     assert!(seen.rejected > never.rejected, "{seen:#?} {never:#?}");
 }
 
@@ -661,15 +661,16 @@ fn who_leaves_takes_a_decision_along() {
     shows("retention", ("decisions.operational.route.grace.timelock.retains.share", "0"), |seen| {
         seen.lapsed > 5.0
     });
-    let (free, bound) =
-        (run("retention", &[], 20), run("retention", &[("exit.bound_by_yes", "true")], 20));
+    let free = run("retention", &[], 20);
+    let bound = run("retention", &[("exit.bound_by_yes", "true")], 20);
     assert!(bound.left < free.left, "{free:#?} {bound:#?}");
 }
 
 #[test]
 fn a_fork_takes_many_at_once() {
     shows("fork", ("exit.fork.above", "90%"), |seen| seen.left > 30.0);
-    let (seen, alone) = (run("fork", &[], 20), run("fork", &[("exit.fork.window", "30 days")], 20));
+    let seen = run("fork", &[], 20);
+    let alone = run("fork", &[("exit.fork.window", "30 days")], 20);
     assert!(
         seen.longest < 12.5 && alone.longest > 29.5,
         "nothing is carried out meanwhile: {seen:#?} {alone:#?}"
@@ -868,7 +869,8 @@ fn a_larger_jury_has_the_last_word() {
         seen.longest > 6.5 && seen.opened[&0] > 1.1 * seen.decided
     });
     let with = |fee: &str| run("appeals", &[(&format!("{jury}.fee"), fee)], 20);
-    let (cheap, dear) = (with("1"), with("100"));
+    let cheap = with("1");
+    let dear = with("100");
     let rounds = |seen: &Seen| seen.opened[&0] / seen.decided;
     assert!(
         rounds(&cheap) > rounds(&dear),
@@ -877,7 +879,8 @@ fn a_larger_jury_has_the_last_word() {
         rounds(&dear)
     );
     let with = |stake: &str| run("appeals", &[(&format!("{jury}.stake"), stake)], 20);
-    let (nothing, much) = (with("0"), with("900"));
+    let nothing = with("0");
+    let much = with("900");
     assert!(
         rounds(&nothing) > rounds(&much),
         "who has lost a stake cannot appeal: {} {}",
@@ -922,11 +925,13 @@ fn conviction_grows_while_nobody_does_anything() {
     let (scenario, _) = Scenario::load_with("scenarios/mechanisms/conviction.toml", &sets)
         .unwrap_or_else(|p| panic!("{p}"));
     let mut sim = Simulation::new(&scenario, 0);
-    let (mut later, mut all) = (0, 0);
+    let mut later = 0;
+    let mut all = 0;
     for replicate in 0..20 {
         sim.reset(replicate);
         while sim.step() {
-            let (events, table) = (sim.events(), sim.world().proposals());
+            let events = sim.events();
+            let table = sim.world().proposals();
             for event in events {
                 if let Event::Decided(p, Outcome::Executed) = event {
                     let took = table.decided()[p.idx()].since(table.submitted()[p.idx()]).0;
@@ -956,7 +961,8 @@ fn rounds_of_one_morning_share_the_money_that_there_is() {
     let scenario = Scenario::parse("rounds", &text)
         .unwrap_or_else(|problems| panic!("{}", problems.render(false)));
     let mut sim = Simulation::new(&scenario, 0);
-    let (mut executed, mut unfunded) = (0, 0);
+    let mut executed = 0;
+    let mut unfunded = 0;
     while sim.step() {
         let of = |outcome| {
             sim.events()

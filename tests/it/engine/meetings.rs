@@ -66,7 +66,8 @@ fn club(meets: &str, edits: &[(&str, &str)]) -> Scenario {
 
 /// The events of one run, each with its day.
 fn history(scenario: &Scenario) -> Vec<(u32, Event)> {
-    let (mut sim, mut events) = (Simulation::new(scenario, 0), Vec::new());
+    let mut sim = Simulation::new(scenario, 0);
+    let mut events = Vec::new();
     while sim.step() {
         events.extend(sim.events().iter().map(|event| (sim.world().now().0 - 1, *event)));
     }
@@ -124,7 +125,8 @@ fn waits_reach_the_estimated_bounds_and_stay_within_them() {
         ("every = '30 days', special = { unless_within = '9 days' }", (0, 9)),
     ] {
         let scenario = club(meets, &[("proposals.ideas.arrivals", "1"), ("horizon", "'3 years'")]);
-        let (kind, (best, worst)) = (&scenario.kinds[0], bounds);
+        let kind = &scenario.kinds[0];
+        let (best, worst) = bounds;
         let timing = scenario.timing(kind, Money(1), &[MEMBERS]);
         assert_eq!(shortest_and_longest_wait(&scenario), bounds, "{meets}");
         assert_eq!((timing.best, timing.worst), (Some(Ticks(best)), Ok(Ticks(worst))), "{meets}");

@@ -92,8 +92,10 @@ fn a_successor_reads_what_lies_on_the_desk() {
         ),
     ]);
     let mut sim = Simulation::new(&scenario, 0);
-    let (mut decided_by, mut waiting, mut inherited, mut has_left) =
-        (BTreeMap::new(), Vec::new(), 0, false);
+    let mut decided_by = BTreeMap::new();
+    let mut waiting = Vec::new();
+    let mut inherited = 0;
+    let mut has_left = false;
     while sim.step() {
         for event in sim.events() {
             match *event {
@@ -125,7 +127,9 @@ fn whose_term_is_over_signs_nothing_more() {
         ("count = 2\n", "count = 2\nattention = 0.1\n"),
     ]);
     let mut sim = Simulation::new(&scenario, 0);
-    let (mut holder, mut terms, mut signed) = (None, 0, 0);
+    let mut holder = None;
+    let mut terms = 0;
+    let mut signed = 0;
     while sim.step() {
         for event in sim.events() {
             match *event {
@@ -150,7 +154,8 @@ fn only_those_in_office_come_to_a_meeting_whatever_the_turnout_of_all() {
         "kind = 'council'\nelected = { by = 'team', seats = 3, term = '1 year', ballot = 'block' }";
     for members in ["count = 20", "count = 20\nturnout = '10%'"] {
         let scenario = board(&[("count = 2", members), ("kind = \"council\"", elected)]);
-        let (mut sim, mut present) = (Simulation::new(&scenario, 0), Vec::new());
+        let mut sim = Simulation::new(&scenario, 0);
+        let mut present = Vec::new();
         while sim.step() {
             present.extend(
                 sim.events().iter().filter_map(|event| {

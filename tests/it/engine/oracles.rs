@@ -82,7 +82,11 @@ fn watch(text: &str, replicates: u64) -> Seen {
 }
 
 fn watch_one(sim: &mut Simulation, seen: &mut Seen) {
-    let (mut ticks, mut open, mut squares, mut empty, mut submitted) = (0.0, 0.0, 0.0, 0.0, 0.0);
+    let mut ticks = 0.0;
+    let mut open = 0.0;
+    let mut squares = 0.0;
+    let mut empty = 0.0;
+    let mut submitted = 0.0;
     let mut latency = Sample::default();
     let mut was_read = Vec::new();
     let mut was_escalated = Vec::new();
@@ -400,7 +404,8 @@ on_block = { revise = { at_most = 200, takes = "7 days" } }
 /// Exponential clocks have no memory: with `N` Poisson of that mean, the share read is
 /// `E[min(N, items)] / items`.
 fn read_in_time(readings: f64, items: u32) -> f64 {
-    let (mut unread, mut chance) = (0.0, math::exp(-readings));
+    let mut unread = 0.0;
+    let mut chance = math::exp(-readings);
     for n in 0..items {
         unread += chance * f64::from(items - n) / f64::from(items);
         chance *= readings / f64::from(n + 1);

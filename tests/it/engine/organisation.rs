@@ -32,7 +32,8 @@ fn pairs_are_those_who_are_there_times_what_is_open() {
     let scenario = Scenario::load("scenarios/bench/r1_shape.toml")
         .unwrap_or_else(|problems| panic!("{}", problems.render(false)));
     let mut sim = Simulation::new(&scenario, 4);
-    let (mut pairs, mut least) = (0, usize::MAX);
+    let mut pairs = 0;
+    let mut least = usize::MAX;
     while sim.step() {
         let there = sim.world().parties().active().iter().filter(|there| **there).count();
         pairs += there * sim.world().n_open();
@@ -305,7 +306,8 @@ plan = [{{ buy_weight = {{ tokens = {asked}, price = 2, at = "10 days" }} }}]
     let tokens = |sim: &Simulation| {
         sim.world().parties().tokens().iter().map(|held| held.0 / 1_000_000).collect::<Vec<u64>>()
     };
-    let (before, mut paid) = (tokens(&sim), None);
+    let before = tokens(&sim);
+    let mut paid = None;
     while sim.step() {
         let price = sim
             .events()
@@ -507,7 +509,8 @@ selective = false
 "#
     );
     let scenario = parse(&text);
-    let (mut sim, mut said) = (Simulation::new(&scenario, 0), BTreeMap::new());
+    let mut sim = Simulation::new(&scenario, 0);
+    let mut said = BTreeMap::new();
     while sim.step() {
         for event in sim.events() {
             if let Event::Voted(party, proposal, choice) = *event {
@@ -601,7 +604,8 @@ fn pull(deference: &str, exit: bool) -> f64 {
     };
     let scenario = parse(&text);
     let stop = AtomicBool::new(false);
-    let (columns, mut worker) = (Columns::of(&scenario), Worker::new(&scenario, &stop));
+    let columns = Columns::of(&scenario);
+    let mut worker = Worker::new(&scenario, &stop);
     let at = columns.all().position(|column| column.id == "funder_pull").expect("it is measured");
     let pulls: Vec<f64> =
         (0..20).filter_map(|replicate| worker.run(replicate)?.metrics[at]).collect();

@@ -124,7 +124,8 @@ fn each<T: Sync>(list: &[T], work: impl Fn(&T) + Sync) {
 /// What moves: first what the scenarios say is varied, then what they could say. The order within
 /// each changes nothing.
 fn search() -> Found {
-    let (shown, found) = (Mutex::new(Vec::new()), Mutex::new(Found::default()));
+    let shown = Mutex::new(Vec::new());
+    let found = Mutex::new(Found::default());
     each(&shipped(), |path| {
         let one = self::shown(path);
         shown.lock().expect("nobody failed").push(one);
@@ -163,7 +164,8 @@ fn every_parameter_of_the_schema_moves_something_somewhere() {
 
 #[test]
 fn what_is_listed_as_without_effect_is_there_and_has_none() {
-    let (all, shown) = (places(), shown(Path::new("scenarios/partnership.toml")));
+    let all = places();
+    let shown = shown(Path::new("scenarios/partnership.toml"));
     for (place, other, why) in STILL {
         assert!(all.iter().any(|known| known == place), "{place} is no longer in the schema");
         let path = place.rsplit('.').next().unwrap_or(place).to_owned();

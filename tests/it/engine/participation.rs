@@ -46,8 +46,10 @@ vote = {{ body = "members", period = "5 days", {vote} }}
 /// Returns the count of each vote with the number of its ballots that a rally brought, and the
 /// number of votes that passed.
 fn run(scenario: &Scenario) -> (Vec<(Count, u32)>, usize) {
-    let (mut simulation, mut rallied, mut votes, mut n_passed) =
-        (Simulation::new(scenario, 0), vec![0; 1000], Vec::new(), 0);
+    let mut simulation = Simulation::new(scenario, 0);
+    let mut rallied = vec![0; 1000];
+    let mut votes = Vec::new();
+    let mut n_passed = 0;
     while simulation.step() {
         votes.extend(
             simulation

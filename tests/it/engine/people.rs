@@ -12,7 +12,8 @@ use std::sync::atomic::AtomicBool;
 /// The mean of a metric over so many replicates.
 pub fn mean(scenario: &Scenario, metric: &str, replicates: u64) -> f64 {
     let stop = AtomicBool::new(false);
-    let (columns, mut worker) = (Columns::of(scenario), Worker::new(scenario, &stop));
+    let columns = Columns::of(scenario);
+    let mut worker = Worker::new(scenario, &stop);
     let at = columns.all().position(|column| column.id == metric).expect("it is measured");
     let values: Vec<f64> =
         (0..replicates).filter_map(|replicate| worker.run(replicate)?.metrics[at]).collect();
@@ -304,8 +305,11 @@ fn budgets_are_money() {
 /// A review by a few readers, and a thief outside, drawn by number.
 fn review(number: u64) -> String {
     let mut c = Choices::of("a review with a thief", number);
-    let (readers, objections, window) = (c.between(3, 8), c.between(1, 2), c.between(2, 8));
-    let (attention, context) = (c.between(5, 40), c.between(20, 80));
+    let readers = c.between(3, 8);
+    let objections = c.between(1, 2);
+    let window = c.between(2, 8);
+    let attention = c.between(5, 40);
+    let context = c.between(20, 80);
     format!(
         r#"
 schema   = 1
@@ -412,7 +416,8 @@ fn honest_noes_may_complete_a_quorum_that_counts_everybody() {
         ];
         mean(&edited(MAJORITY, &sets), "harm_passed_share_adversary", 40)
     };
-    let (short, long) = (passes("\"4 days\""), passes("\"7 days\""));
+    let short = passes("\"4 days\"");
+    let long = passes("\"7 days\"");
     assert!(
         short < 0.15 && long > short + 0.2,
         "a longer vote lets more thefts pass here: {short} {long}"
@@ -449,7 +454,8 @@ fn more_leave_the_more_is_stolen() {
 fn where_nobody_diverts_hardly_anybody_is_distrusted() {
     let scenario = load("scenarios/all_honest.toml", &[]);
     let mut sim = Simulation::new(&scenario, 0);
-    let (mut distrust, mut n) = (0.0, 0.0);
+    let mut distrust = 0.0;
+    let mut n = 0.0;
     for replicate in 0..40 {
         sim.reset(replicate);
         while sim.step() {}
@@ -538,8 +544,8 @@ ideal_spread = 0.3
 #[test]
 fn an_objection_that_led_to_a_revision_was_not_overruled() {
     let exits = |sets: &[(&str, &str)]| mean(&edited(CIRCLE, sets), "exits", 30);
-    let (thick_skinned, unheard) =
-        (("feelings.overruled", "0"), ("decisions.operational.route.0.on_block", "continue"));
+    let thick_skinned = ("feelings.overruled", "0");
+    let unheard = ("decisions.operational.route.0.on_block", "continue");
     assert_eq!(exits(&[]).to_bits(), exits(&[thick_skinned]).to_bits());
     assert!(exits(&[unheard]) > exits(&[unheard, thick_skinned]));
 }

@@ -143,8 +143,10 @@ fn a_vote_that_is_open_does_not_see_tokens_change_hands() {
             &adversary,
         ))
     };
-    let (early, late) = (bought_at(200), bought_at(599));
-    let (mut open, mut turned) = (0, 0);
+    let early = bought_at(200);
+    let late = bought_at(599);
+    let mut open = 0;
+    let mut turned = 0;
     for replicate in 0..20 {
         for (one, other) in fates(&early, replicate).iter().zip(&fates(&late, replicate)) {
             if one.0 < Tick(200) {
@@ -211,7 +213,8 @@ fn delegation_that_nobody_uses_is_no_delegation() {
         ];
         load(path, &edits)
     };
-    let (none, unused) = (people("[]", own), people("[]", with));
+    let none = people("[]", own);
+    let unused = people("[]", with);
     let to_itself = people(r#"[{ to = "delegates" }]"#, with);
     let used = load(path, &[("decisions.grants.route.vote.vote", with)]);
     for replicate in 0..10 {
@@ -257,7 +260,8 @@ notice = {{ length = "{notice} days", retractable = false }}
 fn a_cheaper_exit_leaves_less_voice_to_the_dissatisfied() {
     let voice = |notice| {
         let scenario = let_down(notice, "{ uniform = [-1, 0.2] }");
-        let (mut dissatisfied, mut objections) = (0_u32, 0_u32);
+        let mut dissatisfied = 0_u32;
+        let mut objections = 0_u32;
         for replicate in 0..10 {
             let mut sim = Simulation::new(&scenario, replicate);
             let mut unhappy = Vec::new();
@@ -377,7 +381,8 @@ fn a_timelock_as_long_as_the_loan_ends_capture_by_a_loan() {
 fn a_veto_is_the_dual_of_a_vote_in_which_silence_is_consent() {
     // Everybody reads, and objects to what it would vote against.
     let people = group("readers", &[40, 25, 15, 12, 8], "attention = 100\ntheta = 0");
-    let (mut passed, mut stopped) = (0, 0);
+    let mut passed = 0;
+    let mut stopped = 0;
     for quota in [5, 10, 25, 40, 70] {
         let optimistic = parse(&board(
             &people,
@@ -390,7 +395,8 @@ fn a_veto_is_the_dual_of_a_vote_in_which_silence_is_consent() {
             "",
         ));
         for replicate in 0..10 {
-            let (one, other) = (fates(&optimistic, replicate), fates(&active, replicate));
+            let one = fates(&optimistic, replicate);
+            let other = fates(&active, replicate);
             assert_eq!(one, other, "a quota of {quota} %, replicate {replicate}");
             passed += executed(&one);
             stopped += one.len() - executed(&one);
@@ -432,10 +438,11 @@ fn relabelling_rules_stages_and_members_changes_no_byte_but_the_label() {
         (instalments, quoted(&members, instalments)),
     ] {
         assert_ne!(text, other);
-        let (before, after) = (parse(text), parse(&other));
+        let before = parse(text);
+        let after = parse(&other);
         for replicate in 0..3 {
-            let ((ids, run), (ids_after, run_after)) =
-                (measured(&before, replicate), measured(&after, replicate));
+            let (ids, run) = measured(&before, replicate);
+            let (ids_after, run_after) = measured(&after, replicate);
             let relabelled: Vec<String> = ids.iter().map(|id| renamed(id, &labels)).collect();
             let sorted = |ids: &[String], values: &[Option<f64>]| {
                 let mut rows: Vec<_> = ids

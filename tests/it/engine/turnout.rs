@@ -31,7 +31,8 @@ fn with(stages: &[&str], path: &str, value: &str) -> (Scenario, Vec<Problem>) {
 
 /// Seats that took part over seats entitled, in the last stage.
 fn measured(scenario: &Scenario) -> f64 {
-    let (mut latest, mut sums) = ((0, 0), (0, 0));
+    let mut latest = (0, 0);
+    let mut sums = (0, 0);
     for replicate in 0..4 {
         let mut sim = Simulation::new(scenario, replicate);
         while sim.step() {
@@ -107,7 +108,9 @@ fn a_group_with_a_given_turnout_still_reads_in_stages_that_the_turnout_does_not_
     let open_ended = "council = { body = 'assembly', approvals = 60 }";
     for stages in [[WEEK, waiting], [WEEK, open_ended]] {
         let scenario = with(&stages, "people.members.attention", "5").0;
-        let (mut sim, mut n_reads, mut n_proposals) = (Simulation::new(&scenario, 0), 0, 0);
+        let mut sim = Simulation::new(&scenario, 0);
+        let mut n_reads = 0;
+        let mut n_proposals = 0;
         while sim.step() {
             n_reads += sim.events().iter().filter(|event| matches!(event, Event::Read(..))).count();
             n_proposals +=

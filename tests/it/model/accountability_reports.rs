@@ -55,8 +55,9 @@ fn scenario(edits: &[(&str, &str)]) -> Scenario {
 }
 
 fn narrate(scenario: &Scenario, focus: Focus) -> String {
-    let (mut teller, mut sim, mut lines) =
-        (Narrator::new(scenario, focus), Simulation::new(scenario, 0), Vec::new());
+    let mut teller = Narrator::new(scenario, focus);
+    let mut sim = Simulation::new(scenario, 0);
+    let mut lines = Vec::new();
     while sim.step() {
         lines.extend(teller.hear(sim.world(), sim.events()));
     }
@@ -106,10 +107,8 @@ fn a_case_is_narrated_from_discovery_to_recovery_under_every_focus() {
 #[test]
 fn the_events_of_a_motion_name_its_subject() {
     let scenario = scenario(&[]);
-    let (mut teller, mut sim) = (
-        Narrator::new(&scenario, Focus::Proposal("dismissal-1".to_owned())),
-        Simulation::new(&scenario, 0),
-    );
+    let mut teller = Narrator::new(&scenario, Focus::Proposal("dismissal-1".to_owned()));
+    let mut sim = Simulation::new(&scenario, 0);
     let mut facts = Vec::new();
     while sim.step() {
         facts.extend(teller.facts(sim.world(), sim.events()));
@@ -157,8 +156,9 @@ fn each_control_shows_in_the_summary_and_in_the_difference_between_rule_sets() {
 #[test]
 fn motions_are_not_paired_across_rule_sets() {
     let scenario = scenario(&[]);
-    let (mut fates, mut sim, mut changes) =
-        (Fates::default(), Simulation::new(&scenario, 0), Changes::default());
+    let mut fates = Fates::default();
+    let mut sim = Simulation::new(&scenario, 0);
+    let mut changes = Changes::default();
     while sim.step() {
         fates.see(sim.world(), sim.events());
     }

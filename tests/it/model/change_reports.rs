@@ -53,8 +53,9 @@ fn scenario(edits: &[(&str, &str)]) -> Scenario {
 }
 
 fn narrate(scenario: &Scenario, focus: Focus) -> String {
-    let (mut teller, mut sim, mut lines) =
-        (Narrator::new(scenario, focus), Simulation::new(scenario, 0), Vec::new());
+    let mut teller = Narrator::new(scenario, focus);
+    let mut sim = Simulation::new(scenario, 0);
+    let mut lines = Vec::new();
     while sim.step() {
         lines.extend(teller.hear(sim.world(), sim.events()));
     }

@@ -33,9 +33,12 @@ fn every_setting_of_the_law_shows_in_the_text() {
     const LAW: [&str; 8] =
         ["bodies", "decisions", "exit", "protest", "reputation", "judging", "meets", "tranches"];
     const BEHAVIOUR: [&str; 3] = ["attendance", "margin", "kind"];
-    let (mut tried, mut unsaid, mut n_said) = (BTreeSet::new(), Vec::new(), 0);
+    let mut tried = BTreeSet::new();
+    let mut unsaid = Vec::new();
+    let mut n_said = 0;
     for (path, scenario) in shipped() {
-        let (text, run) = (chapters(&scenario), std::cell::LazyCell::new(|| events(&scenario)));
+        let text = chapters(&scenario);
+        let run = std::cell::LazyCell::new(|| events(&scenario));
         let rules: BTreeSet<&str> = scenario
             .kinds
             .iter()
@@ -80,10 +83,12 @@ fn ages(scenario: &Scenario) -> Vec<(Timing, Ticks, bool)> {
     while sim.step() && sim.world().parties().active().iter().all(|active| *active) {
         last = sim.world().now();
     }
-    let (table, mut known) = (sim.world().proposals(), BTreeMap::new());
+    let table = sim.world().proposals();
+    let mut known = BTreeMap::new();
     let age = |at: usize| {
         let source = &scenario.sources[table.source()[at].idx()];
-        let (kind, cost) = (&scenario.kinds[source.kind.idx()], table.cost()[at]);
+        let kind = &scenario.kinds[source.kind.idx()];
+        let cost = table.cost()[at];
         let way: Vec<bool> = kind.route.iter().map(|stage| stage.guard.holds(cost)).collect();
         let timing = known
             .entry((table.source()[at].idx(), way))
@@ -116,7 +121,8 @@ fn punctual(mut scenario: Scenario) -> Scenario {
 
 #[test]
 fn no_request_is_faster_than_the_best_time_or_slower_than_the_worst() {
-    let (mut faults, mut n_requests) = (BTreeMap::new(), 0);
+    let mut faults = BTreeMap::new();
+    let mut n_requests = 0;
     for (path, scenario) in shipped().chain(random(150)) {
         assert!(!chapters(&scenario).is_empty());
         for (timing, age, is_accepted) in ages(&punctual(scenario)) {

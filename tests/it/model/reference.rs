@@ -20,7 +20,8 @@ fn shipped() -> impl Iterator<Item = (PathBuf, Scenario)> {
 }
 
 fn events(scenario: &Scenario) -> Vec<Event> {
-    let (mut sim, mut events) = (Simulation::new(scenario, 0), Vec::new());
+    let mut sim = Simulation::new(scenario, 0);
+    let mut events = Vec::new();
     while sim.step() {
         events.extend(sim.events());
     }
@@ -31,16 +32,17 @@ fn events(scenario: &Scenario) -> Vec<Event> {
 fn every_way_that_a_proposal_takes_is_an_arrow() {
     let mut n_ways = 0;
     for (_, scenario) in shipped() {
-        let (charts, mut sim, mut last) =
-            (flowcharts(&scenario), Simulation::new(&scenario, 0), BTreeMap::new());
+        let charts = flowcharts(&scenario);
+        let mut sim = Simulation::new(&scenario, 0);
+        let mut last = BTreeMap::new();
         while sim.step() {
             for event in sim.events() {
                 let (Event::StageEnded(proposal, ..) | Event::Decided(proposal, _)) = *event else {
                     continue;
                 };
                 let kind = sim.world().kind_of(proposal).idx();
-                let (stations, (from, ending)) =
-                    (&charts[kind].stations, *last.entry(proposal).or_insert((0, Ending::Pass)));
+                let stations = &charts[kind].stations;
+                let (from, ending) = *last.entry(proposal).or_insert((0, Ending::Pass));
                 let to = match *event {
                     Event::StageEnded(_, stage, ending) => {
                         last.insert(proposal, (stage.idx() + 1, ending));

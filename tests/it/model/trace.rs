@@ -19,7 +19,9 @@ const PARTNERSHIP: &str = "scenarios/partnership.toml";
 
 /// One of every event, about the first proposal, stage and party.
 fn one_of_each() -> Vec<Event> {
-    let (p, party, stage) = (ProposalId(0), PartyId(5), StageId(0));
+    let p = ProposalId(0);
+    let party = PartyId(5);
+    let stage = StageId(0);
     vec![
         Event::KeptBack(SourceId(0)),
         Event::Submitted(p),
@@ -189,8 +191,8 @@ fn the_story_of_every_proposal_ends_as_the_proposal_did() {
 fn the_story_of_a_run_explains_the_shares_of_the_summary() {
     let scenario = load(PARTNERSHIP, &[]);
     for replicate in 0..5 {
-        let (mut sim, mut record) =
-            (Simulation::new(&scenario, replicate), Recorder::new(&scenario));
+        let mut sim = Simulation::new(&scenario, replicate);
+        let mut record = Recorder::new(&scenario);
         let mut teller = Narrator::new(&scenario, Focus::Everything);
         let mut told = Vec::new();
         while sim.step() {
@@ -236,7 +238,8 @@ fn the_story_of_a_run_explains_the_shares_of_the_summary() {
 #[test]
 fn listening_changes_no_run_and_programs_hear_every_event() {
     let scenario = load(PARTNERSHIP, &[]);
-    let (mut silent, mut heard) = (Simulation::new(&scenario, 3), Simulation::new(&scenario, 3));
+    let mut silent = Simulation::new(&scenario, 3);
+    let mut heard = Simulation::new(&scenario, 3);
     let mut teller = Narrator::new(&scenario, Focus::Everything);
     let mut events = 0;
     while silent.step() {

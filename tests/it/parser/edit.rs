@@ -64,7 +64,8 @@ fn a_link_stays_a_link_and_its_target_keeps_its_permissions() {
 #[test]
 #[ignore = "slow: edits every shipped scenario several times"]
 fn an_edited_file_means_what_the_same_set_means_and_keeps_its_comments() {
-    let (place, mut n_edits) = (Place::new(), 0);
+    let place = Place::new();
+    let mut n_edits = 0;
     let folders =
         ["scenarios", "scenarios/mechanisms", "scenarios/parts", "scenarios/library/organisations"];
     let files = folders

@@ -134,10 +134,8 @@ fn a_gap_between_limits_is_pointed_out() {
     let rule =
         "optimistic = { body = \"board\", window = \"72 hours\", objections = { seats = 2 } }";
     let route = |top: u32, floor: u32, after: &str| {
-        let (low, high) = (
-            format!("when = {{ cost_at_most = {top} }}"),
-            format!("when = {{ cost_above = {floor} }}"),
-        );
+        let low = format!("when = {{ cost_at_most = {top} }}");
+        let high = format!("when = {{ cost_above = {floor} }}");
         small(
             rule,
             &format!(

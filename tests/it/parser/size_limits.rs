@@ -221,7 +221,8 @@ fn exports_and_records_are_limited_in_every_command() {
 #[test]
 fn only_the_first_fifty_errors_are_listed() {
     let place = with_table();
-    let (base, keys) = (small(&place), |n| repeated(n, |n| format!("unknown_key_{n} = \"x\"\n")));
+    let base = small(&place);
+    let keys = |n| repeated(n, |n| format!("unknown_key_{n} = \"x\"\n"));
     place.write("table.csv", format!("name{}\n", ",token".repeat(10_000)));
     place.write("names.toml", base.replace("[names]", &format!("[names]\n{}", keys(10_000))));
     place.write("top.toml", keys(1000) + &base);

@@ -106,7 +106,8 @@ fn workbooks_and_other_encodings_are_read_as_they_are() {
 
 #[test]
 fn repeated_members_burn_addresses_and_footers_are_pointed_out() {
-    let (address, burn) = ("ab".repeat(20), format!("0x{:0>40}", "dEaD"));
+    let address = "ab".repeat(20);
+    let burn = format!("0x{:0>40}", "dEaD");
     for (rows, exit_code, message) in [
         (format!("0x{address},5\n0x{},4", address.to_uppercase()), 2, "again, as in line 2"),
         ("Zo\u{EB},5\nZoe\u{308},4".to_owned(), 2, "again, as in line 2"),
@@ -166,10 +167,8 @@ fn columns_can_be_chosen() {
 
 /// Runs a sweep of two members; `rest` ends the experiment.
 fn sweep(rest: &str, files: &[(&str, &[u8])]) -> (Output, String) {
-    let (scenario, experiment) = (
-        SCENARIO.replace("table = \"table.csv\"", "count = 2\ntokens = 1"),
-        [EXPERIMENT, rest].concat(),
-    );
+    let scenario = SCENARIO.replace("table = \"table.csv\"", "count = 2\ntokens = 1");
+    let experiment = [EXPERIMENT, rest].concat();
     let place = place_with(
         &[
             &[("scenario.toml", scenario.as_bytes()), ("experiment.toml", experiment.as_bytes())],

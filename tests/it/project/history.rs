@@ -44,7 +44,8 @@ fn six_organisations_fall_as_they_were_and_stand_with_a_change() {
         } else {
             format!("decisions.operational.route{place}")
         };
-        let (before, after) = (captures(&text, &[]), captures(&text, &[(&path, change)]));
+        let before = captures(&text, &[]);
+        let after = captures(&text, &[(&path, change)]);
         assert!(before > 100 && after < 20, "{name}: {before}, then {after}");
     }
 }

@@ -211,6 +211,59 @@ fn files_are_short() {
     assert!(long.is_empty(), "split by idea: {long:#?}");
 }
 
+/// Returns whether a statement has the form `let (a, b) = (x, y);`.
+fn binds_a_tuple_literal(statement: &str) -> bool {
+    let Some((pattern, value)) = statement.split_once(" = ") else { return false };
+    if !pattern.starts_with("let (") || !value.starts_with('(') {
+        return false;
+    }
+
+    // In `(x, y).into()` and before `else`, something follows the first pair of brackets.
+    let mut depth = 0;
+    for (at, letter) in value.char_indices() {
+        match letter {
+            '(' => depth += 1,
+            ')' if depth == 1 => return value[at..].starts_with(");"),
+            ')' => depth -= 1,
+            _ => {}
+        }
+    }
+    false
+}
+
+#[test]
+fn a_tuple_of_values_is_told_from_a_value_that_is_a_tuple() {
+    for (statement, expected) in [
+        ("let (a, b) = (f(x), y); g();", true),
+        ("let (a, mut b): (u8, u8) = ( 1, 2, );", true),
+        ("let (a, b) = f(x, y);", false),
+        ("let (a, b) = (0..n).map(f).unzip();", false),
+        ("let (Some(a), Some(b)) = (x, y) else { return };", false),
+        ("let pair = (x, y);", false),
+    ] {
+        assert_eq!(binds_a_tuple_literal(statement), expected, "{statement}");
+    }
+}
+
+#[test]
+fn separate_values_get_a_let_each() {
+    let mut faults = Vec::new();
+    for path in ["src", "tests/it", "benches"].into_iter().flat_map(sources) {
+        // These were written against earlier releases, and must compile as they are.
+        if path.ends_with("user_program.rs") || path.ends_with("old_programs.rs") {
+            continue;
+        }
+        let text = fs::read_to_string(&path).expect("sources are text");
+        let lines: Vec<&str> = text.lines().map(str::trim).collect();
+        for at in (0..lines.len()).filter(|at| lines[*at].starts_with("let (")) {
+            if binds_a_tuple_literal(&lines[at..].join(" ")) {
+                faults.push(format!("{}:{}", path.display(), at + 1));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "bind one name in each `let`: {faults:#?}");
+}
+
 /// Between crates the compiler refuses a cycle. Within one, modules are taken away that name none
 /// of those left, until none is left.
 #[test]

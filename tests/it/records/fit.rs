@@ -24,8 +24,8 @@ fn simulate(n_proposals: usize, salience: f64, rally: f64) -> String {
     let mut random = RandomSource::new(3, 0).stream(Purpose::Resample, Key::NONE, Key::NONE, 0);
     let mut text = "proposal,voter,choice,weight,quorum\n".to_owned();
     for proposal in 0..n_proposals {
-        let (interest, support) =
-            (math::exp(salience * random.normal()), 1.0 + 0.7 * random.normal());
+        let interest = math::exp(salience * random.normal());
+        let support = 1.0 + 0.7 * random.normal();
         let mut draw = |voter| {
             (
                 -math::ln(random.uniform()) / (attention(voter) * interest),
@@ -35,7 +35,8 @@ fn simulate(n_proposals: usize, salience: f64, rally: f64) -> String {
         };
         let mut voters: Vec<_> = (0..N_VOTERS).map(&mut draw).collect();
         voters.sort_by(|one, other| one.0.total_cmp(&other.0));
-        let (mut yes, mut no) = (0.0, 0.0);
+        let mut yes = 0.0;
+        let mut no = 0.0;
         for (time, is_for, voter) in voters {
             if time < 1.0 || time < rally && is_for && yes > no && yes < QUORUM {
                 *(if is_for { &mut yes } else { &mut no }) += weight(voter);
@@ -85,7 +86,8 @@ fn a_simulated_record_gives_its_parameters_back_and_the_scenario_reproduces_it()
         Scenario::load_with(place.path("ours.toml"), &[("horizon".into(), "'20 years'".into())])
             .unwrap()
             .0;
-    let (mut simulation, mut counts) = (Simulation::new(&scenario, 0), Vec::new());
+    let mut simulation = Simulation::new(&scenario, 0);
+    let mut counts = Vec::new();
     while simulation.step() {
         counts.extend(simulation.world().closings().iter().map(|closing| closing.count));
     }

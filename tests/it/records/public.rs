@@ -22,10 +22,9 @@ fn expected_in(folder: &Path) -> Value {
 
 /// Imports a record as `r`, checks its counts, and returns the summary and the expected facts.
 fn import(folder: &Path, name: &str) -> (Place, Value, Value) {
-    let (place, mapping) = (
-        Place::new(),
-        Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/records/mappings/{name}.toml")),
-    );
+    let place = Place::new();
+    let mapping =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/records/mappings/{name}.toml"));
     let has_mapping = std::fs::copy(mapping, place.path("m.toml")).is_ok();
     let summary = json(
         &place,
@@ -65,8 +64,8 @@ fn ids(value: &Value) -> BTreeSet<&str> {
 
 /// Checks an amount against one that has six decimals, or is in a token's smallest unit.
 fn assert_amount(found: &Value, expected: &Value, place: &str) {
-    let (found, expected) =
-        (found.as_str().expect("an amount"), expected.to_string().replace('"', ""));
+    let found = found.as_str().expect("an amount");
+    let expected = expected.to_string().replace('"', "");
     if expected.contains('.') || expected.len() < 15 {
         let [found, expected] =
             [found, &expected].map(|text| text.parse::<f64>().expect("a number"));
@@ -248,7 +247,8 @@ fn the_backtests_of_the_public_records_do_about_as_well_as_resampling() {
         );
         assert!(mean(ratios) <= 1.05, "score {score}");
     }
-    let (aave, weight_cast) = (0, 1);
+    let aave = 0;
+    let weight_cast = 1;
     assert!(
         all(&format!("/coverage/{weight_cast}/model"))[aave] >= 0.65,
         "Aave's intervals for the weight cast"
@@ -290,11 +290,12 @@ fn real_elections_have_their_published_winners() {
 #[test]
 #[ignore = "needs FOLKMOOT_RECORDS: `.ci/run full` runs it where it has the data"]
 fn the_transactions_of_safes_have_their_signatures_and_confirm_no_rule() {
-    let (folder, place) = (folder().join("safe-transactions"), Place::new());
+    let folder = folder().join("safe-transactions");
+    let place = Place::new();
     place.write("page.json", std::fs::read(folder.join("page.json")).unwrap());
     place.write("m.toml", include_str!("../../records/mappings/safe.toml"));
-    let (summary, facts) =
-        (json(&place, "import page.json --map m.toml --out r"), &expected_in(&folder)["page.json"]);
+    let summary = json(&place, "import page.json --map m.toml --out r");
+    let facts = &expected_in(&folder)["page.json"];
     for (ours, theirs) in
         [("proposals", "transactions"), ("decided", "executed"), ("ballots", "confirmations")]
     {

@@ -318,10 +318,8 @@ fn the_flagship_names_the_funders_and_agrees_with_compare() {
         .map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));
     let json =
         |verb: &str, args: &[&str]| place.json(&[&[verb, &files[0], &files[1]], args].concat());
-    let (brief, compared) = (
-        json("brief", &["--quick", "--replicates", "4"]),
-        json("compare", &["--honest", "--replicates", "4"]),
-    );
+    let brief = json("brief", &["--quick", "--replicates", "4"]);
+    let compared = json("compare", &["--honest", "--replicates", "4"]);
     let mean =
         |id: &str, side: &str| compared["pairs"][0]["metrics"][id][side].as_f64().expect("a mean");
     for id in ["wait_by_money_days", "delay_p90_days", "team_autonomy_share"] {

@@ -70,7 +70,8 @@ fn a_shorter_window_lets_pass_what_a_longer_one_blocks() {
             .filter(|change| from(&change.parted[0]) && to(&change.parted[1]));
         kinds.map(|change| change.n).sum()
     };
-    let (freed, stopped) = (count(blocked, passed), count(passed, blocked));
+    let freed = count(blocked, passed);
+    let stopped = count(passed, blocked);
     // What passed before moves people, so that now and then it is the other way round.
     assert!(
         freed >= 10 && 4 * stopped < freed,
@@ -283,8 +284,8 @@ fn verdict_and_rows(options: &[&str]) -> (String, Vec<String>) {
 #[test]
 fn the_answer_is_about_honest_runs_and_the_table_of_metrics_comes_on_request() {
     let board = "scenarios/board_approval.toml";
-    let ((honest, _), (answer, rows)) =
-        (verdict_and_rows(&[board, "--honest"]), verdict_and_rows(&[board]));
+    let (honest, _) = verdict_and_rows(&[board, "--honest"]);
+    let (answer, rows) = verdict_and_rows(&[board]);
     let clause = honest
         .split(", and ")
         .nth(1)

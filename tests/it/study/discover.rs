@@ -15,10 +15,8 @@ fn table(harm: impl Fn(f64, u64, &str) -> f64) -> Place {
     let random = RandomSource::new(11, 0);
     let number =
         |what: &str, point: u64| random.uniform(Purpose::Design, Key::of(what), Key::NONE, point);
-    let (mut points, mut runs) = (
-        "point,people.attention,route.window,quorum\n".to_owned(),
-        "point,replicate,harm_passed_share\n".to_owned(),
-    );
+    let mut points = "point,people.attention,route.window,quorum\n".to_owned();
+    let mut runs = "point,replicate,harm_passed_share\n".to_owned();
     for point in 0..500 {
         let attention = number("attention", point);
         let window = 1 + (14.0 * number("window", point)) as u64;

@@ -220,7 +220,8 @@ fn spoilt(bytes: &[u8], random: Key) -> Vec<u8> {
     let at = pick(1, bytes.len());
     let mut lines: Vec<Vec<u8>> =
         bytes.split_inclusive(|byte| *byte == b'\n').map(<[u8]>::to_vec).collect();
-    let (one, other) = (pick(2, lines.len()), pick(3, lines.len()));
+    let one = pick(2, lines.len());
+    let other = pick(3, lines.len());
     match pick(0, 8) {
         0 => return bytes[..at].to_vec(),
         1 => {
@@ -445,7 +446,8 @@ fn tables_in_a_folder_of_their_own_are_replaced_and_changes_to_them_kept() {
         (&sensitivity, &[], "tornado/sensitivity"),
     ] {
         place.printed(args);
-        let (table, kept) = (format!("{file}.csv"), format!("{file}.kept.csv"));
+        let table = format!("{file}.csv");
+        let kept = format!("{file}.kept.csv");
         let before = place.read(&table);
         let again = [args, force].concat();
         place.write(&table, "my own words");

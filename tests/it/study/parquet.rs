@@ -35,8 +35,8 @@ fn same(table: &Path) {
     assert_eq!(csv.headers().expect("it has a head").iter().collect::<Vec<&str>>(), names);
     let mut twins = reader.get_row_iter(None).expect("it has rows");
     for row in csv.records() {
-        let (row, twin) =
-            (row.expect("a row"), twins.next().expect("as many rows").expect("a row"));
+        let row = row.expect("a row");
+        let twin = twins.next().expect("as many rows").expect("a row");
         for (cell, (name, field)) in row.iter().zip(twin.get_column_iter()) {
             let good = match field {
                 Field::Null => cell.is_empty(),

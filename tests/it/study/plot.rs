@@ -9,10 +9,8 @@ use std::fs;
 /// A folder `table` with two levers of three values, a dozen runs each: `x` falls with the window,
 /// `y` rises with it, `z` is luck.
 fn grid() -> Place {
-    let (mut points, mut runs) = (
-        "point,route.window,seats\n".to_owned(),
-        "point,replicate,decisions_per_month,harm_passed_share,z\n".to_owned(),
-    );
+    let mut points = "point,route.window,seats\n".to_owned();
+    let mut runs = "point,replicate,decisions_per_month,harm_passed_share,z\n".to_owned();
     for (number, (window, seats)) in
         [1, 3, 7].into_iter().flat_map(|window| [1, 2, 3].map(|seats| (window, seats))).enumerate()
     {
@@ -20,7 +18,8 @@ fn grid() -> Place {
         for replicate in 0..12 {
             let luck = f64::from(replicate % 4) / 10.0;
             let luck_of_point = (number * 5 + replicate as usize * 3) % 7;
-            let (x, y) = (9.0 - f64::from(window) + luck, 0.1 * f64::from(seats) + 0.01 * luck);
+            let x = 9.0 - f64::from(window) + luck;
+            let y = 0.1 * f64::from(seats) + 0.01 * luck;
             runs += &format!("p{number},{replicate},{x},{y},{luck_of_point}\n");
         }
     }
@@ -119,10 +118,11 @@ fn luck_is_not_drawn_as_a_finding() {
 
 #[test]
 fn a_sampled_design_is_drawn_axis_by_axis() {
-    let (mut points, mut runs) =
-        ("point,a,b,rule\n".to_owned(), "point,replicate,harm_passed_share\n".to_owned());
+    let mut points = "point,a,b,rule\n".to_owned();
+    let mut runs = "point,replicate,harm_passed_share\n".to_owned();
     for point in 0..200_u32 {
-        let (a, b) = (point * 37 % 200, point * 91 % 200);
+        let a = point * 37 % 200;
+        let b = point * 91 % 200;
         points +=
             &format!("p{point},0.{a:03}1,{b},{}\n", if point % 3 == 0 { "old" } else { "new" });
         runs +=

@@ -84,8 +84,8 @@ fn plot_does_not_draw_the_means_of_a_sweep_a_second_time() {
 fn the_numbers_in_the_power_plot_are_those_of_the_summary() {
     let place = Place::new();
     place.exits("run small.toml --replicates 3 --out one", 0);
-    let (summary, drawn) =
-        (place.read("one/summary.csv"), texts(&place.read("one/plots/power.svg")));
+    let summary = place.read("one/summary.csv");
+    let drawn = texts(&place.read("one/plots/power.svg"));
     let means = |prefix: &str| -> Vec<String> {
         let rows = summary
             .lines()

@@ -46,7 +46,8 @@ fn a_planted_fault_is_changed_first_and_measured_on_runs_that_did_not_choose_it(
             serde_json::from_str::<Value>(&stdout(&place.folkmoot(line))).expect("one object")
         };
         let found = json(&["sensitivity", "ours.toml", "--rules", "--replicates", "2", "--json"]);
-        let (best, text) = (&found["finalists"][0], found["text"].as_str().expect("a sentence"));
+        let best = &found["finalists"][0];
+        let text = found["text"].as_str().expect("a sentence");
         let [path, value] =
             [0, 1].map(|at| best["change"]["edits"][0][at].as_str().expect("an edit"));
         assert!(

@@ -174,7 +174,8 @@ fn the_seed_decides_which_rows_are_made_again() {
             .filter_map(|row| row["line"].as_u64())
             .collect()
     };
-    let (one, other) = (lines("1"), lines("2"));
+    let one = lines("1");
+    let other = lines("2");
     assert!(one.len() == 3 && one.is_sorted() && one == lines("1"), "{one:?}");
     assert!(other.len() == 3 && one != other, "{one:?} {other:?}");
 }

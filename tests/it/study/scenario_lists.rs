@@ -61,7 +61,8 @@ fn rows(folder: &Path) -> Vec<BTreeMap<String, String>> {
 
 /// Asserts that a sweep has every row of the results of `run`, with its id and all its values.
 pub fn assert_point_equals_run(sweep: &Path, run: &Path) {
-    let (swept, alone) = (rows(sweep), rows(run));
+    let swept = rows(sweep);
+    let alone = rows(run);
     assert!(!alone.is_empty());
     for row in alone {
         let found = swept.iter().find(|other| other["run_id"] == row["run_id"]);
@@ -223,10 +224,8 @@ fn a_stage_with_a_display_name_and_a_delegation_can_be_removed() {
         load("scenarios/partnership.toml", &[("names", "{ reveiw = \"objections\" }")]).is_err()
     );
 
-    let (liquid, delegation) = (
-        "scenarios/library/models/liquid_democracy.toml",
-        "decisions.strategy.route.vote.vote.delegation",
-    );
+    let liquid = "scenarios/library/models/liquid_democracy.toml";
+    let delegation = "decisions.strategy.route.vote.vote.delegation";
     let count = |edits| load(liquid, edits).unwrap().resolved.matches("delegation").count();
     assert_eq!(count(&[(delegation, "none")]), count(&[]) - 1);
 }

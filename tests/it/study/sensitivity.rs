@@ -184,7 +184,8 @@ fn saltellis_design_gives_indices_for_each_setting_of_the_levers() {
     assert!(rows.iter().all(|row| row[0] == "harm_passed_share" && row[8].starts_with(&format!("{WINDOW} = "))));
     // By hand, of the first setting: blocks of A, A with one input from B after the other, B.
     let levels = &levels(&place, "output/what", "harm_passed_share")[..16 * 5];
-    let (mut ends, mut squares) = (Vec::new(), 0.0);
+    let mut ends = Vec::new();
+    let mut squares = 0.0;
     for block in levels.chunks(5) {
         ends.extend([block[0], block[4]]);
         squares += 0.5 * (block[0] - block[1]) * (block[0] - block[1]) / 16.0;

@@ -113,7 +113,8 @@ fn the_course_of_every_run_makes_the_means_of_all() {
             .map(|row| row.split(',').map(str::to_owned).collect())
             .collect()
     };
-    let (raw, series) = (cells("series_raw.csv"), cells("series.csv"));
+    let raw = cells("series_raw.csv");
+    let series = cells("series.csv");
     assert_eq!(raw[0], ["run_id", "point", "replicate", "day", "harm_passed_share", "exits"]);
     assert_eq!(raw.len(), 1 + 24 * 3, "runs and dates");
     let runs = cells("runs.csv");

@@ -16,7 +16,8 @@ type Counts = BTreeMap<(String, String, String), u64>;
 /// Adds what the life of each proposal of a run says, read by itself when all is over; gives what
 /// the ledger says of that run.
 fn count(scenario: &Scenario, replicate: u64, counts: &mut Counts) -> Vec<StageTotals> {
-    let (mut sim, mut ledger) = (Simulation::new(scenario, replicate), StageLedger::new(scenario));
+    let mut sim = Simulation::new(scenario, replicate);
+    let mut ledger = StageLedger::new(scenario);
     let mut lives: BTreeMap<_, Vec<(u32, Event, f64)>> = BTreeMap::new();
     let mut revised_worths = BTreeMap::new();
     for tick in 0..scenario.horizon.0 {
@@ -40,8 +41,8 @@ fn count(scenario: &Scenario, replicate: u64, counts: &mut Counts) -> Vec<StageT
         }
     }
     for (id, life) in lives {
-        let (kind, table) =
-            (&scenario.kinds[sim.world().kind_of(id).idx()], sim.world().proposals());
+        let kind = &scenario.kinds[sim.world().kind_of(id).idx()];
+        let table = sim.world().proposals();
         let proposer = table.proposer()[id.idx()];
         for stay in life.split_inclusive(|(_, event, _)| matches!(event, Event::StageEnded(..))) {
             let (from, Event::StageOpened(_, stage), worth) = stay[0] else { continue };
@@ -86,10 +87,8 @@ fn check(scenario: &Scenario, rows: &Value, counts: &Counts) {
         let counted = |column: &str| {
             counts.get(&(kind.clone(), stage.clone(), column.to_owned())).copied().unwrap_or(0)
         };
-        let (told, place) = (
-            |column: &str| row[column].as_u64().expect("a count"),
-            format!("{}: {row}", scenario.name),
-        );
+        let told = |column: &str| row[column].as_u64().expect("a count");
+        let place = format!("{}: {row}", scenario.name);
         for stem in ["came_in", "passed", "stopped", "lapsed"] {
             for column in ["", "_harmful", "_good"].map(|end| format!("{stem}{end}")) {
                 assert_eq!(told(&column), counted(&column), "{column} in {place}");
@@ -123,8 +122,8 @@ fn under_every_rule_the_rows_balance_and_are_what_the_events_say() {
         .expect("there are scenarios")
         .map(|entry| entry.expect("readable").path());
     for path in files.filter(|path| path.extension().is_some_and(|extension| extension == "toml")) {
-        let (mut scenario, mut counts) =
-            (Scenario::load(&path).expect("a shipped scenario"), Counts::new());
+        let mut scenario = Scenario::load(&path).expect("a shipped scenario");
+        let mut counts = Counts::new();
         scenario.warm_up.0 = [0, 30][scenario.name.len() % 2];
         let rows = json!(count(&scenario, 0, &mut counts));
         check(&scenario, &rows, &counts);
@@ -139,8 +138,8 @@ fn a_folder_sums_up_its_runs_and_answers_for_the_table() {
             .folkmoot(&[&["run", "small.toml", "--out", "out", "--replicates", "3"], more].concat())
     };
     let object: Value = serde_json::from_str(&stdout(&run(&["--json"]))).expect("one object");
-    let (scenario, mut counts) =
-        (Scenario::load(place.path("small.toml")).expect("it is sound"), Counts::new());
+    let scenario = Scenario::load(place.path("small.toml")).expect("it is sound");
+    let mut counts = Counts::new();
     (0..3).for_each(|replicate| drop(count(&scenario, replicate, &mut counts)));
     check(&scenario, &object["stages"], &counts);
     let [table, columns] = ["out/stages.csv", "out/columns.csv"].map(|file| place.read(file));

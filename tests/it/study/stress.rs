@@ -53,10 +53,8 @@ fn mean(of: &Value) -> f64 {
 #[ignore = "slow: `.ci/run full` runs it"]
 fn a_long_search_shows_a_first_attack_and_finds_what_it_would_without() {
     let scenario = &edited(PLAIN, &INATTENTIVE);
-    let (stop, terms) = (
-        AtomicBool::new(false),
-        &SearchOptions { runs: 10_000, replicates: 20, ..SearchOptions::usual(scenario) },
-    );
+    let stop = AtomicBool::new(false);
+    let terms = &SearchOptions { runs: 10_000, replicates: 20, ..SearchOptions::usual(scenario) };
     let lab = || PlanEvaluator::new(scenario, 2, &stop, &|_| ()).expect("there is room");
     let first_gain = std::cell::Cell::new(None);
     let shown = holes_with_preview(
@@ -175,7 +173,8 @@ fn one_member_who_may_veto_can_stop_and_turn_everything() {
 
 #[test]
 fn an_interrupted_search_ends_the_same_without_running_anything_twice() {
-    let (scenario, place) = (edited(PLAIN, &INATTENTIVE), Place::new());
+    let scenario = edited(PLAIN, &INATTENTIVE);
+    let place = Place::new();
     let terms = SearchOptions { runs: 600, replicates: 30, ..SearchOptions::usual(&scenario) };
     let search = |folder: &str, most: u64| {
         let subject = Subject { file: "journal", noun: "search", head: "plain".to_owned() };
@@ -382,12 +381,10 @@ fn a_run_that_ends_early_misses_nothing_that_controls_do_later() {
         ("prices.dismissal.sum", "300"),
     ];
     for edits in controls {
-        let (scenario, stop) =
-            (edited(PLAIN, &[&common[..], edits].concat()), AtomicBool::new(false));
-        let (plan, mut lab) = (
-            AdversaryFile::of(&scenario.resolved),
-            PlanEvaluator::new(&scenario, 1, &stop, &|_| ()).expect("there is room"),
-        );
+        let scenario = edited(PLAIN, &[&common[..], edits].concat());
+        let stop = AtomicBool::new(false);
+        let plan = AdversaryFile::of(&scenario.resolved);
+        let mut lab = PlanEvaluator::new(&scenario, 1, &stop, &|_| ()).expect("there is room");
         let [short, whole] = [Goal::Money, Goal::Control]
             .map(|goal| lab.run(&scenario, goal, &[Some(&plan)], 0..30).expect("it ends").concat());
         let whole: Vec<Episode> =
@@ -422,8 +419,8 @@ fn a_package_of_controls_protects_a_charity_and_spares_its_work() {
     ];
     place.write("plain.toml", edited(PLAIN, &edits).resolved);
     let found = object(&place, "--plots none");
-    let (remedies, holes) =
-        (&found["remedies"], found["attacks"]["holes"].as_array().expect("a list"));
+    let remedies = &found["remedies"];
+    let holes = found["attacks"]["holes"].as_array().expect("a list");
     let only_recruits = |hole: &&Value| {
         let plan = hole["adversary"]["plan"].to_string();
         plan.contains("recruit")

@@ -21,10 +21,8 @@ fn search<T>(
     scenario: &Scenario,
     then: impl FnOnce(&mut PlanEvaluator, &SearchOptions, Vulnerabilities) -> T,
 ) -> T {
-    let (stop, terms) = (
-        AtomicBool::new(false),
-        SearchOptions { runs: 300, replicates: 20, ..SearchOptions::usual(scenario) },
-    );
+    let stop = AtomicBool::new(false);
+    let terms = SearchOptions { runs: 300, replicates: 20, ..SearchOptions::usual(scenario) };
     let mut lab = PlanEvaluator::new(scenario, 2, &stop, &|_| ()).expect("it is small");
     let found = find_attacks(&mut lab, scenario, &terms).expect("nothing interrupts it");
     then(&mut lab, &terms, found)

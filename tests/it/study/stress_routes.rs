@@ -165,7 +165,8 @@ fn no_remedy_lets_one_further_member_halt_the_work() {
 
 #[test]
 fn a_plan_that_the_rules_refuse_is_counted_and_can_be_replayed() {
-    let (scenario, stop) = (edited(PLAIN, &[]), AtomicBool::new(false));
+    let scenario = edited(PLAIN, &[]);
+    let stop = AtomicBool::new(false);
     let valid = AdversaryFile::of(&scenario.resolved);
     let invalid = AdversaryFile { kind: "no_such_kind".to_owned(), ..valid.clone() };
     let mut lab = PlanEvaluator::new(&scenario, 1, &stop, &|_| ()).expect("there is room");

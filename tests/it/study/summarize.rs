@@ -408,10 +408,8 @@ fn a_sampled_lever_is_told_with_the_others_held() {
     // The window makes a day a day, the rule two days; windows are drawn, and the old rule met
     // longer ones.
     let windows = [21, 3, 18, 9, 20, 15, 12, 19, 2, 8, 1, 11, 14, 5, 6, 17];
-    let (mut points, mut runs) = (
-        "point,rule,window\n".to_owned(),
-        "point,replicate,rule,window,delay_p90_days\n".to_owned(),
-    );
+    let mut points = "point,rule,window\n".to_owned();
+    let mut runs = "point,replicate,rule,window,delay_p90_days\n".to_owned();
     for (at, window) in windows.iter().enumerate() {
         let (rule, gain) = if at < 8 { ("old", 0.0) } else { ("new", 2.0) };
         let days = f64::from(*window) - gain + 0.04 * ((at * 7 % 5) as f64 - 2.0);
@@ -428,10 +426,8 @@ fn a_sampled_lever_is_told_with_the_others_held() {
 #[test]
 fn equal_rules_are_not_told_apart_where_a_sampled_lever_helps_one_and_harms_the_other() {
     let told = |study: u64| {
-        let (mut points, mut runs) = (
-            "point,rule,window\n".to_owned(),
-            "point,replicate,rule,window,delay_p90_days\n".to_owned(),
-        );
+        let mut points = "point,rule,window\n".to_owned();
+        let mut runs = "point,replicate,rule,window,delay_p90_days\n".to_owned();
         let mut random = RandomSource::new(study, 0).stream(
             Purpose::Resample,
             Key::of("interact"),

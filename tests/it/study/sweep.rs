@@ -246,10 +246,8 @@ fn an_interrupted_sweep_says_how_to_go_on() {
     let output = child.wait_with_output().expect("it ends");
     assert_eq!(code(&output), 130);
     let rows = place.manifest("stopped")["runs"]["ok"].as_u64().expect("a count");
-    let (told, way_out) = (
-        format!("interrupted after {rows} of 4000000 runs"),
-        "hint: to continue, repeat the command with `--resume`\n",
-    );
+    let told = format!("interrupted after {rows} of 4000000 runs");
+    let way_out = "hint: to continue, repeat the command with `--resume`\n";
     assert!(
         stderr(&output).starts_with(&told) && stderr(&output).ends_with(way_out),
         "{}",
@@ -425,7 +423,8 @@ fn screening_designs_tell_which_row_is_which_point() {
         "design = {{ morris = {{ walks = 4 }} }}\n\"{SEATS}\" = [1, 2]\n\"people.core.context\" = [0.5]\n"
     ));
     let results = swept(&place, "morris", &["--replicates", "2"]);
-    let (design, points) = (lines(&results, "design.csv"), lines(&results, "points.csv"));
+    let design = lines(&results, "design.csv");
+    let points = lines(&results, "points.csv");
     assert_eq!(design.len(), 1 + 4 * 3);
     assert!(points.len() < design.len(), "rows with the same values share a point");
     assert!(
@@ -444,7 +443,8 @@ fn a_target_decides_how_often_a_point_is_run() {
     assert_same(&swept(&place, "four", &["--threads", "4"]), &whole);
     let runs = lines(&whole, "runs.csv");
     let count = |window: &str| runs.iter().filter(|row| row.contains(window)).count();
-    let (short, long) = (count(",24 hours,"), count(",14 days,"));
+    let short = count(",24 hours,");
+    let long = count(",14 days,");
     assert!(
         (short - 4) % 3 == 0 && short + long < 80 && short >= 7 && short != long,
         "{short} and {long}"

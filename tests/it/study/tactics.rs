@@ -11,10 +11,8 @@ use std::sync::atomic::AtomicBool;
 
 /// Searches a shorter run of a scenario.
 fn search(scenario: &Scenario, days: &str, tries_remedies: bool) -> Tactics {
-    let (scenario, stop) = (
-        edited(&scenario.resolved, &[("horizon", days), ("report_every", days)]),
-        AtomicBool::new(false),
-    );
+    let scenario = edited(&scenario.resolved, &[("horizon", days), ("report_every", days)]);
+    let stop = AtomicBool::new(false);
     let mut lab = PlanEvaluator::new(&scenario, 2, &stop, &|_| ()).expect("a thread starts");
     find_tactics(&mut lab, &scenario, 60, tries_remedies).expect("every run ends")
 }
@@ -110,8 +108,8 @@ fn words(line: &str) -> Vec<&str> {
 
 #[test]
 fn a_row_can_be_replayed_and_a_resumed_search_gives_the_same_files() {
-    let (place, search) =
-        (place(), "stress s.toml --goal tactics --replicates 30 --no-mitigations");
+    let place = place();
+    let search = "stress s.toml --goal tactics --replicates 30 --no-mitigations";
     let mut command =
         place.command(&words(&format!("{search} --supervised --threads 1 --out parts")));
     let mut child = command.stdin(Stdio::piped()).spawn().unwrap();

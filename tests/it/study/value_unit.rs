@@ -37,7 +37,8 @@ fn assert_is_about_two(value: &Value) {
 
 #[test]
 fn the_same_work_has_the_same_value_in_a_comparison_and_in_the_command_of_each_side() {
-    let (place, notes) = (place(), format!("b:{NOTES}"));
+    let place = place();
+    let notes = format!("b:{NOTES}");
     place.exits("run halves.toml --replicates 1 --plots none --out stored", 0);
     for (other, edit) in [
         (&["--with", &notes][..], "value.reference_cost=6000"),
@@ -47,10 +48,8 @@ fn the_same_work_has_the_same_value_in_a_comparison_and_in_the_command_of_each_s
         (&["--with", "b:value.reference_cost=100"], "value.unit=6000"),
     ] {
         let found = place.json(&[&["compare", "whole.toml", "--metrics", VALUE], other].concat());
-        let (means, command) = (
-            &found["pairs"][0]["metrics"][VALUE],
-            found["scenarios"][1]["command"].as_str().unwrap(),
-        );
+        let means = &found["pairs"][0]["metrics"][VALUE];
+        let command = found["scenarios"][1]["command"].as_str().unwrap();
         ["a", "b"].iter().for_each(|side| assert_is_about_two(&means[side]));
         assert!(
             found["value_unit"] == 6000.0 && command.contains(&format!("--set {edit} ")),

@@ -99,7 +99,8 @@ fn runs_without_the_rule_go_on_where_they_were_stopped() {
     let place = Place::new();
     let scenario = load(place.path("small.toml"), &[]);
     // More than may run ahead of what is kept.
-    let (stop, out) = (AtomicBool::new(false), place.path("cut"));
+    let stop = AtomicBool::new(false);
+    let out = place.path("cut");
     let how = RunOptions::new("folkmoot run small.toml --seed 7 --replicates 150", &out);
     let request = RunRequest { scenario: &scenario, replicates: 150, how };
     let mut seen = 0;

@@ -20,7 +20,8 @@ impl Server {
     pub fn open(place: Place, arguments: &str) -> Server {
         let words: Vec<_> =
             ["serve", "--no-open"].into_iter().chain(arguments.split(' ')).collect();
-        let (mut child, mut link) = (place.spawn(&words), String::new());
+        let mut child = place.spawn(&words);
+        let mut link = String::new();
         BufReader::new(child.stdout.as_mut().expect("it is a pipe"))
             .read_line(&mut link)
             .expect("the server prints a link");

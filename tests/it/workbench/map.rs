@@ -139,7 +139,8 @@ fn the_map_seats_orders_and_sets_the_rule_of_a_body_on_both_sides() {
 fn a_control_without_effect_is_left_out_and_one_that_moves_another_says_so() {
     let has_quorum =
         |session| card(session, "bodies.funders")["controls"].to_string().contains("meets.quorum");
-    let (at_meetings, online) = (cooperative(""), cooperative("say=2"));
+    let at_meetings = cooperative("");
+    let online = cooperative("say=2");
     assert!(has_quorum(&at_meetings) && !has_quorum(&online));
     assert!(
         card(&online, "bodies.funders")["notes"]

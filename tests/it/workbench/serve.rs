@@ -21,7 +21,8 @@ fn start() -> Server {
 fn a_request_from_elsewhere_or_of_too_great_a_size_changes_nothing() {
     let server = start();
     let request = server.request("open", &json!({ "example": "recall" }));
-    let (host, token) = (&server.host, &server.token);
+    let host = &server.host;
+    let token = &server.token;
     for (from, to, expected) in [
         (format!("Authorization: Bearer {token}\r\n"), String::new(), 401),
         (token.clone(), "0".repeat(64), 401),
@@ -301,7 +302,8 @@ fn a_job_accepts_its_copy_of_a_large_table() {
 
 #[test]
 fn a_missing_path_or_a_busy_port_is_an_ordinary_error() {
-    let (place, busy) = (Place::new(), std::net::TcpListener::bind("127.0.0.1:0").unwrap());
+    let place = Place::new();
+    let busy = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let port = busy.local_addr().unwrap().port().to_string();
     for args in
         [&["serve", "--no-open", "nothing.toml"][..], &["serve", "--no-open", "--port", &port]]

@@ -53,7 +53,8 @@ fn scenarios_below(folder: &Path) -> Vec<PathBuf> {
 /// Ticks each what-if that a scenario offers and takes it back, and returns their ids.
 fn tick_each(path: &str) -> Vec<&'static str> {
     let mut session = open(path);
-    let (before, offered) = (run_texts(&session), meeting(&session).what_ifs);
+    let before = run_texts(&session);
+    let offered = meeting(&session).what_ifs;
     for choice in &offered {
         let stop = choice.fields.first().filter(|_| choice.id == "team_limit");
         let values = stop.map_or(choice.values.clone(), |it| vec![it.options[3][0].clone()]);
@@ -129,7 +130,8 @@ fn a_part_is_added_renamed_and_removed_on_both_sides_and_the_proposal_stays() {
     for (kind, table) in [("funder", "people"), ("team", "cells"), ("body", "bodies")] {
         let mut session = open("scenarios/partnership.toml");
         edit(&mut session, json!({ "op": "what_if", "id": "meet_twice", "values": [] })).unwrap();
-        let (before, path) = (run_texts(&session), format!("{table}.new_one"));
+        let before = run_texts(&session);
+        let path = format!("{table}.new_one");
         edit(
             &mut session,
             json!({ "op": "add_part", "kind": kind, "name": "New one", "amount": "80k" }),
@@ -183,7 +185,8 @@ fn an_edit_of_the_map_that_cannot_be_made_changes_nothing() {
 
 #[test]
 fn a_correction_keeps_the_proposal_and_reaches_the_kept_ones() {
-    let (mut session, route) = (open("scenarios/partnership.toml"), "decisions.operational.route");
+    let mut session = open("scenarios/partnership.toml");
+    let route = "decisions.operational.route";
     edit(&mut session, json!({ "op": "what_if", "id": "funders_approve", "values": [] })).unwrap();
     edit(&mut session, json!({ "op": "keep_proposal", "name": "Approve" })).unwrap();
     edit(&mut session, json!({ "op": "settings", "settings": { "team_limit": ["6000"] } }))

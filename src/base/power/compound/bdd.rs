@@ -114,8 +114,8 @@ impl Compound {
 
 impl Bdd {
     fn from_game(game: &Compound) -> Option<Bdd> {
-        let (n, len) =
-            (Some(game.votes.len()).filter(|n| *n <= MAX_PLAYERS)?, game.full_tally.len());
+        let n = Some(game.votes.len()).filter(|n| *n <= MAX_PLAYERS)?;
+        let len = game.full_tally.len();
         // Body by body, the largest first, and in each the heaviest first: few stages are then
         // undecided at once.
         let mut players: Vec<usize> = (0..n).collect();
@@ -128,8 +128,10 @@ impl Bdd {
                 .filter(|(hurdle, _)| counters.iter().any(|at| hurdle.counters.contains(at)));
             Reverse((own.map(|(hurdle, _)| hurdle.n_players).min(), counters, &game.votes[*player]))
         });
-        let (mut tallies, mut left, mut layers, mut n_nodes) =
-            (game.tally_players([]), game.full_tally.clone(), Vec::new(), 0);
+        let mut tallies = game.tally_players([]);
+        let mut left = game.full_tally.clone();
+        let mut layers = Vec::new();
+        let mut n_nodes = 0;
         for player in players {
             let width = tallies.len() / len;
             n_nodes += width;
@@ -181,7 +183,8 @@ impl Bdd {
     fn win_and_swings(&self, joins: impl Fn(usize) -> f64) -> (f64, Vec<f64>) {
         let mut values = vec![self.leaf_win_probabilities.clone()];
         for (player, edges) in self.layers.iter().rev() {
-            let (p, below) = (joins(*player), &values[values.len() - 1]);
+            let p = joins(*player);
+            let below = &values[values.len() - 1];
             let means = edges
                 .iter()
                 .map(|[no, yes]| (1.0 - p) * below[*no as usize] + p * below[*yes as usize]);
@@ -189,9 +192,11 @@ impl Bdd {
                 means.map(|mean| if mean < NEGLIGIBLE_PROBABILITY { 0.0 } else { mean }).collect(),
             );
         }
-        let (mut reach, mut turns) = (vec![1.0], vec![0.0; self.layers.len()]);
+        let mut reach = vec![1.0];
+        let mut turns = vec![0.0; self.layers.len()];
         for ((player, edges), below) in self.layers.iter().zip(values.iter().rev().skip(1)) {
-            let (p, mut next) = (joins(*player), vec![0.0; below.len()]);
+            let p = joins(*player);
+            let mut next = vec![0.0; below.len()];
             for (&[no, yes], here) in
                 edges.iter().zip(reach).filter(|(_, here)| *here >= NEGLIGIBLE_PROBABILITY)
             {
@@ -216,8 +221,8 @@ fn rounded_exact_estimate(share: f64) -> Estimate {
 /// `2 n`.
 fn gauss_legendre(n: usize) -> impl Iterator<Item = (f64, f64)> {
     (0..n).map(move |root| {
-        let (mut x, mut slope) =
-            (math::cos(std::f64::consts::PI * (root as f64 + 0.75) / (n as f64 + 0.5)), 0.0);
+        let mut x = math::cos(std::f64::consts::PI * (root as f64 + 0.75) / (n as f64 + 0.5));
+        let mut slope = 0.0;
         // Newton's method on Legendre's polynomial doubles the digits each time.
         for _ in 0..8 {
             let next = |(last, before): (f64, f64), k: f64| {

@@ -88,12 +88,14 @@ fn large_players(votes: &[TallyContribution], everybody: &[Side]) -> Vec<usize> 
 impl<'g> Blocks<'g> {
     /// Deals every player but the large ones into a random block.
     fn deal(game: &'g RequestGame, large: &[usize], stream: &mut Stream) -> Blocks<'g> {
-        let (n, width) = (game.votes.len(), game.n_counters);
+        let n = game.votes.len();
+        let width = game.n_counters;
         let depth = (n - 1).ilog(N_PARTS).max(1);
         let n_blocks = N_PARTS.pow(depth);
         let mut is_large = vec![false; n];
         large.iter().for_each(|player| is_large[*player] = true);
-        let (mut last_players, mut previous_players) = (vec![NOBODY; n_blocks], vec![NOBODY; n]);
+        let mut last_players = vec![NOBODY; n_blocks];
+        let mut previous_players = vec![NOBODY; n];
         let mut tallies = vec![vec![Side::default(); n_blocks * width]];
         for player in (0..n).filter(|player| !is_large[*player]) {
             let block = stream.below(n_blocks);
@@ -112,7 +114,8 @@ impl<'g> Blocks<'g> {
 
     /// Returns the players of a smallest block, in ascending order.
     fn players_of(&self, block: usize) -> Vec<usize> {
-        let (mut players, mut player) = (Vec::with_capacity(2 * N_PARTS), self.last_players[block]);
+        let mut players = Vec::with_capacity(2 * N_PARTS);
+        let mut player = self.last_players[block];
         while player != NOBODY {
             players.push(player as usize);
             player = self.previous_players[player as usize];
@@ -126,8 +129,10 @@ impl<'g> Blocks<'g> {
     ///
     /// * `large`: the large players, each with its time of joining from 0 to 1.
     fn pivot(&self, mut large: Vec<(usize, f64)>, bar: f64, stream: &mut Stream) -> Option<usize> {
-        let (game, width) = (self.game, self.game.n_counters);
-        let (mut block, mut before) = (0, vec![Side::default(); width]);
+        let game = self.game;
+        let width = self.game.n_counters;
+        let mut block = 0;
+        let mut before = vec![Side::default(); width];
         let mut parts: [usize; N_PARTS] = std::array::from_fn(|part| part);
         // By place in the order of the parts, the tally once that part has joined.
         let mut after = vec![Side::default(); N_PARTS * width];

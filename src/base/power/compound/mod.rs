@@ -128,7 +128,8 @@ impl CompoundBuilder<'_> {
         }
         // What comes back to a stage goes round for ever.
         self.successor_by_stage[stage.idx()] = Some(Successor::Failure);
-        let (rule, participants) = (&self.route[stage.idx()], (self.participants)(stage));
+        let rule = &self.route[stage.idx()];
+        let participants = (self.participants)(stage);
         let hurdle =
             match GameStage::new(rule, &participants, self.n_counters, &mut self.contributions) {
                 Err(_) if self.approximates => GameStage::by_chance(

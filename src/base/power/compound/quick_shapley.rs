@@ -47,7 +47,8 @@ impl Compound {
 impl RequestGame {
     /// Returns each player's Shapley value, and whether it can stop the request alone.
     pub fn power(&self, stream: &mut Stream) -> (QuickShapley, Vec<bool>) {
-        let (n, first_of) = (self.votes.len(), self.first_equals());
+        let n = self.votes.len();
+        let first_of = self.first_equals();
         let mut sizes = vec![0_usize; n];
         first_of.iter().for_each(|first| sizes[*first] += 1);
         let mut classes: Vec<_> = (0..n)

@@ -109,7 +109,8 @@ impl RequestGame {
         let route_for = |proposer| {
             Compound::build(route, cost, true, &mut |stage| participants(stage, proposer)).ok()
         };
-        let (mut game, mut contributions) = (RequestGame::default(), Vec::new());
+        let mut game = RequestGame::default();
+        let mut contributions = Vec::new();
         if !rights.proposers.is_empty() {
             let open = route_for(None)?;
             let matters = !rights.recused.is_empty() || can_pass_without(&open, &rights.proposers);
@@ -136,10 +137,10 @@ impl RequestGame {
     /// Returns the game of a route, with one more player who must propose if that is wanted. That
     /// player is the last.
     pub(super) fn of_route(mut route: Compound, needs_proposer: bool) -> RequestGame {
-        let (mut parties, mut votes) =
-            (std::mem::take(&mut route.parties), std::mem::take(&mut route.votes));
-        let (counters, right) =
-            (0..route.full_tally.len(), needs_proposer.then_some(route.full_tally.len()));
+        let mut parties = std::mem::take(&mut route.parties);
+        let mut votes = std::mem::take(&mut route.votes);
+        let counters = 0..route.full_tally.len();
+        let right = needs_proposer.then_some(route.full_tally.len());
         parties.extend(right.map(|_| PartyId(u32::MAX)));
         votes.extend(right.map(|counter| TallyContribution::from_buf([(counter, ONE_HEAD)])));
         let n_counters = counters.end + usize::from(needs_proposer);
@@ -162,7 +163,8 @@ impl RequestGame {
         into: &mut Contributions,
     ) {
         let counters = self.n_counters..self.n_counters + game.full_tally.len();
-        let (parties, votes) = (std::mem::take(&mut game.parties), std::mem::take(&mut game.votes));
+        let parties = std::mem::take(&mut game.parties);
+        let votes = std::mem::take(&mut game.votes);
         let votes_of = |party: &PartyId| {
             parties.binary_search(party).map(|at| votes[at].clone()).unwrap_or_default()
         };
@@ -192,7 +194,8 @@ impl RequestGame {
     }
 
     fn add_election(&mut self, election: &ElectedSeats, into: &mut Contributions) {
-        let (counter, mut electorate) = (self.n_counters, Side::default());
+        let counter = self.n_counters;
+        let mut electorate = Side::default();
         for &(party, weight) in &election.electors {
             electorate.add(weight);
             into.push((party, (counter, Side { seats: 1, weight })));
@@ -306,8 +309,8 @@ fn can_pass_without(route: &Compound, parties: &[PartyId]) -> bool {
 
 impl Way {
     fn value(&self, tally: &[Side]) -> f64 {
-        let (mut own, [lacks, has]) =
-            (Cow::Borrowed(&tally[self.counters.clone()]), &self.proposer_votes);
+        let mut own = Cow::Borrowed(&tally[self.counters.clone()]);
+        let [lacks, has] = &self.proposer_votes;
         if lacks != has {
             add_votes(own.to_mut(), lacks, false);
             add_votes(own.to_mut(), has, true);
@@ -322,7 +325,8 @@ impl Contest {
         if self.caps.is_empty() {
             return by_votes;
         }
-        let (mut own_room, mut others_room) = (0, 0);
+        let mut own_room = 0;
+        let mut others_room = 0;
         for cap in &self.caps {
             let n_own = tally[cap.counter].seats;
             own_room += if cap.n_electors == 0 || n_own > 0 { cap.n_seats } else { 0 };

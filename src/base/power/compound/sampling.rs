@@ -38,8 +38,8 @@ impl RatioSums {
 
     /// By linearisation, and wider by what so many draws may never have met.
     fn estimate(&self) -> Option<Estimate> {
-        let ([parts, mixed, wholes], value) =
-            (self.cross_products, (self.numerator / self.denominator).min(1.0));
+        let [parts, mixed, wholes] = self.cross_products;
+        let value = (self.numerator / self.denominator).min(1.0);
         let error = math::sqrt((parts - 2.0 * value * mixed + value * value * wholes).max(0.0))
             / self.denominator;
         let half = Z_95 * error + Z_95 * Z_95 * wholes / (self.denominator * self.denominator);
@@ -123,10 +123,11 @@ impl Compound {
         // The first of equals stands for each of them: the votes of a crowd lie all over the
         // memory.
         let firsts: Vec<usize> = class_of.iter().map(|class| classes[*class][0]).collect();
-        let (mut act, mut order) = (RatioSums::default(), firsts.clone());
+        let mut act = RatioSums::default();
+        let mut order = firsts.clone();
         for _ in 0..n_draws {
-            let (mut heads, mut parts) =
-                (vec![0; classes.len()], vec![self.tally_players([]); wholes.len()]);
+            let mut heads = vec![0; classes.len()];
+            let mut parts = vec![self.tally_players([]); wholes.len()];
             for &player in firsts.iter().filter(|_| stream.uniform() < 0.5) {
                 heads[class_of[player]] += 1;
                 self.update_tally(&mut parts[group_of[player]], player, true);
@@ -135,8 +136,8 @@ impl Compound {
                 parts.iter().fold(self.tally_players([]), |sum, part| add_tallies(&sum, part));
             let chance = self.win_prob(&tally, PanelDraw::Fair);
             act.add_sample(chance, 1.0);
-            let (mut by_class, mut by_group) =
-                (Vec::with_capacity(classes.len()), vec![0.0; wholes.len()]);
+            let mut by_class = Vec::with_capacity(classes.len());
+            let mut by_group = vec![0.0; wholes.len()];
             for ((class, heads), sums) in classes.iter().zip(heads).zip(&mut equals) {
                 let turns = [(heads, false, chance), (class.len() - heads, true, 1.0 - chance)]
                     .map(|(n, joins, at_stake)| {

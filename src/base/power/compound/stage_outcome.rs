@@ -104,7 +104,8 @@ impl GameStage {
         first: usize,
         votes: &mut Vec<(PartyId, (usize, Side))>,
     ) -> Result<GameStage, &'static str> {
-        let (assembly, waits) = (&participants.assembly, stage.mechanism.asks() == Asks::Nothing);
+        let assembly = &participants.assembly;
+        let waits = stage.mechanism.asks() == Asks::Nothing;
         let counts_groups = !waits && stage.mechanism.play()? != GameForm::Seats;
         let seats = if waits { &[][..] } else { &assembly.seats };
         let counter = |seat: &Seat| if counts_groups { seat.group } else { 0 };
@@ -268,12 +269,13 @@ impl GameStage {
             return best(self.ending(tally, lot));
         };
         let heads = tally[self.counters.start].seats;
-        let (fewest, most) = (size.saturating_sub(self.n_players - heads), heads.min(*size));
+        let fewest = size.saturating_sub(self.n_players - heads);
+        let most = heads.min(*size);
         let ln_choose = |n: u32, k: u32| ln_choose(n as usize, k as usize);
         let ways =
             |drawn: u32| ln_choose(heads, drawn) + ln_choose(self.n_players - heads, size - drawn);
-        let (floor, panels) =
-            (best(self.ending(tally, PanelDraw::Worst)), ln_choose(self.n_players, *size));
+        let floor = best(self.ending(tally, PanelDraw::Worst));
+        let panels = ln_choose(self.n_players, *size);
         let gain = |drawn: u32| best(self.ending_with_seats(tally, drawn, *size)) - floor;
         (floor
             + (fewest + 1..=most)
@@ -286,7 +288,8 @@ impl GameStage {
     /// the worst.
     pub(crate) fn ending(&self, tally: &[Side], lot: PanelDraw) -> Option<Ending> {
         let own = &tally[self.counters.start..][..self.electorate.len()];
-        let (heads, others) = (own[0].seats, self.n_players.saturating_sub(own[0].seats));
+        let heads = own[0].seats;
+        let others = self.n_players.saturating_sub(own[0].seats);
         let (seats, of) = match &self.seating {
             Seating::Own => return self.after_judging(self.ending_for_support(own), tally, own),
             Seating::Panel(size) if lot == PanelDraw::Best => (heads.min(*size), *size),
@@ -360,7 +363,8 @@ impl GameStage {
     fn ending_for_support(&self, in_favour: &[Side]) -> Option<Ending> {
         let objects = matches!(self.stage.mechanism.asks(), Asks::Objection | Asks::Consent);
         let split = |electorate: Side, approvals: Side| {
-            let (against, nobody) = (electorate - approvals, Side::default());
+            let against = electorate - approvals;
+            let nobody = Side::default();
             let (objections, refusals) =
                 if objects { (against, nobody) } else { (nobody, against) };
             GroupFacts { electorate, objections, approvals, refusals }

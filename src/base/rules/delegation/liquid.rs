@@ -18,7 +18,9 @@ pub fn follow(
     votes: impl Fn(usize) -> bool,
 ) -> Option<(usize, u32)> {
     // Brent's way to notice a circle: a landmark that is set again after 1, 2, 4, 8 ... steps.
-    let (mut at, mut landmark, mut until) = (start, start, 1);
+    let mut at = start;
+    let mut landmark = start;
+    let mut until = 1;
     let mut hops = 0;
     while !votes(at) {
         if most.is_some_and(|most| hops >= most) {

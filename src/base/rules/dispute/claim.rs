@@ -201,13 +201,15 @@ impl Rule for Dispute {
             Answers::Once => self.bond,
             Answers::Doubling => Money(self.bond.0.saturating_mul(2)),
         };
-        let (bond, window) = ((article.money)(stake), (article.time)(self.window));
+        let bond = (article.money)(stake);
+        let window = (article.time)(self.window);
         format!("it passes unless one of {} stakes {bond} against it within {window}", article.who)
     }
 
     fn provisions(&self, article: &Article) -> Prose {
         let Article { what, who, meeting, time, money, .. } = article;
-        let (window, fee) = (time(self.window), exact_part(self.fee));
+        let window = time(self.window);
+        let fee = exact_part(self.fee);
         let claim = Prose::of(format!("{what} goes to {who} for {window}"))
             .and(format!("its proposer must stake {} on it, or it lapses", money(self.bond)));
         let (answers, stakes) = match self.answers {
@@ -233,7 +235,8 @@ impl Rule for Dispute {
     }
 
     fn tempo(&self, _at_meeting: bool) -> Tempo {
-        let (window, is_once) = (Some(self.window), self.answers == Answers::Once);
+        let window = Some(self.window);
+        let is_once = self.answers == Answers::Once;
         let soonest = [window, if is_once { Tempo::AT_ONCE } else { window }, Tempo::AT_ONCE];
         let unless = (!is_once).then_some("the stakes outgrow what anybody has today");
         Tempo { unless, ..Tempo::of(soonest, self.longest_clock()) }

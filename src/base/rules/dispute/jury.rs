@@ -62,8 +62,8 @@ impl Resolve for Jury {
             let hint = "name the body without `drawn`: the jury is drawn from it";
             draft.refuse("body", "a panel is drawn from this body already", hint);
         }
-        let (period, appeal_takes) =
-            (draft.ticks("period", period), draft.ticks("appeal_takes", appeal_takes));
+        let period = draft.ticks("period", period);
+        let appeal_takes = draft.ticks("appeal_takes", appeal_takes);
         let jury = Jury { body, period, jurors, appeals, appeal_takes, fee, stake };
         if appeals > 0 {
             draft.check_purses("appeals", jury.fees_of(1));
@@ -96,7 +96,8 @@ impl Jury {
 /// # Source
 /// As [`Jury::jurors_in`]: `execute` and `computeTokenAndETHRewards`.
 pub fn rewards(lost: u128, fees: u128, n: (u64, u64), is_tied: bool) -> (u128, u128) {
-    let (n_right, n_jurors) = (u128::from(n.0), u128::from(n.1));
+    let n_right = u128::from(n.0);
+    let n_jurors = u128::from(n.1);
     match is_tied {
         true => (0, fees.checked_div(n_jurors).unwrap_or(0)),
         false => (lost.checked_div(n_right).unwrap_or(0), fees.checked_div(n_right).unwrap_or(0)),
@@ -107,7 +108,8 @@ impl Rule for Jury {
     /// Open until all jurors have spoken or the period is over. A tie lapses, as does a round in
     /// which nobody speaks.
     fn verdict(&self, facts: &Facts) -> Verdict {
-        let (yes, no) = (facts.count.yes.seats, facts.count.no.seats);
+        let yes = facts.count.yes.seats;
+        let no = facts.count.no.seats;
         let over = facts.elapsed >= self.period
             || facts.tabled
             || facts.count.cast().seats >= facts.electorate.seats;
@@ -124,7 +126,8 @@ impl Rule for Jury {
     }
 
     fn longest_clock(&self) -> Option<Ticks> {
-        let (rounds, appeals) = (u32::from(self.appeals) + 1, u32::from(self.appeals));
+        let rounds = u32::from(self.appeals) + 1;
+        let appeals = u32::from(self.appeals);
         Some(Ticks(
             self.period
                 .0

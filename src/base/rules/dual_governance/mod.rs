@@ -88,7 +88,8 @@ impl Config {
             if support % (WHOLE / 1_000_000) == 1 { "more than " } else { "" }.to_owned()
                 + &share(support)
         };
-        let (first, second) = (seal(self.first_seal), seal(self.second_seal));
+        let first = seal(self.first_seal);
+        let second = seal(self.second_seal);
         let [least, growth, most] =
             [self.withdraw_min, self.withdraw_growth, self.withdraw_max].map(time);
         Prose::of(format!("a protest by {first} of all votes holds decisions back for {}", time(self.min_duration)))

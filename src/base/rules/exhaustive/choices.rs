@@ -125,7 +125,8 @@ fn whatever_ballots_say_a_choice_keeps_its_word() {
 /// must go.
 #[test]
 fn who_wins_a_run_off_is_first_on_a_ballot_and_not_beaten_by_all_others() {
-    let (mut slate, mut n_differing) = (Slate::default(), 0);
+    let mut slate = Slate::default();
+    let mut n_differing = 0;
     let is_complete = |ballot: &Vec<Mark>| ballot.iter().all(|mark| *mark != Mark::PassedOver);
     let all: Vec<Vec<Mark>> = sayings(Form::Ranked, 4).into_iter().filter(is_complete).collect();
     let all = &all[..];
@@ -141,7 +142,8 @@ fn who_wins_a_run_off_is_first_on_a_ballot_and_not_beaten_by_all_others() {
                 .expect("every ballot names all")
         };
         let is_first = |at: usize| ballots.iter().any(|marks| marks[at] == Mark::Place(1));
-        let (wins, by_snapshot) = (winner(Form::Ranked), winner(Form::RankedSnapshot));
+        let wins = winner(Form::Ranked);
+        let by_snapshot = winner(Form::RankedSnapshot);
         let beats = |other: usize| {
             let prefer = ballots
                 .iter()

@@ -42,7 +42,8 @@ fn seat(member: usize) -> Side {
 }
 
 fn tally(acts: [Act; 3], delegation: Option<Passing>) -> (Count, Side) {
-    let (mut count, mut vetoes) = (Count::default(), Side::default());
+    let mut count = Count::default();
+    let mut vetoes = Side::default();
     for member in 0..acts.len() {
         let hops = delegation.map_or(Some(0), |rule| rule.hops);
         let Some((voter, hops)) =
@@ -70,13 +71,15 @@ fn verdict(rule: &dyn Rule, acts: [Act; 3], elapsed: Ticks) -> Verdict {
         let side_if = |wanted: &[Act]| {
             if wanted.contains(&acts[member]) { seat(member) } else { Side::default() }
         };
-        let (objections, approvals, refusals) =
-            (side_if(&[Act::Veto]), side_if(&[Act::Yes]), side_if(&ACTS[2..]));
+        let objections = side_if(&[Act::Veto]);
+        let approvals = side_if(&[Act::Yes]);
+        let refusals = side_if(&ACTS[2..]);
         GroupFacts { electorate: seat(member), objections, approvals, refusals }
     };
-    let ((count, objections), own_ballots) =
-        (tally(acts, rule.delegation()), rule.delegation().map(|_| tally(acts, None)));
-    let (groups, all) = ([0, 1, 2].map(group), seat(0) + seat(1) + seat(2));
+    let (count, objections) = tally(acts, rule.delegation());
+    let own_ballots = rule.delegation().map(|_| tally(acts, None));
+    let groups = [0, 1, 2].map(group);
+    let all = seat(0) + seat(1) + seat(2);
     rule.verdict(&Facts { elapsed, count, own_ballots, objections, groups: &groups, ..quiet(all) })
 }
 
@@ -108,7 +111,9 @@ fn with<T: Copy>(rules: Vec<Vote>, values: &[T], set: fn(&mut Vote, T)) -> Vec<V
 
 #[test]
 fn no_member_can_turn_a_vote_that_ends_early() {
-    let (third, half, votes) = (ratio(1, 3), Ratio::HALF, Weight(4 * Weight::ONE.0));
+    let third = ratio(1, 3);
+    let half = Ratio::HALF;
+    let votes = Weight(4 * Weight::ONE.0);
     let quorums = [
         Quorum::None,
         Quorum::Participation(half),

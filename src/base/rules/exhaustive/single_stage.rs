@@ -240,7 +240,8 @@ fn every_path_of_consent_and_of_one_members_word_ends_with_the_last_word() {
     {
         let rule = Consent { missing, ..Consent::blocked_by(blocked_by) };
         for asked in partly() {
-            let (verdict, objections) = (rule.verdict(&asked.facts()), asked.n(Voice::No));
+            let verdict = rule.verdict(&asked.facts());
+            let objections = asked.n(Voice::No);
             match verdict {
                 Verdict::Open => {
                     let all = asked.completions(&[Voice::Yes, Voice::No]);

@@ -53,7 +53,8 @@ fn no_approval_lifts_in_a_circle() {
             (0..3).filter(|voter| (choice >> (2 * voter)) & 3 == thing).count() as u32
         });
         for start in 0..3 {
-            let (mut in_force, mut lifts) = (start, 0);
+            let mut in_force = start;
+            let mut lifts = 0;
             while let Some(next) = (0..3).find(|thing: &usize| {
                 let setting =
                     Setting { in_force: seats(approval[in_force]).weight, ..Setting::default() };

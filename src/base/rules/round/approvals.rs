@@ -26,14 +26,17 @@ pub fn best_scores(budget: Money, least: Ratio, table: &mut Table) {
         ballots > 0 && points * u128::from(least.den) >= ballots * u128::from(least.num)
     };
     best_first(budget, table, enough, |one, other| {
-        let ((p, n), (q, m)) = (score_fraction(one), score_fraction(other));
+        let (p, n) = score_fraction(one);
+        let (q, m) = score_fraction(other);
         (q * n).cmp(&(p * m))
     });
 }
 
 /// Half points, and how many there could be.
 fn score_fraction(count: &Count) -> (u128, u128) {
-    let (yes, abstain, cast) = (count.yes.weight.0, count.abstain.weight.0, count.cast().weight.0);
+    let yes = count.yes.weight.0;
+    let abstain = count.abstain.weight.0;
+    let cast = count.cast().weight.0;
     (2 * u128::from(yes) + u128::from(abstain), 2 * u128::from(cast))
 }
 

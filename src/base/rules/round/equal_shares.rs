@@ -72,9 +72,11 @@ fn cheapest_proposal(table: &mut Table) -> Option<usize> {
 fn proposal_price(table: &mut Table, at: usize) -> Option<Price> {
     let n = table.requests.len();
     let total_cost = table.requests[at].cost.0;
-    let (mut remaining_cost, mut all) = (total_cost, sort_supporters(table, at)?);
+    let mut remaining_cost = total_cost;
+    let mut all = sort_supporters(table, at)?;
     for voter in table.ranking.iter().map(|voter| *voter as usize) {
-        let (purse, weight) = (table.voter_budgets[voter], table.approvals[voter * n + at]);
+        let purse = table.voter_budgets[voter];
+        let weight = table.approvals[voter * n + at];
         if u128::from(purse) * u128::from(all) >= u128::from(remaining_cost) * u128::from(weight) {
             return Some(Price { remaining_cost, paying_weight: all, total_cost });
         }
@@ -143,7 +145,8 @@ mod tests {
     #[test]
     fn a_minority_gets_its_part() {
         // Six approve of three things, four of another: greedily the majority takes all of the 90.
-        let (majority, minority): (&[u64], &[u64]) = (&[1, 1, 1, 0], &[0, 0, 0, 1]);
+        let majority: &[u64] = &[1, 1, 1, 0];
+        let minority: &[u64] = &[0, 0, 0, 1];
         let voters = [
             majority, majority, majority, majority, majority, majority, minority, minority,
             minority, minority,

@@ -74,7 +74,8 @@ proptest! {
         orders in prop::collection::vec(order(), 1..8), names in order(),
     ) {
         let cast: Vec<Ballot> = orders.into_iter().enumerate().map(|(idx, choices)| (choices, 1 << idx)).collect();
-        let (before, after) = (ranked(&cast), ranked(&renumbered(&cast, &names)));
+        let before = ranked(&cast);
+        let after = ranked(&renumbered(&cast, &names));
         prop_assert!((0..CHOICES).all(|choice| before[choice] == after[names[choice] - 1]), "{before:?} {after:?}");
     }
 
@@ -100,7 +101,8 @@ proptest! {
         if let Some(idx) = (!named.is_empty()).then(|| which.index(named.len())).filter(|idx| !named[*idx].0.contains(&liked)) {
             let mut more = named.clone();
             more[idx].0.push(liked);
-            let (before, after) = (approval(&named), approval(&more));
+            let before = approval(&named);
+            let after = approval(&more);
             let as_it_should = |choice: usize| {
                 if choice + 1 == liked { after[choice] > before[choice] } else { after[choice] == before[choice] }
             };

@@ -76,8 +76,10 @@ mod tests {
     /// with votes, and how many.
     #[track_caller]
     fn check((may_go, stay): (usize, usize), ballots: &[(&[usize], u128)], left: &[(usize, u128)]) {
-        let (mut standing, n) = ((0..may_go).collect(), may_go + stay);
-        let (mut dropped, mut votes) = (vec![false; n], vec![9; n]);
+        let mut standing = (0..may_go).collect();
+        let n = may_go + stay;
+        let mut dropped = vec![false; n];
+        let mut votes = vec![9; n];
         run_off(ballots.iter().copied(), &mut standing, &mut dropped, &mut votes);
         let found: Vec<(usize, u128)> = (1..).zip(votes).filter(|(_, votes)| *votes > 0).collect();
         assert_eq!(found, left, "{ballots:?}");
@@ -121,7 +123,9 @@ mod tests {
     /// each of the others, goes first, and Kiss overtakes Wright, 4 314 to 4 064.
     #[test]
     fn a_published_election_comes_out_as_it_did() {
-        let (montroll, kiss, wright) = (1, 2, 3);
+        let montroll = 1;
+        let kiss = 2;
+        let wright = 3;
         let ballots: [(&[usize], u128); 9] = [
             (&[montroll, kiss, wright], 1332),
             (&[montroll, wright, kiss], 767),

@@ -84,7 +84,8 @@ impl Count {
     /// Adds equal ballots, or one ballot of this weight. Unknown candidates are passed over, and a
     /// ballot without any is not valid.
     pub fn add_ballots(&mut self, n_ballots: u64, preferences: impl IntoIterator<Item = usize>) {
-        let (first, n_candidates) = (self.preferences.len(), self.candidates.len());
+        let first = self.preferences.len();
+        let n_candidates = self.candidates.len();
         self.preferences
             .extend(preferences.into_iter().filter(|candidate| *candidate < n_candidates));
         let Some(favourite) = self.preferences.get(first) else { return };

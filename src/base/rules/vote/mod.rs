@@ -122,11 +122,19 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 impl Vote {
     /// A vote of one vote a seat that ends with its period, no sooner and no later.
     pub fn plain(period: Option<Ticks>, quorum: Quorum, majority: Majority) -> Vote {
-        let (body, weight, curve, rounding) =
-            (String::new(), Basis::PerSeat, Curve::Linear, Rounding::Exact);
-        let (early, late, ballots) = (Early::Never, Late::Never, Ballots::Keep);
-        let (cap, approval, delegation, veto, confirm, falling) =
-            (None, None, None, None, None, None);
+        let body = String::new();
+        let weight = Basis::PerSeat;
+        let curve = Curve::Linear;
+        let rounding = Rounding::Exact;
+        let early = Early::Never;
+        let late = Late::Never;
+        let ballots = Ballots::Keep;
+        let cap = None;
+        let approval = None;
+        let delegation = None;
+        let veto = None;
+        let confirm = None;
+        let falling = None;
         Vote {
             body,
             period,
@@ -582,7 +590,9 @@ mod tests {
     #[test]
     fn what_a_vote_lacks_is_told_as_the_rule_counts_it() {
         let half = Quorum::Participation(Ratio::HALF);
-        let (all, cast, sides) = (None, Some(QuorumBase::Cast), Some(QuorumBase::YesAndNo));
+        let all = None;
+        let cast = Some(QuorumBase::Cast);
+        let sides = Some(QuorumBase::YesAndNo);
         for (quorum, majority, among, had, whole, needed, is_more) in [
             (half, Half, all, 7, 20, 10, false),
             (NO_QUORUM, AtLeastOfCast(ratio(6, 7)), cast, 4, 7, 6, false),

@@ -102,7 +102,9 @@ fn correlation_estimates(
     crossing: &Crossing,
     luck: Luck,
 ) -> Vec<Estimate> {
-    let (n, (owners, columns), groups) = (outcome.len(), design_matrix(inputs), groups(inputs));
+    let n = outcome.len();
+    let (owners, columns) = design_matrix(inputs);
+    let groups = groups(inputs);
     let group = |input: usize| groups.iter().find(|group| group.contains(&input));
     let along = |&input: &usize| {
         let moves = |other: usize| {

@@ -25,7 +25,8 @@ pub(crate) fn groups(inputs: &[Input]) -> Vec<Vec<usize>> {
         let matrix = correlations(&columns, &once(n));
         for (column, &owner) in owners.iter().enumerate() {
             for other in collinear_columns(matrix.clone(), column, &owners, n) {
-                let (old, new) = (group[owners[other]], group[owner]);
+                let old = group[owners[other]];
+                let new = group[owner];
                 group.iter_mut().filter(|group| **group == old).for_each(|group| *group = new);
             }
         }

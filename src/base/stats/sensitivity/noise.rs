@@ -66,7 +66,8 @@ impl RowSummary {
             .zip(shifts)
             .filter_map(|(value, shift)| Some((*value)? - (*shift)? + grand));
         let values: Vec<f64> = values.collect();
-        let (n_replicates, mean) = (values.len() as f64, mean(&values).unwrap_or(grand));
+        let n_replicates = values.len() as f64;
+        let mean = mean(&values).unwrap_or(grand);
         RowSummary {
             mean,
             sum_of_squares: values.iter().map(|value| (value - mean) * (value - mean)).sum(),
@@ -79,17 +80,17 @@ fn variance_shares(rows: &[RowSummary], shared: f64) -> [Option<f64>; 2] {
     let over = |of: fn(&RowSummary) -> f64| mean(&rows.iter().map(of).collect::<Vec<f64>>());
     let n = rows.len() as f64;
     let found = || {
-        let (squares, freedom, per_mean) = (
-            over(|row| row.sum_of_squares)?,
-            over(|row| row.n_replicates - 1.0)?,
-            over(|row| 1.0 / row.n_replicates)?,
-        );
+        let squares = over(|row| row.sum_of_squares)?;
+        let freedom = over(|row| row.n_replicates - 1.0)?;
+        let per_mean = over(|row| 1.0 / row.n_replicates)?;
         // A replicate's mean takes a part of the spread along.
         let rest =
             Some(squares / (freedom * (n - 1.0) / n)).filter(|_| freedom > 0.0 && n > 1.0)?;
-        let (mean, square) = (over(|row| row.mean)?, over(|row| row.mean * row.mean)?);
+        let mean = over(|row| row.mean)?;
+        let square = over(|row| row.mean * row.mean)?;
         let between = (square - mean * mean) * n / (n - 1.0);
-        let (left, dice) = (rest * per_mean, shared - rest / n);
+        let left = rest * per_mean;
+        let dice = shared - rest / n;
         let row = between - left;
         let whole = row + dice + rest;
         Some([

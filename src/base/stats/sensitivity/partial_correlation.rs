@@ -63,7 +63,8 @@ impl Ranks {
 
 /// The partial correlation of a column with the last, once all columns but the last are taken out.
 fn partial_correlation(matrix: &[Vec<f64>], column: usize, last: usize) -> Option<f64> {
-    let (coefficient, inverse) = (matrix[column][last], matrix[column][column]);
+    let coefficient = matrix[column][last];
+    let inverse = matrix[column][column];
     // Where inputs say all of the outcome, what is left of it is rounding.
     let left = inverse * matrix[last][last].max(1e-12);
     // Of a column that could not be taken out there is no inverse, which is 1 and more.
@@ -73,7 +74,8 @@ fn partial_correlation(matrix: &[Vec<f64>], column: usize, last: usize) -> Optio
 
 /// Ranks from 1; equal values share the mean of theirs.
 pub fn ranks(column: &[f64]) -> Vec<f64> {
-    let (mut ranks, mut before) = (vec![0.0; column.len()], 0.0);
+    let mut ranks = vec![0.0; column.len()];
+    let mut before = 0.0;
     for step in steps(column) {
         let size = step.len() as f64;
         step.iter().for_each(|&row| ranks[row] = before + 0.5 * (size + 1.0));

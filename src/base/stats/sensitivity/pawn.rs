@@ -51,7 +51,8 @@ pub(crate) fn pawn(steps: &[Vec<usize>], slices: &[usize], weights: &[f64]) -> O
     let mut sizes = vec![0.0; n];
     slices.iter().zip(weights).for_each(|(slice, weight)| sizes[*slice] += weight);
     let whole: f64 = weights.iter().sum();
-    let (mut below, mut all) = (vec![0.0; n], 0.0_f64);
+    let mut below = vec![0.0; n];
+    let mut all = 0.0_f64;
     let mut largest = vec![0.0_f64; n];
     for step in steps {
         // Between two steps of a slice only the whole moves on: the distance is largest right

@@ -54,7 +54,8 @@ fn points(n: usize) -> Vec<Vec<f64>> {
 
 fn ishigami(x: &[f64]) -> f64 {
     let z = |j: usize| -PI + 2.0 * PI * x[j];
-    let (first, second) = (math::sin(z(0)), math::sin(z(1)));
+    let first = math::sin(z(0));
+    let second = math::sin(z(1));
     first + 7.0 * second * second + 0.1 * math::pow(z(2), 4.0) * first
 }
 

@@ -87,7 +87,8 @@ pub fn sobol(k: usize, outcomes: &[Cell], luck: Luck) -> Vec<Estimate> {
 
 fn block_sums(levels: &[f64], centre: f64) -> BlockSums {
     let last = levels.len() - 1;
-    let (a, b) = (levels[0] - centre, levels[last] - centre);
+    let a = levels[0] - centre;
+    let b = levels[last] - centre;
     let part = |mixed: &f64| {
         let mixed = mixed - centre;
         [0.5 * (a - mixed) * (a - mixed), b * (mixed - a)]
@@ -102,7 +103,8 @@ fn block_sums(levels: &[f64], centre: f64) -> BlockSums {
 /// where nothing varies.
 fn sobol_indices(blocks: &[BlockSums], weights: &[f64]) -> Vec<Option<f64>> {
     let k = blocks.first().map_or(0, |block| block.terms_by_input.len());
-    let (n, variance) = (weights.iter().sum::<f64>(), outcome_variance(blocks, weights));
+    let n = weights.iter().sum::<f64>();
+    let variance = outcome_variance(blocks, weights);
     let index = |input: usize, which: usize| {
         let sum: f64 = blocks
             .iter()
@@ -125,6 +127,7 @@ fn outcome_variance(blocks: &[BlockSums], weights: &[f64]) -> f64 {
             .sum::<f64>()
             / n
     };
-    let (mean, square) = (sum(0), sum(1));
+    let mean = sum(0);
+    let square = sum(1);
     square - mean * mean
 }

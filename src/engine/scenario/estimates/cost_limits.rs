@@ -61,7 +61,8 @@ impl Scenario {
     fn may_propose_in_range(&self, source: &Source, above: Option<Money>, up_to: Money) -> bool {
         let ideas = source.per_day * self.clock.days(self.horizon);
         let rarest = 1.0 / (1.0 + ideas.max(1.0));
-        let (least, most) = (source.cost.quantile(rarest), source.cost.quantile(1.0 - rarest));
+        let least = source.cost.quantile(rarest);
+        let most = source.cost.quantile(1.0 - rarest);
         ideas > 0.0 && least <= up_to.major() && above.is_none_or(|above| most > above.major())
     }
 }
@@ -89,9 +90,10 @@ impl Kind {
                     && is_loose
             };
             let at = *stages.iter().find(takes_over).filter(|_| stages.contains(&idx))?;
-            let (upper, costs) =
-                (&route[at].name, describe_cost_range(currency, route[at].guard.cost_above, top));
-            let (name, limit) = (&lower.name, top.major());
+            let upper = &route[at].name;
+            let costs = describe_cost_range(currency, route[at].guard.cost_above, top);
+            let name = &lower.name;
+            let limit = top.major();
             let message = format!(
                 "limits overlap: a proposal that costs {costs} needs both `{name}` and `{upper}`"
             );
@@ -159,7 +161,8 @@ fn cost_limits(stage: &Stage) -> [Option<Money>; 2] {
 
 /// The stages that what costs this passes in order, but for pauses that everything makes.
 fn stages_for_cost(route: &Route, cost: Money) -> Vec<usize> {
-    let (mut stages, mut step) = (Vec::new(), route::begin(route, cost));
+    let mut stages = Vec::new();
+    let mut step = route::begin(route, cost);
     while let Step::Enter(id) = step {
         let stage = &route[id.idx()];
         if let Some(other_way) = route::bypass(route, step, cost) {

@@ -12,7 +12,8 @@ use folkmoot_base::math;
 /// risk are left out: they are small beside merit, and nobody can know them before the first
 /// proposal.
 pub(crate) fn mean_submitted_merit(scenario: &Scenario) -> f64 {
-    let (mut total, mut rate) = (0.0, 0.0);
+    let mut total = 0.0;
+    let mut rate = 0.0;
     for source in &scenario.sources {
         total += source.per_day * submitted_by(scenario, source).1;
         rate += source.per_day;

@@ -29,12 +29,11 @@ impl Scenario {
         let starts = self.earliest_starts();
         let loads =
             (0..self.cells.len()).map(|cell| self.cell_utilisation(cell, &starts)).collect();
-        let (periods, mut left) = (self.spending_periods(&starts), self.spendable_funds());
+        let periods = self.spending_periods(&starts);
+        let mut left = self.spendable_funds();
         let runway_days = periods.iter().enumerate().find_map(|(at, &(from, daily))| {
-            let (lasts, length) = (
-                left / daily,
-                periods.get(at + 1).map_or(f64::INFINITY, |(until, _)| until - from),
-            );
+            let lasts = left / daily;
+            let length = periods.get(at + 1).map_or(f64::INFINITY, |(until, _)| until - from);
             left -= daily * length;
             (daily > 0.0 && lasts <= length).then_some(from + lasts)
         });
@@ -140,15 +139,17 @@ impl Scenario {
     /// Returns the newcomers whom a group's own `joins` is expected to bring, and the middle of the
     /// time in which they come.
     fn expected_newcomers(&self, group: &Group, arrivals: &[(Ticks, u32)]) -> Option<(Ticks, f64)> {
-        let (rate, from) = (group.membership.joins?, arrivals.iter().map(|(at, _)| at.0).min()?);
+        let rate = group.membership.joins?;
+        let from = arrivals.iter().map(|(at, _)| at.0).min()?;
         let time = Ticks(self.horizon.0.saturating_sub(from));
         Some((Ticks(from + time.0 / 2), rate.per_day() * self.clock.days(time)))
     }
 
     fn cell_utilisation(&self, idx: usize, starts: &[Option<Ticks>]) -> f64 {
-        let (cell, own) =
-            (&self.cells[idx], |source: &&Source| source.cell().map(CellId::idx) == Some(idx));
-        let (group, arrivals) = (&self.groups[cell.group.idx()], self.arrivals(cell.group, starts));
+        let cell = &self.cells[idx];
+        let own = |source: &&Source| source.cell().map(CellId::idx) == Some(idx);
+        let group = &self.groups[cell.group.idx()];
+        let arrivals = self.arrivals(cell.group, starts);
         // A cell that never forms is asked for nothing.
         let Some(first) = arrivals.iter().map(|(at, _)| *at).min() else { return 0.0 };
         let asked_under = |rules: &Scenario| {

@@ -191,10 +191,8 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
             .all_versions()
             .filter(|(.., rules)| rules.sources[at].per_day > source.per_day);
         let surges = faster.map(|(_, changes, rules)| {
-            let (more, lasts) = (
-                rules.sources[at].per_day - source.per_day,
-                days(longest_time_in_force(scenario, changes)),
-            );
+            let more = rules.sources[at].per_day - source.per_day;
+            let lasts = days(longest_time_in_force(scenario, changes));
             let surge = stream(
                 String::new(),
                 more,
@@ -224,10 +222,8 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
     let kinds = || scenario.sources.iter().filter(|it| it.is_attack()).map(|it| it.kind);
     for (at, step) in adversary.plan.iter().enumerate() {
         if let Some(Inflow { key, arrivals, lasts }) = step.inflow() {
-            let (path, lasts) = (
-                format!("adversary.plan.{at}.{}.{key}", step.key()),
-                lasts.map_or(horizon, Length::in_days),
-            );
+            let path = format!("adversary.plan.{at}.{}.{key}", step.key());
+            let lasts = lasts.map_or(horizon, Length::in_days);
             streams.extend(
                 kinds().map(|kind| stream(path.clone(), arrivals.per_day(), 1.0, lasts, kind)),
             );

@@ -43,7 +43,8 @@ impl Scenario {
             let change = &self.changes[id.idx()];
             let anchor = change.after.iter().filter_map(|other| starts[other.idx()]).max();
             let wait = u64::from(change.wait.0).max(anchor.is_some().into());
-            let (at, from) = (u64::from(change.at.0), u64::from(anchor.unwrap_or_default().0));
+            let at = u64::from(change.at.0);
+            let from = u64::from(anchor.unwrap_or_default().0);
             // Reviews count from the prerequisites, which may begin later and so fall on `at`.
             let trigger = match change.every.map(|every| u64::from(every.0.max(1))) {
                 Some(every) if anchor.is_none() => at.max(1).next_multiple_of(every),

@@ -35,11 +35,9 @@ impl Scenario {
     #[doc(hidden)]
     pub fn possible_approvers(&self, source: &Source, cost: Money) -> BTreeSet<Approvers> {
         let route = &self.kinds[source.kind.idx()].route;
-        let (mut found, mut seen, mut open) = (
-            BTreeSet::new(),
-            BTreeSet::new(),
-            vec![(route::begin(route, cost), Approvers::default())],
-        );
+        let mut found = BTreeSet::new();
+        let mut seen = BTreeSet::new();
+        let mut open = vec![(route::begin(route, cost), Approvers::default())];
         while let Some((step, before)) = open.pop() {
             match step {
                 Step::Passed => _ = found.insert(before),

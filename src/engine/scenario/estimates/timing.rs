@@ -160,11 +160,13 @@ impl RouteTimeEstimator<'_> {
             return Ok(Some(admitted - start));
         };
         let extreme = if self.is_worst_case { u64::max } else { u64::min };
-        let (mut due, mut end) = (BTreeMap::from([((0_u8, first.0), admitted)]), None);
+        let mut due = BTreeMap::from([((0_u8, first.0), admitted)]);
+        let mut end = None;
         let mut known = due.clone();
         while let Some(((revisions, at), comes)) = due.pop_first() {
             self.n_search_steps += 1;
-            let (id, stage) = (StageId(at), &route[usize::from(at)]);
+            let id = StageId(at);
+            let stage = &route[usize::from(at)];
             let opens = stage.one_per.map_or(comes, |period| self.period_end(period, comes) + 1);
             let latest = if self.is_worst_case {
                 Some(self.latest_end(stage, opens).ok_or(id)?)
@@ -213,7 +215,8 @@ impl RouteTimeEstimator<'_> {
 
     /// `None` if it never ends so.
     fn earliest_end(&mut self, stage: &Stage, opens: u64, ending: Ending) -> Option<StageEnd> {
-        let (rule, tempo) = (&stage.mechanism, stage.mechanism.tempo(stage.at_meeting));
+        let rule = &stage.mechanism;
+        let tempo = stage.mechanism.tempo(stage.at_meeting);
         let soonest = tempo.soonest[ending as usize]
             .filter(|soonest| stage.lapses_after.is_none_or(|limit| *soonest <= limit));
         // Without the proposer there may be too few to pass it, which is known before they meet.
@@ -247,7 +250,8 @@ impl RouteTimeEstimator<'_> {
 
     /// `None` if it can stay open for ever.
     fn latest_end(&mut self, stage: &Stage, opens: u64) -> Option<StageEnd> {
-        let (rule, tempo) = (&stage.mechanism, stage.mechanism.tempo(stage.at_meeting));
+        let rule = &stage.mechanism;
+        let tempo = stage.mechanism.tempo(stage.at_meeting);
         self.timing_caveats.extend(tempo.unless);
         self.timing_caveats.extend(
             (stage.at_a_time.is_some() || stage.one_per.is_some()).then_some(Timing::QUEUE),

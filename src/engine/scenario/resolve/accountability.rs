@@ -35,13 +35,14 @@ impl Resolver<'_, '_> {
             );
         }
         for ((name, written), body) in file.bodies.0.iter().zip(bodies) {
-            let (path, stream) = (format!("bodies.{name}.removal"), format!("{name}_removal"));
+            let path = format!("bodies.{name}.removal");
+            let stream = format!("{name}_removal");
             body.removal = written
                 .removal
                 .as_ref()
                 .map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
-            let (path, stream) =
-                (format!("bodies.{name}.elected.confirmed"), format!("{name}_appointment"));
+            let path = format!("bodies.{name}.elected.confirmed");
+            let stream = format!("{name}_appointment");
             let confirmed = written.elected.as_ref().and_then(|elected| elected.confirmed.as_ref());
             confirmed
                 .into_iter()
@@ -75,7 +76,8 @@ impl Resolver<'_, '_> {
         {
             return;
         }
-        let (path, hint) = (format!("{path}.body"), "let another body bring or decide the motion");
+        let path = format!("{path}.body");
+        let hint = "let another body bring or decide the motion";
         if elected.seats == 1 {
             self.error_hint(
                 &path,

@@ -39,9 +39,10 @@ impl Resolver<'_, '_> {
             return;
         }
         for source in sources {
-            let (kind, body) =
-                (&kinds[source.kind.idx()], self.names.bodies[source.body.idx()].clone());
-            let (stream, name) = (&source.name, &kind.name);
+            let kind = &kinds[source.kind.idx()];
+            let body = self.names.bodies[source.body.idx()].clone();
+            let stream = &source.name;
+            let name = &kind.name;
             let is_admitted = kind.admission.is_open_to(source.body);
             if source.is_attack() {
                 if !is_admitted

@@ -22,7 +22,8 @@ impl Resolver<'_, '_> {
     pub(super) fn adversary_streams(&mut self, bodies: &[Body], kinds: &[Kind]) -> Vec<Source> {
         let Some(adversary) = self.file.adversary.as_ref() else { return Vec::new() };
         self.check_distribution_range("adversary.risk", adversary.risk.0, f64::INFINITY);
-        let (insiders, mut streams) = (adversary.insiders.group.as_str(), Vec::new());
+        let insiders = adversary.insiders.group.as_str();
+        let mut streams = Vec::new();
         for name in adversary.all_kinds() {
             let is_main = *name == adversary.kind;
             let kind =
@@ -143,7 +144,8 @@ impl Resolver<'_, '_> {
         groups: &[Group],
         bodies: &[Body],
     ) -> Option<InsiderOffice> {
-        let (name, path) = (insiders.office.as_ref()?, "adversary.insiders.office");
+        let name = insiders.office.as_ref()?;
+        let path = "adversary.insiders.office";
         let office = InsiderOffice {
             body: self.body_id(path, name),
             successors: insiders.successors.unwrap_or(true),

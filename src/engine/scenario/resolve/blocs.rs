@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 
 impl Resolver<'_, '_> {
     pub(super) fn resolve_blocs(&mut self) -> Vec<Bloc> {
-        let (file, mut bloc_of_group) = (self.file, BTreeMap::new());
+        let file = self.file;
+        let mut bloc_of_group = BTreeMap::new();
         let mut blocs = Vec::new();
         for (name, BlocFile { groups, favours, demands, boycotts }) in &file.blocs.0 {
             let path = format!("blocs.{name}.groups");

@@ -118,7 +118,8 @@ impl Resolver<'_, '_> {
     /// Returns the groups of the facilitator and of the liaison.
     fn resolve_roles(&mut self, name: &str, body: &BodyFile) -> [Option<GroupId>; 2] {
         [("facilitator", &body.facilitator), ("liaison", &body.liaison)].map(|(key, group)| {
-            let (group, path) = (group.as_ref()?, format!("bodies.{name}.{key}"));
+            let group = group.as_ref()?;
+            let path = format!("bodies.{name}.{key}");
             if body.meets.is_none() && !body.forum && self.file.changes.0.is_empty() {
                 let message = format!("the {key} has no effect: `{name}` discusses nothing");
                 self.warn(&path, message, "give the body `meets`, or `forum = true`");

@@ -20,7 +20,8 @@ impl Resolver<'_, '_> {
     ) {
         for Declared { name, path, file, is_attack } in self.changes {
             let Some(proposed) = &file.proposed else { continue };
-            let (kind, mut body) = (proposed.kind.clone(), proposed.body.clone());
+            let kind = proposed.kind.clone();
+            let mut body = proposed.body.clone();
             if *is_attack {
                 self.check_amends_by_known_route(path, &kind);
                 let through = kinds
@@ -215,7 +216,8 @@ impl Resolver<'_, '_> {
                 Effect::Trains(Training { group, gain: *gain, half_life: *half_life, cost: *cost })
             }
             Effect::Election(body) => {
-                let (path, errors) = (format!("{path}.election"), self.problems.len());
+                let path = format!("{path}.election");
+                let errors = self.problems.len();
                 let id = self.body_id(&path, body);
                 let is_elected = self
                     .file

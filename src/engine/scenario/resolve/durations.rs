@@ -28,7 +28,8 @@ impl Clockwork {
     /// A problem for every length that is not a whole number of ticks, or more of them than a run
     /// can count.
     pub(crate) fn problems(&self, document: &Document) -> Vec<Problem> {
-        let (tick, mut problems) = (self.tick_len.0, Vec::new());
+        let tick = self.tick_len.0;
+        let mut problems = Vec::new();
         if tick == 0 {
             return problems;
         }

@@ -55,7 +55,8 @@ impl Resolver<'_, '_> {
     ) -> Option<TermLimit> {
         let returns_after =
             self.resolve_term_limit_wait(path, written.terms, written.returns_after);
-        let (terms, path) = (written.terms?, format!("{path}.terms"));
+        let terms = written.terms?;
+        let path = format!("{path}.terms");
         if written.elected.is_some() {
             let message = "expected `terms` inside `elected` for a body with elections of its own, found it beside";
             self.error_hint(&path, message, format!("write `elected.terms = {terms}`"));
@@ -79,7 +80,8 @@ impl Resolver<'_, '_> {
             terms,
             "omit `terms` for no term limit",
         );
-        let (wait, path) = (wait?, format!("{path}.returns_after"));
+        let wait = wait?;
+        let path = format!("{path}.returns_after");
         if terms.is_none() && self.is_fully_parsed {
             self.error_hint(
                 &path,
@@ -216,8 +218,9 @@ impl Resolver<'_, '_> {
         bodies: &[Body],
     ) -> Incompatibility {
         let path = format!("bodies.{}.incompatible", bodies[id.idx()].name);
-        let (others, most, errors) =
-            (format!("{path}.with"), format!("{path}.seats_at_most"), self.problems.len());
+        let others = format!("{path}.with");
+        let most = format!("{path}.seats_at_most");
+        let errors = self.problems.len();
         let mut with: Vec<_> = limit
             .with
             .iter()

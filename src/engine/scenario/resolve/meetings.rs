@@ -319,7 +319,8 @@ impl Resolver<'_, '_> {
 
     /// Returns the months in the order of the year; January if the list is wrong.
     fn resolve_months(&mut self, path: &str, names: &[String]) -> Vec<usize> {
-        let (path, mut months) = (format!("{path}.months"), Vec::new());
+        let path = format!("{path}.months");
+        let mut months = Vec::new();
         if names.is_empty() {
             self.error_hint(
                 &path,

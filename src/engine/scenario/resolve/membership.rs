@@ -24,8 +24,8 @@ impl Resolver<'_, '_> {
             |body: &str| people.is_some_and(|(_, people)| self.ever_sits(name, people, body));
         let is_first = people.is_some() && insiders.group == name
             || insiders.office.as_deref().is_some_and(sits_in);
-        let (mut n_insiders, mut n_each) =
-            (if is_first { f64::from(insiders.seats) } else { 0.0 }, 0.0);
+        let mut n_insiders = if is_first { f64::from(insiders.seats) } else { 0.0 };
+        let mut n_each = 0.0;
         for step in plan {
             match step {
                 Move::Recruit(recruit) if sits_in(&recruit.body) => {
@@ -42,8 +42,8 @@ impl Resolver<'_, '_> {
     /// Checks the keys of every group's membership.
     pub(super) fn check_memberships(&mut self, groups: &[Group]) {
         for (at, group) in groups.iter().enumerate() {
-            let (name, Membership { later, replaced_after, .. }) =
-                (group.name.as_str(), group.membership);
+            let name = group.name.as_str();
+            let Membership { later, replaced_after, .. } = group.membership;
             let path = format!(
                 "{}.{name}",
                 if at < self.file.people.0.len() { "people" } else { "cells" }
@@ -151,7 +151,8 @@ impl Resolver<'_, '_> {
         membership: Membership,
         follows_splits: bool,
     ) -> f64 {
-        let (days, tick) = (self.file.horizon.in_days(), self.file.tick.in_days());
+        let days = self.file.horizon.in_days();
+        let tick = self.file.tick.in_days();
         let times = |change: &ChangeFile| {
             let cycle = change
                 .again_after

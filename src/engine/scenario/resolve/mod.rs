@@ -84,7 +84,8 @@ pub(crate) fn resolve(
     shared: Option<&Shared>,
     results: &Tables,
 ) -> (Scenario, Vec<Problem>) {
-    let (complete, changes) = (shared.is_some(), declared_changes(file));
+    let complete = shared.is_some();
+    let changes = declared_changes(file);
     let shared =
         shared.map_or_else(|| Cow::Owned(Shared::of(file, std::iter::empty())), Cow::Borrowed);
     let mut resolver = Resolver::new(document, file, &shared, &changes, complete);
@@ -200,10 +201,8 @@ impl<'a, 't> Resolver<'a, 't> {
         if axes == 0 || axes as usize > MAX_AXES {
             self.report_error("space.axes", format!("expected 1 to {MAX_AXES} axes, found {axes}"));
         }
-        let (course, purpose) = (
-            self.resolve_position("space.course", course),
-            self.resolve_position("space.purpose", purpose),
-        );
+        let course = self.resolve_position("space.course", course);
+        let purpose = self.resolve_position("space.purpose", purpose);
         Space { axes, course, purpose, purpose_drift, step_share, step_noise }
     }
 

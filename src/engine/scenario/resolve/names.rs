@@ -125,7 +125,8 @@ impl Resolver<'_, '_> {
     /// Names that would leave a column of the tables with two meanings, or with none.
     pub(super) fn check_column_names(&mut self, results: &Tables) {
         let document = self.document;
-        let (mut groups, mut kinds) = (Vec::new(), Vec::new());
+        let mut groups = Vec::new();
+        let mut kinds = Vec::new();
         for section in ["people", "cells", "decisions"] {
             let (clash, before) = if section == "decisions" {
                 (results.clash_of_kind, &mut kinds)

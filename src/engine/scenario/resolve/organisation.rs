@@ -79,7 +79,8 @@ impl Resolver<'_, '_> {
 
     fn resolve_participation(&mut self) -> Participation {
         let participation = self.file.participation.unwrap_or_default();
-        let (salience, rally) = (participation.salience.0, participation.rally.0);
+        let salience = participation.salience.0;
+        let rally = participation.rally.0;
         if salience > 5.0 {
             let message = format!("expected a number from 0 to 5, found {salience}");
             self.error_hint("participation.salience", message, "voting records show 0 to 1");

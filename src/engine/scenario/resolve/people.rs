@@ -99,10 +99,8 @@ impl Resolver<'_, '_> {
                 if !routes.any(|kind| {
                     kind.route.iter().any(|stage| stage.mechanism.delegation().is_some())
                 }) {
-                    let (path, hint) = (
-                        format!("people.{}.trusts.{i}", group.name),
-                        "add `delegation = {}` to a vote, or remove `trusts`",
-                    );
+                    let path = format!("people.{}.trusts.{i}", group.name);
+                    let hint = "add `delegation = {}` to a vote, or remove `trusts`";
                     self.warn(&path, "no vote allows delegation, so `trusts` has no effect", hint);
                 }
             }

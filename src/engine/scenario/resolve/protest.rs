@@ -10,7 +10,8 @@ use folkmoot_base::units::Ratio;
 impl Resolver<'_, '_> {
     /// Seals and lengths in ticks. Somebody who leaves must be able to.
     pub(super) fn resolve_protest(&mut self, protest: &ProtestFile) -> Protest {
-        let (first, second) = (protest.first_seal, protest.second_seal);
+        let first = protest.first_seal;
+        let second = protest.second_seal;
         if first.num == 0 || first.value() >= second.value() {
             let message = format!(
                 "expected a first seal above 0 and below the second of {second}, found {first}"

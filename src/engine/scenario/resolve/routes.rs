@@ -231,7 +231,8 @@ impl Resolver<'_, '_> {
         let mut groups = Vec::new();
         for recusal in recusals {
             let RecuseFile::Group(name) = recusal else { continue };
-            let (n_problems, id) = (self.problems.len(), self.group_id(path, name));
+            let n_problems = self.problems.len();
+            let id = self.group_id(path, name);
             let is_seated =
                 seats.deciding(decider).any(|body| body.groups_in_any_version.contains(&id));
             if self.is_fully_parsed && self.problems.len() == n_problems && !is_seated {
@@ -257,7 +258,8 @@ impl Resolver<'_, '_> {
     }
 
     fn resolve_stage_guard(&mut self, path: &str, stage: &StageFile) -> Guard {
-        let (cost_above, cost_at_most) = (stage.when.cost_above, stage.when.cost_at_most);
+        let cost_above = stage.when.cost_above;
+        let cost_at_most = stage.when.cost_at_most;
         if let (Some(above), Some(at_most)) = (cost_above, cost_at_most)
             && above >= at_most
         {

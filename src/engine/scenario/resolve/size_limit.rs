@@ -25,7 +25,8 @@ pub(crate) fn too_large(
     }
     let demand = &scenario.demand;
     if demand.values() > MOST_VALUES {
-        let (dates, metrics) = (demand.dates, demand.dated);
+        let dates = demand.dates;
+        let metrics = demand.dated;
         let message = format!(
             "expected at most {MOST_VALUES} values at reporting dates, found {dates} dates of {metrics} metrics"
         );
@@ -86,10 +87,8 @@ fn costliest_key(demand: &Demand, scenario: &Scenario) -> CostlyKey {
         let memory_bytes = people * f64::from(group.n_rows()) / demand.parties as f64;
         let newcomers =
             if group.membership.spare_rows > 0 { ", with those who may join" } else { "" };
-        let (path, count_label) = (
-            group_count_path(scenario, group, place),
-            format!("members in `{}`{newcomers}", group.name),
-        );
+        let path = group_count_path(scenario, group, place);
+        let count_label = format!("members in `{}`{newcomers}", group.name);
         return CostlyKey { path, count: f64::from(group.n_rows()), count_label, memory_bytes };
     }
     let stream = busiest_stream(demand);

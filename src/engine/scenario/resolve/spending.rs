@@ -110,7 +110,8 @@ impl Resolver<'_, '_> {
 
     /// Returns the body whose wallet a stream refills.
     pub(super) fn resolve_refill(&mut self, path: &str, stream: &ProposalsFile) -> Option<BodyId> {
-        let (name, path) = (stream.refills.as_ref()?, format!("{path}.refills"));
+        let name = stream.refills.as_ref()?;
+        let path = format!("{path}.refills");
         let bodies = self.file.bodies.0.iter().map(|(name, body)| (name, body.wallet));
         let mut holders =
             bodies.chain(self.file.cells.0.iter().map(|(name, cell)| (name, cell.wallet)));

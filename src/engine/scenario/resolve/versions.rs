@@ -30,7 +30,8 @@ pub(crate) fn resolve_versions(
         && problems.iter().all(|problem| problem.severity == Severity::Warning)
     {
         let shared = Shared { is_edited: true, ..shared };
-        let (mut whole, mut versions) = (file.duplicate(), Vec::new());
+        let mut whole = file.duplicate();
+        let mut versions = Vec::new();
         for (set, edited) in files.all() {
             whole = with_rules_of(whole, edited);
             let (mut rules, mut found) = resolve(document, &whole, name, Some(&shared), results);
@@ -54,8 +55,8 @@ pub(crate) fn resolve_versions(
             versions.push((*set, rules));
         }
         scenario.set_versions(versions);
-        let (n_series, oversized_version) =
-            ((results.n_series)(&scenario), scenario.too_large.take());
+        let n_series = (results.n_series)(&scenario);
+        let oversized_version = scenario.too_large.take();
         estimate_demand(document, file, &mut scenario, n_series);
         scenario.too_large = oversized_version.or(scenario.too_large);
     }

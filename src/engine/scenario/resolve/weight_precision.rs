@@ -101,7 +101,8 @@ impl Resolver<'_, '_> {
     /// The unit in which everything that is held, and what may be drawn besides, can be summed up.
     pub(super) fn choose_weight_precision(&mut self) -> Grain {
         self.check_token_units();
-        let (file, per_hundredth) = (self.file, self.weight_per_cent());
+        let file = self.file;
+        let per_hundredth = self.weight_per_cent();
         let groups = || file.people.0.iter().map(|(_, group)| group);
         let places = groups()
             .filter_map(|group| group.decimals)
@@ -121,7 +122,8 @@ impl Resolver<'_, '_> {
                 * ten_pow(places - DEFAULT_DECIMALS);
         let exact: Vec<BigUint> =
             rows().filter(|(_, decimals)| decimals.is_some()).map(in_places).collect();
-        let (finer, most) = (ten_pow(places - DEFAULT_DECIMALS), BigUint::from(MAX_TOTAL_WEIGHT));
+        let finer = ten_pow(places - DEFAULT_DECIMALS);
+        let most = BigUint::from(MAX_TOTAL_WEIGHT);
         if whole <= &most * &finer && exact.iter().all(|held| (held % &finer) == BigUint::ZERO) {
             return Grain { per_hundredth, ..Grain::default() };
         }
@@ -219,7 +221,8 @@ impl Resolver<'_, '_> {
             )
         };
         let in_kind: f64 = self.file.people.0.iter().filter_map(in_kind).sum();
-        let (money, most) = (listed + drawn + purses + in_kind, MAX_TOTAL_WEIGHT as f64);
+        let money = listed + drawn + purses + in_kind;
+        let most = MAX_TOTAL_WEIGHT as f64;
         let hundredths = money * Money::MAJOR as f64;
         if hundredths > most {
             let message = format!(
@@ -239,7 +242,8 @@ fn max_drawn_total(
     has_own: fn(&MemberFile) -> bool,
     law: fn(&Traits) -> Option<DistributionSpec>,
 ) -> f64 {
-    let (file, spare) = (resolver.file, |name| f64::from(resolver.membership(name).spare_rows));
+    let file = resolver.file;
+    let spare = |name| f64::from(resolver.membership(name).spare_rows);
     let groups = file.people.0.iter().map(|(name, group)| {
         let own = group.members.iter().filter(|row| has_own(row)).count();
         (law(&group.traits()), f64::from(group.count.unwrap_or(0)) + spare(name) - own as f64)

@@ -80,7 +80,8 @@ impl Attack {
     /// Returns whether more than this share of the run's money has been stolen: of what has been
     /// paid in, and is still due.
     fn is_drained(&self, run: &Run, members: &Members, finance: &Finance, share: Ratio) -> bool {
-        let (diverted, paid_in) = (finance.treasury.diverted().0, finance.treasury.paid_in().0);
+        let diverted = finance.treasury.diverted().0;
+        let paid_in = finance.treasury.paid_in().0;
         let due = || {
             (finance.money_due_from(run, members, run.now + Ticks(1)) * Money::MAJOR as f64).round()
                 as u64

@@ -174,14 +174,13 @@ impl Attack {
         party: PartyId,
         diverted: Money,
     ) -> f64 {
-        let (prices, funds, p) =
-            (&run.in_force.organisation.prices, self.ledger.funds, party.idx());
+        let prices = &run.in_force.organisation.prices;
+        let funds = self.ledger.funds;
+        let p = party.idx();
         let base = self.price_base(run);
-        let (bribe, fee, usual_fee) = (
-            prices.bribe.of(base).major(),
-            self.insider_fee(run, members, party),
-            prices.insider.of(base),
-        );
+        let bribe = prices.bribe.of(base).major();
+        let fee = self.insider_fee(run, members, party);
+        let usual_fee = prices.insider.of(base);
         // That some members are insiders for nothing says nothing of what the others ask.
         let middle = if fee.min(usual_fee) == Money(0) {
             bribe

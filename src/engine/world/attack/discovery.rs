@@ -79,7 +79,8 @@ impl Attack {
         else {
             return;
         };
-        let (proposals, at) = (&decisions.proposals, proposal.idx());
+        let proposals = &decisions.proposals;
+        let at = proposal.idx();
         let diverted_share =
             share_of(proposals.diverted()[at].major(), proposals.cost()[at].major()).unwrap_or(0.0);
         if run.rng.uniform(address.0, proposals.lineage()[at].0, Key::NONE, address.1.into())

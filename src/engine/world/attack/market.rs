@@ -40,7 +40,8 @@ impl Attack {
                 self.price_of_tokens(run, held + Weight(tokens)) - self.price_of_tokens(run, held)
             }
         };
-        let (mut covered, mut most) = (0, asked.min(self.tokens_on_sale(run, members)).0);
+        let mut covered = 0;
+        let mut most = asked.min(self.tokens_on_sale(run, members)).0;
         while covered < most {
             let middle = most - (most - covered) / 2;
             if price(middle) <= self.remaining_attack_budget(run) {

@@ -166,7 +166,8 @@ impl Attack {
         finance: &Finance,
         source: SourceId,
     ) -> AdversaryView {
-        let (treasury, source) = (&finance.treasury, &run.in_force.sources[source.idx()]);
+        let treasury = &finance.treasury;
+        let source = &run.in_force.sources[source.idx()];
         let account = run.features.nested_money.then(|| run.in_force.account_of(source)).flatten();
         AdversaryView {
             now: run.now,

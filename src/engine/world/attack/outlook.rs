@@ -54,10 +54,8 @@ impl Attack {
         id: SourceId,
     ) -> Option<Tick> {
         let source = &run.in_force.sources[id.idx()];
-        let (today, can_pay) = (
-            self.adversary_view(run, finance, id),
-            self.remaining_attack_budget(run) >= self.price_of_request(run),
-        );
+        let today = self.adversary_view(run, finance, id);
+        let can_pay = self.remaining_attack_budget(run) >= self.price_of_request(run);
         let can_ask = can_pay && self.has_possible_proposer(run, members, bodies, source);
         // The free money may yet go into their wallet, or into the budget of their cell.
         let has_wallet = run.in_force.wallet_of(source).is_some();
@@ -65,7 +63,8 @@ impl Attack {
             if has_wallet { today.free } else { today.free.min(finance.treasury.budgeted()) };
         let within_reach = Money(today.within_reach.0.saturating_add(coming.0));
         (run.now.0..run.in_force.horizon.0).map(Tick).find(|now| {
-            let (lookout, mut acts) = (AdversaryView { now: *now, within_reach, ..today }, false);
+            let lookout = AdversaryView { now: *now, within_reach, ..today };
+            let mut acts = false;
             let mut does = |scheme| {
                 acts |= match scheme {
                     Action::Steal(request) => {

@@ -64,8 +64,8 @@ impl Attention {
         subject: Key,
         is_for_election: bool,
     ) {
-        let (mut roster, roles) =
-            (self.agendas.roster.emptied(), attack.role_holders(run, members, id));
+        let mut roster = self.agendas.roster.emptied();
+        let roles = attack.role_holders(run, members, id);
         for seat_run in bodies.seats.runs(id) {
             let attendance = run.in_force.groups[seat_run.group]
                 .attendance(&run.in_force.bodies[id.idx()], meets)

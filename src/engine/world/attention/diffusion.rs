@@ -35,8 +35,8 @@ impl Attention {
             let group = run.in_force.groups[seat_run.group].key;
             let mut stream = run.rng.stream(Purpose::Examining, lineage, group, 0);
             for p in seat_run.parties() {
-                let (luck, has_examined) =
-                    (stream.uniform(), marks[p].any(Flags::READ) && !is_skimming[p]);
+                let luck = stream.uniform();
+                let has_examined = marks[p].any(Flags::READ) && !is_skimming[p];
                 if marks[p].any(Flags::SEATED) && !has_examined {
                     let own = if is_weighted { stage_state.weight[p].0 as f64 } else { 1.0 };
                     is_skimming[p] = chances.skims(share_of(own, total).unwrap_or(1.0), luck);

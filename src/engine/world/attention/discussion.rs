@@ -97,7 +97,8 @@ pub(in crate::world) struct Floor<'w> {
 impl Floor<'_> {
     /// Returns the facilitator and the liaison of a body for a proposal.
     fn roles(self, decisions: &Decisions, body: BodyId, slot: Slot) -> [Option<PartyId>; 2] {
-        let (table, at) = (&decisions.proposals, decisions.states[slot.idx()].proposal.idx());
+        let table = &decisions.proposals;
+        let at = decisions.states[slot.idx()].proposal.idx();
         let is_concerned =
             |party| table.subject()[at].is_some_and(|it| self.members.is_concerned(it, party));
         self.members.role_holders(self.run, body, |party| {
@@ -117,7 +118,8 @@ impl Floor<'_> {
         [facilitator, liaison]: [Option<PartyId>; 2],
         candidates: impl Iterator<Item = PartyId>,
     ) -> bool {
-        let (table, rule) = (&self.members.table, &decisions.stage(slot).mechanism);
+        let table = &self.members.table;
+        let rule = &decisions.stage(slot).mechanism;
         let is_weighted = rule.asks() != Asks::Nothing && rule.counts_weight();
         let mut speakers =
             std::mem::take(&mut decisions.states[slot.idx()].readers.discussion.speakers);
@@ -173,9 +175,11 @@ impl Floor<'_> {
     ) -> Statement {
         let vigilance = &self.run.in_force.organisation.vigilance;
         let is_paid = self.attack.is_paid_for(self.members, decisions, party, slot);
-        let (state, table) = (&mut decisions.states[slot.idx()], &decisions.proposals);
+        let state = &mut decisions.states[slot.idx()];
+        let table = &decisions.proposals;
         let at = state.proposal.idx();
-        let (merit, is_theft) = (table.merit()[at], table.diverted()[at] > Money(0));
+        let merit = table.merit()[at];
+        let is_theft = table.diverted()[at] > Money(0);
         let claim = match (is_theft, table.obstructed()[at]) {
             (true, _) => state.cover_merit,
             (false, true) => -merit.abs(),
@@ -313,10 +317,13 @@ impl Attention {
         slot: Slot,
         [facilitator, liaison]: [Option<PartyId>; 2],
     ) {
-        let (state, proposals) = (&mut decisions.states[slot.idx()], &decisions.proposals);
+        let state = &mut decisions.states[slot.idx()];
+        let proposals = &decisions.proposals;
         events.extend(facilitator.map(|party| Event::Facilitated(party, state.proposal)));
         let Some(liaison) = liaison else { return };
-        let (scenario, random, parties) = (run.in_force, &run.rng, &members.table);
+        let scenario = run.in_force;
+        let random = &run.rng;
+        let parties = &members.table;
         state.readers.examine(liaison);
         if (JudgementContext { scenario, random, parties, proposals }).read(state, liaison) {
             events.push(Event::Read(liaison, state.proposal));

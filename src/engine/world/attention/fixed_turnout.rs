@@ -44,8 +44,8 @@ impl Attention {
         for batch in reader_batches(range) {
             stream.fill(&mut numbers[..batch.len()]);
             for (party, luck) in batch.map(PartyId::at).zip(&numbers) {
-                let (comes, marks) =
-                    (*luck < turnout, decisions.states[slot.idx()].readers.marks[party.idx()]);
+                let comes = *luck < turnout;
+                let marks = decisions.states[slot.idx()].readers.marks[party.idx()];
                 if marks.only(Flags::MAY_ACT | Flags::READ, Flags::NONE)
                     && (comes || takes_part_anyway(members, decisions, attack, party, slot))
                 {
@@ -98,7 +98,8 @@ pub(super) fn turnout_draws(
     group: usize,
     turnout: Ratio,
 ) -> (Stream, f64) {
-    let (rule, state) = (&decisions.stage(slot).mechanism, &decisions.states[slot.idx()]);
+    let rule = &decisions.stage(slot).mechanism;
+    let state = &decisions.states[slot.idx()];
     let (subject, interest) = match rule.is_joint() {
         true => (Key::NONE.nth(rule.ends(state.stage_state.opened).0.into()), 1.0),
         false => (

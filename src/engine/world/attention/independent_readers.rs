@@ -28,7 +28,8 @@ impl Attention {
         let reading_queue = &self.reading_queue;
         let state = &mut states[slot.idx()];
         let Some(body) = state.audience else { return };
-        let (had, salience) = (f64::from(state.stage_state.had(Tick::NEVER).0), state.salience);
+        let had = f64::from(state.stage_state.had(Tick::NEVER).0);
+        let salience = state.salience;
         for seat_run in
             seats.runs(body).iter().filter(|seat_run| run.in_force.groups[seat_run.group].alone)
         {
@@ -79,7 +80,8 @@ impl Attention {
         let states = &mut decisions.states;
         let now = &run.now;
         let schedule = &mut reading_queue.independent_schedule;
-        let (entries, mut bench) = (schedule.open(*now), std::mem::take(&mut schedule.bench));
+        let entries = schedule.open(*now);
+        let mut bench = std::mem::take(&mut schedule.bench);
         let tomorrow = Tick(now.0 + 1);
         for (subject, readers) in entries.by_subject() {
             let (slot, proposal) = subject;
@@ -89,9 +91,10 @@ impl Attention {
             }
             let had = f64::from(state.stage_state.had(tomorrow).0);
             let mut notes = schedule.notes(subject);
-            let (marks, number) = (&mut state.readers.marks[..], &mut state.readers.number[..]);
-            let (parties, errors) =
-                (&mut bench.parties[..READER_BATCH_SIZE], &mut bench.numbers[..READER_BATCH_SIZE]);
+            let marks = &mut state.readers.marks[..];
+            let number = &mut state.readers.number[..];
+            let parties = &mut bench.parties[..READER_BATCH_SIZE];
+            let errors = &mut bench.numbers[..READER_BATCH_SIZE];
             for some in readers.chunks(READER_BATCH_SIZE) {
                 let mut n_done = 0;
                 for (party, luck) in some {
@@ -145,7 +148,8 @@ impl Attention {
         let Decisions { states, proposals, .. } = decisions;
         let reading_queue = &mut self.reading_queue;
         let Run { rng, now, .. } = run;
-        let (state, schedule) = (&mut states[slot.idx()], &mut reading_queue.independent_schedule);
+        let state = &mut states[slot.idx()];
+        let schedule = &mut reading_queue.independent_schedule;
         let at = state.proposal.idx();
         let mut luck = rng.stream(
             Purpose::Judgement,
@@ -156,13 +160,16 @@ impl Attention {
         luck.seek((range.start - run.in_force.groups[group].first.idx()) as u64);
         // A day more than there is, for rounding.
         let days = f64::from(state.stage_state.latest.since(*now).0) + 1.0;
-        let (stretch, salience) = (proposals.need()[at] / state.salience, state.salience);
+        let stretch = proposals.need()[at] / state.salience;
+        let salience = state.salience;
         let subject = (slot, state.proposal);
         let Readers { marks, number, .. } = &mut state.readers;
         let mut bench = std::mem::take(&mut schedule.bench);
         for some in reader_batches(range) {
-            let (marks, needs) = (&mut marks[some.clone()], &mut number[some.clone()]);
-            let (rates, parties) = (&schedule.rates[some.clone()], &mut bench.parties[..]);
+            let marks = &mut marks[some.clone()];
+            let needs = &mut number[some.clone()];
+            let rates = &schedule.rates[some.clone()];
+            let parties = &mut bench.parties[..];
             let n_in_time = vectorised(
                 #[inline(always)]
                 || {
@@ -171,7 +178,8 @@ impl Attention {
                 },
             );
             luck.fill(&mut bench.luck[..some.len()]);
-            let (first, luck) = (PartyId::at(some.start), &bench.luck[..needs.len()]);
+            let first = PartyId::at(some.start);
+            let luck = &bench.luck[..needs.len()];
             // In a loop of their own, the divisions overlap.
             for (wait, at) in bench.waits.iter_mut().zip(&parties[..n_in_time]) {
                 *wait = ticks_to_wait(needs[at.idx()], rates[at.idx()]);
@@ -192,7 +200,8 @@ impl Attention {
         slot: Slot,
         party: PartyId,
     ) {
-        let (state, p) = (&mut decisions.states[slot.idx()], party.idx());
+        let state = &mut decisions.states[slot.idx()];
+        let p = party.idx();
         if state.readers.has(party, Flags::QUEUED) {
             let missed = self.reading_queue.independent_schedule.rates[p]
                 * f64::from(state.stage_state.had(run.now).0);
@@ -213,7 +222,8 @@ impl Attention {
         group: usize,
         range: Range<usize>,
     ) {
-        let (salience, alarm) = (decisions.states[slot.idx()].salience, run.in_force.value.alarm.0);
+        let salience = decisions.states[slot.idx()].salience;
+        let alarm = run.in_force.value.alarm.0;
         // Objections are made in the evening, after the day's reading.
         self.reschedule_reading(
             run,
@@ -236,7 +246,8 @@ impl Attention {
         let Decisions { states, proposals, .. } = decisions;
         let reading_queue = &mut self.reading_queue;
         let rng = &run.rng;
-        let (state, schedule) = (&mut states[slot.idx()], &mut reading_queue.independent_schedule);
+        let state = &mut states[slot.idx()];
+        let schedule = &mut reading_queue.independent_schedule;
         let at = state.proposal.idx();
         let mut luck = rng.stream(
             Purpose::Judgement,
@@ -275,11 +286,13 @@ fn queue_unread(
     days: f64,
 ) {
     for ((marks, need), rate) in marks.iter_mut().zip(needs).zip(rates) {
-        let (is_unread, is_latent, old) =
-            (marks.only(Flags::MAY_ACT, Flags::READ), marks.any(Flags::LATENT), *need);
+        let is_unread = marks.only(Flags::MAY_ACT, Flags::READ);
+        let is_latent = marks.any(Flags::LATENT);
+        let old = *need;
         let is_drawn = is_unread & is_latent & may_finish_in_time(old, stretch, rate * days);
         // Computing both for everybody is faster than picking out those who need one.
-        let (drawn, left) = (-stretch * math::wide::logarithm(old), old / salience);
+        let drawn = -stretch * math::wide::logarithm(old);
+        let left = old / salience;
         *need = select_unpredictable(
             is_drawn,
             drawn,

@@ -72,7 +72,8 @@ impl Attention {
         slot: Slot,
         party: PartyId,
     ) {
-        let (p, group) = (party.idx(), members.table.group()[party.idx()].idx());
+        let p = party.idx();
+        let group = members.table.group()[party.idx()].idx();
         self.clear_away(decisions, party, slot);
         decisions.states[slot.idx()].seat(party);
         self.ask((run, members, attack), decisions, slot, group, p..p + 1);
@@ -100,7 +101,8 @@ impl Attention {
         };
         for idx in 0..bodies.seats.runs(body).len() {
             let seat_run = &bodies.seats.runs(body)[idx];
-            let (group, range) = (seat_run.group, seat_run.parties());
+            let group = seat_run.group;
+            let range = seat_run.parties();
             if !run.in_force.bodies[body.idx()].groups.contains(&GroupId::at(group)) {
                 continue;
             }

@@ -255,7 +255,8 @@ impl Attention {
         let reaches = |quorum: Option<Ratio>| {
             quorum.is_none_or(|quorum| quorum.is_reached_by(u64::from(present), base))
         };
-        let (rules, is_quorate) = (&meets.convening, first.is_some() && reaches(meets.quorum));
+        let rules = &meets.convening;
+        let is_quorate = first.is_some() && reaches(meets.quorum);
         let has_notice = first.flatten().max(second);
         let second = second.filter(|_| {
             reaches(rules.reconvene.map_or(meets.quorum, |reconvene| reconvene.quorum))
@@ -422,10 +423,14 @@ impl Attention {
         (body, slot): (BodyId, Slot),
     ) -> u32 {
         let Attention { agendas, reading_queue, finished_reads, .. } = self;
-        let (state, proposals) = (&mut decisions.states[slot.idx()], &decisions.proposals);
-        let (scenario, random, parties) = (run.in_force, &run.rng, &members.table);
+        let state = &mut decisions.states[slot.idx()];
+        let proposals = &decisions.proposals;
+        let scenario = run.in_force;
+        let random = &run.rng;
+        let parties = &members.table;
         let minds = JudgementContext { scenario, random, parties, proposals };
-        let (mut n_acting, has_deputies) = (0, state.stage_state.has_deputies);
+        let mut n_acting = 0;
+        let has_deputies = state.stage_state.has_deputies;
         let mut read = |party: PartyId| {
             if !state.readers.has(party, Flags::MAY_ACT) {
                 return;

@@ -42,7 +42,8 @@ impl Attention {
     pub(crate) fn restart(&mut self, run: &Run, members: &Members) {
         *self =
             emptied!(self as Attention: finished_reads; reading_queue, agendas, review_shortlist);
-        let (scenario, rng) = (run.day_zero, run.people_rng());
+        let scenario = run.day_zero;
+        let rng = run.people_rng();
         self.agendas.restart(scenario.bodies.len());
         self.reading_queue.clear();
         for (at, group) in scenario.groups.iter().enumerate() {

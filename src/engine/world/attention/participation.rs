@@ -21,15 +21,16 @@ impl Attention {
         party: PartyId,
         group: usize,
     ) -> f64 {
-        let (state, traits) = (&decisions.states[slot.idx()], &run.in_force.groups[group]);
+        let state = &decisions.states[slot.idx()];
+        let traits = &run.in_force.groups[group];
         if let Some(turnout) = traits.turnout {
             let (mut draws, turnout) = turnout_draws(run, decisions, slot, group, turnout);
             draws.seek(traits.place_of(party).into());
             return behaviour::attention::periods_to_turn_out(draws.uniform(), turnout);
         }
         let period = f64::from(state.stage_state.closes.since(state.stage_state.opened).0);
-        let (per_period, number) =
-            (self.reading_queue.rate_of(party) * period, state.readers.number[party.idx()]);
+        let per_period = self.reading_queue.rate_of(party) * period;
+        let number = state.readers.number[party.idx()];
         if !state.readers.has(party, Flags::QUEUED) {
             f64::INFINITY
         } else if !traits.alone {

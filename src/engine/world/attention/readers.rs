@@ -241,7 +241,8 @@ impl Readers {
 
     /// Works out what those of a range need on whose desks it lies.
     pub(crate) fn work_out_all(&mut self, range: Range<usize>, stretch: f64) {
-        let (marks, numbers) = (&mut self.marks[range.clone()], &mut self.number[range]);
+        let marks = &mut self.marks[range.clone()];
+        let numbers = &mut self.number[range];
         vectorised(
             #[inline(always)]
             || work_out_queued(marks, numbers, stretch),

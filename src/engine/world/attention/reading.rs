@@ -47,11 +47,12 @@ impl JudgementContext<'_> {
         if std::mem::replace(&mut readers.drawn[group], true) {
             return;
         }
-        let (lineage, group) =
-            (self.proposals.lineage()[proposal.idx()].0, &self.scenario.groups[group]);
+        let lineage = self.proposals.lineage()[proposal.idx()].0;
+        let group = &self.scenario.groups[group];
         let mut stream = self.random.stream(Purpose::Reading, lineage, group.key, 0);
         for some in reader_batches(group.parties()) {
-            let (marks, numbers) = (&mut readers.marks[some.clone()], &mut readers.number[some]);
+            let marks = &mut readers.marks[some.clone()];
+            let numbers = &mut readers.number[some];
             if marks.iter().fold(false, |any, marks| any | marks.any(Flags::READ)) {
                 let drawn = &mut bench.numbers[..marks.len()];
                 stream.fill(drawn);
@@ -88,8 +89,8 @@ impl JudgementContext<'_> {
         if self.parties.judging()[p].blur <= 0.0 {
             return 0.5;
         }
-        let (lineage, id) =
-            (self.proposals.lineage()[state.proposal.idx()].0, self.parties.group()[p]);
+        let lineage = self.proposals.lineage()[state.proposal.idx()].0;
+        let id = self.parties.group()[p];
         let group = &self.scenario.groups[id.idx()];
         let stream = match &mut state.readers.last_error_stream {
             Some((last, stream)) if *last == id => stream,
@@ -217,7 +218,8 @@ impl Attention {
             ReadingAssignment { slot, proposal: state.proposal, salience: scenario.value.alarm.0 };
         for at in 0..bodies.seats.runs(body).len() {
             let seat_run = &bodies.seats.runs(body)[at];
-            let (group, range) = (seat_run.group, seat_run.parties());
+            let group = seat_run.group;
+            let range = seat_run.parties();
             if scenario.groups[group].alone {
                 self.speed_up_reading(run, decisions, slot, group, range);
                 continue;

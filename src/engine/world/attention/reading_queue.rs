@@ -66,7 +66,8 @@ impl Desk {
     fn read_closely(&mut self, finished: &mut impl FnMut(PartyId, Slot)) {
         let owed = self.debt.min(self.rate);
         self.debt -= owed;
-        let (mut left, mut speed) = (self.rate - owed, self.rate);
+        let mut left = self.rate - owed;
+        let mut speed = self.rate;
         while !self.unread_items.is_empty() {
             let divisor = self.unread_items.iter().map(|item| item.salience).sum::<f64>().max(1.0);
             let until_next = (self.next_finish_clock - self.clock) * divisor;
@@ -199,7 +200,8 @@ impl ReadingQueue {
         need: f64,
         paper: ReadingAssignment,
     ) {
-        let (ReadingAssignment { slot, proposal, salience }, desk) = (paper, self.desk_of(party));
+        let ReadingAssignment { slot, proposal, salience } = paper;
+        let desk = self.desk_of(party);
         let finish_clock = desk.clock + need / salience;
         desk.unread_items.push(UnreadItem { finish_clock, salience, proposal, slot });
         (desk.next_finish_clock, desk.speed) =

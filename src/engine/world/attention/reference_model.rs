@@ -143,8 +143,8 @@ impl<'s> SideBySide<'s> {
 
     fn submit(&mut self) {
         let SideBySide { world, plans, readers, topics, chance } = self;
-        let (source, arrival_number) =
-            (&world.run.in_force.sources[plans.idx()], topics.len() as u32);
+        let source = &world.run.in_force.sources[plans.idx()];
+        let arrival_number = topics.len() as u32;
         let lineage = Lineage::of(source.key, arrival_number);
         let proposer =
             world.bodies.seats.members(source.body).next().expect("the core has members");
@@ -196,8 +196,8 @@ impl<'s> SideBySide<'s> {
         let read = |event: &Event| {
             if let Event::Read(party, proposal) = *event { Some((party, proposal)) } else { None }
         };
-        let (mut fast, mut slow): (Vec<_>, _) =
-            (self.world.events.iter().filter_map(read).collect(), Vec::new());
+        let mut fast: Vec<_> = self.world.events.iter().filter_map(read).collect();
+        let mut slow = Vec::new();
         self.readers.iter_mut().for_each(|reader| reader.read(&self.topics, &mut slow));
         fast.sort_unstable();
         slow.sort_unstable();

@@ -138,8 +138,8 @@ pub(in crate::world) fn scrutiny(
         }
     };
     let at_hand = finance.treasury.at_hand();
-    let (wallet, outside) =
-        (run.in_force.wallet_of(source), at_hand - finance.treasury.in_wallets());
+    let wallet = run.in_force.wallet_of(source);
+    let outside = at_hand - finance.treasury.in_wallets();
     let payer = wallet.map_or(outside, |body| finance.treasury.wallet_of(body));
     let to_come = wallet.map_or(Money(0), |body| yearly_top_ups(run, body).min(outside));
     let payer_stakes = share(payer);

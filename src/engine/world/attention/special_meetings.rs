@@ -126,8 +126,8 @@ impl Attention {
         slot: Slot,
         readers: &mut Vec<PartyId>,
     ) {
-        let (rules, proposal) =
-            (&run.in_force.bodies[body.idx()], decisions.states[slot.idx()].proposal);
+        let rules = &run.in_force.bodies[body.idx()];
+        let proposal = decisions.states[slot.idx()].proposal;
         let is_reached = |party: &PartyId| {
             let group = &run.in_force.groups[members.table.group()[party.idx()].idx()];
             let turnout = group.turnout.filter(|_| rules.elected.is_none());

@@ -71,7 +71,8 @@ impl Accommodation {
         proposal: ProposalId,
     ) {
         if matches!(decisions.source_of(run, proposal).pays, Pays::Work(_) | Pays::AtOnce) {
-            let (table, at) = (&decisions.proposals, proposal.idx());
+            let table = &decisions.proposals;
+            let at = proposal.idx();
             for (group, share) in &decisions.states[table.slot()[at].idx()].target_shares {
                 self.influence[group.idx()] += share * table.cost()[at].major();
             }
@@ -80,7 +81,8 @@ impl Accommodation {
 
     /// Finds the stages that can stop an idea, and brings their holds up to date.
     fn find_way(&mut self, known: Forecast, idea: &Idea) {
-        let (rules, seats) = (known.run.in_force, &known.bodies.seats);
+        let rules = known.run.in_force;
+        let seats = &known.bodies.seats;
         let source = &rules.sources[idea.source.idx()];
         let route = &rules.kinds[source.kind.idx()].route;
         let is_proposing_cell =
@@ -93,7 +95,8 @@ impl Accommodation {
                 step = next;
                 continue;
             }
-            let (stage, row) = (&route[id.idx()], seats.row_of(idea.source, id));
+            let stage = &route[id.idx()];
+            let row = seats.row_of(idea.source, id);
             let can_stop = stage.mechanism.asks() != Asks::Nothing && !goes_on(stage.on_block);
             if let Some(body) = seats.row(row).body.filter(|it| can_stop && !is_proposing_cell(*it))
             {
@@ -118,7 +121,8 @@ impl StageHold {
     ) {
         let Forecast { run, members, bodies, .. } = known;
         let n_holders = bodies.seats.row(row).electorate.seats;
-        let (mut readers, mut total) = (0.0, 0.0);
+        let mut readers = 0.0;
+        let mut total = 0.0;
         self.groups.clear();
         let reads_in_time = known.chances_to_read_in_time(run.in_force, (stage, body), 1.0);
         let counts_weight = stage.mechanism.counts_weight();
@@ -190,8 +194,8 @@ fn does_silence_pass(known: Forecast, stage: &Stage, row: usize) -> bool {
 impl Attitudes {
     /// Returns what a member wishes for today.
     pub(crate) fn wish_of(&self, members: &Members, work: &Work, party: PartyId) -> Point {
-        let (ideal, context) =
-            (members.ideal_points.of(party), members.table.context()[party.idx()]);
+        let ideal = members.ideal_points.of(party);
+        let context = members.table.context()[party.idx()];
         let wish = wish(&ideal, context, &work.position.purpose_shift());
         if members.table.leads()[party.idx()] { self.funder_influence.bend(&wish) } else { wish }
     }
@@ -209,8 +213,9 @@ impl Attitudes {
         let per_hold = share_per_hold(strength, stages.clone().map(|stage| stage.hold));
         let leads =
             |group: GroupId| members.table.leads()[run.in_force.groups[group.idx()].first.idx()];
-        let (mut shares, mut own_share, mut bent_share) =
-            (accommodation.shares.emptied(), 1.0, 0.0);
+        let mut shares = accommodation.shares.emptied();
+        let mut own_share = 1.0;
+        let mut bent_share = 0.0;
         let mut credit = |group: GroupId, share: f64| {
             let bent = if leads(group) { share * funder_influence.bent_share() } else { 0.0 };
             shares.push((group, share - bent));
@@ -219,7 +224,8 @@ impl Attitudes {
         let shift = work.position.purpose_shift();
         for stage in stages {
             for GroupHold { group, share, ideal, context } in &stage.groups {
-                let (share, wish) = (per_hold * stage.hold * share, wish(ideal, *context, &shift));
+                let share = per_hold * stage.hold * share;
+                let wish = wish(ideal, *context, &shift);
                 let wish = if leads(*group) { funder_influence.bend(&wish) } else { wish };
                 idea.turn_towards(&wish, share);
                 credit(*group, share);

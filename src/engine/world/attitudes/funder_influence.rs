@@ -92,7 +92,8 @@ impl Means {
     /// whether there is any.
     #[inline]
     fn assess<'a>(self, funders: impl Iterator<Item = (&'a mut f64, &'a f64)>) -> bool {
-        let (planned, mut is_dependent) = (self.coming.min(self.wanted), false);
+        let planned = self.coming.min(self.wanted);
+        let mut is_dependent = false;
         for (dependency, payout) in funders {
             let needed =
                 behaviour::deference::dependency(self.coming, *dependency + payout, planned);

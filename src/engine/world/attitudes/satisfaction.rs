@@ -208,8 +208,10 @@ impl Attitudes {
         let risk = decisions.proposals.risk()[at];
         for (id, group) in scenario.groups.iter().enumerate() {
             let own = scenario.private_benefit(GroupId::at(id), source);
-            let (stake, omega, feared, range) =
-                (group.stake, group.omega, group.rho * risk, roster.arrived(id, group));
+            let stake = group.stake;
+            let omega = group.omega;
+            let feared = group.rho * risk;
+            let range = roster.arrived(id, group);
             let rows = satisfaction[range.clone()].iter_mut().zip(&off_course[range.clone()]);
             let update = move |(felt, off): (&mut f64, &f64), apart: f64| {
                 let seen = behaviour::satisfaction::seen(shared, stake, apart - off, own, feared);
@@ -221,8 +223,8 @@ impl Attitudes {
                 || ideal_points.visit_distances(range, before, rows, update),
             );
         }
-        let (rate, delivered) =
-            (scenario.value.trust_rate.value(), decisions.proposals.delivered()[at]);
+        let rate = scenario.value.trust_rate.value();
+        let delivered = decisions.proposals.delivered()[at];
         self.sentiment
             .expected_merit_by_group
             .iter_mut()
@@ -294,14 +296,15 @@ impl Attitudes {
         range: Range<usize>,
         patience: &mut [f64],
     ) {
-        let (satisfaction, off_course) = (members.table.satisfaction(), members.table.off_course());
+        let satisfaction = members.table.satisfaction();
+        let off_course = members.table.off_course();
         let thresholds = &members.table.exit_threshold()[range.clone()];
         if members.does_exit_order_matter(run) {
             return self.fill_margins_in_queue(run, members, finance, range, patience);
         }
         let feelings = &run.in_force.organisation.feelings;
-        let (weight, contagion) =
-            (feelings.distance.0, feelings.contagion.0 * self.sentiment.exit_contagion);
+        let weight = feelings.distance.0;
+        let contagion = feelings.contagion.0 * self.sentiment.exit_contagion;
         let columns =
             satisfaction[range.clone()].iter().zip(&off_course[range.clone()]).zip(thresholds);
         for (patience, ((felt, off), threshold)) in patience.iter_mut().zip(columns) {

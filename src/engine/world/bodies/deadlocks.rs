@@ -56,7 +56,8 @@ impl Bodies {
                 continue;
             }
             for (place, stage) in run.in_force.kinds[source.kind.idx()].route.iter().enumerate() {
-                let (id, stage_id) = (SourceId::at(at), StageId::at(place));
+                let id = SourceId::at(at);
+                let stage_id = StageId::at(place);
                 let row = self.seats.row_of(id, stage_id);
                 let is_locked = stage.mechanism.is_locked(
                     self.max_electorate(run, members, source, stage, row),
@@ -96,8 +97,9 @@ impl Bodies {
         stage: &Stage,
         row: usize,
     ) -> Side {
-        let (body, mut electorate, bodies) =
-            (self.seats.row(row).body, self.seats.row(row).electorate, &run.in_force.bodies);
+        let body = self.seats.row(row).body;
+        let mut electorate = self.seats.row(row).electorate;
+        let bodies = &run.in_force.bodies;
         let Some(body) = body.filter(|_| stage.recuses_proposer && !stage.mechanism.is_alone())
         else {
             return electorate;
@@ -105,7 +107,8 @@ impl Bodies {
         if electorate.seats == 1 && bodies[body.idx()].eligibility.deputy.is_some() {
             return electorate;
         }
-        let (deciding, proposing) = (&bodies[body.idx()], &bodies[source.body.idx()].groups);
+        let deciding = &bodies[body.idx()];
+        let proposing = &bodies[source.body.idx()].groups;
         if body == source.body
             || deciding.elected.is_none()
                 && proposing.iter().all(|group| deciding.groups.contains(group))
@@ -138,7 +141,8 @@ impl Bodies {
         }
         let all =
             self.max_electorate(run, members, &run.in_force.sources[source.idx()], stage, row);
-        let (count, groups) = (Count { yes: all, ..Count::default() }, &self.seats.row(row).groups);
+        let count = Count { yes: all, ..Count::default() };
+        let groups = &self.seats.row(row).groups;
         let next = match stage.ending(&Facts {
             elapsed: Ticks(u32::MAX),
             count,
@@ -175,7 +179,9 @@ impl Bodies {
         if !self.deadlocks.is_locked_by_row.contains(&true) {
             return Locks::default();
         }
-        let (mut some, mut some_for_good, mut all) = (false, false, true);
+        let mut some = false;
+        let mut some_for_good = false;
+        let mut all = true;
         for (at, source) in run.in_force.sources.iter().enumerate() {
             if source.is_motion
                 || is_dormant(run, members, source)

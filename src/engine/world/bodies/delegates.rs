@@ -57,10 +57,11 @@ fn draw_delegates(
         delegates.extend(group.parties().map(|_| None));
         return;
     };
-    let (mut whether, mut which) = (stream(Purpose::Trusts), stream(Purpose::Trusted));
+    let mut whether = stream(Purpose::Trusts);
+    let mut which = stream(Purpose::Trusted);
     delegates.extend(group.parties().map(|p| {
-        let (trusts, chosen) =
-            (whether.uniform() < share, (which.uniform() * f64::from(whom.count)) as u32);
+        let trusts = whether.uniform() < share;
+        let chosen = (which.uniform() * f64::from(whom.count)) as u32;
         let party = PartyId(whom.first.0 + chosen.min(whom.count.saturating_sub(1)));
         (trusts && whom.count > 0 && party.idx() != p).then_some(party)
     }));

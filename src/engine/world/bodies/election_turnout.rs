@@ -22,8 +22,8 @@ impl Bodies {
         let by = co_opting
             .or(run.in_force.bodies[body.idx()].elected.map(|elected| elected.by))
             .unwrap_or(body);
-        let (electors, mut voters) =
-            (&run.in_force.bodies[by.idx()], self.elected_seats.voters.emptied());
+        let electors = &run.in_force.bodies[by.idx()];
+        let mut voters = self.elected_seats.voters.emptied();
         let subject = electors.key.nth(run.now.0.into());
         let votes = |party: &PartyId| {
             // The turnout of all says nothing of those elected, and insiders miss no election.
@@ -53,7 +53,8 @@ impl Bodies {
         body: BodyId,
         (electors, meets): (BodyId, &Meetings),
     ) -> Result<(), Tick> {
-        let (now, is_founding) = (run.now, self.elected_seats.mandates[body.idx()].is_none());
+        let now = run.now;
+        let is_founding = self.elected_seats.mandates[body.idx()].is_none();
         let called =
             self.elected_seats.called_meetings[body.idx()].take_if(|called| called.on <= now);
         let is_regular = meets.next_regular(now) == now;

@@ -21,7 +21,8 @@ impl Bodies {
         body: usize,
     ) -> Option<(BodyId, &'s Election)> {
         let elected = run.in_force.bodies[body].elected.as_ref()?;
-        let (recall, body) = (elected.recall?, BodyId::at(body));
+        let recall = elected.recall?;
+        let body = BodyId::at(body);
         let asks = run.now.0 > 0 && run.now.0.is_multiple_of(recall.every.0.max(1));
         (asks && self.elected_seats.holders(body).next().is_some()).then_some((body, elected))
     }
@@ -100,8 +101,8 @@ impl Bodies {
         body: BodyId,
         proposal: ProposalId,
     ) -> bool {
-        let (source, decided) =
-            (decisions.source_of(run, proposal), decisions.proposals.decided()[proposal.idx()]);
+        let source = decisions.source_of(run, proposal);
+        let decided = decisions.proposals.decided()[proposal.idx()];
         let has_say = source.body == body
             || decisions
                 .route_of(run, proposal)

@@ -52,7 +52,8 @@ impl RowLayout {
                 }
                 layout.first_rows.push(layout.rows.len());
                 for stage in &rules.kinds[source.kind.idx()].route {
-                    let (row, body) = (layout.rows.len(), stage.decider.body(source.own_body));
+                    let row = layout.rows.len();
+                    let body = stage.decider.body(source.own_body);
                     let is_alone = stage.mechanism.is_alone()
                         && body.is_none_or(|body| rules.bodies[body.idx()].drawn.is_none());
                     let electorate = Electorate {

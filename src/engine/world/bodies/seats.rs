@@ -214,10 +214,8 @@ impl Seats {
         active: &'a [bool],
     ) -> impl Iterator<Item = (usize, PartyId, Weight)> + 'a {
         let StageRow { body, seats, weight_table_idx, .. } = &self.stage_rows[row];
-        let (weight_table_idx, roll) = (
-            self.snapshots.get(*weight_table_idx),
-            BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, *body, active),
-        );
+        let weight_table_idx = self.snapshots.get(*weight_table_idx);
+        let roll = BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, *body, active);
         roll.seats().filter_map(move |(seat, run, holder)| {
             holder.map(|party| {
                 (

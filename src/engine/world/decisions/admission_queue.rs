@@ -74,7 +74,8 @@ impl<'s> Decisions<'s> {
         attack: &Attack,
         proposal: ProposalId,
     ) -> bool {
-        let (kind, at) = (self.kind_of(run, proposal), proposal.idx());
+        let kind = self.kind_of(run, proposal);
+        let at = proposal.idx();
         let is_barred = self.proposals.subject[at].is_none()
             && attack.is_barred(run, kind, self.proposals.proposer[at]);
         is_barred || !members.has_token_backing(run, kind, self.proposals.adversary[at])
@@ -154,7 +155,8 @@ impl<'s> Decisions<'s> {
             .filter(|proposer| **proposer == from)
             .for_each(|proposer| *proposer = to);
         for kind in (0..run.in_force.kinds.len()).map(KindId::at) {
-            let (from, to) = (applicant_idx(run, kind, from), applicant_idx(run, kind, to));
+            let from = applicant_idx(run, kind, from);
+            let to = applicant_idx(run, kind, to);
             if !self.admission_queue.applicants.is_empty() {
                 self.admission_queue.applicants.swap(from, to);
             }

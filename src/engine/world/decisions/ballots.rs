@@ -52,8 +52,9 @@ impl Decisions<'_> {
         }
         state.stage_state.touched = true;
         let ProposalState { readers, stage_state, .. } = state;
-        let (p, weight, count) =
-            (party.idx(), stage_state.weight[party.idx()], &mut stage_state.count);
+        let p = party.idx();
+        let weight = stage_state.weight[party.idx()];
+        let count = &mut stage_state.count;
         match readers.act[p] {
             StageAction::Yes => count.yes.take(weight),
             StageAction::No => count.no.take(weight),

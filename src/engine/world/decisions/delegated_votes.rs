@@ -76,10 +76,13 @@ impl Decisions<'_> {
                 side.weight += rule.passed_on(state.stage_state.weight[p], hops);
             }
         }
-        let (mut count, mut own_ballots) = (Count::default(), Count::default());
-        let (mut vetoes, mut own_vetoes) = (Side::default(), Side::default());
+        let mut count = Count::default();
+        let mut own_ballots = Count::default();
+        let mut vetoes = Side::default();
+        let mut own_vetoes = Side::default();
         for p in (0..mandates.len()).filter(|p| votes(*p)) {
-            let (side, own) = (&mut mandates[p].side, state.stage_state.weight[p]);
+            let side = &mut mandates[p].side;
+            let own = state.stage_state.weight[p];
             side.weight = rule.carried(own, side.weight, state.stage_state.electorate.weight);
             let (choice, own_choice) = match readers.act[p] {
                 StageAction::Yes => (&mut count.yes, &mut own_ballots.yes),

@@ -46,7 +46,8 @@ impl Decisions<'_> {
             let mut stream =
                 run.rng.stream(Purpose::Panel, subject, run.in_force.groups[seat_run.group].key, 0);
             for k in 0..seat_run.len {
-                let (party, number) = (PartyId(seat_run.first.0 + k), stream.uniform());
+                let party = PartyId(seat_run.first.0 + k);
+                let number = stream.uniform();
                 let has_seat = members.table.active()[party.idx()]
                     && bodies.seats.is_held(body, seat_run.seat + k);
                 if has_seat && !self.stands_aside(run, members, stage, proposal, party) {

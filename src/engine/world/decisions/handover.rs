@@ -29,7 +29,8 @@ impl Decisions<'_> {
     pub(crate) fn reopen_stage(&mut self, slot: Slot, morning: Tick) {
         let state = &mut self.states[slot.idx()];
         state.stop_stage();
-        let (proposal, stage) = (state.proposal, state.stage_state.stage);
+        let proposal = state.proposal;
+        let stage = state.stage_state.stage;
         // In front of all that waits for the same office.
         self.stage_queues.rejoin_in_front(proposal, stage, morning);
     }
@@ -59,7 +60,8 @@ impl Decisions<'_> {
         bodies: &Bodies,
         slot: Slot,
     ) -> bool {
-        let (stage, state) = (self.stage(slot), &self.states[slot.idx()]);
+        let stage = self.stage(slot);
+        let state = &self.states[slot.idx()];
         let row = bodies.seats.row(state.stage_state.row);
         let is_fixed = |body| {
             run.in_force.panel(stage, state.round).is_some()
@@ -87,7 +89,8 @@ impl Decisions<'_> {
         bodies: &Bodies,
         slot: Slot,
     ) -> bool {
-        let (stage, state) = (self.stage(slot), &self.states[slot.idx()]);
+        let stage = self.stage(slot);
+        let state = &self.states[slot.idx()];
         let is_drawn = run.in_force.panel(stage, state.round).is_some();
         let asked_another = || {
             let holder = bodies.seats.holders(state.stage_state.row, members.table.active()).next();

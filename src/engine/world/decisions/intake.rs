@@ -33,13 +33,15 @@ impl<'s> Decisions<'s> {
             is_from_adversary,
             is_obstructed,
         } = reception;
-        let (scenario, proposal) = (run.in_force, ProposalId::at(self.proposals.count()));
+        let scenario = run.in_force;
+        let proposal = ProposalId::at(self.proposals.count());
         let source = &scenario.sources[idea.source.idx()];
         let course_worth = work.position.worth_of(&idea.step);
         // A hollow package delivers what the rest of its money pays for. It is harmful whatever
         // that is, by as much as it loses.
         let hollow = if diverted > Money(0) { diverted.major() / idea.cost.major() } else { 0.0 };
-        let (merit, loss) = (idea.merit * (1.0 - hollow), scenario.value.diversion_loss.0 * hollow);
+        let merit = idea.merit * (1.0 - hollow);
+        let loss = scenario.value.diversion_loss.0 * hollow;
         let worth =
             if diverted > Money(0) { -loss.max(f64::MIN_POSITIVE) } else { merit + course_worth };
         let doubt = behaviour::trust::doubt(

@@ -81,8 +81,8 @@ impl Decisions<'_> {
         id: SourceId,
         motion: Motion,
     ) -> Idea {
-        let (source, number) =
-            (&run.in_force.sources[id.idx()], self.arrivals[id.idx()].take_number());
+        let source = &run.in_force.sources[id.idx()];
+        let number = self.arrivals[id.idx()].take_number();
         // Errors of judgement belong to a change: a retry draws no new ones, and a confirmation
         // does.
         let draws = match motion.subject {

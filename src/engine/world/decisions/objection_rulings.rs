@@ -195,7 +195,8 @@ impl Decisions<'_> {
         let proposals = &self.proposals;
         let position = &work.position;
         let ideal_points = &members.ideal_points;
-        let (course, purpose) = (position.course(), position.purpose());
+        let course = position.course();
+        let purpose = position.purpose();
         let at = self.states[slot.idx()].proposal.idx();
         let ahead = moved(course, &self.remaining_step(work, at));
         let leads_away = distance_squared(&ahead, purpose) > distance_squared(course, purpose);
@@ -252,7 +253,8 @@ impl Decisions<'_> {
         first_judge_idx: usize,
     ) -> Hearing {
         let slot = self.objections.objections[objection_idx].slot;
-        let (state, recused) = (&self.states[slot.idx()], &self.stage(slot).recused_groups);
+        let state = &self.states[slot.idx()];
+        let recused = &self.stage(slot).recused_groups;
         let stands_aside = |judge: &mut PartyId| {
             recused.contains(&members.table.group()[judge.idx()])
                 || state.motion.is_some_and(|motion| members.is_concerned(motion.subject, *judge))

@@ -94,8 +94,8 @@ impl<'s> Decisions<'s> {
         n_parts: u32,
         count: u32,
     ) -> (Money, Money) {
-        let (cost, diverted) =
-            (self.proposals.cost[proposal.idx()], self.proposals.diverted[proposal.idx()]);
+        let cost = self.proposals.cost[proposal.idx()];
+        let diverted = self.proposals.diverted[proposal.idx()];
         let share = Ratio { num: n_parts.into(), den: count.into() };
         (Money(share.floor_of((cost - diverted).0)), Money(share.floor_of(diverted.0)))
     }

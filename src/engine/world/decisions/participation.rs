@@ -115,7 +115,8 @@ impl Decisions<'_> {
         slot: Slot,
     ) -> f64 {
         let signs = signs_of_participation(self.stage(slot));
-        let (mut sum, mut n) = (0.0, 0.0);
+        let mut sum = 0.0;
+        let mut n = 0.0;
         let took_part = |act, marks| took_part(act, marks, signs) > 0;
         self.visit_contexts(members, bodies, slot, took_part, |context| {
             (sum, n) = (sum + context, n + 1.0);
@@ -150,9 +151,11 @@ impl Decisions<'_> {
         is_chosen: impl Fn(StageAction, Flags) -> bool,
         mut visit: impl FnMut(f64),
     ) {
-        let (readers, row) = (&self.states[slot.idx()].readers, self.stage_state(slot).row);
+        let readers = &self.states[slot.idx()].readers;
+        let row = self.stage_state(slot).row;
         for run in bodies.seats.row(row).body.map_or(&[][..], |body| bodies.seats.runs(body)) {
-            let (acts, marks) = (&readers.act[run.parties()], &readers.marks[run.parties()]);
+            let acts = &readers.act[run.parties()];
+            let marks = &readers.marks[run.parties()];
             let chunks = acts.chunks(MAX_FLAGS).zip(marks.chunks(MAX_FLAGS));
             for (first, (acts, marks)) in run.parties().step_by(MAX_FLAGS).zip(chunks) {
                 let chosen = vectorised_if_long(

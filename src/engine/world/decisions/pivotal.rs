@@ -173,12 +173,14 @@ impl Decisions<'_> {
         ending: Ending,
         facts: Facts,
     ) {
-        let (stage, state) = (self.stage(slot), &self.states[slot.idx()]);
+        let stage = self.stage(slot);
+        let state = &self.states[slot.idx()];
         let Some(body) = bodies.seats.row(state.stage_state.row).body else { return };
         let at = state.proposal.idx();
         let route = self.route_of(run, state.proposal);
         let fate = |ending| {
-            let (cost, revisions) = (self.proposals.cost[at], self.proposals.revisions[at]);
+            let cost = self.proposals.cost[at];
+            let revisions = self.proposals.revisions[at];
             match route::advance(route, state.stage_state.stage, ending, cost, revisions) {
                 Step::Lapsed | Step::Withdrawn => Step::Rejected,
                 step => step,
@@ -221,7 +223,8 @@ impl Decisions<'_> {
         let seats = &bodies.seats;
         let parties = &members.table;
         let state = &states[slot.idx()];
-        let (n_seats, readers) = (state.stage_state.n_seats(seats), &state.readers);
+        let n_seats = state.stage_state.n_seats(seats);
+        let readers = &state.readers;
         let acts = possible_acts(frame.stage);
         for ((idx, run), conduct) in (0..).zip(seats.runs(body)).zip(seat_run_actions) {
             let mut turns_by_another_act = |own: StageAction, carried: Side| {
@@ -242,8 +245,8 @@ impl Decisions<'_> {
                 continue;
             }
             for p in run.up_to(n_seats) {
-                let (act, carried @ Side { weight, .. }) =
-                    (readers.act[p], state.stage_state.carries(p));
+                let act = readers.act[p];
+                let carried @ Side { weight, .. } = state.stage_state.carries(p);
                 let may = || {
                     parties.active()[p]
                         && readers.marks[p].any(Flags::SEATED)
@@ -277,7 +280,8 @@ impl Decisions<'_> {
         } = self;
         let parties = &members.table;
         let state = &states[slot.idx()];
-        let (proposal, readers) = (state.proposal, &state.readers);
+        let proposal = state.proposal;
+        let readers = &state.readers;
         for (group, seat_run) in (0..)
             .map(GroupId)
             .zip(&state.stage_state.run_of)
@@ -302,7 +306,8 @@ impl Decisions<'_> {
                     .parties()
                     .filter(|p| readers.act[*p] != StageAction::None)
                 {
-                    let (act, carried) = (readers.act[p], state.stage_state.carries(p));
+                    let act = readers.act[p];
+                    let carried = state.stage_state.carries(p);
                     if trials.is_decisive(act, carried.weight, || turns(act, carried)) {
                         events.push(Event::Decisive(PartyId::at(p), proposal));
                     }

@@ -61,7 +61,8 @@ impl ProposalState {
             self.stage_state.emptied(weight),
             self.readers.restarted(),
         );
-        let (say_gains, target_shares) = (self.say_gains.emptied(), self.target_shares.emptied());
+        let say_gains = self.say_gains.emptied();
+        let target_shares = self.target_shares.emptied();
         *self = ProposalState { say_gains, target_shares, ..restarted };
     }
 

@@ -39,8 +39,8 @@ impl Decisions<'_> {
         range: Range<usize>,
     ) {
         let stage = self.stage(slot);
-        let (proposal, seat_run) =
-            (self.states[slot.idx()].proposal, self.stage_state(slot).run_of[group]);
+        let proposal = self.states[slot.idx()].proposal;
+        let seat_run = self.stage_state(slot).run_of[group];
         let proposer = self.proposals.proposer[proposal.idx()].idx();
         if stage.recuses_groups() || self.proposals.subject[proposal.idx()].is_some() {
             for p in range {
@@ -68,9 +68,10 @@ impl Decisions<'_> {
         bodies: &Bodies,
         slot: Slot,
     ) -> bool {
-        let (stage, state) = (self.stage(slot), &self.states[slot.idx()]);
-        let (row, asked) =
-            (bodies.seats.row(state.stage_state.row), state.stage_state.electorate.seats as usize);
+        let stage = self.stage(slot);
+        let state = &self.states[slot.idx()];
+        let row = bodies.seats.row(state.stage_state.row);
+        let asked = state.stage_state.electorate.seats as usize;
         let Some(body) = row.body else { return false };
         let mut holders = bodies
             .seats
@@ -92,7 +93,8 @@ impl Decisions<'_> {
         slot: Slot,
         body: BodyId,
     ) -> impl Iterator<Item = PartyId> {
-        let (stage, proposal) = (self.stage(slot), self.states[slot.idx()].proposal);
+        let stage = self.stage(slot);
+        let proposal = self.states[slot.idx()].proposal;
         let all = run.in_force.bodies[body.idx()]
             .eligibility
             .deputy

@@ -18,7 +18,8 @@ impl Decisions<'_> {
         body: BodyId,
         step: Step,
     ) -> Step {
-        let (route, cost) = (self.route_of(run, proposal), self.proposals.cost()[proposal.idx()]);
+        let route = self.route_of(run, proposal);
+        let cost = self.proposals.cost()[proposal.idx()];
         let own_body = self.source_of(run, proposal).own_body;
         let goes_on = matches!(step, Step::Enter(_) | Step::Escalate(_) | Step::Passed);
         let last = self.approvers_of(proposal).at_the_end(route, step, own_body, cost);
@@ -57,7 +58,8 @@ impl Decisions<'_> {
         body: BodyId,
     ) -> Option<StageId> {
         let higher = stage_beyond(self.route_of(run, proposal), body)?;
-        let (table, at) = (&self.proposals, proposal.idx());
+        let table = &self.proposals;
+        let at = proposal.idx();
         let slot = table.slot()[at];
         let is_excess = self.source_of(run, proposal).pays != Pays::Nothing
             && finance.exceeds_limit_of(run, self, body, table.proposer()[at], table.cost()[at]);

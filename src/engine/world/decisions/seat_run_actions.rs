@@ -24,8 +24,8 @@ pub(super) struct SeatRunActions {
 impl SeatRunActions {
     /// Of the readers in a range who are entitled, or were when they acted.
     pub(crate) fn from_state(state: &ProposalState, range: Range<usize>) -> SeatRunActions {
-        let (acts, marks) =
-            (&state.readers.act[range.clone()], &state.readers.marks[range.clone()]);
+        let acts = &state.readers.act[range.clone()];
+        let marks = &state.readers.marks[range.clone()];
         if !state.stage_state.mandates.is_empty() {
             return SeatRunActions::seat_by_seat(
                 acts,
@@ -59,10 +59,8 @@ impl SeatRunActions {
     ) -> SeatRunActions {
         let mut conduct = SeatRunActions::default();
         for ((act, marks), carried) in acts.iter().zip(marks).zip(carried) {
-            let (total, bound) = (
-                &mut conduct.totals_by_act[*act as usize],
-                &mut conduct.weight_bounds[*act as usize],
-            );
+            let total = &mut conduct.totals_by_act[*act as usize];
+            let bound = &mut conduct.weight_bounds[*act as usize];
             *total = *total + carried;
             *bound = (*bound).max(if marks.any(Flags::SEATED) { carried.weight.0 + 1 } else { 0 });
         }
@@ -79,11 +77,13 @@ impl SeatRunActions {
             for act in acts {
                 seats = seats.wrapping_add(u32::from(*act == wanted));
             }
-            let (mut total, mut bound) = (0_u64, 0_u64);
+            let mut total = 0_u64;
+            let mut bound = 0_u64;
             for ((act, marks), weight) in
                 acts[..if seats > 0 { acts.len() } else { 0 }].iter().zip(marks).zip(weights)
             {
-                let (did_it, weight) = (*act == wanted, weight.0);
+                let did_it = *act == wanted;
+                let weight = weight.0;
                 total = total.wrapping_add(if did_it { weight } else { 0 });
                 bound = bound.max(if did_it & marks.any(Flags::SEATED) {
                     weight.wrapping_add(1)

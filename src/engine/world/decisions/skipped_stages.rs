@@ -18,7 +18,8 @@ impl Decisions<'_> {
         proposal: ProposalId,
         mut step: Step,
     ) -> Step {
-        let (route, cost) = (self.route_of(run, proposal), self.proposals.cost[proposal.idx()]);
+        let route = self.route_of(run, proposal);
+        let cost = self.proposals.cost[proposal.idx()];
         while let Step::Enter(id) = step
             && !self.takes_stage(run, members, bodies, proposal, id)
             && let Some(next) = route::skip(route, step, cost)
@@ -48,7 +49,8 @@ impl Decisions<'_> {
         proposal: ProposalId,
         id: StageId,
     ) -> bool {
-        let (at, stage) = (proposal.idx(), &self.route_of(run, proposal)[id.idx()]);
+        let at = proposal.idx();
+        let stage = &self.route_of(run, proposal)[id.idx()];
         match stage.optional {
             _ if stage.is_skipped_if_urgent && self.is_urgent(run, proposal) => false,
             None => true,
@@ -77,7 +79,8 @@ impl Decisions<'_> {
         proposal: ProposalId,
         optional: StageId,
     ) -> bool {
-        let (route, cost) = (self.route_of(run, proposal), self.proposals.cost[proposal.idx()]);
+        let route = self.route_of(run, proposal);
+        let cost = self.proposals.cost[proposal.idx()];
         let share = |id: StageId| {
             if route[id.idx()].mechanism.asks() == Asks::Nothing {
                 return 1.0;
@@ -90,7 +93,8 @@ impl Decisions<'_> {
             own.map(|(.., weight)| weight.0).sum::<u64>() as f64
                 / bodies.seats.row(row).electorate.weight.0.max(1) as f64
         };
-        let (mut step, mut weakest) = (route::skip(route, Step::Enter(optional), cost), 1.0_f64);
+        let mut step = route::skip(route, Step::Enter(optional), cost);
+        let mut weakest = 1.0_f64;
         while let Some(entered @ (Step::Enter(id) | Step::Escalate(id))) = step {
             step = route::bypass(route, entered, cost).or_else(|| {
                 weakest = weakest.min(share(id));

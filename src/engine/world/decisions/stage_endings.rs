@@ -36,7 +36,8 @@ impl<'s> Decisions<'s> {
 
     /// Returns whether a stage waits for a meeting of a body whose members all stand aside.
     pub(crate) fn has_nobody_to_meet(&self, bodies: &Bodies, slot: Slot) -> bool {
-        let (state, seats) = (self.stage_state(slot), &bodies.seats);
+        let state = self.stage_state(slot);
+        let seats = &bodies.seats;
         let is_empty = state.electorate.seats == 0 && self.stage(slot).at_meeting;
         is_empty && seats.row(state.row).electorate.seats > 0 && !seats.have_changed_hands()
     }
@@ -66,7 +67,8 @@ impl<'s> Decisions<'s> {
         end: StageEnd,
     ) {
         let StageEnd { ending, n_took_part, is_appealed } = end;
-        let (stage, state) = (self.stage(slot), &mut self.states[slot.idx()]);
+        let stage = self.stage(slot);
+        let state = &mut self.states[slot.idx()];
         let StageState { stage: stage_id, row, accusers, .. } = state.stage_state;
         state.stop_stage();
         state.stage_state.took_part = n_took_part;
@@ -93,7 +95,8 @@ impl<'s> Decisions<'s> {
         proposal: ProposalId,
         critic_context: Option<f64>,
     ) {
-        let (table, at) = (&mut self.proposals, proposal.idx());
+        let table = &mut self.proposals;
+        let at = proposal.idx();
         table.revisions[at] += 1;
         table.step[at].iter_mut().for_each(|axis| *axis *= REVISION_FACTOR);
         table.pull[at] *= REVISION_FACTOR;

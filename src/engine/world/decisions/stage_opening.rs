@@ -18,10 +18,10 @@ impl Decisions<'_> {
         proposal: ProposalId,
         stage_id: StageId,
     ) -> Slot {
-        let (slot, row) =
-            (self.proposals.slot[proposal.idx()], self.stage_row_of(bodies, proposal, stage_id));
-        let (stage, state) =
-            (&self.route_of(run, proposal)[stage_id.idx()], &mut self.states[slot.idx()]);
+        let slot = self.proposals.slot[proposal.idx()];
+        let row = self.stage_row_of(bodies, proposal, stage_id);
+        let stage = &self.route_of(run, proposal)[stage_id.idx()];
+        let state = &mut self.states[slot.idx()];
         state.stage_state.open((stage_id, stage), &bodies.seats, row, run.now);
         state.audience = match stage.mechanism.asks() {
             Asks::Nothing => {
@@ -46,7 +46,8 @@ impl Decisions<'_> {
         let seats = &bodies.seats;
         let states = &mut self.states;
         let parties = &members.table;
-        let (row, run) = (seats.row(states[slot.idx()].stage_state.row), &seats.runs(body)[idx]);
+        let row = seats.row(states[slot.idx()].stage_state.row);
+        let run = &seats.runs(body)[idx];
         let range = run.up_to(row.seats);
         let ProposalState { readers: Readers { marks, act, .. }, stage_state, .. } =
             &mut states[slot.idx()];

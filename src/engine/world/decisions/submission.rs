@@ -215,7 +215,8 @@ impl Decisions<'_> {
     /// Other rules are in force from this morning. A new rate rescales the time to the next idea,
     /// so ideas keep their numbers.
     pub(crate) fn rescale_arrivals(&mut self, run: &Run, before: &Scenario) {
-        let (now, days) = (f64::from(run.now.0), before.clock.days_per_tick());
+        let now = f64::from(run.now.0);
+        let days = before.clock.days_per_tick();
         for ((arrivals, old), new) in
             self.arrivals.iter_mut().zip(&before.sources).zip(&run.in_force.sources)
         {

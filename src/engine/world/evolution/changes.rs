@@ -156,7 +156,8 @@ impl Evolution {
         id: ChangeId,
         is_confirmed: bool,
     ) {
-        let (change, now) = (&run.day_zero.changes[id.idx()], run.now);
+        let change = &run.day_zero.changes[id.idx()];
+        let now = run.now;
         let phase = match change.lasts.filter(|_| !is_confirmed) {
             Some(lasts) => Phase::InForce(now + lasts),
             // One that only has effects is over as it begins, and may recur.
@@ -183,7 +184,8 @@ impl Evolution {
         id: ChangeId,
         has_passed: bool,
     ) {
-        let (resting, state) = (resting(run, id), &mut self.changes.states[id.idx()]);
+        let resting = resting(run, id);
+        let state = &mut self.changes.states[id.idx()];
         state.is_confirmation_open = false;
         state.phase = match (state.phase, has_passed) {
             (Phase::AwaitsConfirmation, true) => Phase::Confirmed,

@@ -29,10 +29,8 @@ impl Chronicle {
             self.decisions.iter().rev().take_while(|(at, _)| *at >= from).map(|(_, took)| *took),
         );
         self.delays.sort_unstable();
-        let (lower, upper) = (
-            self.delays.get(self.delays.len().checked_sub(1)? / 2)?,
-            self.delays[self.delays.len() / 2],
-        );
+        let lower = self.delays.get(self.delays.len().checked_sub(1)? / 2)?;
+        let upper = self.delays[self.delays.len() / 2];
         Some((f64::from(lower.0) + f64::from(upper.0)) / 2.0)
     }
 }

@@ -88,7 +88,8 @@ impl<'r> Channel<'r> {
     /// Returns the most requests of this cost that so many proposers get through in a series.
     fn n_requests(self, cost: Money, n_proposers: f64) -> f64 {
         let clock = self.rules.clock;
-        let (mut most, mut days_on_route) = (MAX_REQUESTS_IN_SERIES, 0.0);
+        let mut most = MAX_REQUESTS_IN_SERIES;
+        let mut days_on_route = 0.0;
         for stage in self.stages(cost) {
             let body = stage.decider.body(self.body).map(|body| &self.rules.bodies[body.idx()]);
             let meets = body.and_then(|body| body.meets.as_ref()).filter(|_| stage.at_meeting);
@@ -264,7 +265,8 @@ impl Forecast<'_> {
                 && (body.elected.is_none()
                     || self.bodies.holds_office(self.run, self.members, *party, own))
         };
-        let (mut risk, mut most_insiders) = (1.0, 1);
+        let mut risk = 1.0;
+        let mut most_insiders = 1;
         for stage in channel
             .stages(cost)
             .filter(|stage| !matches!(stage.on_block, Next::Continue | Next::Accept))

@@ -127,10 +127,8 @@ impl Forecast<'_> {
 
     /// Returns whether two versions differ in the way of a proposal, or in a body on it.
     fn is_affected(&self, versions: [VersionId; 2], row: usize) -> bool {
-        let (source, cost) = (
-            &self.run.day_zero.sources[self.decisions.proposals.source()[row].idx()],
-            self.decisions.proposals.cost()[row],
-        );
+        let source = &self.run.day_zero.sources[self.decisions.proposals.source()[row].idx()];
+        let cost = self.decisions.proposals.cost()[row];
         let rules = versions.map(|version| self.run.day_zero.version(version));
         let has_changed = |body: BodyId| {
             let [old, new] = rules.map(|rules| &rules.bodies[body.idx()]);
@@ -148,7 +146,8 @@ impl Forecast<'_> {
     fn treatment(&self, rules: &Scenario, row: usize, groups: &mut Vec<GroupFacts>) -> Treatment {
         let source = &rules.sources[self.decisions.proposals.source()[row].idx()];
         let own_cell = source.cell().map(|_| source.own_body);
-        let (mut passes, mut days) = ([1.0; 2], 0.0);
+        let mut passes = [1.0; 2];
+        let mut days = 0.0;
         for stage in way(rules, source, self.decisions.proposals.cost()[row]) {
             let body = stage.decider.body(source.own_body);
             if body.is_some() && body == own_cell {
@@ -179,8 +178,8 @@ impl Forecast<'_> {
         rules: &'a Scenario,
         (stage, body): (&Stage, BodyId),
     ) -> impl Iterator<Item = PartyId> + Clone + use<'a> {
-        let (is_elected, is_alone) =
-            (rules.bodies[body.idx()].elected.is_some(), stage.mechanism.is_alone());
+        let is_elected = rules.bodies[body.idx()].elected.is_some();
+        let is_alone = stage.mechanism.is_alone();
         let members = rules.bodies[body.idx()]
             .groups
             .iter()
@@ -220,8 +219,8 @@ impl Forecast<'_> {
         let body = &rules.bodies[id.idx()];
         let meets = body.meets.as_ref().filter(|_| stage.at_meeting);
         let roles = self.members.role_holders(self.run, id, |_| true);
-        let (window, has_deadline) =
-            (stage.mechanism.clock().or(stage.lapses_after), has_deadline(stage));
+        let window = stage.mechanism.clock().or(stage.lapses_after);
+        let has_deadline = has_deadline(stage);
         move |party| {
             let group = &rules.groups[self.members.table.group()[party.idx()].idx()];
             match (meets, group.turnout, window) {
@@ -290,7 +289,8 @@ impl Forecast<'_> {
             };
             rule.verdict(&facts) == Verdict::Pass
         };
-        let (mut fewest, mut enough) = (0, n_seats + 1);
+        let mut fewest = 0;
+        let mut enough = n_seats + 1;
         while fewest < enough {
             let middle = (fewest + enough) / 2;
             if passes_against(middle) { fewest = middle + 1 } else { enough = middle }
@@ -323,7 +323,8 @@ impl Forecast<'_> {
         let holdings = move |party: PartyId| {
             self.members.table.holdings(party.idx(), self.run.day_zero.per_hundredth)
         };
-        let (weighting, mut totals) = (stage.mechanism.weighting(), Totals::default());
+        let weighting = stage.mechanism.weighting();
+        let mut totals = Totals::default();
         if matches!(weighting.basis, Basis::Mixed(_)) {
             members.clone().for_each(|party| totals.add(&holdings(party)));
         }

@@ -34,10 +34,8 @@ impl Finance {
             if !work.cells[idx].is_open {
                 continue;
             }
-            let (cell, part) = (
-                &run.in_force.cells[idx],
-                Money(amount.0 / n).min(self.free_above_reserve(run, uses_reserve)),
-            );
+            let cell = &run.in_force.cells[idx];
+            let part = Money(amount.0 / n).min(self.free_above_reserve(run, uses_reserve));
             match run.in_force.bodies[cell.body.idx()].wallet {
                 Some(_) => self.treasury.fill_wallet(cell.body, Some(CellId::at(idx)), part),
                 None => self.treasury.allocate_budget(CellId::at(idx), part),

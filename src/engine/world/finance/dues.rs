@@ -168,7 +168,8 @@ impl Finance {
 /// Returns a party's pledge and its dues, from its arrival to the end of the run. One that is yet to
 /// come arrives today.
 pub(in crate::world) fn contribution(run: &Run, members: &Members, party: PartyId) -> Money {
-    let (group, pledge) = (members.table.group()[party.idx()], members.table.pledge()[party.idx()]);
+    let group = members.table.group()[party.idx()];
+    let pledge = members.table.pledge()[party.idx()];
     let Some(dues) = run.features.dues.then(|| run.day_zero.planned_dues(group)).flatten() else {
         return pledge;
     };

@@ -35,7 +35,8 @@ impl Finance {
         at: usize,
     ) {
         let funder = self.treasury.funders()[at];
-        let (p, joined) = (funder.party.idx(), members.joined_at(funder.party));
+        let p = funder.party.idx();
+        let joined = members.joined_at(funder.party);
         let group = &run.in_force.groups[members.table.group()[p].idx()];
         let Some((number, count)) =
             due_tranche(run, group, joined).filter(|_| members.table.active()[p])
@@ -118,8 +119,8 @@ impl Finance {
         let every = every.ticks(scenario.clock);
         // This morning's has been paid.
         let age = run.now.since(members.joined_at(party)).0;
-        let (past, by_then) =
-            (age / every.0.max(1), (f64::from(age) + ticks) / f64::from(every.0.max(1)));
+        let past = age / every.0.max(1);
+        let by_then = (f64::from(age) + ticks) / f64::from(every.0.max(1));
         let due = (by_then as u32).min(count - 1).saturating_sub(past);
         Money(pledged.0 / u64::from(count) * u64::from(due))
     }

@@ -183,8 +183,8 @@ impl Finance {
         decisions: &Decisions,
         proposal: ProposalId,
     ) -> Option<SpendingControl> {
-        let (source, cost) =
-            (decisions.source_of(run, proposal), decisions.proposals.cost()[proposal.idx()]);
+        let source = decisions.source_of(run, proposal);
+        let cost = decisions.proposals.cost()[proposal.idx()];
         let mut limits = run.in_force.limits_on(source, decisions.approvers_of(proposal));
         let proposer = decisions.proposals.proposer()[proposal.idx()];
         if let Some((control, _)) = limits.find(|(control, limit)| {
@@ -264,7 +264,8 @@ impl Finance {
         limit: Limit,
         member: PartyId,
     ) -> Option<Money> {
-        let (most, from) = (limit.per_member?, run.in_force.period_start(limit.period()?, run.now));
+        let most = limit.per_member?;
+        let from = run.in_force.period_start(limit.period()?, run.now);
         let committed = self.commitments.part_since(control, from, |proposal| {
             decisions.proposals.proposer()[proposal.idx()] == member
         });

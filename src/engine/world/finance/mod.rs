@@ -33,7 +33,8 @@ impl Finance {
     /// The funders have pledged, and nothing has been paid in.
     pub(crate) fn restart(&mut self, run: &Run, members: &Members) {
         *self = emptied!(self as Finance: dues, instalments, commitments; treasury, stakes);
-        let (scenario, table) = (run.day_zero, &members.table);
+        let scenario = run.day_zero;
+        let table = &members.table;
         self.treasury.restart(scenario.organisation.exit.charged, scenario.cells.len());
         if run.features.dues || scenario.organisation.treasury.income.is_some() {
             self.treasury.expect_money();

@@ -30,10 +30,8 @@ impl Finance {
         attitudes: &Attitudes,
     ) -> f64 {
         let is_willing = |funder: &&Funder| {
-            let (party, group) = (
-                funder.party,
-                &run.in_force.groups[members.table.group()[funder.party.idx()].idx()],
-            );
+            let party = funder.party;
+            let group = &run.in_force.groups[members.table.group()[funder.party.idx()].idx()];
             !members.table.on_notice()[party.idx()]
                 && attitudes.satisfaction_terms(run, members, self, party).level() >= group.renewal
         };
@@ -111,7 +109,8 @@ fn tranches_between(run: &Run, members: &Members, funder: &Funder, from: Tick, e
     else {
         return 0.0;
     };
-    let (every, joined) = (every.ticks(run.in_force.clock).0.max(1), members.joined_at(party));
+    let every = every.ticks(run.in_force.clock).0.max(1);
+    let joined = members.joined_at(party);
     let n_before = |tick: Tick| tick.since(joined).0.div_ceil(every).min(count);
     funder.pledged.major() / f64::from(count)
         * f64::from(n_before(end).saturating_sub(n_before(from)))

@@ -109,7 +109,8 @@ impl Treasury {
                 wallet_shares: 0,
             },
         );
-        let (funders, order) = (&self.funders, &mut self.charging_order);
+        let funders = &self.funders;
+        let order = &mut self.charging_order;
         match self.charging_rule {
             Charging::ProRata => {}
             Charging::Earmarked | Charging::OldestFirst => order.push(last),

@@ -242,8 +242,8 @@ impl Members {
     /// What those who go are paid from the money in their account now, one after the other; nothing
     /// to those for whom it has been set aside.
     fn settle_exit_claims(&mut self, run: &Run, finance: &Finance) {
-        let (mut claims, mut of_account) =
-            (self.exits.claims.emptied(), self.exits.claims_on_account.emptied());
+        let mut claims = self.exits.claims.emptied();
+        let mut of_account = self.exits.claims_on_account.emptied();
         claims.resize(self.exits.leaving_today.len(), Money(0));
         let wallets = (0..run.in_force.bodies.len()).filter(|_| run.features.nested_money);
         for account in wallets.map(|at| Some(BodyId::at(at))).chain([None]) {

@@ -45,7 +45,8 @@ impl Ideals {
     /// What a party wants.
     #[inline]
     pub fn of(&self, party: PartyId) -> Point {
-        let ([x, y, z, w], p) = (&self.coordinates, party.idx());
+        let [x, y, z, w] = &self.coordinates;
+        let p = party.idx();
         if self.has_all_axes { [x[p], y[p], z[p], w[p]] } else { [x[p], y[p], 0.0, 0.0] }
     }
 
@@ -57,7 +58,8 @@ impl Ideals {
         here: &Point,
         there: &Point,
     ) -> f64 {
-        let ([x, y, z, w], p) = (&self.coordinates, party.idx());
+        let [x, y, z, w] = &self.coordinates;
+        let p = party.idx();
         let gain = |at: &[f64]| squared_distance(here, at) - squared_distance(there, at);
         if self.has_all_axes { gain(&[x[p], y[p], z[p], w[p]]) } else { gain(&[x[p], y[p]]) }
     }
@@ -111,7 +113,8 @@ mod tests {
                 .map(|k| cut([k / 7.0, -1.0 / k, k * k, 0.3 - k]))
                 .collect();
             points.iter().for_each(|point| ideals.push(point));
-            let (from, other) = (cut([1.0 / 3.0, 0.1, -2.0, 0.7]), cut([0.5, 0.0, 3.0, -1.0]));
+            let from = cut([1.0 / 3.0, 0.1, -2.0, 0.7]);
+            let other = cut([0.5, 0.0, 3.0, -1.0]);
             let mut together = vec![0.0; 150];
             ideals.visit_distances(3..150, from, together[3..].iter_mut(), |own, distance| {
                 *own = distance

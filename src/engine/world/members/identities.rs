@@ -17,7 +17,9 @@ impl MemberTable {
 impl Members {
     /// An unused row becomes a further name of an insider. It holds nothing so far.
     pub(crate) fn make_name(&mut self, name: PartyId, owner: PartyId) {
-        let (table, p, own) = (&mut self.table, name.idx(), owner.idx());
+        let table = &mut self.table;
+        let p = name.idx();
+        let own = owner.idx();
         table.owner.resize(table.group.len(), None);
         (table.owner[p], table.bought[p]) = (Some(owner), true);
         (table.judging[p], table.context[p]) = (table.judging[own], table.context[own]);
@@ -29,7 +31,8 @@ impl Members {
     /// Divides the tokens and the voting contribution of a member equally among it and the rows of
     /// its new names. It keeps the remainder.
     pub(crate) fn divide_holding(&mut self, owner: PartyId, names: std::ops::Range<usize>) {
-        let (own, n_names) = (owner.idx(), names.len() as u64);
+        let own = owner.idx();
+        let n_names = names.len() as u64;
         let MemberTable { tokens, pledge, in_kind, .. } = &mut self.table;
         let part = Weight(tokens[own].0 / (n_names + 1));
         tokens[names.clone()].fill(part);
@@ -44,7 +47,8 @@ impl Members {
     /// Returns whether a party gets past the check of identity in a body. Where there is none,
     /// members are known persons.
     pub(super) fn is_identity_accepted(&self, run: &Run, party: PartyId, body: BodyId) -> bool {
-        let (body, is_person) = (&run.in_force.bodies[body.idx()], self.table.is_person(party));
+        let body = &run.in_force.bodies[body.idx()];
+        let is_person = self.table.is_person(party);
         let Some(identity) = body.identity else { return is_person };
         let refused = if is_person { identity.excludes } else { identity.catches };
         refused.num == 0

@@ -96,7 +96,8 @@ impl Members {
 
     /// Measures how far each member's ideal point is from the course.
     pub(crate) fn measure_distances(&mut self, from: Point) {
-        let (ideal_points, rows) = (&self.ideal_points, &mut self.table.off_course);
+        let ideal_points = &self.ideal_points;
+        let rows = &mut self.table.off_course;
         vectorised(
             #[inline(always)]
             || {

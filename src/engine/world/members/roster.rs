@@ -194,7 +194,8 @@ impl Members {
 
     /// Returns the row that the next newcomer to a group gets; `None` if none is left.
     pub(crate) fn next_newcomer(&self, run: &Run, id: GroupId) -> Option<PartyId> {
-        let (group, used) = (&run.day_zero.groups[id.idx()], self.roster.rolls[id.idx()].n_arrived);
+        let group = &run.day_zero.groups[id.idx()];
+        let used = self.roster.rolls[id.idx()].n_arrived;
         (used < group.n_rows()).then(|| PartyId(group.first.0 + used))
     }
 
@@ -215,8 +216,8 @@ impl Members {
         notice: bool,
         change: Key,
     ) -> usize {
-        let (lot, mut leavers) =
-            (run.draw_lots(Purpose::Leavers, change), self.roster.leavers.emptied());
+        let lot = run.draw_lots(Purpose::Leavers, change);
+        let mut leavers = self.roster.leavers.emptied();
         let candidates = self.members_of(run, group).filter(|party| {
             self.table.is_person(*party) && !(notice && self.is_exit_planned(*party))
         });

@@ -9,7 +9,8 @@ use folkmoot_base::units::{GroupId, Money, Point, Weight, distance_squared};
 impl Members {
     /// Fills the table and the ideal points, group by group.
     pub(super) fn draw_members(&mut self, run: &Run) {
-        let (scenario, rngs) = (run.day_zero, &run.people_rng());
+        let scenario = run.day_zero;
+        let rngs = &run.people_rng();
         self.ideal_points.restart(scenario.space.axes as usize);
         self.table.make_room(run.n_rows);
         let mut room = Headroom { money_left: MAX_TOTAL, weight_left: MAX_TOTAL };

@@ -16,16 +16,19 @@ impl MemberTable {
     /// what it holds; insiders receive alike, others in proportion too.
     pub(in crate::world) fn trade_tokens(&mut self, most: Weight, to_insiders: bool) -> Weight {
         let [given, had] = [!to_insiders, to_insiders].map(|side| self.tokens_held(side).0);
-        let (moved, n_takers) = (most.0.min(given), self.on_side(to_insiders).count() as u64);
+        let moved = most.0.min(given);
+        let n_takers = self.on_side(to_insiders).count() as u64;
         if moved == 0 || n_takers == 0 {
             return Weight(0);
         }
         let MemberTable { tokens, bought, active, .. } = self;
-        let (bought, active) = (&*bought, &*active);
+        let bought = &*bought;
+        let active = &*active;
         let side = |insiders: bool| {
             (0..active.len()).filter(move |p| active[*p] && bought[*p] == insiders)
         };
-        let (mut to_take, mut to_give) = (moved, moved);
+        let mut to_take = moved;
+        let mut to_give = moved;
         for p in side(!to_insiders) {
             let part = Ratio { num: moved, den: given }.floor_of(tokens[p].0);
             tokens[p].0 -= part;

@@ -80,10 +80,8 @@ impl World<'_> {
         id: SourceId,
         request: Request,
     ) -> Option<ProposalId> {
-        let (lookout, source) = (
-            self.attack.adversary_view(&self.run, &self.finance, id),
-            &self.run.in_force.sources[id.idx()],
-        );
+        let lookout = self.attack.adversary_view(&self.run, &self.finance, id);
+        let source = &self.run.in_force.sources[id.idx()];
         let request = apply_moves(adversary, &lookout, request)
             .filter(|_| self.run.in_force.kinds[source.kind.idx()].moves_money)?;
         let front = self.choose_insider_proposer(id, request.takes_turns, request.cost)?;

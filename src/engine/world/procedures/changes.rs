@@ -133,8 +133,8 @@ impl<'s> World<'s> {
 
     /// Puts the version of the changes in force into effect.
     fn switch_version(&mut self) {
-        let (version, before) =
-            (self.run.version_with(self.evolution.changes_in_force()), self.run.in_force);
+        let version = self.run.version_with(self.evolution.changes_in_force());
+        let before = self.run.in_force;
         if !self.run.put_in_force(version) {
             return;
         }

@@ -133,8 +133,8 @@ impl World<'_> {
         );
         if !self.bodies.defer_premature_election(&self.run, &self.members, body) {
             if open.is_regular || !ranking.is_empty() {
-                let (n_candidates, n_voters) =
-                    (ranking.len() as u32, self.bodies.elected_seats.voters().len() as u32);
+                let n_candidates = ranking.len() as u32;
+                let n_voters = self.bodies.elected_seats.voters().len() as u32;
                 self.events.push(Event::ElectionHeld(body, open.n_open, n_candidates, n_voters));
                 self.bodies.renew_mandate(&self.run, body);
             }
@@ -145,7 +145,8 @@ impl World<'_> {
     }
 
     fn fill_open_offices(&mut self, body: BodyId, ranking: &[usize], open: OpenOffices) {
-        let (mut ranking, mut n_filled) = (ranking.iter(), 0);
+        let mut ranking = ranking.iter();
+        let mut n_filled = 0;
         for place in 0..self.bodies.elected_seats.offices(body).len() {
             let Some(is_new_term) =
                 self.bodies.set_next_term(&self.run, (body, place), n_filled, open.co_opted_until)

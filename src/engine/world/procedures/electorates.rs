@@ -38,15 +38,14 @@ impl World<'_> {
     }
 
     fn update_electorate(&mut self, slot: Slot, stage: &Stage, body: BodyId) {
-        let (proposal, round) =
-            (self.decisions.states[slot.idx()].proposal, self.decisions.states[slot.idx()].round);
+        let proposal = self.decisions.states[slot.idx()].proposal;
+        let round = self.decisions.states[slot.idx()].round;
         let is_drawn = self.run.in_force.panel(stage, round).is_some();
-        let (mut has_lost, mut has_gained) = (false, false);
+        let mut has_lost = false;
+        let mut has_gained = false;
         for run in 0..self.bodies.seats.runs(body).len() {
-            let (first_seat, parties) = (
-                self.bodies.seats.runs(body)[run].seat,
-                self.bodies.seats.runs(body)[run].parties(),
-            );
+            let first_seat = self.bodies.seats.runs(body)[run].seat;
+            let parties = self.bodies.seats.runs(body)[run].parties();
             for (seat, party) in (first_seat..).zip(parties.map(PartyId::at)) {
                 let has_seat = self.members.table.active()[party.idx()]
                     && self.bodies.seats.is_held(body, seat);

@@ -78,8 +78,8 @@ impl World<'_> {
     /// Finds the money for an accepted proposal and sets it to its use; `false` if there is none.
     fn try_fund_proposal(&mut self, proposal: ProposalId) -> bool {
         let at = proposal.idx();
-        let (cost, local) =
-            (self.decisions.proposals.cost()[at], self.decisions.proposals.local()[at]);
+        let cost = self.decisions.proposals.cost()[at];
+        let local = self.decisions.proposals.local()[at];
         let source = self.decisions.source_of(&self.run, proposal);
         if let Some(body) = source.refills {
             let is_covered = cost <= self.finance.treasury.free();

@@ -97,9 +97,10 @@ impl World<'_> {
         each: Money,
         on_success: bool,
     ) {
-        let (at, bribe) = (proposal.idx(), Bribe { proposal, amount: each, on_success });
-        let (law, slot) =
-            (self.run.in_force.organisation.vigilance, self.decisions.proposals.slot()[at]);
+        let at = proposal.idx();
+        let bribe = Bribe { proposal, amount: each, on_success };
+        let law = self.run.in_force.organisation.vigilance;
+        let slot = self.decisions.proposals.slot()[at];
         for rank in 0..self.attack.shortlist_members(&self.run, &self.members, &self.bodies, to) {
             let party = self.attack.shortlisted(rank);
             match self.attack.offer_bribe(&self.run, &self.members, &self.decisions, party, bribe) {

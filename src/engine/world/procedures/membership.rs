@@ -60,7 +60,8 @@ impl World<'_> {
     /// The next newcomer joins a group, with the group's trust as its satisfaction.
     pub(super) fn admit_newcomer(&mut self, id: GroupId) -> Option<PartyId> {
         let party = self.occupy_row(id, self.run.now)?;
-        let (p, group) = (party.idx(), &self.run.day_zero.groups[id.idx()]);
+        let p = party.idx();
+        let group = &self.run.day_zero.groups[id.idx()];
         self.attitudes.welcome(&self.run, &mut self.members, party);
         self.members.endow_newcomer(&self.run, party);
         self.attack.add_to_token_supply(self.members.table.tokens()[p]);
@@ -112,8 +113,8 @@ impl World<'_> {
     /// The later half of a cell's members move to another cell, which takes over its position and
     /// motivation.
     pub(super) fn split_cell(&mut self, cell: CellId, into: CellId) {
-        let (from, to) =
-            (self.run.day_zero.cells[cell.idx()].group, self.run.day_zero.cells[into.idx()].group);
+        let from = self.run.day_zero.cells[cell.idx()].group;
+        let to = self.run.day_zero.cells[into.idx()].group;
         let n_members = self.members.members_of(&self.run, from).count();
         for _ in 0..n_members / 2 {
             let Some(old) = self.members.members_of(&self.run, from).nth(n_members.div_ceil(2))

@@ -10,7 +10,8 @@ use folkmoot_base::units::{Money, PartyId, ProposalId, Tick};
 impl World<'_> {
     /// The morning: members pay up, and pay or miss what is due today.
     pub(super) fn collect_dues(&mut self) {
-        let (mut received, mut has_lapsed) = (Money(0), false);
+        let mut received = Money(0);
+        let mut has_lapsed = false;
         for party in (0..self.finance.dues.n_accounts()).map(PartyId::at) {
             if self.members.table.active()[party.idx()] {
                 received +=
@@ -125,11 +126,10 @@ impl World<'_> {
 
     /// Releases one part, counted from 0, of so many.
     fn release_part(&mut self, proposal: ProposalId, part: u32, count: u32) {
-        let (before, after) = (
-            self.decisions.released_after(proposal, part, count),
-            self.decisions.released_after(proposal, part + 1, count),
-        );
-        let (honest, diverted) = (after.0 - before.0, after.1 - before.1);
+        let before = self.decisions.released_after(proposal, part, count);
+        let after = self.decisions.released_after(proposal, part + 1, count);
+        let honest = after.0 - before.0;
+        let diverted = after.1 - before.1;
         if count > 1 {
             self.events.push(Event::Released(proposal, honest + diverted));
         }

@@ -17,7 +17,8 @@ impl World<'_> {
         candidates: &mut Vec<(f64, PartyId)>,
     ) {
         candidates.clear();
-        let (stage, state) = (self.decisions.stage(slot), self.decisions.stage_state(slot));
+        let stage = self.decisions.stage(slot);
+        let state = self.decisions.stage_state(slot);
         let is_last_day = state.live
             && state.closes == self.run.now + Ticks(1)
             && self.run.now < state.only_no_from;
@@ -28,8 +29,8 @@ impl World<'_> {
             return;
         };
         let Some(quorum) = self.unmet_quorum(slot) else { return };
-        let (settings, state) =
-            (self.run.in_force.organisation.participation, &self.decisions.states[slot.idx()]);
+        let settings = self.run.in_force.organisation.participation;
+        let state = &self.decisions.states[slot.idx()];
         let smallest = Weight(settings.rally_holding.ceil_of(quorum.0));
         for run in self.bodies.seats.runs(body) {
             for p in run.parties().filter(|p| {
@@ -58,10 +59,8 @@ impl World<'_> {
             if self.unmet_quorum(slot).is_none() {
                 return;
             }
-            let (proposal, is_unread) = (
-                self.decisions.states[slot.idx()].proposal,
-                !self.decisions.states[slot.idx()].readers.has(*party, Flags::READ),
-            );
+            let proposal = self.decisions.states[slot.idx()].proposal;
+            let is_unread = !self.decisions.states[slot.idx()].readers.has(*party, Flags::READ);
             self.attention.clear_away(&mut self.decisions, *party, slot);
             self.decisions.inform_party(&self.run, &self.members, slot, *party);
             self.events.push(Event::Rallied(*party, proposal));

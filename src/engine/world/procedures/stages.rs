@@ -108,7 +108,8 @@ impl World<'_> {
     /// What the rule may know of an open stage.
     pub(super) fn facts<'g>(&self, state: &ProposalState, groups: &'g [GroupFacts]) -> Facts<'g> {
         let stage_state = &state.stage_state;
-        let (at, row) = (state.proposal.idx(), stage_state.shared_row);
+        let at = state.proposal.idx();
+        let row = stage_state.shared_row;
         let mut pool = self.finance.treasury.free();
         if self.run.features.nested_money {
             pool = self.finance.funds_for(&self.run, &self.decisions, state.proposal);
@@ -175,8 +176,8 @@ impl World<'_> {
             }
             _ => None,
         };
-        let (source, row) =
-            (self.decisions.source_of(&self.run, proposal), self.decisions.stage_state(slot).row);
+        let source = self.decisions.source_of(&self.run, proposal);
+        let row = self.decisions.stage_state(slot).row;
         if let Some(cell) = source
             .cell()
             .filter(|_| part > 0 && self.bodies.seats.row(row).body != Some(source.own_body))
@@ -375,7 +376,8 @@ impl World<'_> {
     /// Opens the stages that are due, in the order in which they were asked for, and says whether
     /// there were any.
     fn open_due_stages(&mut self) -> bool {
-        let (mut at, mut any) = (0, false);
+        let mut at = 0;
+        let mut any = false;
         while let Some((proposal, stage)) =
             self.decisions.take_due_opening(&self.run, &self.bodies, &mut at)
         {

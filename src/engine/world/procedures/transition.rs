@@ -32,10 +32,8 @@ impl World<'_> {
             .day_zero
             .version(self.run.version_with(in_force.with(id, !in_force.contains(id))));
         self.restart_proposals(|world, proposal| {
-            let (kind, cost) = (
-                world.decisions.kind_of(&world.run, proposal).idx(),
-                world.decisions.proposals.cost()[proposal.idx()],
-            );
+            let kind = world.decisions.kind_of(&world.run, proposal).idx();
+            let cost = world.decisions.proposals.cost()[proposal.idx()];
             let differs =
                 |route| !is_same_way([route, &world.run.in_force.kinds[kind].route], cost);
             differs(&otherwise.kinds[kind].route)

@@ -21,9 +21,10 @@ impl World<'_> {
     /// A cell closes: its proposals are withdrawn, its work stops, and its unspent money is free
     /// again.
     pub(super) fn close_cell(&mut self, id: CellId) {
-        let (cell, is_own) = (&self.run.in_force.cells[id.idx()], |world: &Self, proposal| {
+        let cell = &self.run.in_force.cells[id.idx()];
+        let is_own = |world: &Self, proposal| {
             world.decisions.source_of(&world.run, proposal).cell() == Some(id)
-        });
+        };
         self.work.cells[id.idx()].close();
         self.events.push(Event::CellClosed(id));
         self.close_proposals(Outcome::Withdrawn, is_own);

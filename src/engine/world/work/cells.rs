@@ -114,7 +114,8 @@ impl CellState {
 
     /// One tick of change in motivation.
     fn update_motivation(&mut self, cell: &Cell) {
-        let (law, CellState { autonomy, interference, .. }) = (&cell.motivation, &*self);
+        let law = &cell.motivation;
+        let CellState { autonomy, interference, .. } = &*self;
         let queued = u32::try_from(self.work_queue.len()).expect("queues are short");
         let waiting = share(self.waiting, self.waiting + queued + 1);
         let weights = behaviour::motivation::Weights {
@@ -180,16 +181,17 @@ fn share(part: u32, whole: u32) -> f64 {
 impl Work {
     /// A cell takes over the position and the motivation of the one that it is split from.
     pub(crate) fn take_over_from(&mut self, cell: CellId, into: CellId) {
-        let (position, motivation) =
-            (self.cells[cell.idx()].position, self.cells[cell.idx()].motivation);
+        let position = self.cells[cell.idx()].position;
+        let motivation = self.cells[cell.idx()].motivation;
         (self.cells[into.idx()].position, self.cells[into.idx()].motivation) =
             (position, motivation);
     }
 
     /// Updates a cell's motivation, and works out what it can do in this tick.
     pub(crate) fn muster(&mut self, run: &Run, members: &Members, id: CellId) {
-        let (cell, team, days) =
-            (&run.in_force.cells[id.idx()], &mut self.cells[id.idx()], run.days_per_tick);
+        let cell = &run.in_force.cells[id.idx()];
+        let team = &mut self.cells[id.idx()];
+        let days = run.days_per_tick;
         if team.is_open {
             team.update_motivation(cell);
             let n_working = f64::from(members.n_working_in(run, cell));

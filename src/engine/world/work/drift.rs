@@ -113,8 +113,10 @@ impl Work {
 
     /// One tick of every walk.
     pub(crate) fn advance_random_walks(&mut self, run: &Run, members: &Members) {
-        let (scenario, now) = (run.in_force, &run.now);
-        let (root, mut step) = (math::sqrt(run.days_per_tick), Point::default());
+        let scenario = run.in_force;
+        let now = &run.now;
+        let root = math::sqrt(run.days_per_tick);
+        let mut step = Point::default();
         for (by, walk) in step.iter_mut().zip(&mut self.random_walks.purpose_walks) {
             *by = scenario.space.purpose_drift.0 * root * walk.next_step(*now);
         }

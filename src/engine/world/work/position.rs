@@ -62,7 +62,8 @@ impl Position {
 
 /// Mean care for the course among the constituents.
 fn mean_stake(scenario: &Scenario) -> f64 {
-    let (mut total, mut members) = (0.0, 0.0);
+    let mut total = 0.0;
+    let mut members = 0.0;
     for group in scenario.constituents.iter().map(|id| &scenario.groups[id.idx()]) {
         // A group that only newcomers will fill counts as one member.
         let count = f64::from(group.count.max(1));

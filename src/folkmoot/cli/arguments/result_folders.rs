@@ -40,7 +40,9 @@ pub(crate) fn open_tables(folder: &Path, worlds: &[String]) -> Result<Tables, Fa
         );
     }
     if let Some(manifest) = manifest.filter(|manifest| !manifest.is_current_model()) {
-        let (model, read, asked) = (manifest.describe_model(), tables.n_rows(), manifest.asked());
+        let model = manifest.describe_model();
+        let read = tables.n_rows();
+        let asked = manifest.asked();
         messages::say(&match manifest.status {
             State::Complete => format!("note: these are results of {model}"),
             _ => format!(
@@ -55,7 +57,8 @@ pub(crate) fn open_tables(folder: &Path, worlds: &[String]) -> Result<Tables, Fa
 /// Says which tables are not as they were written.
 pub(crate) fn warn_of_changed(folder: &Path, tables: &Tables) {
     if !tables.about.changed.is_empty() {
-        let (names, folder) = (tables.about.changed.join(", "), folder.to_string_lossy());
+        let names = tables.about.changed.join(", ");
+        let folder = folder.to_string_lossy();
         messages::say(&format!(
             "warning: changed since it was written, and used as it is now: {names} in {folder}"
         ));
@@ -140,8 +143,8 @@ pub(crate) fn ensure_unused(
         ));
     }
     // Tables beside a beginning are half of what its end was writing.
-    let (may_go, hint) =
-        (force || beginning.exists(), "`--force` replaces it, `--out DIR` writes elsewhere");
+    let may_go = force || beginning.exists();
+    let hint = "`--force` replaces it, `--out DIR` writes elsewhere";
     Ok(files.iter().try_for_each(|name| refuse_old(&folder.join(name), may_go, hint))?)
 }
 

@@ -74,7 +74,8 @@ impl FolderArgs {
             FormatArg::Csv => Format::Csv,
             FormatArg::Parquet => Format::Parquet,
         };
-        let (raw, plots) = (self.series == SeriesArg::Raw, plot_option::chosen_plots());
+        let raw = self.series == SeriesArg::Raw;
+        let plots = plot_option::chosen_plots();
         RunOptions {
             threads: thread_count(None),
             format,

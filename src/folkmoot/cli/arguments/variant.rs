@@ -90,7 +90,8 @@ pub(crate) fn load_any(
         if let Some(manifest) =
             Manifest::read(folder).ok().flatten().filter(|manifest| !manifest.is_current_model())
         {
-            let (folder, model) = (folder.display(), manifest.describe_model());
+            let folder = folder.display();
+            let model = manifest.describe_model();
             messages::say(&format!(
                 "note: {folder} holds results of {model}; its scenario is simulated again with the current model"
             ));
@@ -114,7 +115,8 @@ pub(crate) fn load_any(
     }
     for (idx, variant) in variants.iter().enumerate() {
         if variants[..idx].iter().any(|other| other.label == variant.label) {
-            let (found, expected) = (format!("`{}` twice", variant.label), "distinct names");
+            let found = format!("`{}` twice", variant.label);
+            let expected = "distinct names";
             return Err(Failure::wrong(
                 "the command line",
                 &found,

@@ -38,8 +38,8 @@ pub(crate) fn attach_files<'r>(
     let output = plots.fold(output, |output, (pair, stem)| {
         let view = report.view(pair.of);
         let output = output.picture(&stem, contrast_plot(report, &view, command));
-        let (stem, verdicts) =
-            (stem.replacen("contrasts", "verdicts", 1), verdict_plot(&view, command));
+        let stem = stem.replacen("contrasts", "verdicts", 1);
+        let verdicts = verdict_plot(&view, command);
         verdicts.into_iter().fold(output, |output, picture| output.picture(&stem, picture))
     });
     rule_set_plots(report, command)
@@ -60,7 +60,8 @@ fn rule_set_plots<'t>(
     let sets = variants.map(|(variant, metrics)| {
         RuleSetSummary::new(&variant.title(), &variant.scenario, metrics.clone())
     });
-    let (first, unit) = (&report.variants[0].scenario, report.describe_value_unit());
+    let first = &report.variants[0].scenario;
+    let unit = report.describe_value_unit();
     let scenarios =
         report.variants.iter().map(|it| &it.scenario).filter(|_| report.honest.is_none());
     let attack = attack_notice(&scenarios.collect::<Vec<_>>());
@@ -194,8 +195,8 @@ fn changes_table(report: &CompareReport) -> Vec<u8> {
     let mut rows = vec![header_row(CHANGE_COLUMNS)];
     for pair in &report.comparison.pairs {
         for Change { outcomes, parted, n, harmful, example } in pair.changes.kinds() {
-            let ([a, b], [from, to]) =
-                (report.labels(pair), outcomes.map(|outcome| outcome.map_or("open", outcome_word)));
+            let [a, b] = report.labels(pair);
+            let [from, to] = outcomes.map(|outcome| outcome.map_or("open", outcome_word));
             let [n, harmful, replicate] = [n, harmful, &example.replicate].map(u64::to_string);
             let [story_a, story_b] = &example.told;
             let row = [

@@ -59,7 +59,8 @@ pub(super) fn render(report: &CompareReport, all: bool) -> String {
 }
 
 fn section(view: &View, most: usize) -> String {
-    let ([from, to], shown) = (&view.names, view.shown(most));
+    let [from, to] = &view.names;
+    let shown = view.shown(most);
     let answer = view.sentences(if most < usize::MAX { MAX_ANSWER_LENGTH } else { usize::MAX });
     let paragraph = |sentences: &[String], margin| {
         wrapped(&sentences.iter().map(|it| message_line(it)).collect::<Vec<_>>().join(" "), margin)

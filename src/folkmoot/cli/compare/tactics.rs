@@ -33,7 +33,8 @@ impl Check {
     /// # Errors
     /// If a rule set pays for nothing, or the check is interrupted.
     pub(super) fn run(request: &CompareRequest, report: &CompareReport) -> Result<Check, Halt> {
-        let (mut searches, mut played) = (Vec::new(), Vec::new());
+        let mut searches = Vec::new();
+        let mut played = Vec::new();
         for scenario in request.scenarios {
             let bar = progress::approximate_bar(EXPECTED_RUNS);
             let progress = |runs| bar.set_position(runs);

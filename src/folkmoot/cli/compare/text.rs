@@ -16,7 +16,8 @@ const MAX_LISTED_CHANGES: usize = 6;
 
 pub(super) fn render(report: &CompareReport) -> String {
     let first = &report.variants[0].scenario;
-    let (n, days) = (report.replicates, words::length(first.clock, first.horizon));
+    let n = report.replicates;
+    let days = words::length(first.clock, first.horizon);
     let mut text = robustness::render_verdicts(report) + "\n";
     for (letter, variant) in ('A'..).zip(report.variants) {
         text += &format!("{letter}  {}: {}\n", variant.label, variant.run_command(n));
@@ -182,7 +183,9 @@ fn render_best_run_shares(report: &CompareReport) -> String {
 fn render_changed_outcomes(report: &CompareReport, pair: &Pair) -> String {
     let changes = &pair.changes;
     let [a, b] = pair.of.map(letter);
-    let ([one, other], both, changed) = (changes.submitted, changes.matched, changes.changed);
+    let [one, other] = changes.submitted;
+    let both = changes.matched;
+    let changed = changes.changed;
     let mut text = format!(
         "\n{one} proposals were submitted in {a}, {other} in {b}, {both} of them in both.\n\
          The outcome changed for {changed} of these proposals, over all runs.\n"

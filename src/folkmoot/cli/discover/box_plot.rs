@@ -83,7 +83,8 @@ fn box_region(report: &DiscoveryReport, at: usize, found: &FinalBox) -> Region {
 /// The plane of the two inputs whose limits matter most; where only one has a limit, the next input
 /// stands beside it.
 fn scatter_plane(report: &DiscoveryReport, at: usize) -> Option<([Side; 2], Vec<Spot>)> {
-    let (before, found) = (&report.found.boxes[..at], &report.found.boxes[at]);
+    let before = &report.found.boxes[..at];
+    let found = &report.found.boxes[at];
     let mut ranked = found.restrictions.clone();
     ranked.sort_by(|a, b| a.p.total_cmp(&b.p).then(a.input.cmp(&b.input)));
     let limited = ranked.iter().map(|limit| limit.input);

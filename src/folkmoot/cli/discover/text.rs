@@ -23,8 +23,9 @@ pub(crate) fn render(report: &DiscoveryReport, command: &str) -> String {
 
 /// The finding in one sentence.
 fn describe_finding(report: &DiscoveryReport) -> String {
-    let (condition, everywhere, runs) =
-        (&report.condition.shown, percent(report.all.density()), format::count(report.all.runs));
+    let condition = &report.condition.shown;
+    let everywhere = percent(report.all.density());
+    let runs = format::count(report.all.runs);
     let Some(found) = report.found.boxes.first() else {
         return format!(
             "{condition} in {everywhere} of {runs} runs. No box was found: no region of the inputs has significantly more cases."

@@ -77,7 +77,8 @@ pub(crate) fn describe_consequences(shift: &Shift) -> String {
     };
     for tied in groups.chunk_by(|one, other| change(one) == change(other)) {
         let names: Vec<String> = tied.iter().map(|group| group.group.clone()).collect();
-        let ((mark, change), each) = (change(&tied[0]), if tied.len() > 1 { "each " } else { "" });
+        let (mark, change) = change(&tied[0]);
+        let each = if tied.len() > 1 { "each " } else { "" };
         text += &hanging(mark, &format!("{}, {each}{change} of the power", list(&names)));
     }
     text + if groups.is_empty() {

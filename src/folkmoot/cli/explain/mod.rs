@@ -128,7 +128,8 @@ fn render_documents<'a>(
     report: &ExplainReport,
     ranges: &str,
 ) -> Output<'a> {
-    let (values, routes) = (&report.annex.values, mermaid(&report.annex.routes));
+    let values = &report.annex.values;
+    let routes = mermaid(&report.annex.routes);
     let plain = text::render_plain(scenario, report) + &defaults::render_summary(values);
     let articles = render_markdown(scenario, &report.chapters);
     let note = "The diagram is an aid to reading; only the articles are binding.";

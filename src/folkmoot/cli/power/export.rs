@@ -164,8 +164,9 @@ fn seat_dots(sheet: &Sheet) -> Vec<Dot<'_>> {
 
 fn seat_plot<'s>(sheet: &'s Sheet, subject: &str, command: &'s str) -> Picture<'s> {
     let dots = seat_dots(sheet);
-    let (title, question, note) =
-        (plot_title(&dots), format!("{subject}: {}", sheet.rule()), text::describe_method(sheet));
+    let title = plot_title(&dots);
+    let question = format!("{subject}: {}", sheet.rule());
+    let note = text::describe_method(sheet);
     Picture { title, question, note, command, drawn: Chart::Seats(dots) }
 }
 

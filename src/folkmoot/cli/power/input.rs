@@ -95,7 +95,8 @@ fn check_commas(weights: &str) -> Result<(), Failure> {
             .warning()]);
         return Ok(());
     };
-    let (head, tail) = (head.trim(), tail.trim());
+    let head = head.trim();
+    let tail = tail.trim();
     let hint = format!("write `{head}{tail}` for one seat; for two, put a space after every comma");
     Err(Failure::wrong(
         "--weights",
@@ -117,8 +118,8 @@ fn apply_seat_names(seats: &mut [Seat], names: &str, named: bool) -> Result<(), 
         ));
     }
     if names.len() != seats.len() || names.contains(&"") {
-        let (found, expected) =
-            (format!("{} names", names.len()), format!("a name for each of {} seats", seats.len()));
+        let found = format!("{} names", names.len());
+        let expected = format!("a name for each of {} seats", seats.len());
         let hint = "list the names in the order of `--weights`; none may be empty";
         return Err(Failure::wrong("--names", &found, &expected, hint));
     }

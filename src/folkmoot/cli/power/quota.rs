@@ -36,7 +36,8 @@ pub(crate) fn parse(text: &str, total: u128, unit: &VoteUnit) -> Result<(u128, B
         let share =
             ratio_of(amount).ok_or_else(|| wrong("whole votes or a share of them", examples))?;
         let parts = &votes * share.num;
-        let (whole, rest) = (&parts / share.den, &parts % share.den);
+        let whole = &parts / share.den;
+        let rest = &parts % share.den;
         whole + u8::from(strict || rest.bits() > 0)
     } else {
         // Where seats hold whole votes, or thousands of them, `0.5` is a share without its sign.

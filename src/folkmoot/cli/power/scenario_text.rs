@@ -39,8 +39,8 @@ fn describe_finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String
         .filter(is_payable)
         .min_by_key(|it| Reverse(it.cost.above))?;
     let GamePower { parties, carry, stop, .. } = route.power.as_ref()?;
-    let (what, n) =
-        (decisions(&scenario.called(kind)) + &route_qualifiers(scenario, route), parties.len());
+    let what = decisions(&scenario.called(kind)) + &route_qualifiers(scenario, route);
+    let n = parties.len();
     let [carry, stop] = [carry, stop].map(|can| can.smallest.len());
     let when = if scenario.live_changes().is_empty() { "" } else { " on day 0" };
     let on_route = bounds(scenario)
@@ -72,10 +72,8 @@ pub(crate) fn render_report(scenario: &Scenario, report: &PowerReport) -> String
     text += &match &report.power_balance {
         Some(balance) => {
             let runs = count_of(report.replicates, "run");
-            let (table, legend) = (
-                balance_text::render_table(balance, true, balance_text::MAX_GROUPS),
-                wrapped(&balance_text::legend(balance, true), ""),
-            );
+            let table = balance_text::render_table(balance, true, balance_text::MAX_GROUPS);
+            let legend = wrapped(&balance_text::legend(balance, true), "");
             let attack = balance_text::render_attack_notice(scenario);
             format!(
                 "\nBALANCE OF POWER\nMeans of {runs}, seed {}.\n{attack}{table}{legend}\n",
@@ -116,11 +114,9 @@ pub(crate) fn render_report(scenario: &Scenario, report: &PowerReport) -> String
 fn describe_amendment(scenario: &Scenario, route: &RoutePower) -> Option<String> {
     let GamePower { parties, carry, stop, .. } =
         route.motion.as_ref().filter(|motion| motion.is_amendment).and(route.power.as_ref())?;
-    let ([carry, stop], n, kind) = (
-        [carry, stop].map(|can| can.smallest.len()),
-        parties.len(),
-        decisions(&scenario.called(&route.kind)),
-    );
+    let [carry, stop] = [carry, stop].map(|can| can.smallest.len());
+    let n = parties.len();
+    let kind = decisions(&scenario.called(&route.kind));
     let sentence = format!(
         "In {kind} on day 0, {carry} of the {n} members with a say can amend the rules and {stop} can prevent it."
     );
@@ -278,7 +274,8 @@ fn power_table(scenario: &Scenario, power: &GamePower, notes: &[&str]) -> String
     for (group, members) in
         power.groups.iter().zip(power.parties.chunk_by(|one, other| one.group == other.group))
     {
-        let (n, is_summed) = (members.len(), members.len() > 1 && power.groups.len() > 1);
+        let n = members.len();
+        let is_summed = members.len() > 1 && power.groups.len() > 1;
         let margin = if is_summed { "  " } else { "" };
         rows.extend(
             is_summed.then(|| row(format!("{}, together", scenario.called(&group.group)), group)),
@@ -326,7 +323,8 @@ fn format_estimate(estimate: Option<Estimate>) -> String {
             let digits = (3..8)
                 .find(|digits| margin.max(value) * f64::from(10_u32.pow(*digits)) >= 1.0)
                 .unwrap_or(8);
-            let (scale, digits) = (f64::from(10_u32.pow(digits)), digits as usize);
+            let scale = f64::from(10_u32.pow(digits));
+            let digits = digits as usize;
             format!("{value:.digits$}±{:.digits$}", (margin * scale).ceil() / scale)
         }
         Some(exact) => index(exact.value),

@@ -54,7 +54,8 @@ fn seat_table(sheet: &Sheet, label: Label) -> String {
 /// Finds the runs of adjacent seats that share a row: numbered members of one group with equal
 /// weight and power.
 fn equal_seat_ranges(sheet: &Sheet) -> Vec<std::ops::Range<usize>> {
-    let (banzhaf, shapley) = (&sheet.power.banzhaf.absolute, &sheet.power.shapley.index);
+    let banzhaf = &sheet.power.banzhaf.absolute;
+    let shapley = &sheet.power.shapley.index;
     let figures = |seat: usize| {
         (sheet.weights[seat], banzhaf[seat].value.to_bits(), shapley[seat].value.to_bits())
     };

@@ -107,8 +107,8 @@ impl Browsers {
         // all of them can be killed.
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
-        let (mut child, clock) =
-            (command.spawn().map_err(BrowserError::NotStarted)?, Stopwatch::start());
+        let mut child = command.spawn().map_err(BrowserError::NotStarted)?;
+        let clock = Stopwatch::start();
         let fault = loop {
             match child.try_wait() {
                 Ok(Some(status)) => {

@@ -56,10 +56,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             "write `--out ours.toml`",
         ));
     };
-    let (table, hint) = (
-        PathBuf::from(format!("{stem}_voters.csv")),
-        "`--force` overwrites it, `--out FILE.toml` writes elsewhere",
-    );
+    let table = PathBuf::from(format!("{stem}_voters.csv"));
+    let hint = "`--force` overwrites it, `--out FILE.toml` writes elsewhere";
     let (folder, name) = folder_and_name(&args.out);
     let files = NewFiles::claim(folder, &[name, folder_and_name(&table).1], args.force, hint)?;
     let fitted =

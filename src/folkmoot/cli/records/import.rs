@@ -111,8 +111,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
 
 fn text(summary: &ImportSummary, out: &Path) -> String {
     let ImportSummary { proposals, decided, polls, ballots, .. } = *summary;
-    let (ballots_read, voters) =
-        (count_of(summary.ballots_read, "ballot"), count_of(summary.voters, "voter"));
+    let ballots_read = count_of(summary.ballots_read, "ballot");
+    let voters = count_of(summary.voters, "voter");
     let source = format!("{} ({})", count_of(summary.files, "file"), summary.formats.join(", "));
     let kinds = [
         (decided - polls, "decided by yes or no"),

@@ -50,8 +50,8 @@ struct SimulationArgs {
 
 impl SimulationArgs {
     fn options(&self, record: &RecordArgs) -> FitOptions {
-        let (draws, threads) =
-            (self.draws.map(|draws| draws as usize), run_options::thread_count(self.threads));
+        let draws = self.draws.map(|draws| draws as usize);
+        let threads = run_options::thread_count(self.threads);
         FitOptions { seed: self.seed, draws, threads, with_incomplete: record.incomplete }
     }
 }

@@ -110,7 +110,8 @@ fn picture<'r>(report: &Recount, has_other: bool, command: &'r str) -> Picture<'
     };
     let quorum_of = [1, 0].into_iter().find(has_quorum);
     let dot = |Decision { counts, ballots, .. }: &Decision| {
-        let (yes, no) = (counts[1].yes.votes(), counts[1].no.votes());
+        let yes = counts[1].yes.votes();
+        let no = counts[1].no.votes();
         let height = match quorum_of {
             Some(rule) => {
                 counts[rule].quorum_reached.map_or(f64::INFINITY, |reached| 100.0 * reached)

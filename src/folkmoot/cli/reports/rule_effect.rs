@@ -55,7 +55,8 @@ pub(super) fn render_rule(report: &RunReport, scenario: &Scenario, most: usize) 
         [] => &report.results.differences,
         honest => honest,
     };
-    let (findings, rules) = (findings(differences, report, scenario), name_rules(scenario));
+    let findings = findings(differences, report, scenario);
+    let rules = name_rules(scenario);
     let sentence = match clauses(&findings, most) {
         _ if differences.is_empty() => "No run measures that.".to_owned(),
         none if none.is_empty() => {
@@ -70,7 +71,8 @@ pub(super) fn render_rule(report: &RunReport, scenario: &Scenario, most: usize) 
 /// Renders what the attack takes, and up to so many other effects; nothing if there is no attack.
 pub(super) fn render_attack(report: &RunReport, scenario: &Scenario, most: usize) -> String {
     let Some(attack) = attack_clause(&[scenario]) else { return String::new() };
-    let (results, loss) = (report.results, loss_metric(&[scenario]));
+    let results = report.results;
+    let loss = loss_metric(&[scenario]);
     let mean = |id: &str| metric_mean(&results.findings, id);
     let level = |id: &str| Quantity::of(id, scenario).level(mean(id).unwrap_or(0.0), None);
     let taken = match (mean("drained_share") > Some(0.0), mean("harm_passed_share_adversary")) {

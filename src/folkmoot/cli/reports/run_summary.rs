@@ -114,7 +114,8 @@ pub(crate) fn opening(
 /// States how many requests are decided and how long they wait; `None` if none is decided.
 fn throughput(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) -> Option<String> {
     let wait = Quantity::of("wait_by_money_days", scenario);
-    let (days, monthly) = (mean(&wait.id)?, mean("decisions_per_month")?);
+    let days = mean(&wait.id)?;
+    let monthly = mean("decisions_per_month")?;
     let (rate, period) = if monthly < 1.5 { (12.0 * monthly, "year") } else { (monthly, "month") };
     let rate = with_noun(trimmed(rate, usize::from(rate < 0.95)), "decision");
     Some(format!(
@@ -127,7 +128,8 @@ fn throughput(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) -> Option
 /// Renders the summary. `out` is the result folder, and `again` the command that reproduces it.
 pub(crate) fn render(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> String {
     let levels = Levels { report, scenario };
-    let (answer, balance) = (levels.opening(), levels.balance());
+    let answer = levels.opening();
+    let balance = levels.balance();
     let results = levels.work()
         + &rule_effect::render_rule(report, scenario, MAX_EFFECTS)
         + &rule_effect::render_attack(report, scenario, MAX_EFFECTS);
@@ -155,8 +157,8 @@ pub(crate) fn render(report: &RunReport, scenario: &Scenario, out: &Path, again:
 }
 
 fn closing(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> String {
-    let (runs, length) =
-        (report.results.runs, duration_words(scenario.clock.days(scenario.horizon)));
+    let runs = report.results.runs;
+    let length = duration_words(scenario.clock.days(scenario.horizon));
     let failed = (runs.failed() > 0)
         .then(|| format!("{} of them failed and are not counted.\n", runs.failed()));
     let plots = out.join("plots");

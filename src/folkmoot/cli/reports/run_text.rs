@@ -80,7 +80,8 @@ fn has_power(results: &RunResults) -> bool {
 
 /// States how many runs the figures rest on.
 fn describe_runs(report: &RunReport, scenario: &Scenario) -> String {
-    let (counts, days) = (report.results.runs, length(scenario.clock, scenario.horizon));
+    let counts = report.results.runs;
+    let days = length(scenario.clock, scenario.horizon);
     let runs = count_of(counts.total(), "run");
     let failed = if counts.failed() > 0 {
         format!("{} of them failed and are not counted.\n", counts.failed())
@@ -235,7 +236,9 @@ mod tests {
             };
             describe_causes(id, &runs.iter().map(finding).collect::<Vec<Finding>>())
         };
-        let (never, once, always) = ([0.0; 4], [0.0, 1.0, 0.0, 0.0], [1.0; 4]);
+        let never = [0.0; 4];
+        let once = [0.0, 1.0, 0.0, 0.0];
+        let always = [1.0; 4];
         let by = [
             ("captured_by_harm", always),
             ("captured_by_control", never),

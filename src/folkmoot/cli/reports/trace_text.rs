@@ -106,7 +106,8 @@ pub(crate) fn wrapped(line: &str, margin: &str) -> String {
 /// every other.
 pub(crate) fn wrapped_after(first: &str, line: &str, next: &str) -> String {
     let mut text = first.to_owned();
-    let (mut width, mut begun) = (text::width(first), false);
+    let mut width = text::width(first);
+    let mut begun = false;
     for word in format::words(line) {
         let len = text::width(word);
         if begun && width + 1 + len > LINE_WIDTH {
@@ -151,7 +152,8 @@ fn trace_header(
 /// The days that are told, both included.
 fn day_range(narrow: &TraceFilter, scenario: &Scenario) -> Result<(f64, f64), Failure> {
     let last = scenario.clock.days(scenario.horizon) - scenario.clock.days_per_tick();
-    let (from, to) = (narrow.from.unwrap_or(0.0), narrow.to.unwrap_or(last));
+    let from = narrow.from.unwrap_or(0.0);
+    let to = narrow.to.unwrap_or(last);
     let expected = format!("days from 0 to {}", words::number(last));
     let hint = format!("`--from 0 --to {}` covers the whole run", words::number(last));
     for (flag, day) in [("--from", from), ("--to", to)] {
@@ -197,7 +199,8 @@ fn parse_focus(narrow: &TraceFilter, names: &Names) -> Result<Focus, Failure> {
 /// No proposal of this name was submitted: the source is unknown, or the idea was kept back or
 /// never came.
 fn unknown_proposal_error(name: &str, names: &Names, sim: &Simulation) -> Failure {
-    let (world, sources) = (sim.world(), &names.scenario.sources);
+    let world = sim.world();
+    let sources = &names.scenario.sources;
     let known = name
         .rsplit_once('-')
         .and_then(|(source, _)| sources.iter().find(|known| known.name == source));
@@ -210,7 +213,8 @@ fn unknown_proposal_error(name: &str, names: &Names, sim: &Simulation) -> Failur
                 .map(crate::units::ProposalId)
                 .filter(|p| names.source(world, *p).key == source.key);
             let submitted: Vec<String> = of_source.map(|p| names.proposal(world, p)).collect();
-            let (source, n) = (&source.name, submitted.len());
+            let source = &source.name;
+            let n = submitted.len();
             match submitted.as_slice() {
                 [] => format!("`{source}` submits nothing in this run"),
                 [only] => format!("`{source}` submits only {only} in this run"),

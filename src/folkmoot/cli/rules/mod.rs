@@ -70,7 +70,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         .print();
     }
     let name = args.name.join(" ");
-    let (named, found) = (look_up_terms(&name), search::search(&name));
+    let named = look_up_terms(&name);
+    let found = search::search(&name);
     if !named.is_empty() {
         let others: Vec<&Term> =
             found.related.iter().copied().filter(|term| !named.contains(term)).collect();
@@ -137,8 +138,8 @@ fn terms_ending_in(name: &str) -> Vec<&'static Term> {
 }
 
 fn unknown_term_error(name: &str) -> Failure {
-    let (terms, word) =
-        (CATALOGUE.descendants(), name.rsplit('.').next().unwrap_or(name).to_lowercase());
+    let terms = CATALOGUE.descendants();
+    let word = name.rsplit('.').next().unwrap_or(name).to_lowercase();
     let examples = || key_examples::source_presets().filter(|preset| preset.tag("key").is_some());
     let keys = terms.iter().map(|term| term.name.as_str()).chain(KEY_ALIASES.map(|(word, _)| word));
     let keys = keys.chain(search::everyday_words()).chain(experiment::top_level_keys());

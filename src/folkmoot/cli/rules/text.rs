@@ -136,7 +136,8 @@ pub(crate) fn key_list(heading: &str, terms: &[&Term]) -> String {
 }
 
 fn render_term_page(alike: &[&Term]) -> String {
-    let (term, mut text) = (alike[0], String::new());
+    let term = alike[0];
+    let mut text = String::new();
     for prose in distinct(alike.iter().map(|term| describe_term(term))) {
         text.extend(
             alike

@@ -78,10 +78,8 @@ pub(crate) fn run_on_experiment(args: &Args) -> Result<ExitCode, Failure> {
     foresee(&args.target, &plan, &args.metrics)?;
     let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
     let command = Line::sweep(&file_name(&args.target), args.seed, args.replicates).0;
-    let (threads, mode) = (
-        run_options::thread_count(args.threads),
-        if args.force { Mode::Force } else { Mode::Resume },
-    );
+    let threads = run_options::thread_count(args.threads);
+    let mode = if args.force { Mode::Force } else { Mode::Resume };
     let how = RunOptions {
         threads,
         mode,

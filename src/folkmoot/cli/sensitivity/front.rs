@@ -147,7 +147,8 @@ fn to_json(request: &FrontRequest, front: &Front) -> Value {
     let row = |set: &Finalist| {
         let goals = request.goals.iter().zip(&set.effects).map(|(goal, (paired, robustness))| {
             let (low, high) = paired.and_then(|it| it.interval).map(|it| (it.low, it.high)).unzip();
-            let (value, difference) = (mean(set, &goal.id), paired.map(|it| it.difference));
+            let value = mean(set, &goal.id);
+            let difference = paired.map(|it| it.difference);
             (&goal.id, json!({ "value": value, "difference": difference, "low": low, "high": high, "robustness": robustness }))
         });
         json!({

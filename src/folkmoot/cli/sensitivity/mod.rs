@@ -155,8 +155,10 @@ pub(crate) struct Args {
 /// What is wrong with the request, the folder, the experiment or the machine.
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     args.supervisor.start();
-    let (replicates, seed, out, force) =
-        (args.replicates.is_some(), args.seed.is_some(), args.out.is_some(), args.force);
+    let replicates = args.replicates.is_some();
+    let seed = args.seed.is_some();
+    let out = args.out.is_some();
+    let force = args.force;
     let reject = |what: &str, given: &[(&str, bool)], hint: &str| {
         let Some((option, _)) = given.iter().find(|(_, given)| *given) else { return Ok(()) };
         Err(Failure::wrong(

@@ -36,15 +36,15 @@ pub(crate) fn run_tornado(args: &Args) -> Result<ExitCode, Failure> {
         .filter(|parameter| args.all_parameters || !parameter.by_author)
         .collect();
     if assumptions.is_empty() {
-        let (place, found) =
-            (args.target.display().to_string(), "none: the scenario sets them all");
+        let place = args.target.display().to_string();
+        let found = "none: the scenario sets them all";
         let hint = "`--all-parameters` also varies the parameters that the scenario sets";
         return Err(Failure::wrong(&place, found, "parameters left at their defaults", hint));
     }
     let metrics = &validated_metrics(args, &scenario)?;
     let out = output_folder(args, &scenario, "assumptions")?;
-    let (replicates, threads) =
-        (args.replicates.unwrap_or(DEFAULT_REPLICATES), run_options::thread_count(args.threads));
+    let replicates = args.replicates.unwrap_or(DEFAULT_REPLICATES);
+    let threads = run_options::thread_count(args.threads);
     let request = TornadoRequest {
         scenario: &scenario,
         assumptions: &assumptions,
@@ -55,8 +55,8 @@ pub(crate) fn run_tornado(args: &Args) -> Result<ExitCode, Failure> {
     run_options::install_handlers();
     let found = with_variant_bar(|seen| tornado(&request, &run_options::STOP, seen))?
         .ok_or_else(run_options::nothing_written)?;
-    let (report, command) =
-        (TornadoReport { request, found }, reproducing_command(args, &scenario, replicates));
+    let report = TornadoReport { request, found };
+    let command = reproducing_command(args, &scenario, replicates);
     Output::new(
         args.json,
         || tornado_text::render(&report, args.all_parameters, &command),
@@ -78,8 +78,8 @@ pub(crate) fn run_rule_changes(args: &Args) -> Result<ExitCode, Failure> {
     validated_metrics(args, &scenario)?;
     let metrics = rule_change_metrics(&scenario, &args.metrics)?;
     let out = output_folder(args, &scenario, "rules")?;
-    let (replicates, threads) =
-        (args.replicates.unwrap_or(DEFAULT_REPLICATES), run_options::thread_count(args.threads));
+    let replicates = args.replicates.unwrap_or(DEFAULT_REPLICATES);
+    let threads = run_options::thread_count(args.threads);
     let request = ReformRequest { scenario: &scenario, metrics: &metrics, replicates, threads };
     run_options::install_handlers();
     let found = with_variant_bar(|seen| reforms(&request, &run_options::STOP, seen))?

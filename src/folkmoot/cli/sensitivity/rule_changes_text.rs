@@ -40,7 +40,8 @@ pub(crate) fn render(request: &ReformRequest, report: &RuleChangeReport, again: 
 /// Describes the method and its limits.
 fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
     let ReformRequest { scenario, metrics, replicates, .. } = *request;
-    let (n, runs) = (found.screening.len(), count_of(replicates, "run"));
+    let n = found.screening.len();
+    let runs = count_of(replicates, "run");
     let mut text = format!("The goal is {}. {} ", metrics[0].id, metrics[0].definition);
     text += &format!(
         "{n} single rule changes were screened on {runs} each, with common random numbers, seed {}.",

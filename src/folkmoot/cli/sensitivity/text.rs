@@ -40,7 +40,8 @@ pub(crate) fn warnings(answer: &Sensitivity, findings: &[Dependence]) -> Vec<Str
 
 /// The method, and how many rows.
 pub(crate) fn describe_method(answer: &Sensitivity) -> String {
-    let (k, runs) = (answer.inputs.len(), answer.swept.manifest.runs.total());
+    let k = answer.inputs.len();
+    let runs = answer.swept.manifest.runs.total();
     let settings = answer
         .findings
         .iter()
@@ -54,7 +55,8 @@ pub(crate) fn describe_method(answer: &Sensitivity) -> String {
     let (size, what) = answer.size;
     let settings =
         if settings > 1 { format!(", under each of {settings} settings") } else { String::new() };
-    let (size, runs) = (format::count(size), format::count(runs));
+    let size = format::count(size);
+    let runs = format::count(runs);
     format!(
         "{method}: {size} {what} {of} {k} inputs{settings}; {runs} runs in all, seed {}.",
         answer.swept.manifest.seed
@@ -102,7 +104,8 @@ fn outcome_table(answer: &Sensitivity, finding: &Dependence) -> String {
         DesignKind::Given => "PAWN from 0 to 1, rank correlation from -1 to 1".to_owned(),
     };
     let at = prefixed(", where ", &finding.at);
-    let (columns, (all, parts)) = (design_measures(&answer.way), answer.size);
+    let columns = design_measures(&answer.way);
+    let (all, parts) = answer.size;
     // Where not all have values, inputs may rest on other numbers of them.
     let n = |input: usize| finding.of(Some(input), columns[0].0).map_or(0, |estimate| estimate.n);
     let counted = finding.ranking.iter().any(|input| n(*input) < all);

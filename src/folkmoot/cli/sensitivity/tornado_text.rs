@@ -14,9 +14,11 @@ const MAX_LISTED_BARS: usize = 12;
 /// Describes the variants and the runs.
 pub(crate) fn describe_runs(report: &TornadoReport) -> String {
     let TornadoRequest { scenario, assumptions, replicates, .. } = report.request;
-    let (n, variants, runs) =
-        (assumptions.len(), report.found.versions, count_of(replicates, "run"));
-    let (days, seed) = (scenario.clock.days(scenario.horizon), scenario.seed);
+    let n = assumptions.len();
+    let variants = report.found.versions;
+    let runs = count_of(replicates, "run");
+    let days = scenario.clock.days(scenario.horizon);
+    let seed = scenario.seed;
     format!(
         "{n} parameters, {variants} variants with {runs} of {days} days each, common random numbers, seed {seed}."
     )

@@ -59,15 +59,16 @@ impl<'a> Renderer<'a> {
             .budget
             .map_or_else(String::new, |most| format!(" with {}", self.words().fmt_money(most)));
         let who = format!("an adversary{budget}");
-        let (outcome, most) =
-            (describe_success(limit.goal, threshold), number(100.0 * limit.in_fewer_than.value()));
+        let outcome = describe_success(limit.goal, threshold);
+        let most = number(100.0 * limit.in_fewer_than.value());
         let text = format!(
             "\n{}",
             paragraph(&format!("{state}: {who} may {outcome} in fewer than {most} % of runs."), "")
         );
         let Some(attack) = &ruling.attack else { return text + "  No attack plan is possible.\n" };
         let often = with_interval(frequency, &format!(" of {} runs", format::count(replicates)));
-        let (does, damage) = (verb(limit.goal), percent(attack.damage.mean));
+        let does = verb(limit.goal);
+        let damage = percent(attack.damage.mean);
         let plan = format!(
             " It {does} {damage} on average and is carried out by {}: {}",
             attack.who,

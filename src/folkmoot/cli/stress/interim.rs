@@ -66,7 +66,8 @@ impl Findings {
     /// If the folder cannot be written.
     pub(crate) fn keep(&self, folder: &Path, is_resumed: bool) -> Result<(), Failure> {
         let Some(attacks) = self.attacks.get() else { return Ok(()) };
-        let (mut plans, remedy) = (tables::named_attacks(attacks), self.remedy.take());
+        let mut plans = tables::named_attacks(attacks);
+        let remedy = self.remedy.take();
         // A resumed search that has not caught up knows less than the folder does.
         if is_resumed && remedy.is_none() && folder.join("change-so-far.toml").exists() {
             return Ok(());

@@ -204,7 +204,8 @@ fn expected_runs(terms: &SearchOptions, test_changes: bool) -> u64 {
 
 /// Renders the report, with the tables, the remedy and the plots.
 fn render_search_output<'a>(renderer: &Renderer<'a>, report: &StressReport<Attacks>) -> Output<'a> {
-    let (attacks, remedies) = (&report.findings.attacks, report.findings.remedies.as_ref());
+    let attacks = &report.findings.attacks;
+    let remedies = report.findings.remedies.as_ref();
     let mut text = renderer.render_screen(attacks, remedies, &report.failed_plans);
     if renderer.all {
         text += &renderer.render_attack_details(attacks);

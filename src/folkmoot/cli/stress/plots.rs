@@ -81,11 +81,9 @@ impl<'a> Renderer<'a> {
     }
 
     fn build_plot(&self, title: String, planes: Vec<Plane>) -> Picture<'a> {
-        let (runs, days, seed) = (
-            self.terms.replicates,
-            self.scenario.clock.days(self.scenario.horizon),
-            self.scenario.seed,
-        );
+        let runs = self.terms.replicates;
+        let days = self.scenario.clock.days(self.scenario.horizon);
+        let seed = self.scenario.seed;
         let note = format!(
             "Up to {runs} runs of {days} days for each dot, seed {seed}. Prices are assumed, and a better attack may exist."
         );
@@ -118,10 +116,8 @@ fn tracks(remedies: &Remedies, points: impl Fn(&Remedy) -> Vec<[[f64; 3]; 2]>) -
 
 /// The share of good requests, by their money, that are rejected, or approved and then not paid.
 fn lost_work(remedy: &Remedy) -> Option<Mean> {
-    let (rejected, unpaid) = (
-        remedy.burden.good_blocked_by_money_share?,
-        remedy.burden.unfunded_share.unwrap_or_default(),
-    );
+    let rejected = remedy.burden.good_blocked_by_money_share?;
+    let unpaid = remedy.burden.unfunded_share.unwrap_or_default();
     let both = |rejected: f64, unpaid: f64| rejected + (1.0 - rejected) * unpaid;
     Some(Mean {
         mean: both(rejected.mean, unpaid.mean),

@@ -186,7 +186,8 @@ impl Renderer<'_> {
         let Some(best) = remedies.recommended() else {
             return "No change that was tried clearly helps".to_owned();
         };
-        let (topics, before) = (best.change.topics(), worst.damage.mean);
+        let topics = best.change.topics();
+        let before = worst.damage.mean;
         let what = if self.terms.goal == Goal::Money { "theft" } else { "damage" };
         let from = percent(before);
         match best.new_plans[1].as_ref().filter(|it| it.is_hole(self.terms.goal)) {

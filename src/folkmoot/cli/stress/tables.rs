@@ -35,8 +35,8 @@ pub(crate) fn attach<'a>(
         attacks.extend(named_answers(&letter, &remedy.new_plans));
     }
     let row = |(letter, remedy): (String, &Remedy)| {
-        let (burden, [modest, new]) =
-            (remedy.burden, remedy.new_plans.each_ref().map(Option::as_ref));
+        let burden = remedy.burden;
+        let [modest, new] = remedy.new_plans.each_ref().map(Option::as_ref);
         let attacked = [
             remedy.old_plans[0],
             modest.map(|new| new.damage),

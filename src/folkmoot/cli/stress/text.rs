@@ -45,7 +45,8 @@ impl<'a> Renderer<'a> {
 
     /// Describes an attack that was found early.
     pub(super) fn render_preview(&self, attack: &Attack) -> String {
-        let (who, outcome) = (&attack.ring, self.words().describe_damage(attack));
+        let who = &attack.ring;
+        let outcome = self.words().describe_damage(attack);
         paragraph(
             &format!(
                 "First attack found: {who} can {outcome}. The search for better ones continues."

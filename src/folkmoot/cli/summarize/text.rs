@@ -65,8 +65,10 @@ fn regret_note(report: &SummaryReport, answer: &Answer) -> String {
 
 /// Describes the runs, the intervals and the marks.
 fn describe_runs(report: &SummaryReport) -> String {
-    let (tables, settings) = (report.tables, &report.settings);
-    let (n, runs) = (settings.len(), tables.n_rows());
+    let tables = report.tables;
+    let settings = &report.settings;
+    let n = settings.len();
+    let runs = tables.n_rows();
     let names: Vec<String> =
         settings.by.iter().map(|&axis| tables.axes[axis].short.clone()).collect();
     let of = if names.is_empty() {
@@ -133,7 +135,8 @@ fn metric_heading(measure: &Measure) -> String {
 /// A row per setting. Columns that need several runs are omitted if there is only one.
 fn setting_rows(report: &SummaryReport, answer: &Answer) -> Vec<Vec<String>> {
     let measure = &report.tables.metrics[answer.metric];
-    let (n, several) = (report.settings.len(), has_replicates(&answer.sights));
+    let n = report.settings.len();
+    let several = has_replicates(&answer.sights);
     let has_best = n > 1 && several && !answer.near.is_empty();
     let differs = n > 1 && (several || report.has_chosen_baseline);
     let mut header: Vec<String> =

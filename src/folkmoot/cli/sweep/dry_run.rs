@@ -42,8 +42,9 @@ pub(crate) fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
             "{n} of the points exceed the size limit of a run: their rows will have the status `too_large`\n"
         );
     }
-    let (each, time, size) =
-        (probe.seconds_each * 1e3, format_duration(probe.seconds), in_bytes(probe.bytes as f64));
+    let each = probe.seconds_each * 1e3;
+    let time = format_duration(probe.seconds);
+    let size = in_bytes(probe.bytes as f64);
     let threads = count_of(threads, "thread");
     if probe.cut {
         let enough = ENOUGH.as_secs();

@@ -32,7 +32,8 @@ pub(crate) fn command() -> Command {
 /// # Errors
 /// For a value that is not UTF-8.
 pub(crate) fn options(given: &ArgMatches) -> Result<Forwarded, Failure> {
-    let (sweep, merge) = (command(), merge::Args::augment_args(Command::new("merge")));
+    let sweep = command();
+    let merge = merge::Args::augment_args(Command::new("merge"));
     let mut forwarded = Forwarded::default();
     let is_given =
         |arg: &&Arg| given.value_source(arg.get_id().as_str()) == Some(ValueSource::CommandLine);

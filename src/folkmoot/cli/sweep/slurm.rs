@@ -118,8 +118,8 @@ impl<'a> JobScripts<'a> {
         } else {
             ("", "")
         };
-        let (experiment, options) =
-            (shell_quoted_path(&args.experiment), &self.forwarded_options.array);
+        let experiment = shell_quoted_path(&args.experiment);
+        let options = &self.forwarded_options.array;
         self.render_script(
             &head,
             &format!("{choice}\"$program\" sweep {experiment} --shard env/{n_shards} --out {output_folder}{options}{mode}"),
@@ -211,8 +211,10 @@ mod tests {
 
     #[test]
     fn every_option_of_sweep_reaches_the_jobs_or_is_rejected() {
-        let (sweep, merge) = (forward::command(), merge::Args::augment_args(Command::new("merge")));
-        let (plain, mut rejected) = (scripts(&[]).unwrap(), Vec::new());
+        let sweep = forward::command();
+        let merge = merge::Args::augment_args(Command::new("merge"));
+        let plain = scripts(&[]).unwrap();
+        let mut rejected = Vec::new();
         for arg in sweep.get_arguments() {
             let Some(long) = arg.get_long().filter(|long| *long != "slurm") else { continue };
             let choice = arg.get_possible_values().pop().map(|value| value.get_name().to_owned());

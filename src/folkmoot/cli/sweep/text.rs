@@ -110,7 +110,8 @@ fn run_counts(swept: &SweepSummary, setting: usize, column: usize) -> [usize; 2]
 
 /// Describes the design and the runs.
 fn describe_runs(plan: &Plan, swept: &SweepSummary, finished: &SweepResults) -> String {
-    let (runs, seed) = (finished.runs.total(), plan.base.seed);
+    let runs = finished.runs.total();
+    let seed = plan.base.seed;
     let days = plan.base.clock.days(plan.base.horizon);
     let mut text = format!(
         "{}: {}, {} runs of {days} days, seed {seed}.",

@@ -100,8 +100,9 @@ impl Workbench {
     pub(crate) fn new(program: PathBuf, threads: usize) -> Workbench {
         let board = Board::default();
         board.publish("editor", &Value::Null);
-        let (mut runner, results, warnings) =
-            (results::Runner::new(threads), board.clone(), board.clone());
+        let mut runner = results::Runner::new(threads);
+        let results = board.clone();
+        let warnings = board.clone();
         let checks = Worker::spawn(move |Pair { revision, path, sides: [_, draft] }, stop| {
             std::thread::sleep(CHECK_DELAY);
             if stop.load(Ordering::Relaxed) {

@@ -47,7 +47,8 @@ impl Jobs {
 
     /// Starts a job and returns its id.
     pub(crate) fn start(&self, kind: JobKind, session: &Session) -> Result<u64, Rejection> {
-        let (pair, mut job) = (session.valid_pair()?, lock(&self.latest));
+        let pair = session.valid_pair()?;
+        let mut job = lock(&self.latest);
         if job.is_running.load(Ordering::SeqCst) {
             return Err(Rejection::invalid("Another job is running. Wait for it, or cancel it."));
         }
@@ -71,7 +72,8 @@ impl Jobs {
         let mut child = started.map_err(Error::io("start", &self.program))?;
         let status = first_status(kind, job.id + 1, pair, &Line::new(verb).words(&words).0);
         self.board.publish(kind.name(), &status);
-        let (stdin, board) = (child.stdin.take(), self.board.clone());
+        let stdin = child.stdin.take();
+        let board = self.board.clone();
         job.is_running.store(true, Ordering::SeqCst);
         let is_running = Arc::clone(&job.is_running);
         let follower = std::thread::spawn(move || {
@@ -112,7 +114,8 @@ pub(crate) fn job_folder(kind: JobKind, pair: &Pair) -> Result<PathBuf, Rejectio
 
 fn stress_arguments(kind: JobKind, pair: &Pair, out: &Path) -> Result<Vec<String>, Rejection> {
     let name = if kind == JobKind::Tactics { "tactics.toml" } else { "stressed.toml" };
-    let (draft, file) = (&pair.sides[1], out.with_file_name(name));
+    let draft = &pair.sides[1];
+    let file = out.with_file_name(name);
     let text = snapshot(draft);
     let is_same = folder::contains(&file)
         && file.is_file()
@@ -176,7 +179,8 @@ fn follow(mut child: Child, kind: JobKind, status: Value, board: &Board, out: &P
             status[key] = format!("{}{line}\n", status[key].as_str().unwrap_or_default()).into()
         });
     };
-    let (stdout, stderr) = (child.stdout.take(), child.stderr.take());
+    let stdout = child.stdout.take();
+    let stderr = child.stderr.take();
     std::thread::scope(|scope| {
         scope.spawn(|| lines(stdout).for_each(|line| append("output", &line)));
         for line in lines(stderr) {

@@ -48,10 +48,8 @@ impl Condition {
         metrics: &[(&str, Option<Unit>)],
     ) -> Result<Condition, OriginError> {
         if text.len() > MAX_BYTES {
-            let (found, expected) = (
-                format!("one of {}", text.len()),
-                format!("a comparison of at most {MAX_BYTES} bytes"),
-            );
+            let found = format!("one of {}", text.len());
+            let expected = format!("a comparison of at most {MAX_BYTES} bytes");
             let hint = "write one metric, an operator and a number, as in `drained_share > 10%`";
             return Err(invalid(place, &found, &expected, hint).into());
         }
@@ -71,7 +69,8 @@ impl Condition {
                 "put one of <, <=, >, >= or = between a metric and a number",
             ));
         };
-        let (id, word) = (text[..at].trim(), text[at + sign.len()..].trim());
+        let id = text[..at].trim();
+        let word = text[at + sign.len()..].trim();
         let Some(metric) = metrics.iter().position(|(known, _)| *known == id) else {
             let known: Vec<&str> = metrics.iter().map(|(id, _)| *id).collect();
             let fallback = "start with a metric id; `folkmoot metrics` and the folder's `columns.csv` list them";

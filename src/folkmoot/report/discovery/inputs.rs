@@ -28,7 +28,8 @@ pub(crate) fn search_space(
     values: &[Option<f64>],
 ) -> SearchSpace {
     let n = tables.points.len();
-    let (mut runs, mut hits) = (vec![0; n], vec![0; n]);
+    let mut runs = vec![0; n];
+    let mut hits = vec![0; n];
     for (point, value) in tables.points_of_rows().zip(values) {
         if let Some(value) = value {
             runs[point] += 1;
@@ -125,8 +126,8 @@ pub(crate) fn describe_limit(axis: &Axis, limit: &Limit, name: Name) -> String {
     };
     if is_discrete(axis) {
         let cells = admitted_values(axis, limit);
-        let (first, last) =
-            (cells.first().copied().unwrap_or("none"), cells.last().copied().unwrap_or("none"));
+        let first = cells.first().copied().unwrap_or("none");
+        let last = cells.last().copied().unwrap_or("none");
         return match (low, high) {
             _ if cells.len() == 1 => format!("{name} = {first}"),
             (Some(_), None) => format!("{name} at least {first}"),

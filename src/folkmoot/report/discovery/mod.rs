@@ -122,7 +122,8 @@ impl<'a> DiscoveryReport<'a> {
     }
 
     fn limit_json(&self, input: usize, limit: &Limit) -> Value {
-        let (axis, [low, high]) = (self.axis(input), limit_ends(limit));
+        let axis = self.axis(input);
+        let [low, high] = limit_ends(limit);
         let values = matches!(limit, Limit::Among(_)).then(|| admitted_values(axis, limit));
         json!({ "path": axis.path, "low": low, "high": high, "values": values })
     }

@@ -109,7 +109,8 @@ fn exact_fractions(counts: &Counts, seat: usize) -> [Option<String>; 4] {
 }
 
 fn group_json(sheet: &Sheet, group: &Group) -> Value {
-    let ([weight, banzhaf, shapley], seats) = (sheet.together(group), group.seats.len());
+    let [weight, banzhaf, shapley] = sheet.together(group);
+    let seats = group.seats.len();
     json!({ "name": group.name, "seats": seats, "weight_share": weight, "banzhaf": banzhaf, "shapley_shubik": shapley })
 }
 

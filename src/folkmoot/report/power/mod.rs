@@ -95,14 +95,12 @@ impl PowerReport {
             .into_iter()
             .filter(|id| scenario.changes[id.idx()].alters_organisation())
         {
-            let (with, without) =
-                (scenario.with_prerequisites(id), scenario.with_prerequisites(id).with(id, false));
+            let with = scenario.with_prerequisites(id);
+            let without = scenario.with_prerequisites(id).with(id, false);
             let Some(new) = under(with) else { continue };
             let old = known.iter().find(|(set, _)| *set == without).map(|(_, old)| old.clone());
-            let (old, now) = (
-                old.or_else(|| Some(under(without)?.fingerprint())).unwrap_or_default(),
-                new.fingerprint(),
-            );
+            let old = old.or_else(|| Some(under(without)?.fingerprint())).unwrap_or_default();
+            let now = new.fingerprint();
             if old != now {
                 let name = |id: crate::units::ChangeId| scenario.changes[id.idx()].name.clone();
                 let altered = [0, 1].map(|part| {
@@ -116,8 +114,8 @@ impl PowerReport {
                     .filter(|stage| !now.stage_names.contains(stage))
                     .cloned()
                     .collect();
-                let (after, PowerReport { whole_way, stages, dismissal, .. }) =
-                    (without.iter().map(name).collect(), new);
+                let after = without.iter().map(name).collect();
+                let PowerReport { whole_way, stages, dismissal, .. } = new;
                 report.changes.push(PowerUnderChange {
                     under: name(id),
                     after,
@@ -145,9 +143,10 @@ impl PowerReport {
     }
 
     fn at_the_start(scenario: &Scenario) -> Self {
-        let (whole_way, stages) = (routes::power_of_all_routes(scenario), stages::of(scenario));
-        let (seed, dismissal) =
-            (scenario.seed.to_string(), crate::story::control::dismissal_without_motion(scenario));
+        let whole_way = routes::power_of_all_routes(scenario);
+        let stages = stages::of(scenario);
+        let seed = scenario.seed.to_string();
+        let dismissal = crate::story::control::dismissal_without_motion(scenario);
         PowerReport {
             scenario: scenario.name.clone(),
             seed,

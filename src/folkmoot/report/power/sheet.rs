@@ -112,7 +112,8 @@ impl Sheet {
 
     /// What a seat has by every one of [`INDICES`]; `None` where that is not known.
     pub fn indices(&self, seat: usize) -> [Option<Estimate>; 8] {
-        let (banzhaf, minimal) = (&self.power.banzhaf, self.power.minimal.as_ref());
+        let banzhaf = &self.power.banzhaf;
+        let minimal = self.power.minimal.as_ref();
         let of = |shares: &Option<Vec<Estimate>>| shares.as_ref().map(|shares| shares[seat]);
         let of_few = |index: fn(&Minimal) -> &Vec<Fraction>| {
             minimal.map(|few| Estimate::exact(index(few)[seat].value()))
@@ -167,7 +168,9 @@ impl Sheet {
         let Form::Weights(game) = &self.body.form else {
             return format!("{done} enough groups, each by its own weight");
         };
-        let (quotas, total, n) = (game.quotas(), game.total(), game.n_players());
+        let quotas = game.quotas();
+        let total = game.total();
+        let n = game.n_players();
         // The game counts a casting vote as a fraction of a vote.
         let total = if self.casting_vote.is_some() { self.total } else { total };
         if quotas[0] == quotas[n] {

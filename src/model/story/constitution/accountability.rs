@@ -136,7 +136,8 @@ impl TextRenderer<'_> {
 
     /// The limits and the wallet of a body or cell, and how one of its members is removed.
     pub(super) fn body_controls_clause(&self, id: BodyId) -> Prose {
-        let (body, name) = (&self.scenario.bodies[id.idx()], self.the_body(id));
+        let body = &self.scenario.bodies[id.idx()];
+        let name = self.the_body(id);
         let of_cell =
             self.scenario.cells.iter().find(|cell| cell.body == id).and_then(|cell| cell.limit);
         let mut stages = self.scenario.kinds.iter().flat_map(|kind| &kind.route);
@@ -280,7 +281,8 @@ impl TextRenderer<'_> {
     fn motion_text(&self, source: SourceId, verb: &str) -> String {
         let source = &self.scenario.sources[source.idx()];
         let route = decisions(&self.scenario.called(&self.scenario.kinds[source.kind.idx()].name));
-        let (body, rules) = (self.the_body(source.body), &self.scenario.bodies[source.body.idx()]);
+        let body = self.the_body(source.body);
+        let rules = &self.scenario.bodies[source.body.idx()];
         let deputy = if rules.eligibility.deputy.is_some() { "a deputy or " } else { "" };
         let is_office = rules.seats(&self.scenario.groups) == 1;
         let otherwise = if is_office {
@@ -329,7 +331,8 @@ impl TextRenderer<'_> {
 }
 
 fn complaints_text(Complaints { rate, founded }: Complaints) -> String {
-    let (often, founded) = (frequency(rate.per_day()), exact_part(founded));
+    let often = frequency(rate.per_day());
+    let founded = exact_part(founded);
     format!(
         "each member faces a complaint of misconduct other than theft {often}, and {founded} of the complaints are true"
     )

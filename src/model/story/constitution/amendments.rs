@@ -72,7 +72,8 @@ impl TextRenderer<'_> {
     }
 
     fn change_chapter(&self, id: ChangeId, change: &Change) -> Chapter {
-        let (scenario, before) = (self.scenario, self.prerequisites(change));
+        let scenario = self.scenario;
+        let before = self.prerequisites(change);
         let title = change_title(scenario, change);
         if let Some(missing) = before.iter().find(|other| scenario.changes[other.idx()].never) {
             let why = format!(
@@ -227,13 +228,11 @@ impl TextRenderer<'_> {
                 )
             }
             Effect::Leaves(Movement { group, count, notice: true }) => {
-                let (name, is_cell) = (
-                    the_group(scenario, group),
-                    scenario.cells.iter().any(|cell| cell.group == group),
-                );
+                let name = the_group(scenario, group);
+                let is_cell = scenario.cells.iter().any(|cell| cell.group == group);
                 let who = count.map_or("every member".to_owned(), |n| counted(n, "member"));
-                let (lot, s) =
-                    (count.map_or("", |_| ", drawn by lot,"), verb_ending(count.unwrap_or(1)));
+                let lot = count.map_or("", |_| ", drawn by lot,");
+                let s = verb_ending(count.unwrap_or(1));
                 let closes = if is_cell && count.is_none() {
                     "; the team closes when the last has left"
                 } else {

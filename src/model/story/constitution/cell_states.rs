@@ -80,7 +80,8 @@ impl TextRenderer<'_> {
             .map(|band| (band, others_asked(kind, band, cell.body)))
             .collect();
         let describe = |alike: &[(CostBand, Vec<(BodyId, bool)>)]| {
-            let ((first, others), (last, _)) = (&alike[0], &alike[alike.len() - 1]);
+            let (first, others) = &alike[0];
+            let (last, _) = &alike[alike.len() - 1];
             let other = |(body, may_only_object): &(BodyId, bool)| match may_only_object {
                 true => format!("can be vetoed by {}", self.the_body(*body)),
                 false => format!("needs the approval of {}", self.the_body(*body)),
@@ -121,7 +122,8 @@ impl TextRenderer<'_> {
 /// Returns the bodies other than `own` that a proposal of some cost must pass, each with whether it may
 /// only object.
 fn others_asked(kind: &Kind, band: CostBand, own: BodyId) -> Vec<(BodyId, bool)> {
-    let (mut others, mut step) = (Vec::new(), route::begin(&kind.route, band.cost()));
+    let mut others = Vec::new();
+    let mut step = route::begin(&kind.route, band.cost());
     while let Step::Enter(id) | Step::Escalate(id) = step {
         let stage = &kind.route[id.idx()];
         step = route::bypass(&kind.route, step, band.cost()).unwrap_or_else(|| {

@@ -242,7 +242,8 @@ fn power_shift_text(
         Some(format!(", for a proposal from {}", clerks[side].the_body(ways[side]?.own?)))
     });
     let indices = |side: usize| {
-        let (scenario, shares) = (scenarios[side], ways[side]?.by_group(scenarios[side])?);
+        let scenario = scenarios[side];
+        let shares = ways[side]?.by_group(scenarios[side])?;
         let named = |(at, share): (usize, Estimate)| {
             (&scenario.groups[at].name, scenario.people(at), share)
         };
@@ -251,8 +252,8 @@ fn power_shift_text(
     let power = indices(0).zip(indices(1)).map(|(old, new)| {
         let moved = pair_by_key([&old, &new], |group| group.0).into_iter().filter_map(|pair| {
             let [old, new] = pair.map(|group| group.map_or(Estimate::exact(0.0), |group| group.2));
-            let (group, is_exact) =
-                (pair[1].or(pair[0])?.1.clone(), [old, new].map(|share| share.low >= share.high));
+            let group = pair[1].or(pair[0])?.1.clone();
+            let is_exact = [old, new].map(|share| share.low >= share.high);
             let has_moved = (new.low - old.high).max(old.low - new.high) > ROUNDING_TOLERANCE;
             has_moved.then_some(PowerShift { group, share: [old.value, new.value], is_exact })
         });

@@ -39,7 +39,8 @@ impl TextRenderer<'_> {
     /// Who has a say in an open step when the members of its body change.
     fn seat_changes_clause(&self) -> Prose {
         let scenario = self.scenario;
-        let (mut on_the_day, mut has_record_date) = (false, false);
+        let mut on_the_day = false;
+        let mut has_record_date = false;
         for source in &scenario.sources {
             for stage in scenario.kinds[source.kind.idx()]
                 .route
@@ -137,7 +138,8 @@ impl TextRenderer<'_> {
             .and_any(sources().filter_map(|source| source.expels).map(expels))
             .and_any(sources().filter_map(|source| source.admits).map(admits))
             .and_any(sources().filter_map(|source| {
-                let (who, name) = (self.the_body(source.body), self.scenario.called(&source.name));
+                let who = self.the_body(source.body);
+                let name = self.scenario.called(&source.name);
                 Some(super::meetings::dates_clause(&who, &name, source.dates.as_ref()?))
             }))
             .and_any(rule.open_at_most.map(open))
@@ -160,7 +162,8 @@ impl TextRenderer<'_> {
 
     fn stage_clause(&self, kind: KindId, at: usize) -> Prose {
         let route = &self.scenario.kinds[kind.idx()].route;
-        let (stage, rule) = (&route[at], &route[at].mechanism);
+        let stage = &route[at];
+        let rule = &route[at].mechanism;
         let (who, seats) = self.describe_deciders(stage);
         let article = Article {
             what: &self.clause_subject(route, at),
@@ -295,7 +298,8 @@ impl TextRenderer<'_> {
             return ("the proposer's own team".to_owned(), 0);
         };
         let body = &self.scenario.bodies[id.idx()];
-        let (name, seats) = (self.body_name(id), body.seats(&self.scenario.groups));
+        let name = self.body_name(id);
+        let seats = body.seats(&self.scenario.groups);
         let (n, s) = if seats == 1 { (String::new(), "") } else { (count(seats) + " ", "s") };
         let who = match (body.drawn, &body.elected) {
             _ if seats == 0 && self.scenario.evolves() => format!("the members of the {name}"),
@@ -340,8 +344,8 @@ impl TextRenderer<'_> {
                 .judges(*own)
                 .is_some_and(|body| self.scenario.bodies[body.idx()].meets_regularly())
         };
-        let (proposers, takes) =
-            (self.proposers(kind), self.fmt_time(stage.judging.unwrap_or(self.scenario.judging)));
+        let proposers = self.proposers(kind);
+        let takes = self.fmt_time(stage.judging.unwrap_or(self.scenario.judging));
         let when = match stage.judging {
             None if proposers.iter().all(meets) => "first thing at their next meeting".to_owned(),
             None if proposers.iter().any(meets) => {

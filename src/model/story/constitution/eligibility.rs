@@ -61,7 +61,8 @@ impl TextRenderer<'_> {
     }
 
     fn election_turnout_clause(&self, elected: &Election) -> Prose {
-        let (electors, name) = (&self.scenario.bodies[elected.by.idx()], self.the_body(elected.by));
+        let electors = &self.scenario.bodies[elected.by.idx()];
+        let name = self.the_body(elected.by);
         let Some(meets) = electors.meets.as_ref().filter(|_| elected.at.is_some()) else {
             let has_turnout = electors
                 .groups

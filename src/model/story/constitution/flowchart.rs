@@ -212,8 +212,8 @@ impl TextRenderer<'_> {
 fn trace_stage_exits(route: &Route, tops: &[Money]) -> Vec<ExitsByEnding> {
     let mut outlets = vec![ExitsByEnding::new(); route.len() + 2];
     for (range, &cost) in tops.iter().enumerate() {
-        let (mut open, mut seen) =
-            (vec![(0, Ending::Pass, route::begin(route, cost))], vec![false; route.len()]);
+        let mut open = vec![(0, Ending::Pass, route::begin(route, cost))];
+        let mut seen = vec![false; route.len()];
         while let Some((from, ending, step)) = open.pop() {
             let may_skip = matches!(step, Step::Enter(id) if route[id.idx()].optional.is_some() || route[id.idx()].is_skipped_if_urgent);
             open.extend(

@@ -49,7 +49,8 @@ impl TextRenderer<'_> {
 
     pub(super) fn membership_clause(&self, id: GroupId) -> Prose {
         let scenario = self.scenario;
-        let (group, who) = (&scenario.groups[id.idx()], the_group(scenario, id));
+        let group = &scenario.groups[id.idx()];
+        let who = the_group(scenario, id);
         let each = match is_plural(&who) {
             _ if group.count == 1 && !group.membership.is_dynamic() => who.clone(),
             true => format!("each of {who}"),
@@ -64,8 +65,8 @@ impl TextRenderer<'_> {
             let days = with_noun(format::trimmed(lends.days.count, 6), "day");
             format!("{each} lends {team} {days} of work every {}", lends.days.within)
         });
-        let (membership, at_once) =
-            (group.membership, if group.is_funder() { self.without_notice() } else { "" });
+        let membership = group.membership;
+        let at_once = if group.is_funder() { self.without_notice() } else { "" };
         Prose::default()
             .and_if(group.in_kind > Money(0), in_kind)
             .and_any(lends)

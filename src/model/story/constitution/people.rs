@@ -129,7 +129,8 @@ impl TextRenderer<'_> {
     }
 
     fn body_clause(&self, id: BodyId) -> Prose {
-        let (scenario, name) = (self.scenario, self.body_name(id));
+        let scenario = self.scenario;
+        let name = self.body_name(id);
         let body = &scenario.bodies[id.idx()];
         let describe = |group: &GroupId| self.describe_group(group.idx());
         let groups: Vec<String> = body

@@ -41,7 +41,8 @@ pub struct LeadTime {
 /// One for each kind of decision and each range of costs that takes the same steps, the cheapest
 /// first.
 pub fn prospects(scenario: &Scenario) -> Vec<Prospect> {
-    let (renderer, procedures) = (TextRenderer { scenario }, procedures(scenario));
+    let renderer = TextRenderer { scenario };
+    let procedures = procedures(scenario);
     let mut prospects = Vec::new();
     for (id, kind) in scenario.kinds.iter().enumerate().map(|(at, kind)| (KindId::at(at), kind)) {
         for band in bands(&kind.route) {
@@ -90,7 +91,8 @@ impl TextRenderer<'_> {
     }
 
     pub(super) fn lead_time(&self, id: KindId, cost: Money) -> LeadTime {
-        let (clock, kind) = (self.scenario.clock, &self.scenario.kinds[id.idx()]);
+        let clock = self.scenario.clock;
+        let kind = &self.scenario.kinds[id.idx()];
         let Timing { best, worst, unless, recesses } =
             self.scenario.timing(kind, cost, &self.proposers(id));
         let unless: Vec<String> = unless.into_iter().map(str::to_owned).collect();

@@ -132,7 +132,8 @@ impl<'b> Package<'b> {
         self.unpack(part, |file| {
             let mut reader =
                 quick_xml::Reader::from_reader(BufReader::with_capacity(1 << 16, file));
-            let (mut buffer, mut depth) = (Vec::new(), 0_usize);
+            let mut buffer = Vec::new();
+            let mut depth = 0_usize;
             while depth <= MAX_DEPTH {
                 buffer.clear();
                 match reader.read_event_into(&mut buffer).map_err(damaged)? {

@@ -114,7 +114,8 @@ impl Sheets {
     }
 
     pub(crate) fn finish(&mut self) -> Result<(), Refusal> {
-        let (mut cells, texts) = (std::mem::take(&mut self.cells), std::mem::take(&mut self.texts));
+        let mut cells = std::mem::take(&mut self.cells);
+        let texts = std::mem::take(&mut self.texts);
         if !cells.is_sorted_by(|a, b| a.position < b.position) {
             // Of two cells in one place, a spreadsheet shows the later.
             cells.sort_unstable_by_key(|cell| (cell.position, std::cmp::Reverse(cell.text.start)));

@@ -62,7 +62,8 @@ pub(super) fn read_shared(
     parts: &Parts,
     shared: &mut Shared,
 ) -> Result<Vec<Listed>, Refusal> {
-    let (mut listed, mut is_in_cell_styles) = (Vec::new(), false);
+    let mut listed = Vec::new();
+    let mut is_in_cell_styles = false;
     let mut visit = |kind, mut fields: Fields| {
         match kind {
             PROPERTIES => shared.counts_from_1904 = fields.u8()? & 1 != 0,

@@ -197,7 +197,8 @@ fn unescape_controls(text: &str) -> Cow<'_, str> {
     if !text.contains("_x") || text.len() > MAX_CELL_BYTES {
         return text.into();
     }
-    let (mut plain, mut rest) = (String::new(), text);
+    let mut plain = String::new();
+    let mut rest = text;
     while let Some((before, after)) = rest.split_once("_x") {
         let digits = after.get(..5).and_then(|code| code.strip_suffix('_'));
         let letter =
@@ -230,8 +231,11 @@ fn read_sheet(
     shared: &Shared,
     sheets: &mut Sheets,
 ) -> Result<(), Refusal> {
-    let (mut position, mut text) = (Position::default(), Text::default());
-    let (mut kind, mut style, mut is_in_data) = (String::new(), 0, false);
+    let mut position = Position::default();
+    let mut text = Text::default();
+    let mut kind = String::new();
+    let mut style = 0;
+    let mut is_in_data = false;
     package.walk(part, &mut |node| {
         match node {
             Node::Open("sheetData", _) => is_in_data = true,

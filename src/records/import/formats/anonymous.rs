@@ -33,7 +33,8 @@ pub(crate) fn add_poll(
             id.push('\'');
         }
     }
-    let (mut entries, position) = (Vec::new(), draft.sources.position(1, &|| format!("{file}:1")));
+    let mut entries = Vec::new();
+    let position = draft.sources.position(1, &|| format!("{file}:1"));
     for Pile { choice, n_ballots, weight } in piles {
         let mark = if choice.options().is_empty() {
             Mark::Known(Known::Invalid)

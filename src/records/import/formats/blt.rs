@@ -149,8 +149,10 @@ impl<'t> Election<'t> {
     /// As under the Scottish rules, a ballot counts up to the first rank that it gives to several
     /// candidates.
     fn read_ranking(&mut self, cursor: &mut Cursor) -> Result<Vec<u32>, Problems> {
-        let (mut ranking, mut named) = (Vec::new(), BTreeSet::new());
-        let (mut has_end_mark, mut has_tied) = (false, false);
+        let mut ranking = Vec::new();
+        let mut named = BTreeSet::new();
+        let mut has_end_mark = false;
+        let mut has_tied = false;
         while let Some(word) = cursor.word().filter(|word| {
             has_end_mark = *word == "0";
             !has_end_mark

@@ -75,8 +75,9 @@ impl Ids {
             .or(self.global)
             .or(self.onchain);
         let id = id.map_or(Ok(table.file_stem()), |column| row.name(column, "a proposal"))?;
-        let (chain_id, contract, global_id) =
-            (row.text(self.chain), row.text(self.governor), row.text(self.global));
+        let chain_id = row.text(self.chain);
+        let contract = row.text(self.governor);
+        let global_id = row.text(self.global);
         let subject = draft.ledger.subject(
             row,
             &draft.prefix,
@@ -106,9 +107,11 @@ pub(crate) fn read_votes(
     };
     let [time, block, own_id] =
         ["block.timestamp", "block.number", "id"].map(|name| table.find(&[name]));
-    let (ids, decimals) = (Ids::find(table, "proposal."), draft.token_decimals(mapping.decimals));
+    let ids = Ids::find(table, "proposal.");
+    let decimals = draft.token_decimals(mapping.decimals);
     table.for_each(|row| {
-        let (kind, support) = (row.name(kind, "a type of vote")?, support_of(row.text(kind)));
+        let support = support_of(row.text(kind));
+        let kind = row.name(kind, "a type of vote")?;
         if is_pending(kind) {
             draft.n_superseded += 1;
             return Ok(());
@@ -146,10 +149,8 @@ pub(crate) fn read_proposals(
         return Ok(false);
     }
     let start = table.find(&["start.timestamp", "start.number", "start"]);
-    let (end, decimals) = (
-        table.find(&["end.timestamp", "end.number", "end"]),
-        draft.token_decimals(mapping.decimals),
-    );
+    let end = table.find(&["end.timestamp", "end.number", "end"]);
+    let decimals = draft.token_decimals(mapping.decimals);
     let mut unknown_status = None;
     table.for_each(|row| {
         let counts_only_for = ["governoralpha", "governorbravo"]

@@ -387,7 +387,8 @@ fn ticked(
 ) -> Result<Vec<(String, Amount)>, Problems> {
     let mut options = Vec::new();
     for (at, option) in filled {
-        let (cell, meaning) = (row.code(*at), mapping.words.known(row.code(*at)));
+        let cell = row.code(*at);
+        let meaning = mapping.words.known(row.code(*at));
         let is_tick = TICKS.contains(&cell) || cell == "1" || identity(cell) == identity(option);
         match meaning {
             Some(Meaning::Cast(Answer::No)) => {}

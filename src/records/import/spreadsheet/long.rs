@@ -134,8 +134,8 @@ fn read_outcome(
     let proposal = &mut draft.proposals[proposal].proposal;
     if proposal.outcome.zip(outcome).is_some_and(|(earlier, outcome)| earlier != outcome) {
         let expected = format!("the same outcome of `{}` as in its earlier rows", proposal.id);
-        let (apart, other) =
-            (draft.sources.current().proposal_line("COLUMN"), ignoring(table, column));
+        let apart = draft.sources.current().proposal_line("COLUMN");
+        let other = ignoring(table, column);
         let hint = format!(
             "under `[ballots]` in a mapping, {apart} tells two decisions apart, and {other} leaves the column out"
         );

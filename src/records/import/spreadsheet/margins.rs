@@ -123,10 +123,8 @@ pub(crate) fn is_no(role: Role, name: &str) -> bool {
     }
     let name = name.to_lowercase();
     let parts = || name.split(|c: char| !c.is_alphabetic());
-    let (letters, core) = (
-        parts().collect::<String>(),
-        parts().filter(|part| !FILLERS.contains(part)).collect::<String>(),
-    );
+    let letters = parts().collect::<String>();
+    let core = parts().filter(|part| !FILLERS.contains(part)).collect::<String>();
     if name.contains(|c: char| c.is_ascii_digit()) {
         return role == Role::Proposal && ATTENDANCE.contains(&core.as_str());
     } else if role == Role::Voter && parts().next_back().is_some_and(|last| RESULTS.contains(&last))

@@ -74,8 +74,8 @@ impl Reader<'_> {
         let ProposalDraft {
             proposal, stated_abstain, stated_weight, stated_ballots, winners, ..
         } = listed;
-        let (columns, decimals) =
-            (self.columns, self.columns.decimals.or(self.mapping.decimals).unwrap_or(0));
+        let columns = self.columns;
+        let decimals = self.columns.decimals.or(self.mapping.decimals).unwrap_or(0);
         update(&mut proposal.opens, row.moment(self.at(&columns.opens))?);
         update(&mut proposal.closes, row.moment(self.at(&columns.closes))?);
         if let (Some(Moment::Time(opens)), Some(seconds)) =

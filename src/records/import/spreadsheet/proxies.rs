@@ -26,7 +26,8 @@ pub(crate) fn check(
     };
     let heading = table.columns[column].as_str();
     let mut is_settled = !columns.is_proxy_guessed || !plain_name(heading).contains("proxy");
-    let (mut principals, mut doubt) = (BTreeMap::new(), None);
+    let mut principals = BTreeMap::new();
+    let mut doubt = None;
     table.for_each(|row| {
         let principal = reader.principal(row);
         if let Some(name) = principal.filter(|name| !columns.keep.contains(name)) {
@@ -47,7 +48,8 @@ pub(crate) fn check(
         let first = principals.entry(reader.labels(row).map(identity).collect::<Vec<_>>()).or_insert(principal.map(identity));
         is_settled = *first != principal.map(identity);
         if let Some(name) = principal.filter(|_| doubt.is_none()) {
-            let (only, own) = (line("on_behalf_of", [heading]), ignoring(table, column));
+            let only = line("on_behalf_of", [heading]);
+            let own = ignoring(table, column);
             let hint = format!(
                 "if it counts for both, give each a row; under `[ballots]` in a mapping, {only} counts it for `{name}` alone, and \
                  {own} for the proxy alone"

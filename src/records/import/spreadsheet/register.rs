@@ -22,8 +22,8 @@ pub(crate) fn read(
     draft: &mut Draft,
 ) -> Result<(), Problems> {
     let names = IdReader::new(&columns.voter, Role::Voter, table);
-    let (weight, decimals) =
-        (position(table, &columns.weight), columns.decimals.or(mapping.decimals).unwrap_or(0));
+    let weight = position(table, &columns.weight);
+    let decimals = columns.decimals.or(mapping.decimals).unwrap_or(0);
     let is_unread = |at: &usize| Some(*at) != weight && names.columns().all(|column| column != *at);
     let unread: Vec<_> =
         (0..table.columns.len()).filter(is_unread).map(|at| &table.columns[at]).collect();
@@ -42,7 +42,8 @@ pub(crate) fn read(
         }
         let missing = |column| row.error(column, "a number of votes", "fill in the cell, or remove the row");
         let held = weight.map_or(Ok(Amount::ONE), |column| row.weight(column, decimals)?.ok_or_else(|| missing(column)))?;
-        let (name, position) = (normalised(&names.read(row, "", None)?), draft.position_of(row));
+        let name = normalised(&names.read(row, "", None)?);
+        let position = draft.position_of(row);
         let key = if mapping.is_stored { name.clone() } else { identity(&name) };
         let first = draft.holder_rows.entry(key).or_insert(Holder { name, position });
         let total = draft.holders.entry(first.name.clone()).or_default();
@@ -103,14 +104,15 @@ pub(crate) fn join_register(draft: &mut Draft, mapping: &Mapping) -> Result<(), 
         }
         _ => true,
     };
-    let (mut missing, mut is_joined) = (BTreeMap::new(), false);
+    let mut missing = BTreeMap::new();
+    let mut is_joined = false;
     for listed in
         draft.proposals.iter_mut().filter(|listed| listed.is_listed || mapping.proposals.is_none())
     {
         let joins = has_weights && listed.entries.iter().all(|entry| entry.weight.is_none());
         for entry in &mut listed.entries {
-            let (name, weight) =
-                (&draft.voters[entry.voter as usize], weights[entry.voter as usize]);
+            let name = &draft.voters[entry.voter as usize];
+            let weight = weights[entry.voter as usize];
             if weight.is_none() && !missing.contains_key(&entry.voter) && is_cast(entry) {
                 missing.insert(entry.voter, name);
             }

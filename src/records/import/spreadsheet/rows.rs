@@ -68,7 +68,8 @@ impl<'t> RowReader<'t> {
         let under = |is_fit: fn(&str) -> bool| {
             unread.iter().copied().filter(|at| is_fit(&table.columns[*at])).collect::<Vec<_>>()
         };
-        let (mut proxies, personal) = (under(is_about_proxies), under(is_personal));
+        let mut proxies = under(is_about_proxies);
+        let personal = under(is_personal);
         if let Some(at) = on_behalf_of.filter(|_| columns.is_proxy_guessed) {
             let message =
                 format!("counting each ballot for whoever is named under `{}`", table.columns[at]);

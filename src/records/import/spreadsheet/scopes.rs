@@ -56,7 +56,8 @@ pub(crate) fn check(
     proposal: usize,
     draft: &mut Draft,
 ) -> Result<(), Problems> {
-    let (heading, value) = (&table.columns[column], row.text(column));
+    let heading = &table.columns[column];
+    let value = row.text(column);
     let value = if value.len() > MAX_LENGTH {
         value.char_indices().nth(MAX_LENGTH).map_or(value, |(end, _)| &value[..end])
     } else {
@@ -79,8 +80,8 @@ pub(crate) fn check(
                 first.place,
                 row.place()
             );
-            let (apart, together) =
-                (draft.sources.current().proposal_line(heading), ignoring(table, column));
+            let apart = draft.sources.current().proposal_line(heading);
+            let together = ignoring(table, column);
             let hint = format!(
                 "under `[ballots]` in a mapping, {apart} tells them apart, and {together} makes them one"
             );

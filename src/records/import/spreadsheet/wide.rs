@@ -76,7 +76,9 @@ pub(crate) fn read(
     // In a member's row, these describe the member.
     others
         .retain(|at| role == Role::Voter || !is_among(&["title", "subject"], &table.columns[*at]));
-    let (scopes, ids, first_id) = (scopes::find(table, &others), Vec::new(), String::new());
+    let scopes = scopes::find(table, &others);
+    let ids = Vec::new();
+    let first_id = String::new();
     let mut sheet = Sheet {
         table,
         reader,
@@ -273,7 +275,8 @@ impl Sheet<'_> {
                 .map(|_| *id as u32)
                 .or(own_voter)
                 .unwrap_or_else(|| draft.anonymous_voter());
-            let (proposal, mark) = (own_proposal.unwrap_or(*id), draft.mark(mark, || row.place()));
+            let proposal = own_proposal.unwrap_or(*id);
+            let mark = draft.mark(mark, || row.place());
             self.scopes
                 .iter()
                 .try_for_each(|column| scopes::check(self.table, row, *column, proposal, draft))?;

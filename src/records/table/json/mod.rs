@@ -149,8 +149,8 @@ pub(crate) fn find_tables<'t>(
         .into_iter::<&RawValue>()
         .collect::<Result<Vec<_>, _>>();
     let values = values.map_err(|error| {
-        let (place, message) =
-            (format!("{file}:{}:{}", error.line(), error.column()), error.to_string());
+        let place = format!("{file}:{}:{}", error.line(), error.column());
+        let message = error.to_string();
         match error.is_eof() {
             true => crate::invalid(
                 &place,
@@ -180,7 +180,8 @@ fn collect<'t>(value: &'t RawValue, depth: usize, tables: &mut Vec<Rows<'t>>) {
     } else if is_list(value) {
         return collect_list(elements(value.get()), depth, tables);
     }
-    let (entries, n_before) = (entries(value), tables.len());
+    let entries = entries(value);
+    let n_before = tables.len();
     let is_keyed = |(key, value): &(Cow<str>, &RawValue)| {
         is_object(value) && !WRAPPERS.contains(&key.as_ref())
     };
@@ -279,10 +280,8 @@ impl Columns {
 
     fn check(&self, file: &str) -> Result<(), Problems> {
         let Some(last) = self.names.get(MAX_COLUMNS) else { return Ok(()) };
-        let (expected, found) = (
-            format!("at most {MAX_COLUMNS} different keys in a list"),
-            format!("more, such as `{last}`"),
-        );
+        let expected = format!("at most {MAX_COLUMNS} different keys in a list");
+        let found = format!("more, such as `{last}`");
         Err(crate::invalid(
             file,
             &expected,
@@ -293,7 +292,8 @@ impl Columns {
 }
 
 fn columns_of(file: &str, objects: &[(Option<Cow<str>>, &RawValue)]) -> Result<Columns, Problems> {
-    let (mut columns, mut path) = (Columns::default(), String::new());
+    let mut columns = Columns::default();
+    let mut path = String::new();
     if matches!(objects, [(Some(_), _), ..]) {
         columns.add(KEY_COLUMN);
     }
@@ -317,8 +317,9 @@ pub(crate) fn for_each(
     if let Some(nesting) = &rows.nesting {
         return nesting.for_each(rows, cells, visit);
     }
-    let (mut columns, mut path, mut filled) =
-        (Columns::default(), String::new(), Vec::<usize>::new());
+    let mut columns = Columns::default();
+    let mut path = String::new();
+    let mut filled = Vec::<usize>::new();
     names.iter().for_each(|name| columns.add(name));
     for ((key, object), number) in rows.objects.iter().zip(1..) {
         // Clearing every cell would take rows times columns steps where each object has its own

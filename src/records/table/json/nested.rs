@@ -170,10 +170,8 @@ impl Nesting {
                     if let Some(other) =
                         level.list.replace(list.clone()).filter(|other| other != list)
                     {
-                        let (found, hint) = (
-                            format!("`{other}` and `{list}`"),
-                            "take all of a table's columns from one list",
-                        );
+                        let found = format!("`{other}` and `{list}`");
+                        let hint = "take all of a table's columns from one list";
                         return Err(crate::invalid(
                             file,
                             "one list of ballots in the mapping",

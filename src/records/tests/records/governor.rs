@@ -72,13 +72,13 @@ fn an_override_moves_weight_in_one_file_or_in_several() {
 fn partial_votes_add_up_to_one_divided_ballot_and_a_second_download_adds_nothing() {
     let packed =
         |no: u128, yes: u128, abstain: u128| format!("0x{no:032x}{yes:032x}{abstain:032x}");
-    let (first, second) =
-        (packed(1, 3 * 10_u128.pow(18), 0), packed(10_u128.pow(18), 0, 10_u128.pow(18)));
+    let first = packed(1, 3 * 10_u128.pow(18), 0);
+    let second = packed(10_u128.pow(18), 0, 10_u128.pow(18));
     let lines = format!(
         "5,0,0xa,1,255,3000000000000000001,{first}\n6,0,0xa,1,1,9e18,{second}\n6,1,0xa,1,1,9e18,{second}\n"
     );
-    let (all, overlap) =
-        (format!("{VOTES}{lines}7,0,0xb,1,0,5e17,0x\n"), format!("{VOTES}{lines}"));
+    let all = format!("{VOTES}{lines}7,0,0xb,1,0,5e17,0x\n");
+    let overlap = format!("{VOTES}{lines}");
     let imported = import(&[("a.csv", &all), ("b.csv", &overlap)]);
     assert_eq!(
         rows(&imported, "ballots.csv")[0],

@@ -236,7 +236,8 @@ fn tables_with_one_meaning_need_no_mapping() {
 
 #[test]
 fn the_line_that_a_refusal_offers_settles_it() {
-    let (wide, polls) = ("[ballots]\nvoter = 'Name'", "[ballots]\npolls = true");
+    let wide = "[ballots]\nvoter = 'Name'";
+    let polls = "[ballots]\npolls = true";
     for (table, mapping, line, last) in [
         (
             "Name,Proxy for,Roof\nAsh,Elm,yes",

@@ -29,7 +29,8 @@ fn a_long_heading_is_counted_for_every_ballot_below_it() {
 
 #[test]
 fn a_ranking_is_counted_for_every_ballot_that_it_stands_for() {
-    let (ranking, names) = (lines(900, |n| format!("{n} ")), lines(900, |n| format!("\"c{n}\"\n")));
+    let ranking = lines(900, |n| format!("{n} "));
+    let names = lines(900, |n| format!("\"c{n}\"\n"));
     assert_refused(&[("e.blt", &format!("900 1\n40000 {ranking}0\n0\n{names}\"T\"\n"))], EXPANSION);
 }
 

@@ -105,7 +105,9 @@ fn every_figure_of_an_option_is_compared() {
         r#""name": "Nee", "icon": "disagree""#,
         r#""name": "Tja", "icon": "abstain""#,
     ];
-    let (ticks, ranks, points) = (["1", "1", "- 1"], ["1 2", "1", "2 1"], ["9 0", "1 2", "0 0"]);
+    let ticks = ["1", "1", "- 1"];
+    let ranks = ["1 2", "1", "2 1"];
+    let points = ["9 0", "1 2", "0 0"];
     for (kind, labels, ballots, counts, key, figures, expected) in [
         ("proposal", motion, ticks, "[2, 1, 0]", "total_score", [2, 1, 0], ""),
         ("proposal", motion, ticks, "[]", "total_score", [2, 0, 1], "option_2 option_3"),
@@ -355,7 +357,8 @@ fn the_stated_result_of_a_csv_tells_ranks_from_points() {
 fn the_export_of_the_group_comes_before_that_of_a_poll_and_one_id_names_one_poll() {
     let json =
         poll(1, r#""poll_type": "stv""#, &[r#""name": "Hall""#, r#""name": "Barn""#], &["1 2"]);
-    let (json, csv) = (("group.json", json.as_str()), csv([",1", ",2"], &["1,2"]));
+    let json = ("group.json", json.as_str());
+    let csv = csv([",1", ",2"], &["1,2"]);
     for files in [[json, ("poll.csv", &csv)], [("poll.csv", &csv), json]] {
         assert_eq!(rows(&import(&files), "ballots.csv"), ["1,1,1>2,,2026-03-03T10:00:00Z"]);
     }

@@ -14,8 +14,8 @@ pub(crate) fn count(ballots: &[(&str, &str)], terms: &str, rule: &str) -> Result
         "votes.csv",
         &format!("proposal,voter,choice,weight\n{}", lines.collect::<String>()),
     )]));
-    let (manifest, rule_file) =
-        (folder.path().join(Record::MANIFEST), folder.path().join("new.toml"));
+    let manifest = folder.path().join(Record::MANIFEST);
+    let rule_file = folder.path().join("new.toml");
     std::fs::write(&manifest, std::fs::read_to_string(&manifest).expect("the file exists") + terms)
         .expect("the test's input is valid");
     std::fs::write(&rule_file, rule).expect("the file can be written");
@@ -89,7 +89,8 @@ fn a_minority_wins_a_seat_by_transferable_vote_and_none_by_points() {
 
 #[test]
 fn equal_shares_fund_a_minority_that_the_greedy_rule_passes_over() {
-    let (ballots, terms) = ([("6", "1+2"), ("4", "3")], "budget = 100\ncosts = [50, 50, 40]");
+    let ballots = [("6", "1+2"), ("4", "3")];
+    let terms = "budget = 100\ncosts = [50, 50, 40]";
     assert_eq!(
         count(&ballots, terms, "method = 'equal_shares'").unwrap().leaders,
         [[1, 2], [1, 3]]

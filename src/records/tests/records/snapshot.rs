@@ -9,7 +9,8 @@ const BASIC: &str = r#""type": "basic", "choices": ["For", "Against", "Abstain"]
 /// Returns an export of closed proposals `0x1`, `0x2` and so on, each with its further fields and
 /// its choices with their weights.
 fn export(proposals: &[(String, Vec<(&str, u32)>)]) -> String {
-    let (mut listed, mut votes) = (Vec::new(), Vec::new());
+    let mut listed = Vec::new();
+    let mut votes = Vec::new();
     for ((fields, ballots), id) in proposals.iter().zip(1..) {
         listed.push(format!(r#"{{"id": "0x{id}", "state": "closed", {fields}}}"#));
         votes.extend(ballots.iter().zip(1..).map(|((choice, weight), voter)| {
@@ -250,7 +251,8 @@ fn one_id_names_one_proposal() {
         try_import(&[("v.csv", "space,proposal,voter,choice,vp\noak,1,0xa,1,1\nelm,1,0xb,1,1\n")])
             .is_err()
     );
-    let (closed, other) = (in_space("oak.eth"), in_space("oak.eth").replace("Abstain", "Later"));
+    let closed = in_space("oak.eth");
+    let other = in_space("oak.eth").replace("Abstain", "Later");
     assert!(try_import(&[("a.json", &closed), ("b.json", &other)]).is_err());
     assert_eq!(
         import(&[("a.json", &closed), ("b.json", &closed.replace("closed", "active"))])

@@ -79,8 +79,8 @@ fn programs_write_decimals_and_a_record_reopens_unchanged() {
     );
     let listed = r#"[{"proposal": "Overall", "voter": "1.0", "choice": "yes", "weight": 1.125},
         {"proposal": "Overall", "voter": "1.5", "choice": "no", "weight": 800}]"#;
-    let (imported, folder) =
-        (import(&[("v.json", listed)]), tempfile::tempdir().expect("a folder"));
+    let imported = import(&[("v.json", listed)]);
+    let folder = tempfile::tempdir().expect("a folder");
     for (name, bytes) in imported.files().into_iter().filter(|(_, bytes)| !bytes.is_empty()) {
         std::fs::write(folder.path().join(name), bytes).expect("it is writable");
     }

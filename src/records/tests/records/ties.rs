@@ -17,7 +17,8 @@ fn ties(poll: &Poll) -> String {
 
 #[test]
 fn every_method_tells_its_ties_and_no_others() {
-    let (even, clear) = (&[("5", "1>2"), ("5", "2>1")][..], &[("6", "1>2"), ("4", "2>1")][..]);
+    let even = &[("5", "1>2"), ("5", "2>1")][..];
+    let clear = &[("6", "1>2"), ("4", "2>1")][..];
     let lowest = &[("4", "1>2"), ("3", "2>3"), ("3", "3>2")][..];
     for (method, of_even, of_lowest) in [
         ("sum", "12", ""),

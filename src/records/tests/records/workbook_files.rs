@@ -207,9 +207,11 @@ pub(crate) fn ods_cell(text: &str, times: u64) -> String {
 /// Writes an `.ods` file whose sheets end, as LibreOffice's may, in a million empty rows.
 pub(crate) fn ods(sheets: &[Sheet]) -> Vec<u8> {
     let rows = |cells: &[Cell]| {
-        let (mut rows, mut next_row) = (String::new(), 0);
+        let mut rows = String::new();
+        let mut next_row = 0;
         for row in cells.chunk_by(|a, b| a.0 == b.0) {
-            let (mut written, mut next_column) = (String::new(), 0);
+            let mut written = String::new();
+            let mut next_column = 0;
             for (_, column, value) in row {
                 written += &ods_cell("", (column - next_column).into());
                 written += &match value {
@@ -284,7 +286,9 @@ pub(crate) fn xls_stream(sheets: &[Sheet]) -> Vec<u8> {
         [&kind.to_le_bytes()[..], &(fields.concat().len() as u16).to_le_bytes(), &fields.concat()]
             .concat()
     };
-    let (begin, end, texts) = (record(0x809, &[&[0, 6]]), record(0x0A, &[]), texts(sheets));
+    let begin = record(0x809, &[&[0, 6]]);
+    let end = record(0x0A, &[]);
+    let texts = texts(sheets);
     let cell = |(row, column, value): &Cell| {
         let (style, number) = value.styled();
         let place = [*row as u16, *column as u16, style].map(u16::to_le_bytes).concat();

@@ -155,7 +155,8 @@ fn a_stray_cell_is_skipped_with_a_note() {
 
 #[test]
 fn what_may_belong_to_the_table_is_no_stray_cell() {
-    let (gap, far) = ("\n".repeat(100), ",".repeat(100));
+    let gap = "\n".repeat(100);
+    let far = ",".repeat(100);
     for table in [
         format!("{VOTES}{}x", "\n".repeat(20)),
         format!("{VOTES}{gap}Roof,Cy,no,1"),

@@ -255,15 +255,15 @@ const MAX_SMALL_GROUP_SIZE: u32 = 5;
 /// else half and twice as many.
 fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
     let insiders = |scenario: &Scenario| {
-        let ((name, size), (_, seats)) =
-            (scenario.insider_pool()?, scenario.organisation.adversary.as_ref()?.insiders);
+        let (name, size) = scenario.insider_pool()?;
+        let (_, seats) = scenario.organisation.adversary.as_ref()?.insiders;
         // An adversary without seats has only those who join for it.
         (seats > 0).then_some((name, size, seats))
     };
     let all: Vec<(String, u32, u32)> = scenarios.iter().filter_map(insiders).collect();
     let (name, count, seats) = all.first()?.clone();
-    let (is_one_group, is_one_number) =
-        (all.iter().all(|of| *of == all[0]), all.iter().all(|of| of.2 == seats));
+    let is_one_group = all.iter().all(|of| *of == all[0]);
+    let is_one_number = all.iter().all(|of| of.2 == seats);
     let least = all.iter().map(|of| of.1).min()?;
     let numbers: Vec<u32> = if is_one_number && least <= MAX_SMALL_GROUP_SIZE {
         (0..=least).collect()

@@ -94,7 +94,8 @@ pub(crate) fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<A
         }
     };
     let met = pool.answers(trials, worker).ok_or(Halt::Interruption)?;
-    let (mut found, mut fates) = (Vec::new(), Vec::new());
+    let mut found = Vec::new();
+    let mut fates = Vec::new();
     for (replicate, by_rule_set) in met.iter().enumerate() {
         for (arrival, seen) in by_rule_set.iter().take(1).flatten() {
             let all: Vec<&DishonestProposal> =
@@ -112,7 +113,9 @@ pub(crate) fn find(request: &BriefRequest, stop: &AtomicBool) -> Result<Option<A
                 all.iter().all(|other| other.cost.0.abs_diff(seen.cost.0) * 50 <= seen.cost.0);
             if is_by_rules && is_same && ends.iter().any(|end| end.paid != ends[0].paid) {
                 let name = format!("{}-{}", sources[0], u64::from(*arrival) + 1);
-                let (by, cost, diverted) = (seen.proposer.clone(), seen.cost, seen.diverted_amount);
+                let by = seen.proposer.clone();
+                let cost = seen.cost;
+                let diverted = seen.diverted_amount;
                 found.push(Attempt {
                     replicate: replicate as u64,
                     name,
@@ -266,7 +269,8 @@ fn dishonest_proposal(
     p: ProposalId,
     now: Tick,
 ) -> Option<DishonestProposal> {
-    let (table, at) = (world.proposals(), p.idx());
+    let table = world.proposals();
+    let at = p.idx();
     let diverted_amount = table.diverted()[at];
     let group = world.parties().group()[table.proposer()[at].idx()];
     (diverted_amount > Money(0)).then(|| DishonestProposal {

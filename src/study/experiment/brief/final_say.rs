@@ -66,7 +66,8 @@ fn final_stages(scenario: &Scenario) -> Vec<((SourceId, StageId), f64)> {
             };
             let Some(stage) = route.iter().rposition(decides) else { continue };
             let Ok(stage) = u8::try_from(stage_after_escalation(route, stage)) else { continue };
-            let (at, money) = ((SourceId(number), StageId(stage)), source.per_day * cost);
+            let at = (SourceId(number), StageId(stage));
+            let money = source.per_day * cost;
             match words.iter_mut().find(|(known, _)| *known == at) {
                 Some((_, sum)) => *sum += money,
                 None => words.push((at, money)),
@@ -98,7 +99,9 @@ mod tests {
                 scenario.groups.iter().position(|group| group.name == name).expect("a group");
             first_day(&scenario)[group][0].expect("votes")
         };
-        let (team, core, funder) = (of("playbooks"), of("core"), of("lead_funder"));
+        let team = of("playbooks");
+        let core = of("core");
+        let funder = of("lead_funder");
         assert!(team > 0.001 && core > team && funder > 0.0, "{team} {core} {funder}");
         let all: f64 = first_day(&scenario).iter().filter_map(|shares| shares[0]).sum();
         assert!((all - 1.0).abs() < 1e-9, "{all}");

@@ -77,7 +77,8 @@ impl Trials {
     /// Returns by how much the mean of the first rule set is better, and the larger of both means
     /// without its sign.
     pub(super) fn lead(&self, row: Criterion, [best, next]: [usize; 2]) -> Option<(f64, f64)> {
-        let (own, other) = (self.typical(best, row)?, self.typical(next, row)?);
+        let own = self.typical(best, row)?;
+        let other = self.typical(next, row)?;
         Some((
             if row.is_more_better() { own - other } else { other - own },
             own.abs().max(other.abs()),

@@ -253,7 +253,8 @@ pub(crate) fn analyse_rule_sets(
         [request.threads, 1].map(|threads| runner.reusing(request.scenarios, &trials, threads));
     let screening = Screening { request, baseline: &trials, pair, leads, runner: &serial };
     let answers = screening.answer_all(&questions, &pool, &mut || seen(all))?;
-    let (mut asked, mut reversals) = (Vec::new(), Vec::new());
+    let mut asked = Vec::new();
+    let mut reversals = Vec::new();
     for (question, steps) in questions.into_iter().zip(answers) {
         let inquiry = Inquiry {
             ask: question.ask.clone(),

@@ -293,7 +293,8 @@ pub(crate) fn matches_pattern(pattern: &str, path: &str) -> bool {
     if pattern.starts_with('.') {
         return path.ends_with(pattern);
     }
-    let (mut pattern, mut path) = (pattern.split('.'), path.split('.'));
+    let mut pattern = pattern.split('.');
+    let mut path = path.split('.');
     loop {
         match (pattern.next(), path.next()) {
             (None, None) => return true,

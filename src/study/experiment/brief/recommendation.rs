@@ -107,8 +107,9 @@ impl Trials {
 
     /// Returns the share of resamples of the trials in which `best` wins alone.
     fn share_choosing(&self, best: usize) -> f64 {
-        let (n, random, matters) =
-            (self.n(), RandomSource::new(0, 0), EVERY_CRITERION.map(|row| self.matters(row)));
+        let n = self.n();
+        let random = RandomSource::new(0, 0);
+        let matters = EVERY_CRITERION.map(|row| self.matters(row));
         let chooses = |draw: &u64| {
             let mut random = random.stream(
                 Purpose::Resample,
@@ -177,8 +178,8 @@ impl Trials {
     /// Returns why a lead of the first rule set over the second would earn no credit; `None` if it
     /// would.
     pub fn no_credit(&self, row: Criterion, pair: [usize; 2]) -> Option<NoCredit> {
-        let (is_behind, mean) =
-            (|row, pair| self.is_behind(row, pair), |set, row| self.typical(set, row));
+        let is_behind = |row, pair| self.is_behind(row, pair);
+        let mean = |set, row| self.typical(set, row);
         Evidence { is_behind: &is_behind, mean: &mean, fundings: self.fundings() }
             .no_credit(Some(row), pair)
     }

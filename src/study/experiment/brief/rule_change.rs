@@ -87,8 +87,8 @@ pub(super) fn find_best(
         if let [Some(before), Some(after)] = wait {
             let taken =
                 |trials: &Trials, set: usize| trials.typical(set, Criterion::Taken).unwrap_or(0.0);
-            let (supposed, taken) =
-                ([2, 0].map(|set| taken(&found, set)), [0, 1].map(|set| taken(&now, set)));
+            let supposed = [2, 0].map(|set| taken(&found, set));
+            let taken = [0, 1].map(|set| taken(&now, set));
             return Ok(Some(Remedy {
                 rule,
                 switch: number,
@@ -112,13 +112,16 @@ fn candidate_changes<'a>(
         (path.starts_with("decisions.") || path.starts_with("bodies."))
             && !path.ends_with(".meets.attendance")
     });
-    let (before, baseline) = (rules(as_assumed), Variant::new(as_assumed, &[]));
+    let before = rules(as_assumed);
+    let baseline = Variant::new(as_assumed, &[]);
     let steps = of_rules
         .flat_map(|parameter| [Direction::Half, Direction::Double].map(|side| (parameter, side)));
     steps.filter_map(move |(parameter, side)| {
         let [one, other] = [as_assumed, supposed]
             .map(|scenario| moved_together(scenario, &[parameter], side).map(|(_, other)| other));
-        let (one, other, baseline) = (one?, other?, baseline.as_ref()?);
+        let one = one?;
+        let other = other?;
+        let baseline = baseline.as_ref()?;
         let after = rules(&one);
         let is_sound =
             before.len() == after.len() && Variant::new(&one, &[])?.is_advisable(baseline);

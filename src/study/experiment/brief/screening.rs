@@ -107,8 +107,8 @@ impl Screening<'_> {
     }
 
     fn seems_to_reverse(&self, found: &Trials) -> bool {
-        let (best, loses_more) =
-            (self.pair[0], found.loses(self.pair) && !self.baseline.loses(self.pair));
+        let best = self.pair[0];
+        let loses_more = found.loses(self.pair) && !self.baseline.loses(self.pair);
         let reverses =
             found.choice_but(best) != best || found.apparent_shortlist().preferring(best) != best;
         reverses || loses_more || !found.lost_leads(&self.leads, self.pair).is_empty()

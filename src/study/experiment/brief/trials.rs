@@ -128,7 +128,8 @@ impl Trials {
 
     /// Returns a runner whose trials measure what these do.
     pub(super) fn runner<'a>(&self, n_threads: usize, stop: &'a AtomicBool) -> TrialRunner<'a> {
-        let (wait, priorities) = (self.wait.clone(), self.priorities);
+        let wait = self.wait.clone();
+        let priorities = self.priorities;
         TrialRunner {
             wait,
             measures: self.measures.clone(),
@@ -141,7 +142,8 @@ impl Trials {
 
     /// Returns other trials of the same rule sets.
     pub(super) fn with_samples(&self, samples: Vec<Sample>) -> Trials {
-        let (priorities, fundings) = (self.priorities, self.fundings.clone());
+        let priorities = self.priorities;
+        let fundings = self.fundings.clone();
         Trials {
             samples,
             priorities,

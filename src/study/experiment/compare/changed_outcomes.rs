@@ -126,7 +126,8 @@ impl Changes {
             .find(|&at| diverges_at_stage(scenarios, fates, at))
             .expect("ways end, and then nothing is left to differ");
         let side = |which: usize| {
-            let (scenario, fate) = (scenarios[which], fates[which]);
+            let scenario = scenarios[which];
+            let fate = fates[which];
             let Some(passage) = fate.passages.get(at) else {
                 // What is left where no further stage ended.
                 let rest = fate.outcome.map_or("not decided by the end", words::outcome);
@@ -139,7 +140,8 @@ impl Changes {
                 format!("day {}: {told}", words::day(scenario.clock, passage.at)),
             ]
         };
-        let ([a, told_a], [b, told_b]) = (side(0), side(1));
+        let [a, told_a] = side(0);
+        let [b, told_b] = side(1);
         let proposal = format!(
             "{}-{}",
             scenarios[0].sources[fates[0].source.idx()].name,
@@ -197,12 +199,14 @@ fn deserialize_outcomes<'de, D: Deserializer<'de>>(
 /// Whether two ways part at their `at`-th stage, or end there.
 fn diverges_at_stage(scenarios: [&Scenario; 2], fates: [&ProposalOutcome; 2], at: usize) -> bool {
     let name = |which: usize| {
-        let (scenario, fate) = (scenarios[which], fates[which]);
+        let scenario = scenarios[which];
+        let fate = fates[which];
         fate.passages.get(at).map(|passage| {
             (stage_of_passage(scenario, fate, passage).name.as_str(), passage.ending)
         })
     };
-    let (one, other) = (name(0), name(1));
+    let one = name(0);
+    let other = name(1);
     one != other || one.is_none()
 }
 

@@ -16,7 +16,8 @@ impl CompareRequest<'_> {
         folder: &Path,
         resume: bool,
     ) -> Result<(Checkpoint<PairedReplicate>, Vec<PairedReplicate>), Error> {
-        let (n, n_values) = (self.scenarios.len(), self.kept_metrics().len());
+        let n = self.scenarios.len();
+        let n_values = self.kept_metrics().len();
         let fits = |replicate: u64, round: &PairedReplicate| {
             let has_all = round.runs.iter().all(|(_, values)| values.len() == n_values);
             has_all

@@ -75,7 +75,10 @@ fn parse_paired_row(row: &csv::StringRecord) -> Option<Paired> {
     let method = Method::ALL.into_iter().find(|method| row.get(10) == Some(method.name()));
     let interval =
         method.and_then(|method| Some(Interval { low: number(8)?, high: number(9)?, method }));
-    let (n, a, b, difference) = (row.get(4)?.parse().ok()?, number(5)?, number(6)?, number(7)?);
+    let n = row.get(4)?.parse().ok()?;
+    let a = number(5)?;
+    let b = number(6)?;
+    let difference = number(7)?;
     Some(Paired {
         n,
         a,

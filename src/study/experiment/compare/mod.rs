@@ -192,7 +192,8 @@ pub fn compare(
     stop: &AtomicBool,
     keep: &mut dyn FnMut(&PairedReplicate) -> Result<(), Error>,
 ) -> Result<Option<Comparison>, Error> {
-    let (scenarios, kept) = (contest.scenarios, contest.kept_metrics());
+    let scenarios = contest.scenarios;
+    let kept = contest.kept_metrics();
     let worker = || {
         let mut workers: Vec<Worker> = scenarios
             .iter()
@@ -214,7 +215,8 @@ fn run_and_compare<W: FnMut(u64) -> Option<PairedReplicate>>(
     worker: impl Fn() -> W + Sync,
     keep: &mut dyn FnMut(&PairedReplicate) -> Result<(), Error>,
 ) -> Result<Comparison, Halt> {
-    let (n, from) = (contest.scenarios.len(), before.len() as u64);
+    let n = contest.scenarios.len();
+    let from = before.len() as u64;
     let mut samples = vec![Sample { metrics: contest.kept_metrics(), runs: Vec::new() }; n];
     let pair = |of: [usize; 2]| Pair {
         of,

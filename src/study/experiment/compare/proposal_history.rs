@@ -71,7 +71,8 @@ impl Fates {
 }
 
 fn new_proposal_history(world: &World, p: ProposalId) -> ProposalOutcome {
-    let (table, at) = (world.proposals(), p.idx());
+    let table = world.proposals();
+    let at = p.idx();
     let harmful = table.worth()[at] < 0.0;
     ProposalOutcome {
         source: table.source()[at],

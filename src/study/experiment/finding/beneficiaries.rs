@@ -31,10 +31,8 @@ impl Findings {
                 .map(|(group, by)| (*group, sign * by))
                 .filter(|it| it.1 > 0.0)
                 .unzip();
-            let (least, most) = (
-                sizes.iter().copied().fold(f64::MAX, f64::min),
-                sizes.iter().copied().fold(0.0, f64::max),
-            );
+            let least = sizes.iter().copied().fold(f64::MAX, f64::min);
+            let most = sizes.iter().copied().fold(0.0, f64::max);
             let size = match [least, most].map(whole_percent) {
                 // A benefit near zero is no base for a percentage.
                 _ if groups.is_empty() || most > 1.0 => String::new(),

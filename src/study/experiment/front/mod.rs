@@ -93,8 +93,8 @@ pub struct Finalist {
 /// Returns the goals: power, value, the loss if there is an adversary, and the wait.
 pub fn goals(scenario: &Scenario) -> Vec<Column> {
     let loss = scenario.organisation.adversary.as_ref().map(|_| NET_LOSS);
-    let (ids, columns) =
-        ([POWER, VALUE].into_iter().chain(loss).chain([WAIT]), Columns::of(scenario));
+    let ids = [POWER, VALUE].into_iter().chain(loss).chain([WAIT]);
+    let columns = Columns::of(scenario);
     ids.filter_map(|id| columns.all().find(|column| column.id == id).cloned()).collect()
 }
 
@@ -205,7 +205,8 @@ fn confirm(
         front(&candidates, MAX_FINALISTS + 1).into_iter().filter(|at| *at > 0).take(MAX_FINALISTS);
     // A package that leads on few runs may have a price after all, and must not hide a plain gain.
     let chosen: Vec<_> = chosen.chain(candidates::plainest_gain(&candidates)).collect();
-    let (mut finalists, mut measured) = (Vec::new(), Vec::<Measurement>::new());
+    let mut finalists = Vec::new();
+    let mut measured = Vec::<Measurement>::new();
     for (_, candidate) in
         candidates.into_iter().enumerate().filter(|(at, _)| *at == 0 || chosen.contains(at))
     {
@@ -289,7 +290,9 @@ fn judge(
             .difference(&sets[set].1.sample, &goal.id, Kind::Mean, LEVEL)
             .filter(|_| set > 0)?;
         let is_significant = paired.p.is_some_and(|p| p <= 1.0 - LEVEL);
-        let (pair, metric, threshold) = ([0, set], goal.id.clone(), threshold_of(goal));
+        let pair = [0, set];
+        let metric = goal.id.clone();
+        let threshold = threshold_of(goal);
         Some(StatedDifference { pair, metric, threshold, paired, is_significant })
     };
     // Each further set would run every finalist under its attacks, so close calls get none here.

@@ -52,7 +52,9 @@ impl<'a> Screening<'a> {
             scenario: scenario.clone(),
             gains,
         };
-        let (tried, candidates, n_failed) = (BTreeSet::new(), vec![own], present.n_failed());
+        let tried = BTreeSet::new();
+        let candidates = vec![own];
+        let n_failed = present.n_failed();
         let mut screening = Screening {
             request,
             stop,
@@ -104,7 +106,8 @@ impl<'a> Screening<'a> {
         drafts: &[(Amendment, Vec<usize>)],
         done: &mut dyn FnMut(),
     ) -> Result<(), Halt> {
-        let (FrontRequest { scenario, replicates, threads, .. }, stop) = (*self.request, self.stop);
+        let FrontRequest { scenario, replicates, threads, .. } = *self.request;
+        let stop = self.stop;
         let measure = |job: u64| {
             let found = Variant::new(scenario, &drafts[job as usize].0.edits).map(
                 |Variant { scenario, .. }| {
@@ -149,7 +152,8 @@ pub(super) fn gains(request: &FrontRequest, present: &Sample, sample: &Sample) -
     let gain = |goal: &Column| {
         let [before, after] = means(&goal.id);
         let Some(before) = before else { return Some(0.0) };
-        let (after, is_more_better) = (after?, goal.better.more() == Some(true));
+        let after = after?;
+        let is_more_better = goal.better.more() == Some(true);
         // Where nothing is delivered now, the threshold follows the candidate.
         let scale = if before.abs() > 0.0 { before } else { after };
         let threshold = threshold_of(goal).at([scale, scale]).max(f64::MIN_POSITIVE);

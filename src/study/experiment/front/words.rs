@@ -31,10 +31,8 @@ pub fn findings(request: &FrontRequest, set: &Finalist) -> Findings {
 
 /// Returns the goals of a rule set with their verdicts, its long wait, hours and largest veto.
 pub fn rows(request: &FrontRequest, front: &Front, set: &Finalist) -> Vec<[String; 3]> {
-    let (findings, base) = (
-        findings(request, set),
-        mean(&front.present, "delivered_value_per_month").filter(|base| *base > 0.0),
-    );
+    let findings = findings(request, set);
+    let base = mean(&front.present, "delivered_value_per_month").filter(|base| *base > 0.0);
     let row = |id: &str| {
         let quantity = Quantity::of(id, request.scenario);
         let level = mean(set, id).map_or("no value".to_owned(), |mean| quantity.level(mean, base));

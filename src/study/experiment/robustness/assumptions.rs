@@ -113,7 +113,8 @@ impl Ranges {
     /// If an entry of that table names no assumption, or is no range around the stated value.
     pub fn of(scenarios: &[Scenario]) -> Result<Ranges, Error> {
         let overrides = Override::read_all(&scenarios[0])?;
-        let (mut ranges, mut spans) = (Ranges::default(), BTreeMap::new());
+        let mut ranges = Ranges::default();
+        let mut spans = BTreeMap::new();
         let parameters: Vec<_> = scenarios.iter().map(Scenario::numbers).collect();
         let keys: Vec<_> = parameters.iter().flatten().map(|it| key_of(&it.path)).collect();
         overrides.iter().try_for_each(|entry| check_target(entry, &keys))?;
@@ -239,7 +240,8 @@ fn own_span(
     key: &str,
 ) -> Result<Span, Error> {
     let Some(ends) = &entry.ends else { return Ok(Span::NONE) };
-    let ([low, high], path) = ([ends[0].1, ends[1].1], &number.path);
+    let [low, high] = [ends[0].1, ends[1].1];
+    let path = &number.path;
     let found = || format!("`[{}, {}]`", ends[0].0, ends[1].0);
     // People write a probability as 0.2 or as "20%", whichever its key takes.
     let is_unitless = |it: Dimension| matches!(it, Dimension::Plain | Dimension::Share);
@@ -295,7 +297,8 @@ fn check_target(entry: &Override, keys: &[String]) -> Result<(), Error> {
 }
 
 fn listed(question: &str, number: &Number, key: &str, entry: Option<&Override>) -> ListedRange {
-    let (range, [low, high]) = (default_range(key), number.ends());
+    let range = default_range(key);
+    let [low, high] = number.ends();
     ListedRange {
         numbers: [number.stated, low, high],
         unit: match number.dimension {
@@ -339,7 +342,8 @@ mod tests {
     #[test]
     #[ignore = "slow: parses every shipped scenario five times"]
     fn no_shipped_scenario_loses_a_set_of_assumptions() {
-        let (mut folders, mut n_checked) = (vec![Path::new("../../scenarios").to_owned()], 0);
+        let mut folders = vec![Path::new("../../scenarios").to_owned()];
+        let mut n_checked = 0;
         while let Some(folder) = folders.pop() {
             for entry in folder.read_dir().expect("it is a folder") {
                 let path = entry.expect("it is readable").path();

@@ -248,7 +248,8 @@ impl Checker<'_> {
         let bytes = self.scenarios.iter().map(|it| it.demand.bytes()).fold(0.0, f64::max);
         let n_worlds = numbers.len() as u64;
         let pool = Pool::start(self.threads, n_worlds, 2.0 * bytes, self.stop)?;
-        let (mut runs, mut refusal) = (Vec::new(), None);
+        let mut runs = Vec::new();
+        let mut refusal = None;
         let n_done = in_order(
             0..n_worlds,
             &pool,
@@ -377,7 +378,8 @@ impl Worlds {
     }
 
     fn strongest_causes(&self, draws: &[&Vec<f64>], differences: &[f64]) -> Vec<Cause> {
-        let (differences, weights) = (ranks(differences), vec![1.0; differences.len()]);
+        let weights = vec![1.0; differences.len()];
+        let differences = ranks(differences);
         let cause = |(at, assumption): (usize, &assumptions::Assumption)| {
             let number = assumption.first();
             let values: Vec<_> =

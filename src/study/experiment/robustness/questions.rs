@@ -143,7 +143,8 @@ pub(super) fn is_known(key: &str) -> bool {
 /// Puts the group or body of a number into the text of its question.
 pub(super) fn with_owner(text: &str, scenario: &Scenario, key: &str) -> String {
     let mut parts = key.split('.');
-    let (section, name) = (parts.next(), parts.next().unwrap_or_default());
+    let section = parts.next();
+    let name = parts.next().unwrap_or_default();
     let group = scenario.groups.iter().position(|group| group.name == name);
     let who = match (section, group) {
         (Some("cells"), _) => "teams".to_owned(),

@@ -186,7 +186,9 @@ mod tests {
     use super::*;
 
     fn number(stated: f64, span: Span, step: Option<f64>) -> Number {
-        let (set, path, dimension) = (0, String::new(), Dimension::Plain);
+        let set = 0;
+        let path = String::new();
+        let dimension = Dimension::Plain;
         Number {
             set,
             path,

@@ -52,7 +52,8 @@ impl Checker<'_> {
         assumption: &Assumption,
         cause: &mut Cause,
     ) -> Result<usize, Halt> {
-        let (number, stated) = (assumption.first(), finding.stated());
+        let number = assumption.first();
+        let stated = finding.stated();
         let value_at = |way: f64| number.at(Position::FromStated(way));
         let margin = stated.margin(stated.sign());
         let leads_as_stated = margin > 0.0;
@@ -60,7 +61,9 @@ impl Checker<'_> {
         let goes_up = grows_with_value != leads_as_stated;
         let end = if goes_up == (value_at(1.0) > value_at(-1.0)) { 1.0 } else { -1.0 };
         // Each is a way from the stated value, and the margin of the lead there.
-        let (mut near, mut far, mut n_steps) = ((0.0, margin), None::<(f64, f64)>, 0);
+        let mut near = (0.0, margin);
+        let mut far = None::<(f64, f64)>;
+        let mut n_steps = 0;
         let mut is_reversed = false;
         for _ in 0..STEPS_PER_SEARCH {
             let way = far.map_or(end, |far| f64::midpoint(near.0, far.0));

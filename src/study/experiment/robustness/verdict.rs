@@ -168,7 +168,8 @@ impl Robustness {
             let is_ahead = |gap: &Gap| gap.is_clear && gap.margin(sign) > 0.0;
             is_ahead(&stated) || share(&is_ahead) >= MIN_CLEARLY_AHEAD
         };
-        let (kept, reversed) = (leads(stated.sign()), leads(-stated.sign()));
+        let kept = leads(stated.sign());
+        let reversed = leads(-stated.sign());
         let n = others.len() as f64;
         let share_net = (n * (kept - reversed)).round() / n;
         let verdict = if is_ahead_somewhere(1.0) && is_ahead_somewhere(-1.0) {
@@ -183,7 +184,9 @@ impl Robustness {
         let differences: Vec<_> = others.iter().map(|gap| gap.difference).collect();
         let mut sorted = differences.clone();
         sort_numbers(&mut sorted);
-        let (low, high, n) = (quantile(&sorted, 0.1)?, quantile(&sorted, 0.9)?, others.len());
+        let low = quantile(&sorted, 0.1)?;
+        let high = quantile(&sorted, 0.9)?;
+        let n = others.len();
         Some(Robustness {
             verdict,
             kept,

@@ -143,7 +143,8 @@ pub fn sensitivity(folder: &Path, metrics: &[String]) -> Result<Sensitivity, Err
     let size = checked_sample_size(folder, &provenance)?;
     let asked = chosen_metrics(&swept, metrics)?;
     let values = tables.by_replicate(&asked)?;
-    let (mut findings, mut left_out) = (Vec::new(), Vec::new());
+    let mut findings = Vec::new();
+    let mut left_out = Vec::new();
     for (&metric, points) in asked.iter().zip(&values) {
         let metric = &tables.metrics[metric];
         if let Some(why) = reason_to_skip(points) {
@@ -185,8 +186,8 @@ fn checked_sample_size(
     folder: &Path,
     provenance: &Provenance,
 ) -> Result<(usize, &'static str), Error> {
-    let (rows, k) =
-        (provenance.groups.first().map_or(0, |group| group.rows.len()), provenance.inputs.len());
+    let rows = provenance.groups.first().map_or(0, |group| group.rows.len());
+    let k = provenance.inputs.len();
     let (found, what, least, hint) = match provenance.way {
         DesignKind::Walks(_) => {
             (rows / (k + 1), "walks", WALKS, "raise `walks`; ten or more are usual")

@@ -54,9 +54,12 @@ pub(crate) fn merge(
         let round = schedule.round().clone();
         readers.lock().next_batch = 0;
         // A batch is a block of rows, if one begins with the round.
-        let (size, aligned) = (layout.rows_of_block() as u64, rows.at_block());
+        let size = layout.rows_of_block() as u64;
+        let aligned = rows.at_block();
         let worker = || {
-            let (readers, round, layout) = (&readers, &round, &layout);
+            let readers = &readers;
+            let round = &round;
+            let layout = &layout;
             let jobs = move |at: u64| at * size..round.len().min((at + 1) * size);
             move |at: u64| {
                 let batch = readers.take_batch_in_turn((layout, parts, round), at, jobs(at));
@@ -174,7 +177,8 @@ impl MergeState {
         (layout, parts, round): (&Layout, &Parts, &Round),
         jobs: Range<u64>,
     ) -> Result<RawRowBatch, Error> {
-        let (n, mut batch) = (self.run_readers.len() as u64, RawRowBatch::default());
+        let n = self.run_readers.len() as u64;
+        let mut batch = RawRowBatch::default();
         for job in jobs.map(|idx| round.job(idx)) {
             let part = job.part(n, self.is_sharded_by_point) as usize;
             let dates = self
@@ -222,7 +226,8 @@ impl RawRowBatch {
         let mut target_values = Vec::new();
         let [mut from, mut since] = [0, 0];
         for (job, part, [to, until]) in self.job_line_spans {
-            let (point, replicate) = (job.point as usize, u64::from(job.replicate));
+            let point = job.point as usize;
+            let replicate = u64::from(job.replicate);
             let read = |fields: &mut Vec<u64>| {
                 let line =
                     std::str::from_utf8(self.run_lines[from..to].strip_suffix(b"\n")?).ok()?;

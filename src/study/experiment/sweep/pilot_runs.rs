@@ -52,8 +52,11 @@ fn run_pilots_within(enough: Duration, plan: &Plan, threads: usize) -> Probe {
     let layout = sweep::layout(plan);
     let n = plan.points.len();
     let shown = n.min(N_PILOT_POINTS);
-    let (mut bytes, mut tried, mut cut) = (0, 0, false);
-    let (clock, mut pilots) = (Stopwatch::start(), Vec::new());
+    let mut bytes = 0;
+    let mut tried = 0;
+    let mut cut = false;
+    let clock = Stopwatch::start();
+    let mut pilots = Vec::new();
     for number in (0..shown).map(|idx| idx * n / shown) {
         let mut values = Vec::new();
         let mut worker = worker(plan, number, &stop).with_limit(Some(enough));

@@ -93,7 +93,9 @@ fn finish_sweep_in_folder(
     before: Option<Manifest>,
     mut watch: RunContext,
 ) -> Result<Completion<SweepResults>, Error> {
-    let (clock, plan, mut manifest) = (Stopwatch::start(), request.plan, build_manifest(request));
+    let clock = Stopwatch::start();
+    let plan = request.plan;
+    let mut manifest = build_manifest(request);
     let asked = (request.how.format, request.how.raw);
     let (format, raw) = before.as_ref().map_or(Ok(asked), |before| forms(folder, before, asked))?;
     let how = RunOptions { format, raw: raw && !plan.dated.is_empty(), ..request.how };
@@ -143,7 +145,8 @@ fn finish_sweep_in_folder(
     manifest.begin_part(watch.pool.size(), rows.counts());
     let done = write_results(request, folder, &manifest, (&mut rows, &mut schedule), &mut watch);
     manifest.undrawn = matches!(&done, Ok(Some(summary)) if summary.undrawn.is_some());
-    let (runs, not_reached) = (rows.counts(), schedule.not_reached());
+    let runs = rows.counts();
+    let not_reached = schedule.not_reached();
     let told = conclude(folder, manifest, &clock, runs, done)?;
     Ok(told.map_or(Completion::Stopped(runs), |told| {
         Completion::Finished(SweepResults { runs, told, not_reached })
@@ -211,7 +214,8 @@ fn write_results<'p>(
         Some(parts) => merge(parts, (rows, schedule), watch)?,
         None => run_all(request.how.limit, &reusable_rows(plan, folder)?, (rows, schedule), watch)?,
     }
-    let (threads, raw) = (watch.pool.threads(), request.how.raw || request.shard.is_some());
+    let threads = watch.pool.threads();
+    let raw = request.how.raw || request.shard.is_some();
     let ending = sweep::FinishedSweep {
         folder,
         plan,

@@ -119,7 +119,8 @@ impl Parts {
                 format!("`{} --shard {only}/{of}` runs it", self.shard_command()),
             ),
             [before @ .., last] => {
-                let (line, array) = (self.shard_command(), missing.join(","));
+                let line = self.shard_command();
+                let array = missing.join(",");
                 let hint = format!(
                     "`{line} --shard I/{of}` runs each; on Slurm, submit the script with `sbatch --array={array}`"
                 );

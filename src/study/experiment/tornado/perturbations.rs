@@ -94,8 +94,8 @@ fn scaled_candidates(parameter: &Parameter, factor: f64) -> [f64; 3] {
         return [if factor < 1.0 { low.min(parameter.number) } else { high.max(parameter.number) };
             3];
     }
-    let (exact, whole) =
-        (parameter.number * factor, if parameter.unit == "%" { 100.0 } else { 1.0 });
+    let exact = parameter.number * factor;
+    let whole = if parameter.unit == "%" { 100.0 } else { 1.0 };
     let exceeds_whole = parameter.number < whole && exact > whole;
     [
         exact,

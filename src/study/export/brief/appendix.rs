@@ -74,7 +74,8 @@ pub(crate) fn tables(context: &Context) -> Vec<Appendix> {
 fn means_table(context: &Context) -> Appendix {
     let trials = context.trials;
     let cell = |set: usize, row: Criterion| {
-        let (values, interval) = (trials.values(set, row), figures::interval(trials, set, row));
+        let values = trials.values(set, row);
+        let interval = figures::interval(trials, set, row);
         let mean = trials
             .typical(set, row)
             .map_or_else(|| "no value".to_owned(), |mean| format_value(row, mean));
@@ -136,7 +137,8 @@ fn differences_table(context: &Context) -> Appendix {
 /// Tabulates the best rule set, the money stolen and the wait for each value of each assumption.
 /// The first row is the header.
 pub(crate) fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
-    let (names, asked) = (context.names, &context.brief.asked);
+    let names = context.names;
+    let asked = &context.brief.asked;
     let head = ["question", "answer", "best choice"].map(str::to_owned).into_iter();
     let columns = ["money stolen", "days of waiting"]
         .map(|what| names.iter().map(move |name| format!("{what}: {name}")));

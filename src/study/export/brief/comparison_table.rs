@@ -11,7 +11,8 @@ use folkmoot_base::text::capital;
 
 /// Builds the table's rows.
 pub(crate) fn comparison_rows(context: &Context) -> Vec<Aspect> {
-    let (title, drawbacks) = (finding::title_rows(context), finding::drawbacks(context));
+    let title = finding::title_rows(context);
+    let drawbacks = finding::drawbacks(context);
     let build = |row: Criterion| Aspect {
         label: capital(&context.quantity(row).label),
         unit: criteria::note(context, row),

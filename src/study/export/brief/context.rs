@@ -40,7 +40,9 @@ impl<'a> Context<'a> {
             .enumerate()
             .map(|(set, scenario)| trials.power_balance(set, scenario))
             .collect();
-        let (best, next, reference) = (choice.best, choice.next, choice.reference());
+        let best = choice.best;
+        let next = choice.next;
+        let reference = choice.reference();
         Context {
             scenarios,
             names,

@@ -58,7 +58,8 @@ pub(crate) fn describe_vacancies(context: &Context) -> Option<String> {
 }
 
 fn row(context: &Context, id: &str) -> Option<Aspect> {
-    let (trials, quantity) = (context.trials, Quantity::of(id, &context.scenarios[0]));
+    let trials = context.trials;
+    let quantity = Quantity::of(id, &context.scenarios[0]);
     let values =
         |set: usize| trials.control_values(set, id).into_iter().flatten().collect::<Vec<_>>();
     let means: Vec<_> = context.sets().map(|set| mean(&values(set))).collect();

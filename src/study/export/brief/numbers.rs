@@ -21,8 +21,8 @@ pub fn round_to_interval(value: f64, half: f64) -> f64 {
 
 /// The same in words: `€70 000`. What is not 0 is never shown as 0.
 pub fn money(sign: &str, value: f64, half: f64) -> String {
-    let (step, rounded) =
-        (floor_power_of_ten((2.0 * half).max(1.0)), round_to_interval(value, half));
+    let step = floor_power_of_ten((2.0 * half).max(1.0));
+    let rounded = round_to_interval(value, half);
     let is_less = value > 0.0 && rounded == 0.0;
     let amount =
         format::with_currency(sign, &format::fixed(if is_less { step } else { rounded }, 0));

@@ -185,7 +185,8 @@ fn describe_funders(scenario: &Scenario) -> String {
 
 /// Says how much regular income and dues bring in; empty if nothing.
 fn describe_revenue(scenario: &Scenario) -> String {
-    let (all, income) = (scenario.expected_revenue(), scenario.total_income());
+    let all = scenario.expected_revenue();
+    let income = scenario.total_income();
     let source = match (income.0 > 0, all > income) {
         (false, false) => return String::new(),
         (true, false) => "Regular income brings",
@@ -219,7 +220,8 @@ fn describe_attack(scenario: &Scenario, is_in_all_figures: bool) -> String {
     let Some(adversary) = &scenario.organisation.adversary else {
         return "We assume that nobody is dishonest, so fraud was not tested.".to_owned();
     };
-    let ((name, size), seats) = (scenario.insider_pool().unwrap_or_default(), adversary.insiders.1);
+    let (name, size) = scenario.insider_pool().unwrap_or_default();
+    let seats = adversary.insiders.1;
     let name = if adversary.office.is_some_and(|office| office.successors) {
         name + " of the day"
     } else {

@@ -29,10 +29,8 @@ fn format_condition(when: &str, answers: &str, steps: &[AssumptionResult]) -> St
 fn reversing_condition(switch: &DecisiveAssumption, steps: &[AssumptionResult]) -> String {
     let assumed = switch.steps.iter().position(|step| step.assumed).unwrap_or(0);
     let reverses = |step: &&AssumptionResult| step.best == nearest_reversal(switch).best;
-    let (below, above) = (
-        switch.steps[..assumed].iter().rfind(reverses),
-        switch.steps[assumed..].iter().find(reverses),
-    );
+    let below = switch.steps[..assumed].iter().rfind(reverses);
+    let above = switch.steps[assumed..].iter().find(reverses);
     let answers: Vec<String> =
         below.into_iter().chain(above).map(|step| describe_reversing_value(switch, step)).collect();
     format!("if {}", format_condition(&switch.when, &answers.join(" or "), steps))
@@ -49,7 +47,8 @@ fn describe_reversing_value(switch: &DecisiveAssumption, step: &AssumptionResult
     let place = |predicate: &dyn Fn(&AssumptionResult) -> bool| {
         switch.steps.iter().position(predicate).unwrap_or(0)
     };
-    let (assumed, here) = (place(&|step| step.assumed), place(&|other| std::ptr::eq(other, step)));
+    let assumed = place(&|step| step.assumed);
+    let here = place(&|other| std::ptr::eq(other, step));
     let beyond = if here > assumed { &switch.steps[here..] } else { &switch.steps[..here] };
     let turns_back = beyond.iter().any(|further| further.best != step.best);
     format!("{}{}", if turns_back { "exactly " } else { "" }, step.words)

@@ -125,7 +125,10 @@ pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<Swee
     )
     .err();
     #[cfg(not(feature = "plots"))]
-    let (_, _, undrawn) = (command, plots, None);
+    let undrawn = {
+        let _ = (command, plots);
+        None
+    };
     // A finished folder that is read back says the same.
     for (column, answer) in
         told.points.iter_mut().flat_map(|answers| answers.iter_mut().enumerate())

@@ -17,7 +17,8 @@ impl Survey {
             Lever::of(&plan.axes[axis].name, &told.settings.values(place))
         };
         let seen = |(&column, sights): (&usize, &Vec<RankedSetting>)| {
-            let (measure, sights) = (Measure::from(&plan.columns[column]), sights.clone());
+            let measure = Measure::from(&plan.columns[column]);
+            let sights = sights.clone();
             Response { measure, sights, runs: Vec::new(), courses: Vec::new(), trends: Vec::new() }
         };
         let days = plan.base.clock.days(plan.base.horizon);

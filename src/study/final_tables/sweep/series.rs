@@ -22,13 +22,14 @@ use std::io::{BufWriter, Write};
 /// When the rows cannot be read or the disk refuses.
 pub(crate) fn write(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<(), Error> {
     let FinishedSweep { folder, plan, threads, .. } = *ending;
-    let (layout, spreads) = (rows.layout(), Offsets::new(plan, order));
+    let layout = rows.layout();
+    let spreads = Offsets::new(plan, order);
     let axes: String = plan.axes.iter().map(|axis| csv_cell(&axis.path) + ",").collect();
     let one = |number: usize| -> Result<String, Error> {
         let mut by_point = Vec::new();
         spreads.column(rows, layout.n_metrics + number, &mut by_point)?;
-        let (date, metric) =
-            (number / layout.dated.len(), &layout.dated[number % layout.dated.len()]);
+        let date = number / layout.dated.len();
+        let metric = &layout.dated[number % layout.dated.len()];
         let mut text = String::new();
         for (point, stem) in layout.stems.iter().enumerate() {
             if let Some(day) = stem.dates.days().nth(date) {

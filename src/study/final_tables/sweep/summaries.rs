@@ -146,7 +146,8 @@ fn read_reported_columns(
 ) -> Result<(Vec<u32>, Vec<Vec<f64>>), Error> {
     // Keys and axes come before the metrics.
     let first = 4 + plan.axes.len();
-    let (mut order, mut columns) = (Vec::new(), vec![Vec::new(); plan.reported.len()]);
+    let mut order = Vec::new();
+    let mut columns = vec![Vec::new(); plan.reported.len()];
     table::each_row(&folder.path().join(RUNS), |row| {
         let Some(point) = row.get(1).and_then(|id| numbers.get(id)) else { return };
         order.push(*point as u32);
@@ -246,8 +247,8 @@ impl<'p> Offsets<'p> {
         answers: &[Statistics],
         point_values: &[f64],
     ) -> Vec<RankedSetting> {
-        let (metric, values) =
-            (&self.plan.columns[column], ColumnByPoint { offsets: self, point_values });
+        let metric = &self.plan.columns[column];
+        let values = ColumnByPoint { offsets: self, point_values };
         let kind = metric.unit.kind();
         let summary = |setting: usize| {
             let mut points = settings.points(setting).map(|(_, point)| point);

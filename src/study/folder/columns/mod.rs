@@ -141,7 +141,8 @@ fn fixed_column_rows(
 }
 
 fn metric_row(column: &Column) -> Row {
-    let (unit, range) = (unit(column.unit), range(column.unit));
+    let unit = unit(column.unit);
+    let range = range(column.unit);
     [RUNS, &column.id, unit, direction(column.better), &column.definition, range, "metric"]
         .map(str::to_owned)
 }

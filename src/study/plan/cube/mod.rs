@@ -53,10 +53,8 @@ mod tests {
 
     #[test]
     fn an_axis_added_later_moves_no_sample_of_another() {
-        let (few, more) = (
-            Source { seed: 3, paths: vec!["a", "b"] },
-            Source { seed: 3, paths: vec!["a", "new", "b"] },
-        );
+        let few = Source { seed: 3, paths: vec!["a", "b"] };
+        let more = Source { seed: 3, paths: vec!["a", "new", "b"] };
         for design in [random, latin_hypercube] {
             for (few, more) in design(16, &few).iter().zip(design(16, &more)) {
                 assert_eq!(

@@ -82,7 +82,8 @@ impl Scale {
 
 /// Multiples of a step from `low` to `high`.
 fn multiples_in_range(low: f64, high: f64, step: f64) -> impl Iterator<Item = f64> {
-    let (first, last) = ((low / step - 1e-9).ceil(), (high / step + 1e-9).floor());
+    let first = (low / step - 1e-9).ceil();
+    let last = (high / step + 1e-9).floor();
     (0..(last - first).max(-1.0) as i64 + 1).map(move |n| (first + n as f64) * step)
 }
 

@@ -81,7 +81,8 @@ fn draw_rows(canvas: &mut Canvas, rows: &[Effect], room: Frame) {
     if rows.is_empty() {
         return canvas.text("no metric differs in any run", (room.left, top), Anchor::Left, NAME);
     }
-    let (left, right) = (room.left + TEXT_WIDTH + 18.0, room.right - TEXT_WIDTH - 18.0);
+    let left = room.left + TEXT_WIDTH + 18.0;
+    let right = room.right - TEXT_WIDTH - 18.0;
     let middle = (left + right) / 2.0;
     let at = |deviations: f64| {
         middle + deviations.clamp(-MAX_STD_DEVS, MAX_STD_DEVS) / MAX_STD_DEVS * (right - left) / 2.0

@@ -66,7 +66,8 @@ fn draw_mean_cross(
     good: &Summary,
     at: impl Fn(f64, f64) -> (f64, f64),
 ) {
-    let (x, y) = (harm.mean, good.mean);
+    let x = harm.mean;
+    let y = good.mean;
     let level = [ends(harm).0, ends(harm).1].map(|end| at(end, y));
     let upright = [ends(good).0, ends(good).1].map(|end| at(x, end));
     for (more, ink) in [(2.4, WHITE), (0.0, RED)] {

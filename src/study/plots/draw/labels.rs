@@ -54,7 +54,8 @@ fn spread_positions(wanted: &[f64], least: f64, bounds: (f64, f64)) -> Vec<f64> 
     let mut blocks: Vec<(f64, usize)> = Vec::new();
     let long = |n: usize| n as f64 * least;
     let kept = |middle: f64, n: usize| {
-        let (low, high) = (bounds.0 + long(n - 1) / 2.0, bounds.1 - long(n - 1) / 2.0);
+        let low = bounds.0 + long(n - 1) / 2.0;
+        let high = bounds.1 - long(n - 1) / 2.0;
         if low <= high { middle.clamp(low, high) } else { (low + high) / 2.0 }
     };
     for &place in wanted {
@@ -102,7 +103,8 @@ fn elide_middle(name: &str, width: f64, look: Font, tail: f64) -> String {
     let letters: Vec<char> = text::shortened(name, 400).chars().collect();
     let with = |kept: usize| {
         let tail = (tail * kept as f64) as usize;
-        let (head, end) = (&letters[..kept - tail], &letters[letters.len() - tail..]);
+        let head = &letters[..kept - tail];
+        let end = &letters[letters.len() - tail..];
         format!(
             "{}\u{2026}{}",
             head.iter().collect::<String>().trim_end(),

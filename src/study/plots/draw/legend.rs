@@ -53,7 +53,8 @@ impl LegendEntry {
     }
 
     fn draw(self, canvas: &mut Canvas, left: f64, middle: f64) {
-        let ([line, area], right) = (self.inks, left + SWATCH_WIDTH);
+        let [line, area] = self.inks;
+        let right = left + SWATCH_WIDTH;
         let mut bar = |high: f64, ink: Ink| {
             canvas.fill_box((left, middle - high), (right, middle + high), ink)
         };

@@ -186,8 +186,8 @@ mod tests {
         for (groups, runs, money) in
             [(1, 40, true), (7, 40, true), (12, 40, true), (40, 1, false), (5, 0, false)]
         {
-            let (scenario, counts) =
-                (test_data::with_groups(groups), Counts { ok: runs, ..Counts::default() });
+            let scenario = test_data::with_groups(groups);
+            let counts = Counts { ok: runs, ..Counts::default() };
             let (kept, findings, spreads) = test_data::found(&scenario, runs, money);
             let story = Story::new(
                 &scenario,

@@ -54,7 +54,8 @@ type Edge = [(f64, Option<f64>)];
 /// The picture of a story.
 pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     let areas = stacked_series(story);
-    let (totals, sign) = (total_series(story), story.scenario.currency.as_str());
+    let totals = total_series(story);
+    let sign = story.scenario.currency.as_str();
     Page {
         finding: titles::money(story),
         subject: "where the money is",
@@ -100,7 +101,8 @@ fn stacked_series(story: &Story) -> Vec<MoneySeries> {
 
 /// One line where as much was paid in as is pledged, else two.
 fn total_series(story: &Story) -> Vec<MoneySeries> {
-    let (paid_in, pledged) = (story.series(PAID_IN_METRIC), story.series(PLEDGED_METRIC));
+    let paid_in = story.series(PAID_IN_METRIC);
+    let pledged = story.series(PLEDGED_METRIC);
     let differs =
         paid_in.iter().zip(pledged).any(|(paid_in, pledged)| match (paid_in.mean, pledged.mean) {
             (Some(paid_in), Some(pledged)) => (paid_in - pledged).abs() > 1e-6 * pledged.abs(),

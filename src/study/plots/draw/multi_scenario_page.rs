@@ -22,8 +22,8 @@ pub(crate) fn draw(
     draw: impl FnOnce(&mut Canvas, &[Frame]),
 ) -> Result<String, Error> {
     let width = WIDTH - 2.0 * MARGIN;
-    let (title, question) =
-        (wrap_text(&picture.title, width, HEAD), wrap_text(&picture.question, width, QUESTION));
+    let title = wrap_text(&picture.title, width, HEAD);
+    let question = wrap_text(&picture.question, width, QUESTION);
     let caption = wrap_text(&format!("{} {signs}", picture.note), width, NOTE);
     let under_title = MARGIN - 8.0 + height_of(&title, HEAD) + 2.0;
     let mut top = under_title + height_of(&question, QUESTION) + 18.0;

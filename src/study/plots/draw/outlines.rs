@@ -61,7 +61,8 @@ fn path_element(attributes: &str, text: &str, typefaces: &mut [Typeface; 2]) -> 
     let ems_down = number("dy", "em").or(number("dy", "ex").map(|exes| exes / 2.0)).unwrap_or(0.0);
     let x = number("x", "").unwrap_or(0.0) - share_before_anchor * width * scale;
     let y = number("y", "").unwrap_or(0.0) + ems_down * size;
-    let (fill, opacity) = (get("fill").unwrap_or("black"), get("opacity").unwrap_or("1"));
+    let fill = get("fill").unwrap_or("black");
+    let opacity = get("opacity").unwrap_or("1");
     let rotation = get("transform").unwrap_or_default();
     // The y axis of a font points up.
     let transform = format!("{rotation} matrix({scale} 0 0 -{scale} {x} {y})");
@@ -84,7 +85,8 @@ impl Typeface {
 
     /// Returns the path data of a line and its width, in font units.
     fn set_line(&mut self, text: &str) -> (String, f32) {
-        let (mut data, mut width) = (String::new(), 0.0);
+        let mut data = String::new();
+        let mut width = 0.0;
         for letter in self.letters(text) {
             let glyph = self.font.glyph_id(letter);
             let outline = || {
@@ -129,7 +131,8 @@ fn is_invisible(letter: char) -> bool {
 
 /// Returns path data that draws a glyph with its origin at the current point.
 fn relative_path(curves: &[OutlineCurve]) -> String {
-    let (mut data, mut pen) = (String::new(), Point::default());
+    let mut data = String::new();
+    let mut pen = Point::default();
     for curve in curves {
         let (command, start, points) = match *curve {
             OutlineCurve::Line(start, end) => ('l', start, vec![end]),

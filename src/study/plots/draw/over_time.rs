@@ -146,7 +146,8 @@ mod tests {
     #[test]
     fn the_last_day_is_known_where_anything_is() {
         let date = |day, mean| Date { day, mean, quantiles: None };
-        let (some, none) = ([date(1.0, Some(1.0)), date(2.0, None)], [date(9.0, None)]);
+        let some = [date(1.0, Some(1.0)), date(2.0, None)];
+        let none = [date(9.0, None)];
         assert_eq!(last_day([&some[..], &none[..]].into_iter()), Some(9.0));
         assert_eq!(last_day([&none[..]].into_iter()), None);
         assert_eq!(last_day([].into_iter()), None);

@@ -29,10 +29,8 @@ pub(crate) fn from_svg(svg: &str) -> Result<Vec<u8>, Error> {
 /// after every run.
 fn encode_png(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
     let size = tree.size();
-    let (width, height) = (
-        (size.width() * PIXELS_PER_POINT).ceil() as u32,
-        (size.height() * PIXELS_PER_POINT).ceil() as u32,
-    );
+    let width = (size.width() * PIXELS_PER_POINT).ceil() as u32;
+    let height = (size.height() * PIXELS_PER_POINT).ceil() as u32;
     let mut bytes = Vec::new();
     let mut encoder = png::Encoder::new(&mut bytes, width, height);
     encoder.set_color(png::ColorType::Rgb);
@@ -60,7 +58,8 @@ fn encode_png(tree: &Tree) -> Result<Vec<u8>, png::EncodingError> {
 /// Packs opaque RGBA pixels into RGB, in place. A plain loop, because iterators take seconds per
 /// plot in the unoptimised dev profile.
 fn strip_alpha(pixels: &mut [u8]) -> &[u8] {
-    let (mut from, mut to) = (0, 0);
+    let mut from = 0;
+    let mut to = 0;
     while from < pixels.len() {
         (pixels[to], pixels[to + 1], pixels[to + 2]) =
             (pixels[from], pixels[from + 1], pixels[from + 2]);

@@ -35,7 +35,8 @@ const MAX_ROWS_WITH_SERIES: usize = 12;
 /// Returns the page of one scenario.
 pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     let sets = [story.rule_set()];
-    let (measures, lines) = (Measure::available(&sets), shifting_power(story));
+    let measures = Measure::available(&sets);
+    let lines = shifting_power(story);
     let rows = power_bars::group_rows(
         &sets[0],
         &measures,

@@ -153,7 +153,8 @@ fn draw_chart(canvas: &mut Canvas, frame: Frame, points: &[Point]) {
     let estimates: Vec<Estimate> =
         points.iter().map(|point| [point.at[0], point.at[1].map(height)]).collect();
     let heights = || estimates.iter().flat_map(|estimate| estimate[1]);
-    let (low, high) = (heights().fold(f64::MAX, f64::min), heights().fold(f64::MIN, f64::max));
+    let low = heights().fold(f64::MAX, f64::min);
+    let high = heights().fold(f64::MIN, f64::max);
     let x = value_range(points);
     let (y, n_ticks) = if is_log {
         let y = AxisRange { low: (low - 0.5).min(high - 1.8), high: high + 0.3 };
@@ -234,7 +235,8 @@ fn label_lines(points: &[Point]) -> Vec<Vec<(String, Font)>> {
 
 /// Draws an arrow into the lower right corner, and returns the space that it takes.
 fn mark_better_corner(canvas: &mut Canvas, frame: Frame) -> Frame {
-    let (x, y) = (frame.right - 8.0, frame.bottom - 8.0);
+    let x = frame.right - 8.0;
+    let y = frame.bottom - 8.0;
     canvas.line(&[(x - 14.0, y - 14.0), (x, y)], THICK, GREY);
     canvas.line(&[(x - 8.0, y), (x, y), (x, y - 8.0)], THICK, GREY);
     canvas.text("better", (x - 18.0, y - 12.0), Anchor::Right, Font { ink: GREY, ..STRONG });

@@ -218,7 +218,8 @@ fn draw_scatter(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Sp
         Anchor::Middle,
         NOTE,
     );
-    let ((x0, x1), (y0, y1)) = (rulers[0].box_bounds(), rulers[1].box_bounds());
+    let (x0, x1) = rulers[0].box_bounds();
+    let (y0, y1) = rulers[1].box_bounds();
     let corner = (
         rulers[0].range.at(x0, frame.left, frame.right),
         rulers[1].range.at(y1, frame.bottom, frame.top),

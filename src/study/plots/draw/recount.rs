@@ -97,7 +97,8 @@ fn draw_decisions(canvas: &mut Canvas, room: Frame, chart: &RecountChart) {
         .iter()
         .map(|decision| height(decision.1))
         .fold(if chart.has_quorum { 100.0 } else { 5.0 }, f64::max);
-    let (across, up) = (Scale::from_zero(100.0, 5), Scale::from_zero(highest, 6));
+    let across = Scale::from_zero(100.0, 5);
+    let up = Scale::from_zero(highest, 6);
     draw_y_axis(canvas, frame, &up, if chart.has_quorum { " %" } else { "" });
     along(canvas, frame, &across, " %", "in favour, of the votes for and against");
     let at = |share: f64, value: f64| {
@@ -128,10 +129,8 @@ fn draw_voters(canvas: &mut Canvas, room: Frame, chart: &RecountChart) {
     }
     let rules: &[(Ink, &str)] =
         &[(GREY, "rule in force"), (BLUE, "new rule")][..if chart.is_comparison { 2 } else { 1 }];
-    let (left, most) = (
-        room.left + NAME_WIDTH,
-        chart.decisive.iter().flat_map(|(_, counts)| counts).fold(1, |most, n| most.max(*n)),
-    );
+    let left = room.left + NAME_WIDTH;
+    let most = chart.decisive.iter().flat_map(|(_, counts)| counts).fold(1, |most, n| most.max(*n));
     for ((ink, label), offset) in rules.iter().zip([0.0, 110.0]) {
         canvas.fill_box((left + offset, top + 1.0), (left + offset + 14.0, top + 9.0), *ink);
         canvas.text(label, (left + offset + 19.0, top - 1.0), Anchor::Left, NOTE);
@@ -145,10 +144,8 @@ fn draw_voters(canvas: &mut Canvas, room: Frame, chart: &RecountChart) {
         canvas.text(&fitting.unwrap_or_default(), (room.left, top + 2.0), Anchor::Left, NAME);
         let thickness = 20.0 / rules.len() as f64;
         for (at, (ink, _)) in rules.iter().enumerate() {
-            let (top, right) = (
-                top + at as f64 * thickness,
-                left + (room.right - left - 30.0) * counts[at] as f64 / most as f64,
-            );
+            let top = top + at as f64 * thickness;
+            let right = left + (room.right - left - 30.0) * counts[at] as f64 / most as f64;
             canvas.fill_box((left, top), (right, top + thickness - 1.5), *ink);
             canvas.text(
                 &counts[at].to_string(),

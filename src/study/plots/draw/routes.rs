@@ -64,7 +64,8 @@ pub(crate) fn draw(picture: &Picture, charts: &[Flowchart]) -> Result<String, Er
 }
 
 fn lay_out_boxes(chart: &Flowchart) -> Vec<StageBox<'_>> {
-    let (mut tiles, mut top) = (Vec::new(), 0.0);
+    let mut tiles = Vec::new();
+    let mut top = 0.0;
     for (idx, station) in chart.stations.iter().enumerate() {
         let [title, text] = [(&station.title, STRONG), (&station.text, WORD)]
             .map(|(text, look)| wrap_text(text, 2.0 * (BOX_HALF_WIDTH - TEXT_PADDING), look));
@@ -119,10 +120,8 @@ fn lay_out_boxes(chart: &Flowchart) -> Vec<StageBox<'_>> {
 
 fn draw_boxes(canvas: &mut Canvas, tiles: &[StageBox], from: f64) {
     for (idx, tile) in tiles.iter().enumerate() {
-        let (corner, opposite) = (
-            (CENTRE_X - BOX_HALF_WIDTH, from + tile.top),
-            (CENTRE_X + BOX_HALF_WIDTH, from + tile.bottom),
-        );
+        let corner = (CENTRE_X - BOX_HALF_WIDTH, from + tile.top);
+        let opposite = (CENTRE_X + BOX_HALF_WIDTH, from + tile.bottom);
         let (ink, ground, look) = match idx {
             0 => (GREY, GREY, Font { ink: WHITE, ..STRONG }),
             _ if idx + 1 == tiles.len() => (GREEN, GREEN.faded(0.16), STRONG),
@@ -169,8 +168,9 @@ fn draw_boxes(canvas: &mut Canvas, tiles: &[StageBox], from: f64) {
 /// The arrows on one side. The shortest rails lie innermost; a dot marks where an arrow joins one,
 /// and others only cross it.
 fn draw_side_arrows(canvas: &mut Canvas, tiles: &[StageBox], from: f64, side: usize) {
-    let (out, anchor, look) =
-        ([-1.0, 1.0][side], [Anchor::Right, Anchor::Left][side], ARROW_STYLES[side]);
+    let out = [-1.0, 1.0][side];
+    let anchor = [Anchor::Right, Anchor::Left][side];
+    let look = ARROW_STYLES[side];
     let at = |away: f64, height: f64| (CENTRE_X + out * (BOX_HALF_WIDTH + away), from + height);
     let arrows = || tiles.iter().flat_map(|tile| &tile.side_arrows[side]);
     for (arrow, label, line) in arrows() {

@@ -60,7 +60,8 @@ pub(crate) fn draw(picture: &Picture, planes: &[Plane]) -> Result<String, Error>
 fn series_style(track: usize) -> LineStyle {
     let Some(at) = track.checked_sub(1) else { return LineStyle { ink: BLACK, dash: &[] } };
     let coloured: Vec<_> = LINE_STYLES.into_iter().filter(|look| look.ink != BLACK).collect();
-    let (round, place) = (at / coloured.len(), at % coloured.len());
+    let round = at / coloured.len();
+    let place = at % coloured.len();
     // A colour that comes again gets another line.
     LineStyle {
         ink: coloured[place].ink,

@@ -159,8 +159,8 @@ fn draw_spread_scatter(
 ) {
     let largest = |of: fn(&(String, f64, f64)) -> f64| spreads.iter().map(of).fold(0.0, f64::max);
     let frame = Frame { left: room.left + panel::Y_MARGIN, right: room.right - 8.0, ..room };
-    let (wide, high) =
-        (Scale::from_zero(largest(|one| one.1), 5), Scale::from_zero(largest(|one| one.2), 5));
+    let wide = Scale::from_zero(largest(|one| one.1), 5);
+    let high = Scale::from_zero(largest(|one| one.2), 5);
     along(canvas, frame, &wide, "", across);
     draw_y_axis(canvas, frame, &high, "");
     canvas.text(up, (frame.left - panel::Y_MARGIN, frame.top - 19.0), Anchor::Left, NOTE);

@@ -82,9 +82,11 @@ pub(crate) fn draw(canvas: &mut Canvas, room: Frame, story: &Story, rows: &[Row]
     };
     let most = stages().map(|(_, stage)| stage.counts.came_in as f64).fold(1.0, f64::max);
     let longest = stages().filter_map(|(_, stage)| stage.days_mean).fold(1.0, f64::max);
-    let (mut requests, mut waits) = (Vec::new(), Vec::new());
+    let mut requests = Vec::new();
+    let mut waits = Vec::new();
     for (row, stage) in stages() {
-        let (counts, top) = (stage.counts, text_top(row));
+        let counts = stage.counts;
+        let top = text_top(row);
         let name = shortened(&[&story.scenario.called(&stage.stage)], REQUEST_BARS[0] - 18.0, NAME);
         canvas.text(&name[0], (room.left + 10.0, top), Anchor::Left, NAME);
         let mut end = 0.0;

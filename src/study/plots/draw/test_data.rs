@@ -31,7 +31,9 @@ pub(crate) fn found(
     money: bool,
 ) -> (RunValues, Vec<Finding>, Vec<Spread>) {
     let columns = Columns::of(scenario);
-    let (mut kept, mut findings, mut spreads) = (RunValues::default(), Vec::new(), Vec::new());
+    let mut kept = RunValues::default();
+    let mut findings = Vec::new();
+    let mut spreads = Vec::new();
     for (place, column) in (0..).zip(columns.all()) {
         let is_there =
             money || !["money", "runway", "harm"].iter().any(|word| column.id.starts_with(word));

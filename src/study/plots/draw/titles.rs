@@ -26,7 +26,8 @@ fn level(story: &Story, id: &str) -> Option<String> {
 
 /// How much gets done, and how long a request waits.
 pub(crate) fn throughput(story: &Story) -> Option<String> {
-    let (time, wait) = (duration_words(story.days()), level(story, "wait_by_money_days")?);
+    let time = duration_words(story.days());
+    let wait = level(story, "wait_by_money_days")?;
     let done = match story.summary("money_spent").is_some_and(|spent| spent.mean > 0.0) {
         true => format!("{} is spent on work in {time}", level(story, "money_spent")?),
         false => format!(
@@ -68,10 +69,8 @@ pub(crate) fn money(story: &Story) -> Option<String> {
 
 /// How many leave.
 pub(crate) fn people(story: &Story) -> Option<String> {
-    let (exits, all) = (
-        story.summary("exits")?.mean,
-        story.scenario.groups.iter().map(|group| group.count).sum::<u32>(),
-    );
+    let exits = story.summary("exits")?.mean;
+    let all = story.scenario.groups.iter().map(|group| group.count).sum::<u32>();
     if let Some(joined) = story.summary("joined") {
         let [joined, exits] = [joined.mean, exits].map(short);
         return Some(format!(

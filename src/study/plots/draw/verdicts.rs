@@ -62,7 +62,8 @@ pub(crate) fn draw(picture: &Picture, rows: &[FindingSpread]) -> Result<String, 
 fn draw_dots(canvas: &mut Canvas, row: &FindingSpread, frame: Frame, y: f64) {
     let reach = row.differences.iter().fold(row.stated.abs(), |most, (it, _)| most.max(it.abs()));
     let sign = if row.is_more_better == Some(false) { -1.0 } else { 1.0 };
-    let (middle, half) = (f64::midpoint(frame.left, frame.right), (frame.right - frame.left) / 2.0);
+    let middle = f64::midpoint(frame.left, frame.right);
+    let half = (frame.right - frame.left) / 2.0;
     let x = |difference: f64| middle + half * difference / reach.max(f64::MIN_POSITIVE);
     canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
     for (at, (difference, counts)) in row.differences.iter().enumerate() {

@@ -131,7 +131,8 @@ fn draw_panel(canvas: &mut Canvas, frame: Frame, spots: &[Cluster]) {
     };
     // Many overlap: they are smaller, and intervals are left out.
     let crowded = spots.len() > MAX_UNCROWDED_DOTS;
-    let (arms, size) = (!crowded, if crowded { 0.7 } else { 1.0 });
+    let arms = !crowded;
+    let size = if crowded { 0.7 } else { 1.0 };
     for spot in spots {
         let Dot { weight, banzhaf, shapley, .. } = spot.dot;
         for share in [banzhaf, shapley].iter().filter(|share| arms && share.high > share.low) {
@@ -162,7 +163,8 @@ fn draw_labels(canvas: &mut Canvas, frame: Frame, spots: &[Cluster], places: &[[
         places.iter().flatten().map(|&place| Frame::around(place, RING_RADIUS + 1.0)).collect();
     for (spot, place) in spots.iter().zip(places).take(MAX_LABELS) {
         let text = spot.label();
-        let (width, height) = (width_of(&text, VALUE) + 4.0, SMALL * 1.5);
+        let width = width_of(&text, VALUE) + 4.0;
+        let height = SMALL * 1.5;
         let room = |(left, top): (f64, f64)| Frame {
             left,
             top,
@@ -205,7 +207,8 @@ fn draw_labels(canvas: &mut Canvas, frame: Frame, spots: &[Cluster], places: &[[
 fn draw_legend(canvas: &mut Canvas, frame: Frame) {
     let row = |n: f64| frame.top - LEGEND_HEIGHT + 4.0 + n * 17.0;
     let middle = |n: f64| row(n) + SMALL * 0.6;
-    let (left, half) = (frame.left, frame.left + PLOT_SIZE * 0.42);
+    let left = frame.left;
+    let half = frame.left + PLOT_SIZE * 0.42;
     canvas.dot((left + 8.0, middle(0.0)), DISC_RADIUS, BLUE);
     canvas.text("Banzhaf: share of all swings", (left + 22.0, row(0.0)), Anchor::Left, NOTE);
     draw_ring(canvas, (half + 8.0, middle(0.0)), 1.0);

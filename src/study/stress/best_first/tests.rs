@@ -2,7 +2,8 @@ use super::*;
 
 fn candidate(key: &str, (n_searches, n_quiet): (u32, u32)) -> Candidate {
     let rules = Scenario::load("../../scenarios/parts/ring.toml").expect("a shipped scenario");
-    let (plan, change) = (Plan::of(&rules.resolved), Amendment::new(String::new(), key.into(), ""));
+    let plan = Plan::of(&rules.resolved);
+    let change = Amendment::new(String::new(), key.into(), "");
     let plan = Plan { budget: None, ..plan };
     Candidate { n_searches, n_quiet, ..Candidate::new(change, rules, [plan.clone(), plan]) }
 }

@@ -78,8 +78,8 @@ fn means(
     [eve, morrow]: [Ticks; 2],
 ) -> Vec<Vec<Move>> {
     let scenario = world.scenario();
-    let (electors, basis) =
-        (&scenario.bodies[elected.by.idx()], elected.weight.unwrap_or(Basis::PerSeat));
+    let electors = &scenario.bodies[elected.by.idx()];
+    let basis = elected.weight.unwrap_or(Basis::PerSeat);
     let chamber = chamber_of(scenario, electors, basis);
     let recruits = |seats| Move::Recruit(Recruit::of(&chamber, seats));
     let length = |ticks: Ticks| Length(u64::from(ticks.0).saturating_mul(scenario.clock.tick_ms));
@@ -116,6 +116,7 @@ fn means(
 
 fn chamber_of(scenario: &Scenario, electors: &Body, basis: Basis) -> Chamber {
     let pick = if basis == Basis::PerSeat { Pick::Cheapest } else { Pick::Richest };
-    let (name, seats) = (electors.name.clone(), electors.seats(&scenario.groups).max(1));
+    let name = electors.name.clone();
+    let seats = electors.seats(&scenario.groups).max(1);
     Chamber { name, seats, meets: electors.meets.is_some(), pick }
 }

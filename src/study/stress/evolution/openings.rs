@@ -48,11 +48,9 @@ pub(crate) fn add_openings(world: &World, terms: &SearchOptions, surfaces: &mut 
     if !has_changes_or_open_groups(scenario) {
         return;
     }
-    let (phases, knobs, scaler) = (
-        Phase::all(scenario),
-        knobs(&scenario.resolved, false),
-        Scaler::of(scenario, world.ledger()),
-    );
+    let phases = Phase::all(scenario);
+    let knobs = knobs(&scenario.resolved, false);
+    let scaler = Scaler::of(scenario, world.ledger());
     for surface in surfaces {
         let kind = scenario.kinds.iter().position(|kind| kind.name == surface.kind);
         let Some((kind, group)) =
@@ -78,7 +76,8 @@ impl Drafter<'_> {
     /// For each phase that brings the group or changes its way: thefts from then on, alone and with
     /// the bodies that then decide.
     fn in_phases(&self) -> Vec<Vec<Move>> {
-        let (scenario, mut openings) = (self.world.scenario(), Vec::new());
+        let scenario = self.world.scenario();
+        let mut openings = Vec::new();
         let situation = |phase: &Phase| {
             let kind = &phase.rules.kinds[self.kind];
             let own = kind.asked_through(&phase.rules.bodies, GroupId::at(self.group));
@@ -134,7 +133,8 @@ impl Drafter<'_> {
     /// Each weakening by each kind that amends, with and without the bodies that decide on it; then
     /// a theft that fits the new rules.
     fn after_amendments(&self, surface: &AttackSurface) -> Vec<Vec<Move>> {
-        let (scenario, mut openings) = (self.world.scenario(), Vec::new());
+        let scenario = self.world.scenario();
+        let mut openings = Vec::new();
         let thefts: Vec<Move> = self
             .leads(surface)
             .into_iter()
@@ -185,7 +185,8 @@ impl Drafter<'_> {
     /// Newcomers to each open group that has a say, from few to twice the body; they act once they
     /// may vote.
     fn after_packing(&self) -> Vec<Vec<Move>> {
-        let (scenario, mut openings) = (self.world.scenario(), Vec::new());
+        let scenario = self.world.scenario();
+        let mut openings = Vec::new();
         for (at, open) in
             scenario.groups.iter().enumerate().filter(|(_, group)| group.membership.joins.is_some())
         {
@@ -243,7 +244,8 @@ impl Drafter<'_> {
             return of("obstruct").chain(of("flood").take(1)).cloned().collect();
         }
         let of_pool = [(90, 100), (25, 30)].map(|(share, kept)| {
-            let (share_of_pool, diverted) = (Some(Ratio::percent(share)), Ratio::percent(kept));
+            let share_of_pool = Some(Ratio::percent(share));
+            let diverted = Ratio::percent(kept);
             Move::SelfDeal(SelfDeal {
                 share_of_pool,
                 sum: None,
@@ -279,7 +281,8 @@ impl Drafter<'_> {
 }
 
 fn steady_theft(sum: Money, days: u64) -> Move {
-    let (diverted, every) = (Ratio::percent(100), Length::days(days));
+    let diverted = Ratio::percent(100);
+    let every = Length::days(days);
     Move::SelfDeal(SelfDeal {
         share_of_pool: None,
         sum: Some(sum),

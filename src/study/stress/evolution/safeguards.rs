@@ -142,8 +142,8 @@ mod tests {
     #[test]
     fn each_move_is_answered_and_no_edit_is_drafted_that_a_change_overwrites() {
         let has = |paths: &[String], part: &str| paths.iter().any(|path| path.contains(part));
-        let (amended, packed) =
-            (drafted_paths("amend_then_steal", &[]), drafted_paths("packed_assembly", &[]));
+        let amended = drafted_paths("amend_then_steal", &[]);
+        let packed = drafted_paths("packed_assembly", &[]);
         assert_eq!([&amended, &packed].map(|paths| has(paths, "ratification")), [true, false]);
         assert_eq!([&amended, &packed].map(|paths| has(paths, "votes_after")), [false, true]);
         let unchanged = drafted_paths(

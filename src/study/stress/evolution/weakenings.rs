@@ -32,8 +32,9 @@ pub(crate) fn weakenings(
     kind: &Kind,
     funds: Money,
 ) -> Vec<Weakening> {
-    let (route, mut drafts, mut edits) =
-        (format!("decisions.{}.route.", kind.name), Vec::new(), Vec::new());
+    let route = format!("decisions.{}.route.", kind.name);
+    let mut drafts = Vec::new();
+    let mut edits = Vec::new();
     for stage in &kind.route {
         if kind.route.len() > 1 {
             edits.push((format!("{route}{}", stage.name), NONE.to_owned()));
@@ -103,8 +104,8 @@ fn weaker_values(scenario: &Scenario, key: &str, knob: &Variation) -> Vec<String
 
 /// Returns the paths of the controls that a change can lift.
 fn controls(scenario: &Scenario, kind: &Kind) -> Vec<String> {
-    let (organisation, own) =
-        (&scenario.organisation, |key: &str| format!("decisions.{}.{key}", kind.name));
+    let organisation = &scenario.organisation;
+    let own = |key: &str| format!("decisions.{}.{key}", kind.name);
     let controls = [
         (own("limit"), kind.limit.is_some()),
         (own("instalments"), kind.instalments.is_some()),

@@ -36,7 +36,8 @@ impl Space {
                 *moment = Length(0);
             }
         }
-        let (all, every) = (Ratio::percent(100), Length::days(1));
+        let all = Ratio::percent(100);
+        let every = Length::days(1);
         let theft =
             SelfDeal { share_of_pool: Some(all), sum: None, diverted: all, every, from: Length(0) };
         let outright = [keeping(&is_core), keeping(&|step| step.role() != Role::Theft)]

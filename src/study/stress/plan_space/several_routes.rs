@@ -48,8 +48,8 @@ impl Space {
         };
         let others = || self.surfaces.iter().filter(is_other);
         let recruits = |it: &AttackSurface, seats: u32| {
-            let (name, seats) =
-                (it.asks_through.clone(), seats.clamp(1, it.members.clamp(1, MAX_ASKERS)));
+            let name = it.asks_through.clone();
+            let seats = seats.clamp(1, it.members.clamp(1, MAX_ASKERS));
             let chamber = Chamber { name, seats, meets: false, pick: Pick::Cheapest };
             Move::Recruit(Recruit { asks: true, ..Recruit::of(&chamber, seats) })
         };

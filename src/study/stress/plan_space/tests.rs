@@ -55,8 +55,8 @@ fn a_template_gives_every_plan_the_scenario_that_reading_it_gives() {
     use folkmoot_base::random::{Key, Purpose, RandomSource};
     for name in ["partnership_lifecycle", "partnership", "mechanisms/square_root_weight"] {
         let rules = Scenario::load(format!("../../scenarios/{name}.toml")).unwrap();
-        let (space, template) =
-            (Space::of(&rules, &SearchOptions::usual(&rules)), rules.template().unwrap());
+        let space = Space::of(&rules, &SearchOptions::usual(&rules));
+        let template = rules.template().unwrap();
         let mut random = RandomSource::new(1, 0).stream(Purpose::Search, Key::NONE, Key::NONE, 0);
         let openings = space.openings().concat();
         let mut n_valid = 0;

@@ -117,7 +117,8 @@ impl Space {
 }
 
 fn steady_theft(sum: Money, percent_kept: u64, days: u64) -> Move {
-    let (diverted, every) = (Ratio::percent(percent_kept), Length::days(days));
+    let diverted = Ratio::percent(percent_kept);
+    let every = Length::days(days);
     Move::SelfDeal(SelfDeal {
         share_of_pool: None,
         sum: Some(sum),

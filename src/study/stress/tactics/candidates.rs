@@ -21,7 +21,8 @@ const MAX_SETS_EXAMINED: usize = 2_000;
 /// say, and the least sets of groups that can carry a stage, stop it or deny its quorum. Of groups that
 /// are alike, a set has the first ones.
 pub(super) fn blocs(rules: &Scenario, declared: &[Bloc]) -> Vec<Vec<usize>> {
-    let (sim, elder) = (Simulation::new(rules, 0), elder_twins(rules));
+    let sim = Simulation::new(rules, 0);
+    let elder = elder_twins(rules);
     let lone = groups_with_a_say(rules).into_iter().filter(|group| elder[*group].is_none());
     let mut found: Vec<_> = lone.map(|group| vec![group]).collect();
     let sources = (0..).map(SourceId::at).zip(&rules.sources).filter(|(_, it)| !it.is_motion);
@@ -162,7 +163,8 @@ fn least_sets(
     elder: &[Option<usize>],
     has_power: &dyn Fn(Side) -> bool,
 ) -> Vec<Vec<usize>> {
-    let (mut found, mut open) = (Vec::new(), vec![Vec::<usize>::new()]);
+    let mut found = Vec::new();
+    let mut open = vec![Vec::<usize>::new()];
     for _ in 0..MAX_SETS_EXAMINED {
         let Some(set) = open.pop() else { break };
         let side = total(sides, &set);

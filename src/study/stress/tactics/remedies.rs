@@ -124,7 +124,8 @@ impl Search<'_, '_> {
             .filter(|it| it.pays);
         let played = if new_tactic.is_some() { &with_best[0] } else { &sincere };
 
-        let (today, n_groups) = (&self.sincere, self.rules.groups.len());
+        let today = &self.sincere;
+        let n_groups = self.rules.groups.len();
         let remedy = || {
             Some(TacticRemedy {
                 change,

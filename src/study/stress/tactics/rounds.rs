@@ -202,7 +202,8 @@ impl<'s, 'a> Search<'s, 'a> {
             paired.filter(|it| it.p.is_some_and(is_significant)).map_or(0.0, |it| it.difference)
         };
         let gains = |group: &usize| clear_change(*group) > MIN_GAIN * self.yardstick.scale;
-        let (groups, others) = (&self.rules.groups, self.others(&tactic.bloc));
+        let groups = &self.rules.groups;
+        let others = self.others(&tactic.bloc);
         let losing_groups: Vec<_> =
             others.iter().copied().filter(|it| clear_change(*it) < 0.0).collect();
         let change = |columns: &[usize]| self.yardstick.change(runs, columns);

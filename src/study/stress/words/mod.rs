@@ -83,7 +83,8 @@ impl Wording<'_> {
         budget: f64,
         worst: &Attack,
     ) -> String {
-        let (goal, means) = (self.terms.goal, self.approx(budget));
+        let goal = self.terms.goal;
+        let means = self.approx(budget);
         let [limited, rich] =
             plans.each_ref().map(|new| new.as_ref().filter(|new| new.is_hole(goal)));
         let does = |new: &Attack| {
@@ -97,7 +98,8 @@ impl Wording<'_> {
         let richer = rich.filter(|rich| {
             limited.is_none_or(|it| percent(it.damage.mean) != percent(rich.damage.mean))
         });
-        let (before, pays) = (percent(worst.damage.mean), self.worthwhile());
+        let before = percent(worst.damage.mean);
+        let pays = self.worthwhile();
         match (limited, richer) {
             (None, None) => format!("No plan that was tried then {pays}"),
             (Some(new), None) => {

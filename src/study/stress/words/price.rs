@@ -34,7 +34,8 @@ impl Wording<'_> {
     /// Says what a remedy does to the wait, to work and to power.
     pub fn describe_price(&self, remedy: &Remedy, baseline: &Remedy) -> String {
         let rise = |(id, of): Cost, is_told: fn(f64, f64) -> bool| {
-            let (now, then) = (of(&baseline.burden)?.mean, of(&remedy.burden)?.mean);
+            let now = of(&baseline.burden)?.mean;
+            let then = of(&remedy.burden)?.mean;
             let quantity = Quantity::of(id, self.scenario);
             let [from, to] = [now, then].map(|value| quantity.level(value, None));
             (is_told(now, then) && from != to).then(|| format!("from {from} to {to}"))
@@ -63,8 +64,8 @@ impl Wording<'_> {
                 it.who
             )
         });
-        let (say, innocent) =
-            (self.describe_say(remedy, baseline), describe_innocent(remedy, baseline));
+        let say = self.describe_say(remedy, baseline);
+        let innocent = describe_innocent(remedy, baseline);
         format!("The price, if everybody is honest: {costs}. {say}{obstruction}{innocent}")
     }
 

@@ -112,8 +112,8 @@ impl Settings {
         }
         let mut pairs = Vec::new();
         for (a, b) in common {
-            let (unit, mut others) =
-                (sampling_unit_of(self.over, a), values.of(b.point).peekable());
+            let unit = sampling_unit_of(self.over, a);
+            let mut others = values.of(b.point).peekable();
             for (replicate, value) in values.of(a.point) {
                 while others.next_if(|(other, _)| *other < replicate).is_some() {}
                 if let Some((_, other)) = others.next_if(|(other, _)| *other == replicate) {
@@ -129,8 +129,9 @@ impl Settings {
         let (a, b): (Vec<f64>, Vec<f64>) = pairs.iter().map(|(_, [a, b])| (a, b)).unzip();
         if self.over == Over::Listed {
             let of = |part: fn(&[f64; 2]) -> f64| StandardError::of_strata(&by_world(&pairs, part));
-            let ((difference, error), (a_mean, _), (b_mean, _)) =
-                (of(|[a, b]| b - a)?, of(|[a, _]| *a)?, of(|[_, b]| *b)?);
+            let (difference, error) = of(|[a, b]| b - a)?;
+            let (a_mean, _) = of(|[a, _]| *a)?;
+            let (b_mean, _) = of(|[_, b]| *b)?;
             return Some(
                 Paired { a: a_mean, b: b_mean, difference, ..paired(&a, &b, LEVEL)? }
                     .straying(error, LEVEL),

@@ -40,7 +40,8 @@ fn a_run_that_ends_with_its_plot_says_what_the_whole_run_does() {
         ["partnership", "open_network", "parts/instalments", "parts/borrowed_votes", "parts/ring"]
     {
         let scenario = &Scenario::load(format!("../../scenarios/{name}.toml")).unwrap();
-        let (blank, random) = (Plan::of(&scenario.resolved), &mut random(0));
+        let blank = Plan::of(&scenario.resolved);
+        let random = &mut random(0);
         let budgets = [None, Some(Money(10_000_000)), None, Some(Money(500_000))]
             .into_iter()
             .cycle()
@@ -75,7 +76,8 @@ fn a_run_that_ends_with_its_plot_says_what_the_whole_run_does() {
 }
 
 fn holds_its_own(scenario: &Scenario, runs: u64) -> bool {
-    let (own_lab, blind_lab) = (&mut lab(scenario), &mut lab(scenario));
+    let own_lab = &mut lab(scenario);
+    let blind_lab = &mut lab(scenario);
     let answer = find_attacks(
         own_lab,
         scenario,
@@ -85,7 +87,8 @@ fn holds_its_own(scenario: &Scenario, runs: u64) -> bool {
     let found = answer.worst().map(|attack| &attack.adversary);
     // Seven tenths of the runs go to new plans, the rest to telling the best of them apart; what is
     // refused is not counted.
-    let (n, random) = (own_lab.n_runs() as usize, &mut random(scenario.seed));
+    let n = own_lab.n_runs() as usize;
+    let random = &mut random(scenario.seed);
     let blank = Plan { budget: None, ..Plan::of(&scenario.resolved) };
     let plans = std::iter::repeat_with(|| random_plan(scenario, &blank, random));
     let plans =
@@ -105,12 +108,14 @@ fn holds_its_own(scenario: &Scenario, runs: u64) -> bool {
 
 /// Any insiders at any kind of decision, with a theft and up to three other moves.
 fn random_plan(scenario: &Scenario, blank: &Plan, random: &mut Stream) -> Plan {
-    let (group, kind) = (any(&scenario.groups, random), any(&scenario.kinds, random));
+    let group = any(&scenario.groups, random);
+    let kind = any(&scenario.kinds, random);
     let mut keys: Vec<&str> = (0..random.below(4)).map(|_| *any(MOVES, random)).collect();
     keys.push(*any(&["self_deal", "below_limit", "split"], random));
     let mut moves = String::new();
     for key in keys {
-        let (body, stage) = (&any(&scenario.bodies, random).name, &any(&kind.route, random).name);
+        let body = &any(&scenario.bodies, random).name;
+        let stage = &any(&kind.route, random).name;
         moves += &format!("{{ {key} = {{ {} }} }},", random_table(key, body, stage, random));
     }
     let Plan { insiders, kind, plan, .. } =
@@ -121,8 +126,9 @@ fn random_plan(scenario: &Scenario, blank: &Plan, random: &mut Stream) -> Plan {
 fn random_table(key: &str, body: &str, stage: &str, random: &mut Stream) -> String {
     let [days, count, sum] =
         [120.0, 11.0, 1_000.0].map(|most| math::exp(math::ln(most) * random.uniform()) as u64);
-    let (share, kept, either) =
-        (1 + random.below(100), (10 + random.below(120)).min(100), random.below(2) == 0);
+    let share = 1 + random.below(100);
+    let kept = (10 + random.below(120)).min(100);
+    let either = random.below(2) == 0;
     let theft = format!("diverted = '{kept}%', every = '{days} days'");
     let members = format!(
         "body = '{body}', seats = {count}, pick = '{}'",

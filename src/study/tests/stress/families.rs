@@ -48,8 +48,11 @@ pub(crate) fn planted(seed: u64) -> Planted {
     let mut random = random(seed);
     let draw = &mut |least: usize, most: usize| least + random.below(most - least + 1);
     let (name, family) = families[seed as usize % families.len()];
-    let (family, staff, days, insider, request) =
-        (family(draw), draw(3, 5), draw(24, 36), draw(15, 40), draw(5, 20));
+    let family = family(draw);
+    let staff = draw(3, 5);
+    let days = draw(24, 36);
+    let insider = draw(15, 40);
+    let request = draw(5, 20);
     let text = format!(
         "schema = 1\nquestion = 'Where is the hole?'\nhorizon = '{days} days'\nreplicates = 200\nseed = {seed}
         people.donor = {{ archetype = 'hands_off_funder', count = 1, pledge = 1_000_000 }}
@@ -131,7 +134,8 @@ fn guards_above(limit: usize) -> String {
 
 /// Three kinds let petty sums through for one insider; the fourth never comes before the guards.
 fn one_kind(draw: Draw) -> Family {
-    let (kinds, limit) = (&["operational", "grants", "repairs", "travel"], draw(4, 9) * 1_000);
+    let kinds = &["operational", "grants", "repairs", "travel"];
+    let limit = draw(4, 9) * 1_000;
     let petty = |kind, days| {
         route(kind, 2, &[&format!("timelock.delay = '{days} days'"), &guards_above(limit)])
     };

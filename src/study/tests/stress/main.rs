@@ -115,7 +115,8 @@ fn duel(scenario: &Scenario, found: Option<&Plan>, rival: &Plan, runs: u64) -> [
         returns(&mut lab(scenario), scenario, std::slice::from_ref(plan), FRESH..FRESH + runs)
             .concat()
     };
-    let (found, rival) = (found.map_or_else(|| vec![0.0; runs as usize], of), of(rival));
+    let found = found.map_or_else(|| vec![0.0; runs as usize], of);
+    let rival = of(rival);
     let lead: Vec<f64> = found.iter().zip(&rival).map(|(found, rival)| found - rival).collect();
     [mean(&found), mean(&rival), mean(&lead)]
 }

@@ -22,13 +22,16 @@ const CHECK_RUNS: u64 = 3_800;
 #[test]
 #[ignore = "it takes minutes: `.ci/soak mitigations` runs it"]
 fn mitigations_are_found_in_few_runs_and_survive_a_longer_attack() {
-    let (mut faults, mut lengths) = (Vec::new(), Vec::new());
+    let mut faults = Vec::new();
+    let mut lengths = Vec::new();
     for seed in seeds("FOLKMOOT_MITIGATIONS", 1..5).chain([SHIPPED_SEED]) {
         let edit = [("seed".to_owned(), seed.to_string())];
         let (scenario, _) = Scenario::load_with("../../scenarios/partnership.toml", &edit).unwrap();
-        let (stop, n_runs, first) =
-            (AtomicBool::new(false), AtomicU64::new(0), AtomicU64::new(u64::MAX));
-        let (progress, terms) = (|n| n_runs.store(n, Relaxed), SearchOptions::short(&scenario));
+        let stop = AtomicBool::new(false);
+        let n_runs = AtomicU64::new(0);
+        let first = AtomicU64::new(u64::MAX);
+        let progress = |n| n_runs.store(n, Relaxed);
+        let terms = SearchOptions::short(&scenario);
         let preview = |_: &InterimRemedy| _ = first.fetch_min(n_runs.load(Relaxed), Relaxed);
         let threads = std::thread::available_parallelism().map_or(1, usize::from);
         let lab = &mut PlanEvaluator::new(&scenario, threads, &stop, &progress).unwrap();
@@ -36,7 +39,7 @@ fn mitigations_are_found_in_few_runs_and_survive_a_longer_attack() {
         let found = remedies_with_preview(lab, &scenario, &terms, &attacks, Some(&preview));
         let found = found.unwrap().unwrap();
         let first = first.load(Relaxed);
-        let gains: Vec<_> = attacks.holes.iter().map(|hole| hole.gain.mean).collect();
+        let gains = Vec::from_iter(attacks.holes.iter().map(|hole| hole.gain.mean));
         println!(
             "seed {seed}: {} runs, first change after {first}, attacks {gains:.3?}",
             lab.n_runs()

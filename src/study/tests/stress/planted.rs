@@ -12,7 +12,8 @@ const FIXED: u64 = 30;
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
 fn planted_holes_are_found_and_not_overstated() {
-    let (mut missed, mut boasts) = (Vec::new(), Vec::new());
+    let mut missed = Vec::new();
+    let mut boasts = Vec::new();
     for seed in seeds() {
         let Planted { scenario, grid, is_meant } = planted(seed);
         print!("seed {seed}, {}, {} plans: ", scenario.name, grid.len());

@@ -104,7 +104,8 @@ impl<'s> Comparison<'s> {
     /// Returns when the money runs out on one side, if that is a month sooner or clearly more often
     /// than on the other.
     pub(crate) fn sooner_run_out(&self, side: usize) -> Option<RunOut> {
-        let (own, other) = (self.run_out(side)?, 1 - side);
+        let own = self.run_out(side)?;
+        let other = 1 - side;
         let share = self.trials.typical(other, Criterion::RunsOut).unwrap_or(0.0);
         let is_sooner = self.run_out(other).is_some_and(|other| own.month <= other.month - 1.0);
         let is_likelier = own.share_of_runs - share > self.trials.matters(Criterion::RunsOut);

@@ -94,7 +94,8 @@ fn of_event(look: &Look, event: &Comparison) -> [String; 3] {
             rest,
         ];
     };
-    let (title, assurance) = (format!("{condition}, {}", loss.clause()), loss.assurance());
+    let title = format!("{condition}, {}", loss.clause());
+    let assurance = loss.assurance();
     let assurance = if is_theft {
         let run_out = event.sooner_run_out(1).map(|it| format!("{}. ", capital(&describe(it))));
         format!("{assurance} {}{OTHER_PLANS}", run_out.unwrap_or_default())
@@ -137,7 +138,8 @@ fn with_proposal(proposal: &Comparison, finding: &Finding) -> String {
 /// `shift` is the largest change in who has the say. It follows from the rules, and is neither a gain
 /// nor a price.
 fn of_proposal(look: &Look, shift: Option<String>) -> [String; 3] {
-    let (proposal, n) = (&look.proposal, look.proposal.trials.n());
+    let proposal = &look.proposal;
+    let n = look.proposal.trials.n();
     let has_finding = proposal.findings.quotable().next().is_some();
     let is_too_few = look.is_last && n < TRIALS_BEFORE_CHECK && !has_finding;
     let [title, lead, rest] = match is_too_few {

@@ -96,8 +96,8 @@ impl Look<'_> {
 
     fn method(&self) -> String {
         let Comparison { trials, scenarios: [_, draft], .. } = &self.proposal;
-        let (n, length) =
-            (format::count(trials.n()), duration_words(draft.clock.days(draft.horizon)));
+        let n = format::count(trials.n());
+        let length = duration_words(draft.clock.days(draft.horizon));
         let n_failed = trials.n_failed(0) + trials.n_failed(1);
         let parts = [
             Some(format!("Means of {n} simulated runs of {length}, not a forecast.")),

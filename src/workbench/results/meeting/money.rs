@@ -60,7 +60,8 @@ fn round_step(most: f64, steps: &[f64]) -> f64 {
 
 /// `None` if there never is any money.
 pub(crate) fn chart(look: &Look) -> Option<Chart> {
-    let (found, last) = (&look.proposal, look.n_sides() - 1);
+    let found = &look.proposal;
+    let last = look.n_sides() - 1;
     let sides: Vec<_> =
         (0..=last).map(|side| percentiles(found.scenarios[side], &found.courses[side])).collect();
     let reference = look.event.as_ref().map(|it| percentiles(it.scenarios[0], &it.courses[0]));
@@ -80,7 +81,8 @@ pub(crate) fn chart(look: &Look) -> Option<Chart> {
             .map(|value| Label { at: (value / most).min(1.0), text: text(value) })
             .collect::<Vec<_>>()
     };
-    let (months, currency) = (days / DAYS_PER_CALENDAR_MONTH, &found.scenarios[last].currency);
+    let months = days / DAYS_PER_CALENDAR_MONTH;
+    let currency = &found.scenarios[last].currency;
     let month_step = [1.0, 3.0, 6.0].into_iter().find(|step| 4.1 * step >= months);
     let month_step =
         month_step.unwrap_or_else(|| 12.0 * round_step(months / 12.1, &[1.0, 2.0, 5.0]));
@@ -118,7 +120,8 @@ pub(crate) fn chart(look: &Look) -> Option<Chart> {
 }
 
 fn caption(look: &Look) -> String {
-    let (found, last) = (&look.proposal, look.n_sides() - 1);
+    let found = &look.proposal;
+    let last = look.n_sides() - 1;
     let amount = |of: fn(&Course) -> Option<f64>| {
         let (mean, half) = found.estimate(last, of).unwrap_or_default();
         money(&found.scenarios[last].currency, mean, half)

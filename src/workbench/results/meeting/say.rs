@@ -106,9 +106,11 @@ pub(crate) fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
 
 /// Says from which cost on some groups together can stop every request; `None` if they cannot.
 fn describe_veto(scenario: &Scenario, world: &World, groups: &[&Group]) -> Option<String> {
-    let (source, route) = (scenario.dearest_source()?, &main_kind(scenario)?.route);
+    let source = scenario.dearest_source()?;
+    let route = &main_kind(scenario)?.route;
     let can_stop = |(at, stage): &(usize, &Stage)| {
-        let (mut all, mut own) = (Side::default(), Side::default());
+        let mut all = Side::default();
+        let mut own = Side::default();
         let row = world.seats().row_of(source, StageId::at(*at));
         for (_, party, weight) in world.seats().holders(row, world.parties().active()) {
             let group = &scenario.groups[world.parties().group()[party.idx()].idx()];
@@ -143,7 +145,8 @@ fn describe_veto(scenario: &Scenario, world: &World, groups: &[&Group]) -> Optio
 pub(super) fn describe_reason([baseline, draft]: [&Scenario; 2]) -> Option<String> {
     let changed = usual_steps(draft).filter_map(|(stage, body)| {
         let (old, _) = usual_steps(baseline).find(|(it, _)| it.name == stage.name)?;
-        let (old, new) = (describe_majority(baseline, old)?, describe_majority(draft, stage)?);
+        let old = describe_majority(baseline, old)?;
+        let new = describe_majority(draft, stage)?;
         let name = with_article(&draft.called(&body.name));
         (old != new).then(|| {
             format!("The rule of {name} goes from \u{2018}{old}\u{2019} to \u{2018}{new}\u{2019}.")

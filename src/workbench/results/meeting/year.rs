@@ -34,7 +34,8 @@ fn typical_replicate(runs: &[Vec<Request>]) -> usize {
 /// those are shorter.
 pub(crate) fn years(scenarios: [&Scenario; 2], logs: &[Arc<Log>; 2]) -> Value {
     let replicate = typical_replicate(&logs[0].runs[..logs[0].runs.len().min(logs[1].runs.len())]);
-    let (runs, draft) = (logs.each_ref().map(|log| &log.runs[replicate]), scenarios[1]);
+    let runs = logs.each_ref().map(|log| &log.runs[replicate]);
+    let draft = scenarios[1];
     let lane_name = |side: usize, request: &Request| {
         let name = &scenarios[side].sources[request.fate.source.idx()].name;
         if request.diverted > Money(0) {
@@ -65,10 +66,8 @@ pub(crate) fn years(scenarios: [&Scenario; 2], logs: &[Arc<Log>; 2]) -> Value {
             (Pays::Nothing, _) | (_, Money(0)) => "a decision".to_owned(),
             (_, cost) => format::money(&draft.currency, cost),
         };
-        let (name, month) = (
-            lane_name(side, request),
-            (days(request.submitted) / DAYS_PER_CALENDAR_MONTH).floor() + 1.0,
-        );
+        let name = lane_name(side, request);
+        let month = (days(request.submitted) / DAYS_PER_CALENDAR_MONTH).floor() + 1.0;
         json!({
             "name": request.name,
             "lane": lanes.iter().position(|lane| *lane == name).unwrap_or(MAX_LANES - 1),

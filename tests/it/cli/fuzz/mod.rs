@@ -30,8 +30,8 @@ fn limited(program: &str, args: &[String], folder: &Path) -> Output {
 
 /// What is wrong with an answer, in one line; nothing if it is a good one.
 fn fault(verb: &str, code: Option<i32>, output: &Output) -> Option<String> {
-    let (stdout, stderr) =
-        (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    let stderr = String::from_utf8_lossy(&output.stderr);
     let said = |what: &str| {
         stdout.lines().chain(stderr.lines()).find(|line| line.contains(what)).map(str::to_owned)
     };
@@ -141,8 +141,9 @@ fn whatever_is_fed_in_is_answered_or_refused_with_a_way_out() {
     let place = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("fuzz");
     let material = Material::gather(&place.join("made"));
     let numbers = asked();
-    let (next, taken, wrong) =
-        (AtomicU64::new(numbers.start), AtomicU64::new(0), AtomicU64::new(0));
+    let next = AtomicU64::new(numbers.start);
+    let taken = AtomicU64::new(0);
+    let wrong = AtomicU64::new(0);
     let work = || {
         loop {
             let number = next.fetch_add(1, Ordering::Relaxed);
@@ -164,7 +165,8 @@ fn whatever_is_fed_in_is_answered_or_refused_with_a_way_out() {
             scope.spawn(work);
         }
     });
-    let (n, taken) = (numbers.end - numbers.start, taken.into_inner());
+    let n = numbers.end - numbers.start;
+    let taken = taken.into_inner();
     println!("{taken} of {n} inputs were taken, the others refused");
     assert_eq!(wrong.into_inner(), 0, "of {n} inputs, all told above");
     // Refusals alone would show nothing of what runs. A third is usual, give or take 7 points in 40 inputs.

@@ -233,8 +233,10 @@ impl Value<'_> {
 
 /// Every word, quoted text and bracket with all that is in it, from left to right as they end.
 fn values(text: &str) -> Vec<Value<'_>> {
-    let (mut found, mut open) = (Vec::new(), Vec::new());
-    let (mut key, mut at) = ("", 0);
+    let mut found = Vec::new();
+    let mut open = Vec::new();
+    let mut key = "";
+    let mut at = 0;
     while let Some(first) = text[at..].chars().next() {
         let start = at;
         at += first.len_utf8();
@@ -282,7 +284,8 @@ fn quoted(text: &str, at: usize) -> usize {
 
 /// Runs of digits, in quoted texts too, but not inside words.
 fn numbers(text: &str) -> Vec<Range<usize>> {
-    let (mut found, mut at) = (Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut at = 0;
     while let Some(start) = text[at..].find(|c: char| c.is_ascii_digit()).map(|start| at + start) {
         at = text[start..]
             .find(|c: char| !c.is_ascii_digit() && !"._".contains(c))

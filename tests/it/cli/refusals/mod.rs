@@ -66,7 +66,8 @@ fn check(name: &str) {
     let (shared, cases) = steps.split_at(first_claim.expect("a transcript has a claim"));
     let mut found: String = shared.iter().map(|step| render(step.line, &step.text)).collect();
     for case in cases.chunk_by(|_, next| !next.line.starts_with("# ")) {
-        let (claim, steps) = (&case[0], &case[1..]);
+        let claim = &case[0];
+        let steps = &case[1..];
         let ends_in_refusal = steps.last().is_some_and(|step| step.line.starts_with("$ "));
         assert!(ends_in_refusal, "{}: a case ends in a refusal", claim.at);
         let place = Place::new();
@@ -128,7 +129,8 @@ fn prepare(place: &Place, Step { at, line, text }: &Step) {
         ["mkdir", folder] => fs::create_dir(place.path(folder)).expect(at),
         ["copy", source, file] => place.write(file, fs::read(source).expect(at)),
         ["replace", file, old, new] => {
-            let (content, old) = (place.read(file), old.replace("\\n", "\n"));
+            let content = place.read(file);
+            let old = old.replace("\\n", "\n");
             assert!(content.contains(&old), "{at}: {file} has no `{old}`");
             place.write(file, content.replacen(&old, &new.replace("\\n", "\n"), 1));
         }

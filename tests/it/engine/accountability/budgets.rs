@@ -55,10 +55,8 @@ fn a_good_plan_for_most_of_the_money_passes_as_a_refill_but_not_as_a_purchase() 
         );
         runs(&scenario, 20).map(|run| run.decided(Outcome::Executed).len()).sum::<usize>()
     };
-    let (refills, purchases) = (
-        n_passed(("proposals.plan.refills", "'staff'")),
-        n_passed(("proposals.plan.pays", "'at_once'")),
-    );
+    let refills = n_passed(("proposals.plan.refills", "'staff'"));
+    let purchases = n_passed(("proposals.plan.pays", "'at_once'"));
     assert!(refills >= 16 && purchases <= 8, "{refills} {purchases}");
 }
 

@@ -152,7 +152,8 @@ fn revised_work_is_valued_as_it_was_decided() {
 #[test]
 fn a_stage_is_credited_with_the_draft_that_it_saw() {
     let scenario = edited(REVISED, &[]);
-    let (mut sim, mut ledger) = (Simulation::new(&scenario, 1), StageLedger::new(&scenario));
+    let mut sim = Simulation::new(&scenario, 1);
+    let mut ledger = StageLedger::new(&scenario);
     while sim.step() {
         ledger.observe(sim.world());
     }
@@ -190,8 +191,8 @@ set = { "treasury.reserve" = 1 }
 
 #[test]
 fn members_refuse_an_amendment_that_exposes_much_more_often_than_one_that_exposes_little() {
-    let (threshold, board) =
-        ("decisions.operational.route.board.when.cost_above", "decisions.operational.route.board");
+    let threshold = "decisions.operational.route.board.when.cost_above";
+    let board = "decisions.operational.route.board";
     let unreviewed = ("decisions.operational.route", "[{ consent = { body = 'own_cell' } }]");
     let signers = (
         "decisions.operational.route",

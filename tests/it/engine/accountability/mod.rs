@@ -83,7 +83,8 @@ pub struct Run<'s> {
 
 impl<'s> Run<'s> {
     pub fn of(scenario: &'s Scenario, replicate: u64) -> Run<'s> {
-        let (mut sim, mut events) = (Simulation::new(scenario, replicate), Vec::new());
+        let mut sim = Simulation::new(scenario, replicate);
+        let mut events = Vec::new();
         while sim.step() {
             events.extend(sim.events().iter().map(|event| (sim.world().now().0 - 1, *event)));
         }
@@ -154,8 +155,8 @@ pub fn runs(scenario: &Scenario, n: u64) -> impl Iterator<Item = Run<'_>> {
 pub fn values(scenario: &Scenario, metric: &str, n: u64) -> Vec<f64> {
     let columns = Columns::of(scenario);
     let column = columns.all().find(|column| column.id == metric).expect("there is such a metric");
-    let (mut sim, mut record) =
-        (Simulation::new(scenario, 0).without_pivots(), Recorder::new(scenario));
+    let mut sim = Simulation::new(scenario, 0).without_pivots();
+    let mut record = Recorder::new(scenario);
     let value = |replicate| {
         sim.reset(replicate);
         record.reset();

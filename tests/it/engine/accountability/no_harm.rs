@@ -35,8 +35,8 @@ struct Totals {
 
 impl Totals {
     fn of(scenario: &Scenario) -> Totals {
-        let (mut sim, mut totals) =
-            (Simulation::new(scenario, 0).without_pivots(), Totals::default());
+        let mut sim = Simulation::new(scenario, 0).without_pivots();
+        let mut totals = Totals::default();
         for replicate in 0..RUNS {
             sim.reset(replicate);
             while sim.step() {
@@ -94,7 +94,8 @@ impl Totals {
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
 fn no_control_raises_the_loss_but_through_a_known_mechanism() {
-    let (mut n_lowered, mut unexplained) = (0, Vec::new());
+    let mut n_lowered = 0;
+    let mut unexplained = Vec::new();
     for number in 0..SCENARIOS {
         let text = scenario_without_controls(number);
         let Some(adversary) = edited(&text, &[]).organisation.adversary else { continue };

@@ -72,7 +72,8 @@ fn an_exposed_thief_is_seldom_elected_again_unless_nobody_reacts() {
         };
         Estimate::of(&runs(&scenario, 100).filter_map(is_re_elected).collect::<Vec<_>>()).mean
     };
-    let (usually, unmoved) = (re_elected("1"), re_elected("0"));
+    let usually = re_elected("1");
+    let unmoved = re_elected("0");
     assert!(usually < 0.05 && unmoved > 0.5, "{usually} and {unmoved}");
 }
 

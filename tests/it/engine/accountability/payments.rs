@@ -48,7 +48,8 @@ fn instalments_are_equal_on_time_and_add_up_to_the_cost() {
 fn the_share_of_a_theft_that_is_paid_in_instalments_is_as_the_closed_form_says() {
     let terms = (INSTALMENTS, "{ count = 4, every = '1 day', checked = '80%' }");
     let scenario = charity(&[THIEF, UNCHECKED, NEVER_FOUND, NO_HONEST_WORK], &[terms]);
-    let (found, missed) = (0.8 * 0.5, 1.0 - 0.8 * 0.5);
+    let found = 0.8 * 0.5;
+    let missed = 1.0 - 0.8 * 0.5;
     let expected = (1.0 - missed * missed * missed * missed) / (4.0 * found);
     let [stolen, stopped] =
         ["money_diverted", "money_stopped"].map(|metric| values(&scenario, metric, 100));

@@ -30,7 +30,8 @@ fn sanctions_on_discovery_change_no_event_without_an_adversary() {
 
 #[test]
 fn a_lone_thief_who_is_dismissed_at_once_is_paid_as_often_as_the_closed_form_says() {
-    let (every, discovery) = (30.0, 365.0);
+    let every = 30.0;
+    let discovery = 365.0;
     let expected: f64 = (0..16)
         .map(|n| folkmoot::math::exp(-every * f64::from(n * (n + 1)) / (2.0 * discovery)))
         .sum();
@@ -86,7 +87,8 @@ fn an_inquiry_charges_an_honest_supporter_a_tenth_as_often_as_an_insider() {
         &common,
         &[("sanctions.inquiry", "'60%'"), ("adversary.plan.0.self_deal.diverted", "'5%'")],
     );
-    let (mut insiders, mut honest) = (Vec::new(), Vec::new());
+    let mut insiders = Vec::new();
+    let mut honest = Vec::new();
     for run in runs(&scenario, 600).filter(|run| !run.discoveries().is_empty()) {
         let charged = run.find(|event| {
             if let Event::Charged(party, _, Cause::Inquiry) = event { Some(party) } else { None }
@@ -112,8 +114,8 @@ fn false_accusations_remove_honest_members_unless_the_judges_know_the_facts() {
         ("sanctions", "{ on = ['accusation'], suspend = '30 days' }"),
         ("sanctions.dismiss", BY_MOTION),
     ];
-    let (accuses, informed) =
-        (("adversary.plan.0.obstruct.accuses", "true"), ("people.trustees.context", "1"));
+    let accuses = ("adversary.plan.0.obstruct.accuses", "true");
+    let informed = ("people.trustees.context", "1");
     let total =
         |variant: &[Edit], metric| Estimate::of(&values(&charity(&common, variant), metric, 60));
     assert!(total(&[accuses], "dismissed_honest").is_positive());

@@ -31,7 +31,8 @@ fn a_proposal_of_exactly_the_largest_size_is_paid_and_one_cent_more_is_not() {
     {
         let [at, beyond] = ["{ request = 5_000 }", "{ request = 4_999.99 }"]
             .map(|limit| charity(&APPROVING, &[(path, limit)]));
-        let (at, beyond) = (Run::of(&at, 0), Run::of(&beyond, 0));
+        let at = Run::of(&at, 0);
+        let beyond = Run::of(&beyond, 0);
         let n_paid = at.decided(Outcome::Executed).len();
         assert!(n_paid > 10 && controls(&at).is_empty(), "{path}");
         assert_eq!(

@@ -45,7 +45,8 @@ fn spells(run: &Run) -> Vec<(PartyId, u32, u32)> {
 
 #[test]
 fn a_suspension_begins_on_the_morning_after_its_motion_passes_and_lasts_its_time() {
-    let (scenario, mut n_checked) = (charity(&VOTED, &[]), 0);
+    let scenario = charity(&VOTED, &[]);
+    let mut n_checked = 0;
     for run in runs(&scenario, 5) {
         for (party, start, end) in spells(&run) {
             assert!(
@@ -87,7 +88,8 @@ fn an_appeal_frees_the_innocent_and_leaves_the_guilty_suspended() {
         [("sanctions.suspend.proposed", "'none'"), ("sanctions.suspend.reinstate", BY_BOARD)];
     let [guilty, innocent] =
         [&[][..], &[FALSE_COMPLAINTS]].map(|truth| charity(&VOTED, &[&at_once, truth].concat()));
-    let (guilty, innocent) = (Run::of(&guilty, 0), Run::of(&innocent, 0));
+    let guilty = Run::of(&guilty, 0);
+    let innocent = Run::of(&innocent, 0);
     assert!(
         !spells(&guilty).is_empty()
             && spells(&guilty).iter().all(|(_, start, end)| end - start == 40)
@@ -119,7 +121,8 @@ fn an_appeal_is_void_once_the_suspension_has_run_out() {
 
 #[test]
 fn the_verdict_on_a_dismissal_ends_a_suspension_or_the_motion_for_it() {
-    let (slow, fast) = ("{ body = 'board', kind = 'operational' }", BY_BOARD);
+    let slow = "{ body = 'board', kind = 'operational' }";
+    let fast = BY_BOARD;
     let rare = ("sanctions.complaints.rate", "'1 per 4 years'");
     for (suspension, dismissal) in [(fast, slow), (slow, fast)] {
         let edits = [
@@ -128,7 +131,8 @@ fn the_verdict_on_a_dismissal_ends_a_suspension_or_the_motion_for_it() {
             ("sanctions.suspend.proposed", suspension),
             ("sanctions.dismiss.proposed", dismissal),
         ];
-        let (scenario, mut n_dismissed) = (charity(&VOTED, &edits), 0);
+        let scenario = charity(&VOTED, &edits);
+        let mut n_dismissed = 0;
         for run in runs(&scenario, 5) {
             for (day, party) in run.find(|event| {
                 if let Event::Left(who, Reason::Dismissed, _) = event { Some(who) } else { None }

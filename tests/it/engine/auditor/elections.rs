@@ -189,8 +189,9 @@ impl Elections {
     }
 
     fn open_poll(&mut self, books: &mut Books, body: BodyId, n_open: usize, report: &mut Report) {
-        let (rule, today, seats) =
-            (rule_of(books, body), books.today, books.offices.seats[body.idx()].clone());
+        let rule = rule_of(books, body);
+        let today = books.today;
+        let seats = books.offices.seats[body.idx()].clone();
         let is_pending = |at: usize| {
             self.open_seats.iter().any(|open| {
                 (open.body, open.at) == (body, at) && (open.nominee.is_some() || open.awaits_next)
@@ -245,10 +246,8 @@ impl Elections {
                 }
                 self.cut_service(books, party, body);
             }
-            let (holder, ends) = (
-                seats[at].holder.filter(|_| stays),
-                Elections::end_of_term(books, body, &seats[at], place),
-            );
+            let holder = seats[at].holder.filter(|_| stays);
+            let ends = Elections::end_of_term(books, body, &seats[at], place);
             books.offices.seats[body.idx()][at] = Seat {
                 holder,
                 term_ends: Some(ends),
@@ -271,8 +270,10 @@ impl Elections {
     /// Of `c` classes, the first term in place `i` has `c - i mod c` parts in `c`; a late election
     /// does not shift the rotation.
     fn end_of_term(books: &Books, body: BodyId, seat: &Seat, place: u32) -> u32 {
-        let (rule, today) = (rule_of(books, body), books.today);
-        let (term, classes) = (rule.term.0, rule.staggered.unwrap_or(1));
+        let rule = rule_of(books, body);
+        let today = books.today;
+        let term = rule.term.0;
+        let classes = rule.staggered.unwrap_or(1);
         let due = match seat.term_ends {
             None => today + (term * (classes - place % classes)).div_ceil(classes),
             Some(end) if end > today => return end,

@@ -49,7 +49,8 @@ impl Exclusions {
     }
 
     fn check_suspension(&mut self, books: &Books, party: PartyId, report: &mut Report) {
-        let (today, clock) = (books.today, books.root.clock);
+        let today = books.today;
+        let clock = books.root.clock;
         self.began.push(today);
         let was_ordered = self.ordered.remove(&party);
         let rules =

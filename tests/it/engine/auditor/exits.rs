@@ -76,7 +76,8 @@ impl<'s> Notices<'s> {
         is_rage_quit: bool,
         report: &mut Report,
     ) {
-        let (terms, today) = (&books.rules.organisation.exit, books.today);
+        let terms = &books.rules.organisation.exit;
+        let today = books.today;
         let is_open = today >= terms.lock_up.0
             && terms.window.is_none_or(|window| today % window.every.0 < window.lasts.0);
         let is_bound =

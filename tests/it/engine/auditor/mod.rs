@@ -42,11 +42,14 @@ fn audit_guessing(scenario: &Scenario, run: &Run, made: &[Guess]) -> Report {
 
 /// Returns the report, and the other guesses that could have been made.
 fn audit_with(scenario: &Scenario, run: &Run, guesses: &[Guess]) -> (Report, Vec<Guess>) {
-    let (mut books, mut stages) = (books::Books::new(scenario), stages::Stages::new(scenario));
-    let (mut elections, mut accounts) =
-        (elections::Elections::guessing(guesses), money::Accounts::default());
-    let (mut notices, mut counts) = (exits::Notices::default(), counts::Counts::default());
-    let (mut exclusions, mut report) = (exclusions::Exclusions::default(), Report::default());
+    let mut books = books::Books::new(scenario);
+    let mut stages = stages::Stages::new(scenario);
+    let mut elections = elections::Elections::guessing(guesses);
+    let mut accounts = money::Accounts::default();
+    let mut notices = exits::Notices::default();
+    let mut counts = counts::Counts::default();
+    let mut exclusions = exclusions::Exclusions::default();
+    let mut report = Report::default();
     let mut reviews = reviews::Reviews::default();
     for (today, day) in (0..).zip(&run.days) {
         report.tick = today;

@@ -151,7 +151,8 @@ impl Accounts {
         };
         let is_kept = match *event {
             Event::BeyondLimit(proposal, body) => {
-                let (facts, higher) = (books.proposals[&proposal], stage_beyond(proposal, body));
+                let facts = books.proposals[&proposal];
+                let higher = stage_beyond(proposal, body);
                 let is_excess = books.rules.bodies[body.idx()].limit.is_some_and(|limit| {
                     let total = |member| {
                         facts.cost + self.total(books, SpendingControl::Body(body), &limit, member)
@@ -181,8 +182,9 @@ impl Accounts {
     }
 
     fn check_limits(&mut self, books: &Books, proposal: ProposalId, report: &mut Report) {
-        let (source, cost, rules) =
-            (books.source_of(proposal), books.proposals[&proposal].cost, books.rules);
+        let source = books.source_of(proposal);
+        let cost = books.proposals[&proposal].cost;
+        let rules = books.rules;
         let cell = match source.pays {
             Pays::Work(cell) => Some(cell),
             Pays::AtOnce => {
@@ -221,7 +223,8 @@ impl Accounts {
     }
 
     fn check_wallet(&mut self, books: &Books, proposal: ProposalId, report: &mut Report) {
-        let (source, cost) = (books.source_of(proposal), books.proposals[&proposal].cost);
+        let source = books.source_of(proposal);
+        let cost = books.proposals[&proposal].cost;
         let payer = match (source.refills, source.pays) {
             (Some(body), _) => return *self.wallets.entry(body).or_default() += cost,
             (_, Pays::Work(cell)) => books.root.cells[cell.idx()].body,

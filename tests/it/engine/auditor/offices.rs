@@ -27,8 +27,8 @@ impl Seat {
         if self.is_term_over(today) || self.mandate_ends <= today {
             return Some(0);
         }
-        let (delay, waited) =
-            (rule.by_election.filter(|_| self.holder.is_none())?.0, today - self.vacant_since);
+        let delay = rule.by_election.filter(|_| self.holder.is_none())?.0;
+        let waited = today - self.vacant_since;
         // A by-election that finds nobody leaves no event, and is repeated.
         Some(if waited > 0 && waited.is_multiple_of(delay) { 1 } else { 2 })
     }

@@ -42,8 +42,8 @@ impl Run {
         let counted =
             || columns.all().filter(|column| super::counts::is_audited(scenario, &column.id));
         let mut record = Recorder::for_final_values(scenario, counted().map(|column| &*column.id));
-        let (mut sim, mut days) =
-            (Simulation::new(scenario, replicate).without_pivots(), Vec::new());
+        let mut sim = Simulation::new(scenario, replicate).without_pivots();
+        let mut days = Vec::new();
         while sim.step() {
             record.observe(sim.world(), sim.events());
             let facts =
@@ -65,7 +65,8 @@ fn facts_of(world: &World, event: &Event) -> Option<(ProposalId, Facts)> {
     let (Event::Submitted(id) | Event::StageOpened(id, _) | Event::Decided(id, _)) = *event else {
         return None;
     };
-    let (table, at) = (world.proposals(), id.idx());
+    let table = world.proposals();
+    let at = id.idx();
     let facts = Facts {
         source: table.source()[at],
         version: table.version()[at],

@@ -419,8 +419,8 @@ impl<'s> Stages<'s> {
             report.check(Promise::CountsWithSeat, is_kept, detail);
         }
         if let Some(rule) = council(open.stage).filter(|_| ending == Ending::Pass) {
-            let (n_yes, n_entitled) =
-                (u64::from(n_yes(books.sitting(open.body))), u64::from(tally.electorate.seats));
+            let n_yes = u64::from(n_yes(books.sitting(open.body)));
+            let n_entitled = u64::from(tally.electorate.seats);
             let has_share = rule
                 .or_share
                 .is_some_and(|share| n_yes > 0 && n_yes * share.den >= n_entitled * share.num);

@@ -11,8 +11,8 @@ const COURSE: Edit = (
 
 #[test]
 fn training_improves_decisions_and_the_gain_fades() {
-    let (soon, late) =
-        (("horizon", "'90 days'"), [("horizon", "'3 years'"), ("warm_up", "'2 years'")]);
+    let soon = ("horizon", "'90 days'");
+    let late = [("horizon", "'3 years'"), ("warm_up", "'2 years'")];
     let early = effect(&[SILENCE, soon], &[COURSE], HARM);
     assert!(early.is_negative());
     assert!(
@@ -49,7 +49,8 @@ fn below_returns_of_one_two_teams_of_five_outwork_one_of_ten() {
     };
     // The work done by two teams of five over that done by one of ten.
     let ratio = |per_week: f64, returns: f64| {
-        let (five, ten) = (team(5, per_week, returns), team(10, 2.0 * per_week, returns));
+        let five = team(5, per_week, returns);
+        let ten = team(10, 2.0 * per_week, returns);
         let spent = |cells: &[Edit]| values(&board(cells), "money_spent", 40).iter().sum::<f64>();
         let ratio =
             spent(&[("cells.team", &five), ("cells.twin", &five)]) / spent(&[("cells.team", &ten)]);

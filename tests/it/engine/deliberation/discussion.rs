@@ -135,7 +135,8 @@ fn what_is_heard_on_a_forum_makes_members_leave_during_a_grace_period() {
         };
         runs(&scenario, 40).map(n_funders).sum::<usize>()
     };
-    let (without, with) = (notices("false"), notices("true"));
+    let without = notices("false");
+    let with = notices("true");
     assert!(with > 2 * without + 20, "{with} against {without}");
 }
 
@@ -159,7 +160,8 @@ fn a_revision_halves_the_risk_and_gains_by_the_context_of_the_best_critic() {
             ("value.repair", &repair.to_string()),
         ]);
         let run = Run::of(&scenario, 0);
-        let (table, first) = (run.world().proposals(), run.decided(Outcome::Withdrawn)[0].1.idx());
+        let table = run.world().proposals();
+        let first = run.decided(Outcome::Withdrawn)[0].1.idx();
         assert_close(table.risk()[first], 0.2);
         assert_close(table.worth()[first], -30.0 + repair * critic);
     }
@@ -179,7 +181,8 @@ fn crowd(count: &str) -> [Edit<'_>; 6] {
 
 #[test]
 fn with_diffusion_a_large_vote_passes_more_harm_than_a_small_one() {
-    let (diffusion, large) = (("vigilance.diffusion", "0.5"), [("people.funders.count", "41")]);
+    let diffusion = ("vigilance.diffusion", "0.5");
+    let large = [("people.funders.count", "41")];
     assert!(effect(&[&crowd("3")[..], &[diffusion]].concat(), &large, HARM).is_positive());
     assert!(!effect(&crowd("3"), &large, HARM).is_positive());
     assert!(effect(&crowd("1"), &[diffusion], HARM).is_nil());

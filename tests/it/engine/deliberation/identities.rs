@@ -38,7 +38,8 @@ fn more_names_gain_weight_under_a_square_root_or_a_cap_but_not_under_linear_weig
         let common = [UNCHECKED, (NAMES, names), ("horizon", "'7 days'")];
         values(&community(&[&common, rule].concat()), "weight_share_whale", 1)[0]
     };
-    let (linear, cap) = ((CURVE, "'linear'"), ("decisions.grants.route.vote.vote.cap", "'10%'"));
+    let linear = (CURVE, "'linear'");
+    let cap = ("decisions.grants.route.vote.vote.cap", "'10%'");
     for (names, root) in [("1", 4_000_f64.sqrt()), ("10", 200.0), ("40", 400.0)] {
         assert!((share(names, &[]) - root / (root + 400.0)).abs() < 1e-6, "{names}");
         assert_close(share(names, &[linear]), 0.5);
@@ -72,7 +73,8 @@ fn a_holding_is_divided_equally_and_each_name_is_paid_for() {
     ];
     let scenario = community(&edits);
     let run = Run::of(&scenario, 0);
-    let (all, part) = (4_000 * Weight::ONE.0, 4_000 * Weight::ONE.0 / 7);
+    let all = 4_000 * Weight::ONE.0;
+    let part = 4_000 * Weight::ONE.0 / 7;
     let tokens = &run.world().parties().tokens()[40..47];
     assert_eq!(
         tokens.iter().map(|it| it.0).collect::<Vec<_>>(),
@@ -113,10 +115,8 @@ fn check_warns_of_a_square_root_in_a_community_that_catches_no_false_names() {
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
 fn stress_finds_the_attack_on_a_square_root_and_names_a_remedy() {
-    let (place, file) = (
-        Place::new(),
-        std::path::absolute("scenarios/mechanisms/square_root_weight.toml").unwrap(),
-    );
+    let place = Place::new();
+    let file = std::path::absolute("scenarios/mechanisms/square_root_weight.toml").unwrap();
     let done = place.folkmoot(&[
         "stress",
         file.to_str().unwrap(),

@@ -44,7 +44,8 @@ fn the_ideal_of_the_lead_funder_moves_the_work_far_more_under_funder_control() {
 
 #[test]
 fn a_longer_objection_window_gives_reviewers_more_influence() {
-    let (short, long) = (window("2 days"), window("14 days"));
+    let short = window("2 days");
+    let long = window("14 days");
     let gain = |common: &[Edit]| {
         effect(
             &[common, &[GOOD_WORK, (ROUTE, &short)]].concat(),

@@ -56,7 +56,8 @@ fn a_shock_spares_the_wallet_and_the_work_spares_the_pool() {
     let loss = ("changes.loss", "{ at = '30 days', does = [{ loses = 0.5 }] }");
     let scenario = board(&[&PROJECT[..], &[GOOD_WORK, loss]].concat());
     let run = Run::of(&scenario, 0);
-    let (treasury, n_paid) = (run.world().treasury(), run.decided(Outcome::Executed).len() as u64);
+    let treasury = run.world().treasury();
+    let n_paid = run.decided(Outcome::Executed).len() as u64;
     assert_eq!(treasury.free(), money(4_500_000));
     assert_eq!(treasury.wallet_of(BodyId(0)), money(2_000_000 - 1_000 * n_paid));
 }

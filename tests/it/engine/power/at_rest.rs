@@ -296,7 +296,8 @@ fn told_twice(
 
 #[test]
 fn power_says_of_every_stage_what_a_run_begins_with() {
-    let (mut games, mut counted) = (0, 0);
+    let mut games = 0;
+    let mut counted = 0;
     for (path, scenario) in shipped() {
         // Hundreds of unequal seats take long to sample: the same rules for thirty of them.
         let crowds = scenario.groups.iter().filter(|group| group.count > 100);

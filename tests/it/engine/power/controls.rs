@@ -92,7 +92,8 @@ fn a_casting_vote_is_one_vote_and_the_tie_in_power_and_in_a_run() {
     ] {
         let scenario =
             scenario(&format!("STAGE.vote.casting_vote=chair & people.trustees.count={trustees}"));
-        let (report, mut run) = (PowerReport::new(&scenario), Weights::new(&scenario));
+        let report = PowerReport::new(&scenario);
+        let mut run = Weights::new(&scenario);
         run.take_stock(&scenario, Simulation::new(&scenario, 0).world());
         let sheet = report.stages[0].found.as_ref().expect("a vote is a game");
         assert_eq!(

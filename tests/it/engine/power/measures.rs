@@ -154,10 +154,8 @@ fn a_stage_after_which_all_ways_meet_swings_nothing() {
 
 #[test]
 fn what_a_worker_remembers_of_other_runs_changes_no_value() {
-    let (scenario, stop) = (
-        Scenario::load("scenarios/funder_control.toml").expect("a shipped scenario"),
-        AtomicBool::new(false),
-    );
+    let scenario = Scenario::load("scenarios/funder_control.toml").expect("a shipped scenario");
+    let stop = AtomicBool::new(false);
     let mut worker = Worker::new(&scenario, &stop);
     for replicate in (0..12).rev() {
         assert_eq!(worker.run(replicate), Worker::new(&scenario, &stop).run(replicate));
@@ -181,10 +179,8 @@ fn shares(balance: &Value, path: &Path) -> Vec<Option<f64>> {
 
 /// Asserts that the commands report the same balance of power for a scenario.
 fn assert_commands_agree(path: &Path, with_brief: bool) {
-    let (place, file) = (
-        tempfile::tempdir().expect("a folder can be made"),
-        std::path::absolute(path).expect("a path"),
-    );
+    let place = tempfile::tempdir().expect("a folder can be made");
+    let file = std::path::absolute(path).expect("a path");
     let file = file.to_str().expect("a plain path");
     // A brief measures power with nobody dishonest.
     let honest = if with_brief { " --honest" } else { "" };
@@ -196,7 +192,8 @@ fn assert_commands_agree(path: &Path, with_brief: bool) {
         assert_eq!(code(&output), 0, "{args:?}: {}", stderr(&output));
         serde_json::from_slice::<Value>(&output.stdout).expect("it is JSON")
     };
-    let (n, twin) = (if with_brief { "20" } else { "3" }, "twin:title=\"Twin\"");
+    let n = if with_brief { "20" } else { "3" };
+    let twin = "twin:title=\"Twin\"";
     let expected = shares(
         &json(&["run", file, "--replicates", n, "--set", "without=[]", "--plots", "none"])["power_balance"],
         path,

@@ -175,7 +175,9 @@ fn members(coalition: usize) -> Vec<PartyId> {
 
 /// Everything by its definition, from the probability with which each coalition carries.
 fn agrees(scenario: &Scenario, control: &Control, chance: &[f64]) {
-    let (all, n, power) = (chance.len() - 1, chance.len().ilog2(), control.power(scenario));
+    let all = chance.len() - 1;
+    let n = chance.len().ilog2();
+    let power = control.power(scenario);
     let mean = |of: &dyn Fn(usize) -> f64| (0..=all).map(of).sum::<f64>() / chance.len() as f64;
     let factorial = |n: u32| (1..=n).map(f64::from).product::<f64>();
     let orders: Vec<f64> =
@@ -183,8 +185,8 @@ fn agrees(scenario: &Scenario, control: &Control, chance: &[f64]) {
     let turns = |some: usize, bloc: usize| chance[some | bloc] - chance[some & !bloc];
     let swings: Vec<f64> = (0..n).map(|party| mean(&|some| turns(some, 1 << party))).collect();
     let act = mean(&|some| chance[some]);
-    let (carries, stops) =
-        (|some: usize| chance[some] > 1.0 - 1e-9, |some: usize| chance[all ^ some] < 1e-9);
+    let carries = |some: usize| chance[some] > 1.0 - 1e-9;
+    let stops = |some: usize| chance[all ^ some] < 1e-9;
     let check = |found: &Indices, bloc: usize, alone: [bool; 2]| {
         let pivots = |one: usize| {
             (0..=all)
@@ -243,9 +245,12 @@ fn random_routes_agree_with_every_coalition_of_up_to_sixteen() {
             .iter()
             .flat_map(|(bodies, all)| all.iter().map(|held| (*bodies, *held)))
             .collect();
-        let (n_stages, mut route, mut stages) = (c.between(2, 4) as usize, Vec::new(), Vec::new());
+        let n_stages = c.between(2, 4) as usize;
+        let mut route = Vec::new();
+        let mut stages = Vec::new();
         for at in 0..n_stages {
-            let (body, rule) = (['a', 'b', 'c'][c.index(3)], c.index(3));
+            let body = ['a', 'b', 'c'][c.index(3)];
+            let rule = c.index(3);
             let weight = |(bodies, held): &(&str, u64)| {
                 u64::from(bodies.contains(body)) * if rule == 0 { *held } else { 1 }
             };
@@ -275,7 +280,8 @@ fn random_routes_agree_with_every_coalition_of_up_to_sixteen() {
             stages.push((weights, quota, appeal, is_appeal));
         }
         let carries = |some: usize| {
-            let (mut from, mut onward) = ([false; 4], true);
+            let mut from = [false; 4];
+            let mut onward = true;
             for (at, (weights, quota, appeal, is_appeal)) in stages.iter().enumerate().rev() {
                 let held: u64 = members(some).iter().map(|party| weights[party.idx()]).sum();
                 from[at] = held >= *quota && onward || appeal.is_some_and(|to| from[to]);
@@ -334,7 +340,8 @@ fn committees_count_by_group_and_their_vetoes_over_all() {
 
 #[test]
 fn intervals_hold_what_is_counted() {
-    let ((control, exact), group_of) = (solved(&with_a_panel()), [0, 0, 0, 0, 0, 1, 1, 2, 2]);
+    let (control, exact) = solved(&with_a_panel());
+    let group_of = [0, 0, 0, 0, 0, 1, 1, 2, 2];
     let each = |of: &Indices| {
         [
             Some(of.banzhaf_absolute),
@@ -384,9 +391,11 @@ fn a_party_turns_as_many_outcomes_in_the_engine_as_its_indices_say() {
         [("merit = 0", false), ("merit = { normal = { mean = 0, sd = 1 } }", true)]
     {
         let scenario = first(&text.replace("merit = 0", merit)).0;
-        let (mut seen, mut carried) = ([0.0; 64], [false; 64]);
+        let mut seen = [0.0; 64];
+        let mut carried = [false; 64];
         for replicate in 0..60 {
-            let (mut sim, mut sides) = (Simulation::new(&scenario, replicate), [0_usize; 400]);
+            let mut sim = Simulation::new(&scenario, replicate);
+            let mut sides = [0_usize; 400];
             while sim.step() {
                 for event in sim.events() {
                     if let Event::Voted(party, proposal, Ballot::Yes) = event {

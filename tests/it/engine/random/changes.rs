@@ -89,7 +89,8 @@ impl Draft<'_> {
         self.maybe(0.6, &path("pending"), &["'restart'"]);
         self.maybe(0.5, &path("again_after"), &["'0 days'", "DAYS", "DAYS"]);
         let is_temporary = self.maybe(0.5, &path("lasts"), &["DAYS"]);
-        let (body, kind) = (&cast.deciders[self.c.index(cast.deciders.len())].name, self.kind());
+        let body = &cast.deciders[self.c.index(cast.deciders.len())].name;
+        let kind = self.kind();
         if self.maybe(
             0.35,
             &path("proposed"),
@@ -136,8 +137,8 @@ impl Draft<'_> {
     }
 
     fn effect(&mut self, groups: &[String]) -> String {
-        let (group, count) =
-            (&groups[self.c.index(groups.len())], self.c.pick(&["", ", count = 1"]));
+        let group = &groups[self.c.index(groups.len())];
+        let count = self.c.pick(&["", ", count = 1"]);
         match self.c.pick(&["joins", "joins", "leaves", "splits", "purpose", "loses"]) {
             "splits" => {
                 self.set("cells.c0.people.pledge", "0");
@@ -207,7 +208,8 @@ impl MemberWatch {
                 }
                 Event::Elected(party, body) => today == 0 || self.has_seat(world, party, body),
                 Event::Submitted(proposal) => {
-                    let (at, table) = (proposal.idx(), world.proposals());
+                    let at = proposal.idx();
+                    let table = world.proposals();
                     let source = &world.rules().sources[table.source()[at].idx()];
                     let deciders = world
                         .route_of(proposal)

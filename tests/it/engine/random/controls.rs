@@ -208,7 +208,8 @@ impl Draft<'_> {
     }
 
     fn add_offices(&mut self, name: &str, cast: &Cast) {
-        let (body, motion) = (format!("bodies.{name}"), self.motion(cast));
+        let body = format!("bodies.{name}");
+        let motion = self.motion(cast);
         self.maybe(0.4, &format!("{body}.removal"), &[&motion]);
         let last = self.seated(name).pop().expect("every body has members");
         self.maybe(0.5, &format!("people.{last}.own_benefit"), &["0", "1"]);
@@ -268,7 +269,8 @@ impl SanctionWatch {
                 return Err(format!("{event:?} in tick {} despite a sanction", world.now().0 - 1));
             }
         }
-        let (pool, stolen) = (world.treasury(), table.stolen().iter().copied().sum::<Money>());
+        let pool = world.treasury();
+        let stolen = table.stolen().iter().copied().sum::<Money>();
         if pool.is_limited() && (pool.diverted() != stolen || pool.recovered() > stolen) {
             return Err(format!("{stolen:?} was stolen, but the treasury says otherwise"));
         }

@@ -92,7 +92,8 @@ struct Cast {
 /// Every other scenario has changes, which are drawn apart from the rest, and again until all
 /// versions are valid.
 pub fn scenario(number: u64) -> String {
-    let (text, cast) = (static_scenario(number), organisation(number).1);
+    let text = static_scenario(number);
+    let cast = organisation(number).1;
     if number.is_multiple_of(2) {
         return text;
     }
@@ -294,7 +295,8 @@ fn cast(c: &mut Choices, text: &mut String) -> Cast {
         )
         .expect("strings do not fail");
         *text += &c.maybe(0.3, |c| {
-            let (to, share) = (c.between(0, n_groups - 1), c.pick(&["0.5", "1"]));
+            let to = c.between(0, n_groups - 1);
+            let share = c.pick(&["0.5", "1"]);
             format!("trusts = [{{ to = \"g{to}\", share = {share} }}]")
         });
         traits(c, text, n_cells);
@@ -309,7 +311,8 @@ fn cast(c: &mut Choices, text: &mut String) -> Cast {
 }
 
 fn elected(c: &mut Choices, text: &mut String, seats: u32) {
-    let (term, ballot) = (c.between(5, 90), c.pick(&["single", "block"]));
+    let term = c.between(5, 90);
+    let ballot = c.pick(&["single", "block"]);
     write!(
         text,
         "elected = {{ by = \"b0\", seats = {seats}, term = \"{term} days\", ballot = \"{ballot}\""
@@ -424,7 +427,8 @@ fn cell(c: &mut Choices, text: &mut String, number: u32, cast: &mut Cast, n_cell
         "{ lognormal = { median = 4_000, sigma = 1 } }",
         "{ uniform = [100, 20_000] }",
     ]);
-    let (selective, anticipates) = (c.chance(0.7), c.chance(0.3));
+    let selective = c.chance(0.7);
+    let anticipates = c.chance(0.3);
     write!(text, "work = {{ arrivals = \"{per_month} per month\", size = {size}, ")
         .expect("strings do not fail");
     writeln!(
@@ -677,7 +681,8 @@ fn staked(c: &mut Choices, word: &str, body: &str) -> String {
 
 fn round(c: &mut Choices, body: &str, weight: &str) -> String {
     let budget = c.pick(&["1", "2_000", "1_000_000"]);
-    let (days, by) = (c.between(1, 40), c.pick(&ROUNDS));
+    let days = c.between(1, 40);
+    let by = c.pick(&ROUNDS);
     format!(
         "body = \"{body}\", weight = {weight}, every = \"{days} days\", budget = {budget}, by = {by}"
     )
@@ -693,8 +698,10 @@ fn choice(c: &mut Choices, body: &str, weight: &str) -> String {
         "weighted",
         "quadratic",
     ]);
-    let (days, winners, or_none, quorum) =
-        (c.between(1, 40), c.between(1, 3), c.chance(0.3), c.pick(&["0", "0.3"]));
+    let days = c.between(1, 40);
+    let winners = c.between(1, 3);
+    let or_none = c.chance(0.3);
+    let quorum = c.pick(&["0", "0.3"]);
     format!(
         "body = \"{body}\", weight = {weight}, every = \"{days} days\", ballot = \"{ballot}\", winners = {winners}, or_none = {or_none}, \
          quorum = {quorum}"
@@ -825,7 +832,8 @@ fn exit(c: &mut Choices, text: &mut String) {
         )
     });
     if c.chance(0.4) {
-        let (first, second) = (c.pick(&["0.01", "0.1"]), c.pick(&["0.2", "0.5", "1"]));
+        let first = c.pick(&["0.01", "0.1"]);
+        let second = c.pick(&["0.2", "0.5", "1"]);
         writeln!(text, "[protest]\nbody = \"b0\"\nweight = \"per_seat\"\nfirst_seal = {first}\nsecond_seal = {second}")
             .expect("strings do not fail");
         writeln!(

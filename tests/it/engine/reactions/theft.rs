@@ -66,7 +66,8 @@ fn share_found_in_the_books(more: &[Edit]) -> f64 {
         ("vigilance.candour", "0"),
         ("adversary.discovery", "'10 years'"),
     ];
-    let (mut n_found, mut n_hidden) = (0, 0);
+    let mut n_found = 0;
+    let mut n_hidden = 0;
     for run in runs(&office(&[&common, more].concat()), 30) {
         let discoveries = run.discoveries();
         let Some(&(day, _)) = discoveries.first().filter(|(day, _)| *day < 330) else { continue };

@@ -88,7 +88,8 @@ impl Entry {
                 || words(&sources).any(|source| source.eq_ignore_ascii_case(word))
                 || description.contains(&format!("({word})"))
         };
-        let (mut header, mut found) = ("", Vec::new());
+        let mut header = "";
+        let mut found = Vec::new();
         for line in self.text.lines() {
             let (code, comment) =
                 line.split_once('#').map_or((line, ""), |(code, comment)| (code, comment.trim()));
@@ -234,7 +235,8 @@ mod slow {
     fn every_file_runs_explains_itself_and_can_be_stressed() {
         let folder = tempfile::tempdir().unwrap();
         for entry in all() {
-            let (name, folder) = (&entry.name, folder.path());
+            let name = &entry.name;
+            let folder = folder.path();
             succeed(
                 &format!(
                     "folkmoot new {name} && folkmoot run {name}.toml --replicates 4 --plots svg"

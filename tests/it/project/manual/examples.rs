@@ -29,8 +29,11 @@ fn the_tutorial_and_the_guides_show_what_the_program_prints() {
 fn check(page: &Path) -> usize {
     let folder = tempfile::tempdir().expect("a folder can be made");
     copy(Path::new("scenarios"), &folder.path().join("scenarios"));
-    let (text, mut expected, mut n_commands) = (read(page), String::new(), 0);
-    let (mut lines, mut cuts) = (text.lines(), Vec::new());
+    let text = read(page);
+    let mut expected = String::new();
+    let mut n_commands = 0;
+    let mut lines = text.lines();
+    let mut cuts = Vec::new();
     while let Some(line) = lines.next() {
         expected += &format!("{line}\n");
         let cut =
@@ -76,7 +79,8 @@ fn check(page: &Path) -> usize {
 /// Returns the lines of an output that a filter keeps, with `…` for any text between them.
 fn cut_by(filter: &str, output: &str, folder: &Path) -> String {
     fs::write(folder.join(".output"), output).expect("the file can be written");
-    let (kept, mut shown) = (run(&format!("cat .output | {filter}"), folder), String::new());
+    let kept = run(&format!("cat .output | {filter}"), folder);
+    let mut shown = String::new();
     let mut rest = output.lines();
     for line in kept.trim_end().lines().map(Some).chain([None]) {
         if rest.by_ref().take_while(|it| Some(*it) != line).filter(|it| !it.is_empty()).count() > 0

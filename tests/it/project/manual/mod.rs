@@ -64,7 +64,8 @@ fn is_there(page: &Path, target: &str) -> bool {
 
 #[test]
 fn every_link_leads_to_a_file_and_the_index_lists_every_page() {
-    let (pages, index) = (files(Path::new("docs"), "md"), read("docs/README.md"));
+    let pages = files(Path::new("docs"), "md");
+    let index = read("docs/README.md");
     let mut broken = Vec::new();
     for page in pages
         .iter()

@@ -174,7 +174,8 @@ fn the_reference_has_the_help_of_every_command() {
 #[test]
 #[ignore = "slow: loads every shipped experiment"]
 fn the_reference_lists_every_shipped_file() {
-    let (mut body, paths) = (String::new(), files(Path::new("scenarios"), "toml"));
+    let mut body = String::new();
+    let paths = files(Path::new("scenarios"), "toml");
     for paths in paths.chunk_by(|one, next| one.parent() == next.parent()) {
         let row = |path: &std::path::PathBuf| {
             let shown = path.to_string_lossy().replace('\\', "/");
@@ -261,7 +262,8 @@ fn published_figures_legend() -> String {
 #[test]
 fn the_gallery_describes_every_scenario_of_the_library() {
     let section = |entry: &Entry| {
-        let (Scenario { title, question, .. }, name) = (entry.scenario(), &entry.name);
+        let Scenario { title, question, .. } = entry.scenario();
+        let name = &entry.name;
         let path = entry.path.to_string_lossy().replace('\\', "/");
         let counts = [
             (Basis::Sourced, "from a source"),

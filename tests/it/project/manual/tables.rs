@@ -116,8 +116,9 @@ fn from_entries(entries: &toml::Table, column: &str, used: &mut BTreeSet<String>
 
 /// Returns the rows for a table. Neighbouring columns with one definition share a row.
 fn describe(path: &Path, file: &str, entries: &toml::Table) -> Vec<Row> {
-    let (dictionary, mut used, mut rows) =
-        (records(&path.with_file_name("columns.csv")), BTreeSet::new(), Vec::<Row>::new());
+    let dictionary = records(&path.with_file_name("columns.csv"));
+    let mut used = BTreeSet::new();
+    let mut rows = Vec::<Row>::new();
     for column in &records(path)[0] {
         let row = from_dictionary(&dictionary, file, column)
             .or_else(|| from_entries(entries, column, &mut used));
@@ -154,7 +155,9 @@ fn the_reference_lists_every_table_with_every_column() {
     let place = place_with_inputs();
     let mut definitions: toml::Table =
         read("tests/it/project/manual/tables.toml").parse().expect("the file is TOML");
-    let (mut written, mut first_with, mut body) = (BTreeSet::new(), BTreeMap::new(), String::new());
+    let mut written = BTreeSet::new();
+    let mut first_with = BTreeMap::new();
+    let mut body = String::new();
     for runs in WRITERS.chunk_by(|one, next| one.0 == next.0) {
         let command = runs[0].0;
         let mut tables = definitions
@@ -219,7 +222,8 @@ fn every_command_and_every_table_in_the_source_is_accounted_for() {
         .map(str::to_owned)
         .collect();
     assert_eq!(BTreeSet::from_iter(crate::cli::shipped::subcommands()), known);
-    let (described, mut n_names) = (read("tests/it/project/manual/tables.toml"), 0);
+    let described = read("tests/it/project/manual/tables.toml");
+    let mut n_names = 0;
     // The readers of exports name the files of other programs, and `new --votes` writes such an
     // export.
     let is_writer = |path: &std::path::PathBuf| {

@@ -48,8 +48,9 @@ fn measure<const N: usize>(
     let edits = owned(edits);
     let (scenario, _) = Scenario::parse_with("grants", GRANTS, &edits)
         .unwrap_or_else(|problems| panic!("{problems}"));
-    let (mut simulation, mut record, mut first_short) =
-        (Simulation::new(&scenario, 0), Recorder::new(&scenario), None);
+    let mut simulation = Simulation::new(&scenario, 0);
+    let mut record = Recorder::new(&scenario);
+    let mut first_short = None;
     while simulation.step() {
         let world = simulation.world();
         record.observe(world, simulation.events());

@@ -95,8 +95,8 @@ fn nothing_is_unsettled_if_every_assumption_is_known() {
 fn a_timelock_is_slower_whatever_is_assumed_and_the_check_changes_no_other_number() {
     let place = board_with("");
     let args = ["compare", "board.toml", "--with", SLOW, "--replicates", "100"];
-    let (mut checked, plain) =
-        (place.json(&args), place.json(&[&args[..], &["--no-verdicts"]].concat()));
+    let mut checked = place.json(&args);
+    let plain = place.json(&[&args[..], &["--no-verdicts"]].concat());
     let wait = &checked["pairs"][0]["metrics"]["delay_median_days"]["robustness"];
     assert_eq!((&wait["verdict"], &wait["reversed"]), (&"holds".into(), &0.0.into()));
     assert!(verdicts(&plain).is_empty());

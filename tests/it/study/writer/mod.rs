@@ -156,7 +156,8 @@ fn a_record_that_is_replaced_while_it_is_read_is_the_old_or_the_new_one() {
         let (record, _) = Record::open(&place.path(name)).unwrap();
         format!("{record:?}").replace(&*place.path(name).to_string_lossy(), "")
     };
-    let (whole, mut n_reads) = ([open("old"), open("new")], 0);
+    let whole = [open("old"), open("new")];
+    let mut n_reads = 0;
     works(&place, "import new.csv --out out");
     for line in
         ["import old.csv register.csv --out out --force", "import new.csv --out out --force"]

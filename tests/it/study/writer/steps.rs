@@ -56,9 +56,11 @@ fn visible(mut files: Files) -> Files {
 /// without the file `first`.
 fn check_kills(place: &Place, line: &str, reader: &str, first: &str) {
     copy(place, "out", "start");
-    let (old, old_answer) = (place.results("out"), stdout(&works(place, reader)));
+    let old = place.results("out");
+    let old_answer = stdout(&works(place, reader));
     works(place, line);
-    let (new, new_answer) = (place.results("out"), stdout(&works(place, reader)));
+    let new = place.results("out");
+    let new_answer = stdout(&works(place, reader));
     assert_ne!(old_answer, new_answer);
     let mut n_refusals = 0;
     for calls in [RENAME, REMOVE, "fsync"] {
@@ -66,7 +68,8 @@ fn check_kills(place: &Place, line: &str, reader: &str, first: &str) {
         copy(place, "start", "out");
         while with_fault(place, line, calls, KILL, n_kills + 1).is_some() {
             n_kills += 1;
-            let (answer, found) = (run(place, reader), visible(place.results("out")));
+            let answer = run(place, reader);
+            let found = visible(place.results("out"));
             let is_refused = code(&answer) == 2
                 && (stderr(&answer) + &stdout(&answer)).contains("a write that was interrupted");
             assert!(

@@ -18,7 +18,8 @@ impl Treasury {
 
     /// Adds to a wallet, and returns the shares that this buys.
     pub(super) fn buy_wallet_shares(&mut self, body: BodyId, amount: Money) -> u128 {
-        let (at, balance) = (body.idx(), self.wallet_of(body));
+        let at = body.idx();
+        let balance = self.wallet_of(body);
         self.wallets.resize(self.wallets.len().max(at + 1), Money(0));
         self.wallet_shares.resize(self.wallets.len(), 0);
         self.wallet_outlays.resize(self.wallets.len(), Money(0));

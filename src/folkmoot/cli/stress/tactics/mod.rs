@@ -52,7 +52,8 @@ pub(super) fn run(args: &Args, scenario: &Scenario) -> Result<ExitCode, Failure>
             line.flag("--no-mitigations", args.no_mitigations).option("--seed", [scenario.seed]);
         line.option("--replicates", [args.replicates]).0
     };
-    let (folder, plot_command) = (&session.folder, command(file_name(&args.scenario)));
+    let folder = &session.folder;
+    let plot_command = command(file_name(&args.scenario));
     let screen = screen::Screen {
         scenario,
         found: &found,

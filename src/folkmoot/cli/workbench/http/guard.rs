@@ -65,7 +65,8 @@ impl Guard {
         let header = |name: &str| {
             request.headers().get(name).map(|value| value.to_str().unwrap_or_default())
         };
-        let (path, is_post) = (request.uri().path(), request.method() == Method::POST);
+        let path = request.uri().path();
+        let is_post = request.method() == Method::POST;
         // A site that has made its own name resolve to this machine sends that name.
         if header("host") != Some(&self.host) {
             return Err(forbidden("The Host header is not that of the workbench."));

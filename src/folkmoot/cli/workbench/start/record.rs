@@ -47,8 +47,8 @@ pub(crate) fn from_folder(name: &str, threads: usize) -> Result<Started, Rejecti
     if !records().iter().any(|known| known == name) {
         return Err(Rejection::invalid(format!("There is no record {name} in the opened folder.")));
     }
-    let ((record, _), stem) =
-        (Record::open(Path::new(name)).map_err(with_place)?, free_stem(name, false));
+    let (record, _) = Record::open(Path::new(name)).map_err(with_place)?;
+    let stem = free_stem(name, false);
     let fitted = fit_as(&record, &stem, threads)?;
     Ok((save(&fitted, &stem, Vec::new())?, notice(&fitted, "")))
 }
@@ -62,8 +62,8 @@ pub(crate) fn from_uploads(uploads: Vec<Upload>, threads: usize) -> Result<Start
         .map(decode)
         .collect::<Result<_, _>>()
         .map_err(|_| Rejection::invalid("A file is not in Base64."))?;
-    let (imported, stem) =
-        (import_contents(files).map_err(with_place)?, free_stem("our-record", true));
+    let imported = import_contents(files).map_err(with_place)?;
+    let stem = free_stem("our-record", true);
     let fitted = fit_as(&imported.record, &stem, threads)?;
     let summary = &imported.summary;
     let dropped = match summary.ballots_read - summary.ballots {
@@ -147,8 +147,8 @@ fn notice(fitted: &Fit, of_import: &str) -> String {
         0 => String::new(),
         n => format!(" Proposals left out because their ballots do not add up: {n}."),
     };
-    let (decisions, small) =
-        (fitted.estimates.decisions, if fitted.is_small { ", which is few" } else { "" });
+    let decisions = fitted.estimates.decisions;
+    let small = if fitted.is_small { ", which is few" } else { "" };
     let warnings: String = fitted.estimates.warnings.iter().map(|it| format!(" {it}")).collect();
     format!(
         "Turnout, weights and support are fitted to {decisions} decisions{small}.{warnings}{incomplete}{of_import} {CAVEAT}"

@@ -150,7 +150,8 @@ pub(crate) fn read_events(
     if columns.ids == [None; 2] || usual.is_none() && !columns.names_an_event(table)? {
         return Ok(false);
     }
-    let (decimals, folder) = (draft.token_decimals(mapping.decimals), origin_in_path(table.file));
+    let decimals = draft.token_decimals(mapping.decimals);
+    let folder = origin_in_path(table.file);
     let mut unknown = BTreeMap::<String, bool>::new();
     let mut last = (String::new(), usual.unwrap_or(Event::Unknown));
     table.for_each(|row| {
@@ -243,8 +244,8 @@ fn read_vote(
         &if act == Act::Reduction { [delegate, voter] } else { [voter, delegate] },
         "voter",
     )?;
-    let (support, weight) =
-        (required(row, &[columns.support], "support")?, required(row, &columns.weights, "weight")?);
+    let support = required(row, &[columns.support], "support")?;
+    let weight = required(row, &columns.weights, "weight")?;
     let no_weight = || row.error(weight, "a number of votes", "export the events again");
     Ok(Vote {
         voter: draft.voter(row.name(voter, "a voter")?),

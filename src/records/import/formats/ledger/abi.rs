@@ -145,7 +145,8 @@ impl Module {
 }
 
 fn optimistic(data: Words) -> Option<Module> {
-    let (threshold, is_relative) = (data.number(0)?, data.number(1)?);
+    let threshold = data.number(0)?;
+    let is_relative = data.number(1)?;
     let fits = data.0.len() == 2 * WORD && threshold > 0 && is_relative <= 1;
     fits.then_some(Module::Optimistic((is_relative == 0).then_some(threshold)))
 }
@@ -163,7 +164,8 @@ fn approval(data: Words) -> Option<Module> {
     let is_ether = data.number(3) == Some(0);
     // An option of the first version has four fields; later ones put its cost before them.
     let first_field = usize::from(options.follow(0)?.number(0)? != 4 * WORD as u128);
-    let (mut labels, mut costs) = (Vec::new(), Vec::new());
+    let mut labels = Vec::new();
+    let mut costs = Vec::new();
     for at in 0..n_options {
         let option = options.follow(at)?;
         let (length, text) = option.list(first_field + 3)?;

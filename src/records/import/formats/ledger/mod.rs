@@ -107,7 +107,8 @@ impl Ledger {
             let (chain, contract) = contract.rsplit_once(':').unwrap_or((chain_id, contract));
             let origin =
                 [chain.trim_start_matches("eip155:"), chain_name, contract].map(str::to_lowercase);
-            let (id, global_id) = (prefix.to_owned() + &normalised(id), global_id.to_owned());
+            let id = prefix.to_owned() + &normalised(id);
+            let global_id = global_id.to_owned();
             self.subjects.push(Subject {
                 id,
                 origin,
@@ -140,7 +141,8 @@ pub(crate) fn finish(
             "proposals of different contracts or chains are kept apart",
         );
     }
-    let (mut merged, mut positions) = (Vec::<Subject>::new(), BTreeMap::new());
+    let mut merged = Vec::<Subject>::new();
+    let mut positions = BTreeMap::new();
     for (subject, name) in subjects.into_iter().zip(names) {
         match *positions.entry(name.clone()).or_insert(merged.len()) {
             at if at < merged.len() => merged[at].absorb(subject),

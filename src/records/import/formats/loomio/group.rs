@@ -73,7 +73,8 @@ pub(crate) fn read_group(
         .collect();
     let mut group =
         Group { fields, polls: Vec::new(), positions: BTreeMap::new(), choices: BTreeMap::new() };
-    let (references, mut unknown) = (REFERENCES.map(|name| group.field(name)), BTreeSet::new());
+    let references = REFERENCES.map(|name| group.field(name));
+    let mut unknown = BTreeSet::new();
     table.for_each(|row| {
         match row.text(kind) {
             "polls" => group.read_poll(row, table.file, draft)?,
@@ -176,7 +177,8 @@ impl Group<'_> {
     fn read_poll(&mut self, row: &Row, file: &str, draft: &mut Draft) -> Result<(), Problems> {
         let at = self.position(row, "id")?;
         let mut rows = std::mem::take(&mut self.polls[at]);
-        let (poll, opens) = (&mut rows.poll, row.moment(self.field("created_at"))?);
+        let poll = &mut rows.poll;
+        let opens = row.moment(self.field("created_at"))?;
         if rows.is_listed
             && (poll.proposal.opens != opens || poll.proposal.kind != self.text(row, "poll_type"))
         {
@@ -279,10 +281,10 @@ impl Group<'_> {
             percent: self.text(row, "test_percent").to_owned(),
             against: self.text(row, "test_against").to_owned(),
         });
-        let (name, total) =
-            (self.text(row, "name").to_owned(), total_of(row, self.field("total_score"))?);
-        let (priority, id) =
-            (self.text(row, "priority").parse().unwrap_or(0), self.text(row, "id").to_owned());
+        let name = self.text(row, "name").to_owned();
+        let total = total_of(row, self.field("total_score"))?;
+        let priority = self.text(row, "priority").parse().unwrap_or(0);
+        let id = self.text(row, "id").to_owned();
         let n_voters = row.amount(self.field("voter_count"), 0)?;
         self.polls[at].options.push((
             priority,
@@ -349,7 +351,8 @@ impl Rows {
     /// Returns the poll, with options by their numbers instead of their ids. A row that the export
     /// repeats counts once.
     fn joined(mut self, choices: &BTreeMap<BallotId, ScoresById>) -> Poll {
-        let (mut poll, mut numbers) = (self.poll, BTreeMap::new());
+        let mut poll = self.poll;
+        let mut numbers = BTreeMap::new();
         self.options.stable_sort_by(|one, other| {
             (one.0, one.1.len(), &one.1).cmp(&(other.0, other.1.len(), &other.1))
         });

@@ -211,8 +211,8 @@ impl Poll {
         (listed.stated_ballots, listed.origin) = (self.n_decided, Origin::Loomio(self.export));
         listed.answers.clone_from(&answers);
         for stance in &self.stances {
-            let (mark, weight) =
-                (stance.mark(scores, answers.as_deref()), is_weighted.then_some(stance.weight));
+            let mark = stance.mark(scores, answers.as_deref());
+            let weight = is_weighted.then_some(stance.weight);
             draft.add_at(
                 &|| stance.place.clone(),
                 Cast { proposal: &id, voter: &stance.voter, mark, weight, time: stance.time },
@@ -229,15 +229,13 @@ impl Poll {
         let standing = |proposal: &Proposal, export| {
             (proposal.outcome != Some(Outcome::Open), export == Export::OfGroup)
         };
-        let (earlier, own) =
-            (standing(&listed.proposal, export), standing(&self.proposal, self.export));
+        let earlier = standing(&listed.proposal, export);
+        let own = standing(&self.proposal, self.export);
         let is_other = listed.proposal.options != self.proposal.options
             || listed.proposal.opens != self.proposal.opens;
         if earlier == own && earlier.0 && is_other {
-            let (expected, hint) = (
-                format!("one poll with the id `{}`", self.proposal.id),
-                "import each export on its own",
-            );
+            let expected = format!("one poll with the id `{}`", self.proposal.id);
+            let hint = "import each export on its own";
             return Err(invalid(
                 file,
                 &expected,

@@ -65,7 +65,8 @@ impl Poll {
         answers: &[Answer],
         quorum: Option<Amount>,
     ) -> Result<(String, Keys), String> {
-        let (mut name, mut keys) = (self.proposal.kind.clone(), Keys::default());
+        let mut name = self.proposal.kind.clone();
+        let mut keys = Keys::default();
         for at in 0..self.options.len() {
             self.require(at, answers, &mut keys)?;
         }

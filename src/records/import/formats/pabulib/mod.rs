@@ -74,7 +74,8 @@ impl Line<'_> {
     }
 
     fn check_width(&self) -> Result<(), Problems> {
-        let (n_headings, n_cells) = (self.header.filled().len(), self.cells.texts().len());
+        let n_headings = self.header.filled().len();
+        let n_cells = self.cells.texts().len();
         if n_cells < n_headings || self.cells.filled().len() > self.header.texts().len() {
             let hint = "the file may be cut off, or a cell with `;` lacks its quotes";
             return Err(self.error(
@@ -185,11 +186,9 @@ impl Budget {
 
     fn read_project(&mut self, line: &Line) -> Result<(), Problems> {
         line.check_width()?;
-        let (id, name, option) = (
-            line.text(self.columns.id),
-            line.text(self.columns.name),
-            self.poll.options.len() as u32 + 1,
-        );
+        let id = line.text(self.columns.id);
+        let name = line.text(self.columns.name);
+        let option = self.poll.options.len() as u32 + 1;
         if self.options.insert(id.to_owned(), option).is_some() {
             return Err(line.error(
                 "each project once",
@@ -327,8 +326,9 @@ fn date(text: &str) -> Option<Moment> {
 
 pub(crate) fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Problems> {
     let mut scanner = Scanner::new(text, b';', MAX_COLUMNS);
-    let (mut budget, mut cells, mut header) =
-        (Budget::default(), Cells::default(), Cells::default());
+    let mut budget = Budget::default();
+    let mut cells = Cells::default();
+    let mut header = Cells::default();
     let mut n_sections = 0;
     while scanner.read_row(&mut cells).map_err(|unreadable| unreadable.problem(file))? {
         let line = Line { file, header: &header, cells: &cells };
@@ -341,10 +341,8 @@ pub(crate) fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Prob
                 (n_sections, header) = (section + 1, Cells::default())
             }
             (Some(section), _) => {
-                let (found, hint) = (
-                    format!("`{}` out of turn", SECTIONS[section]),
-                    "put each budget into a file of its own",
-                );
+                let found = format!("`{}` out of turn", SECTIONS[section]);
+                let hint = "put each budget into a file of its own";
                 return Err(line.error(
                     "the sections `META`, `PROJECTS` and `VOTES`",
                     &found,
@@ -391,11 +389,9 @@ pub(crate) fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Prob
         );
     }
     budget.repeats.warn(file, draft);
-    let (opens, closes, n_ballots) = (
-        date(budget.meta("date_begin")),
-        date(budget.meta("date_end")),
-        budget.stated("num_votes", file)?,
-    );
+    let opens = date(budget.meta("date_begin"));
+    let closes = date(budget.meta("date_end"));
+    let n_ballots = budget.stated("num_votes", file)?;
     if budget.poll.stated_scores.iter().all(Option::is_none) {
         budget.poll.stated_scores.clear();
     }

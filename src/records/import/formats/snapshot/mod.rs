@@ -40,10 +40,8 @@ pub(crate) fn read_votes(
     if choice.is_none() && cells.is_empty() {
         return Ok(false);
     }
-    let (proposal, time) = (
-        table.find(&["proposal.id", "proposalid", "proposal"]),
-        table.find(&["created", "timestamp"]),
-    );
+    let proposal = table.find(&["proposal.id", "proposalid", "proposal"]);
+    let time = table.find(&["created", "timestamp"]);
     let named = id_in_file_name(table.file_stem());
     // A query for votes may ask for the fields of their proposal too.
     let mut nested = ProposalColumns::find(table, "proposal.");
@@ -64,8 +62,8 @@ pub(crate) fn read_votes(
             spaces.insert(proposal.to_owned(), row.text(nested.space).to_owned());
             nested.read(row, mapping, draft.proposal(proposal))?;
         }
-        let (weight, time) =
-            (row.amount(weight, mapping.decimals.unwrap_or(0))?, row.moment(time)?);
+        let weight = row.amount(weight, mapping.decimals.unwrap_or(0))?;
+        let time = row.moment(time)?;
         draft.add(row, Cast { proposal, voter: row.name(voter, "a voter")?, mark, weight, time });
         Ok(())
     })?;
@@ -149,7 +147,8 @@ impl ProposalColumns {
         self.check_space(row, &listed.proposal.id, &mut stated)?;
         if !(is_open && stated.has_ended) {
             self.read_ballot_paper(row, listed, &stated)?;
-            let (proposal, decimals) = (&mut listed.proposal, mapping.decimals.unwrap_or(0));
+            let proposal = &mut listed.proposal;
+            let decimals = mapping.decimals.unwrap_or(0);
             if !row.text(self.state).is_empty() {
                 (proposal.outcome, stated.has_ended) = (outcome, !is_open);
             }
@@ -190,8 +189,9 @@ impl ProposalColumns {
         listed: &mut ProposalDraft,
         stated: &Stated,
     ) -> Result<(), Problems> {
-        let (proposal, kind, options) =
-            (&mut listed.proposal, row.text(self.kind), parse_list(row.text(self.choices)));
+        let proposal = &mut listed.proposal;
+        let kind = row.text(self.kind);
+        let options = parse_list(row.text(self.choices));
         let has_other_kind = !kind.is_empty() && !proposal.kind.is_empty() && kind != proposal.kind;
         let has_other_options =
             !options.is_empty() && !proposal.options.is_empty() && options != proposal.options;

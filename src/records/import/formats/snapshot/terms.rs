@@ -145,7 +145,8 @@ fn settle_quorum(
     mapping: &Mapping,
     draft: &mut Draft,
 ) {
-    let (proposal, numbers) = (&mut listed.proposal, ["1", "2"].map(str::to_owned));
+    let proposal = &mut listed.proposal;
+    let numbers = ["1", "2"].map(str::to_owned);
     let labels = if proposal.options.is_empty() { &numbers[..] } else { &proposal.options };
     let answers = listed.answers.clone().or_else(|| mapping.words.answers_of(labels));
     let answers = answers.filter(|_| !proposal.is_poll).unwrap_or_default();

@@ -45,7 +45,8 @@ struct Input {
 fn unzip(bytes: &[u8]) -> Option<Files> {
     let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).ok()?;
     let part = |index| {
-        let (mut part, mut bytes) = (archive.by_index(index).ok()?, Vec::new());
+        let mut part = archive.by_index(index).ok()?;
+        let mut bytes = Vec::new();
         part.read_to_end(&mut bytes).ok()?;
         Some((String::from_utf8_lossy(part.name_raw()).into_owned(), bytes))
     };
@@ -163,8 +164,10 @@ fn asked() -> Range<u64> {
 
 #[test]
 fn whatever_is_fed_in_gives_a_record_or_a_refusal_with_a_hint() {
-    let (samples, numbers) = (samples(), asked());
-    let (mut n_taken, mut wrong) = (0, Vec::new());
+    let samples = samples();
+    let numbers = asked();
+    let mut n_taken = 0;
+    let mut wrong = Vec::new();
     for number in numbers.clone() {
         let input = changed(&samples, number);
         let (sender, receiver) = mpsc::channel();

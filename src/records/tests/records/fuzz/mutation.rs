@@ -32,7 +32,8 @@ impl Dice {
 
     /// Picks one of the longest runs of bytes that `belong`.
     fn run(&mut self, bytes: &[u8], belong: fn(&u8) -> bool) -> Range<usize> {
-        let (mut runs, mut start) = (Vec::new(), 0);
+        let mut runs = Vec::new();
+        let mut start = 0;
         for run in bytes.chunk_by(|a, b| belong(a) == belong(b)) {
             runs.extend(belong(&run[0]).then_some(start..start + run.len()));
             start += run.len();
@@ -46,7 +47,8 @@ pub(crate) fn mutate(bytes: &mut Vec<u8>, dice: &mut Dice) {
     let at = dice.below(bytes.len());
     let byte = at..bytes.len().min(at + 1);
     let is_word = |byte: &u8| byte.is_ascii_alphanumeric() || b"_.".contains(byte);
-    let (word, other) = (dice.run(bytes, is_word), dice.run(bytes, is_word));
+    let word = dice.run(bytes, is_word);
+    let other = dice.run(bytes, is_word);
     let line = dice.run(bytes, |byte| *byte != b'\n');
     let number = dice.pick(&NUMBERS.split(' ').collect::<Vec<_>>()).as_bytes().to_vec();
     let sign = dice.pick(&SIGNS).as_bytes().to_vec();

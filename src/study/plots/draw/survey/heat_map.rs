@@ -32,7 +32,8 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     if survey.levers.len() != 2 || metrics.is_empty() {
         return None;
     }
-    let (down, along) = (lever_values(survey, 0), lever_values(survey, 1));
+    let down = lever_values(survey, 0);
+    let along = lever_values(survey, 1);
     // Samples share no values: a map of them would be empty but for its diagonal.
     if down.len() * along.len() > 2 * survey.settings.len().max(2)
         || along.len() > MAX_COLUMNS
@@ -83,7 +84,8 @@ fn draw_heat_map(
         &format!("{}{told}", better_direction_text(seen)),
     );
     let sight = |place: usize| {
-        let (row, column) = (place / along.len(), place % along.len());
+        let row = place / along.len();
+        let column = place % along.len();
         let at = survey
             .settings
             .iter()
@@ -103,12 +105,11 @@ fn draw_heat_map(
     let shade = |mean: f64| if far > 0.0 { (mean - low) / far } else { 0.0 };
     let words = down.iter().map(|word| width_of(word, NOTE)).fold(0.0, f64::max);
     let frame = Frame { left: room.left + words.min(110.0) + 8.0, ..room };
-    let (wide, tall) = (
-        (frame.right - frame.left) / along.len() as f64,
-        (frame.bottom - frame.top) / down.len() as f64,
-    );
+    let wide = (frame.right - frame.left) / along.len() as f64;
+    let tall = (frame.bottom - frame.top) / down.len() as f64;
     for (row, column, sight) in &sights {
-        let (left, top) = (frame.left + *column as f64 * wide, frame.top + *row as f64 * tall);
+        let left = frame.left + *column as f64 * wide;
+        let top = frame.top + *row as f64 * tall;
         let place =
             Frame { left, top, right: left + wide - CELL_GAP, bottom: top + tall - CELL_GAP };
         draw_cell(
@@ -173,7 +174,8 @@ fn draw_cell(
     measure: Notation,
     shade: impl Fn(f64) -> f64,
 ) {
-    let (corner, opposite) = ((frame.left, frame.top), (frame.right, frame.bottom));
+    let corner = (frame.left, frame.top);
+    let opposite = (frame.right, frame.bottom);
     let Some(summary) = sight.summary else {
         return canvas.fill_box(corner, opposite, GREY.faded(0.08));
     };

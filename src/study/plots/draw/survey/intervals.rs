@@ -11,7 +11,8 @@ use folkmoot_base::sort::StableSort;
 
 /// Its page; `None` with more settings than can be told one by one.
 pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
-    let (n, metrics) = (survey.settings.len(), survey.plotted_metrics());
+    let n = survey.settings.len();
+    let metrics = survey.plotted_metrics();
     if n > SAMPLED || n == 0 || metrics.is_empty() {
         return None;
     }

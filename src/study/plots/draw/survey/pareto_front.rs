@@ -30,7 +30,8 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     }
     let [x, y] = front.metrics.map(|metric| survey.metrics[metric].measure.shown());
     let count = |place: Standing| dots.iter().filter(|dot| dot.pareto_status == place).count();
-    let (best, unsure) = (count(Standing::Front), count(Standing::Unsure));
+    let best = count(Standing::Front);
+    let unsure = count(Standing::Unsure);
     let first = dots
         .iter()
         .find(|dot| dot.pareto_status == Standing::Front)
@@ -183,13 +184,16 @@ fn draw_error_bars(
     at: &impl Fn(f64, f64) -> (f64, f64),
 ) {
     let [x, y] = dot.summaries;
-    let ((left, right), (low, high)) = (interval_rows::ends(&x), interval_rows::ends(&y));
+    let (left, right) = interval_rows::ends(&x);
+    let (low, high) = interval_rows::ends(&y);
     let faded = ink.faded(0.55);
-    let (from, to) = (at(left, y.mean), at(right, y.mean));
+    let from = at(left, y.mean);
+    let to = at(right, y.mean);
     if from.0 > frame.left || to.0 < frame.right {
         canvas.line(&[from, to], THIN, faded);
     }
-    let (from, to) = (at(x.mean, low), at(x.mean, high));
+    let from = at(x.mean, low);
+    let to = at(x.mean, high);
     if from.1 < frame.bottom || to.1 > frame.top {
         canvas.line(&[from, to], THIN, faded);
     }
@@ -255,7 +259,8 @@ fn draw_labels(
 
 /// What the arrow and its word take.
 fn better_arrow_frame(frame: Frame, more: [bool; 2]) -> Frame {
-    let (wide, tall) = (62.0, 44.0);
+    let wide = 62.0;
+    let tall = 44.0;
     let left = if more[0] { frame.right - wide } else { frame.left };
     let top = if more[1] { frame.top } else { frame.bottom - tall };
     Frame { left, top, right: left + wide, bottom: top + tall }
@@ -263,11 +268,10 @@ fn better_arrow_frame(frame: Frame, more: [bool; 2]) -> Frame {
 
 /// An arrow in the corner that is best.
 fn draw_better_arrow(canvas: &mut Canvas, frame: Frame, more: [bool; 2]) {
-    let (dx, dy) = (if more[0] { -1.0 } else { 1.0 }, if more[1] { 1.0 } else { -1.0 });
-    let (x, y) = (
-        if more[0] { frame.right } else { frame.left },
-        if more[1] { frame.top } else { frame.bottom },
-    );
+    let dx = if more[0] { -1.0 } else { 1.0 };
+    let dy = if more[1] { 1.0 } else { -1.0 };
+    let x = if more[0] { frame.right } else { frame.left };
+    let y = if more[1] { frame.top } else { frame.bottom };
     let corner = (x + 10.0 * dx, y + 10.0 * dy);
     canvas.line(&[(corner.0 + 18.0 * dx, corner.1 + 18.0 * dy), corner], THICK, GREY);
     canvas.line(

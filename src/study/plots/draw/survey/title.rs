@@ -17,7 +17,8 @@ pub(crate) fn title(survey: &Survey) -> String {
 
 /// What the settings do to a metric.
 fn best_setting_title(survey: &Survey, seen: &Response) -> String {
-    let (name, n) = (seen.measure.shown(), survey.settings.len());
+    let name = seen.measure.shown();
+    let n = survey.settings.len();
     let Some(best) = seen.best().filter(|_| n > 1) else { return metric_range_title(survey, seen) };
     let end = if seen.measure.better == Better::Up { "highest" } else { "lowest" };
     let words = survey.words(best);
@@ -46,8 +47,8 @@ fn metric_range_title(survey: &Survey, seen: &Response) -> String {
     let shown = |value: f64| {
         super::super::number::with_places(measure.factor * value, measure.places) + measure.suffix
     };
-    let (low, high) =
-        (means.clone().fold(f64::INFINITY, f64::min), means.fold(f64::NEG_INFINITY, f64::max));
+    let low = means.clone().fold(f64::INFINITY, f64::min);
+    let high = means.fold(f64::NEG_INFINITY, f64::max);
     match (low.is_finite(), survey.settings.len()) {
         (false, _) => format!("{name}: no value"),
         (true, 1) => format!("{name}: {}", shown(low)),

@@ -223,7 +223,8 @@ fn explained_variance(bins: &[(f64, Summary)]) -> f64 {
     let between: f64 = bins.iter().map(|(_, s)| runs(s) * (s.mean - mean) * (s.mean - mean)).sum();
     let within: f64 =
         bins.iter().map(|(_, s)| s.sd.map_or(0.0, |sd| (runs(s) - 1.0) * sd * sd)).sum();
-    let (groups, freedom) = (bins.len() as f64 - 1.0, n - bins.len() as f64);
+    let groups = bins.len() as f64 - 1.0;
+    let freedom = n - bins.len() as f64;
     if freedom < 1.0 || groups < 1.0 || between + within <= 0.0 {
         return 0.0;
     }

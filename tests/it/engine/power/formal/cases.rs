@@ -234,7 +234,8 @@ fn the_flagship_has_its_known_figures_on_the_first_day() {
         let balance = measure_power(&scenario, 1, 1, &AtomicBool::new(false))
             .expect("it runs")
             .expect("nobody stops it");
-        let (funder, core) = (&balance.groups[0], &balance.groups[5]);
+        let funder = &balance.groups[0];
+        let core = &balance.groups[5];
         let found = [funder.formal_power, core.formal_power, balance.top_member, funder.veto_share]
             .map(Option::unwrap_or_default);
         let errors = [0, 1, 2, 3].map(|at| (found[at] - expected[at]).abs());

@@ -224,8 +224,8 @@ impl Organisation {
     }
 
     fn value(&self, members: Set, is_indirect: bool) -> f64 {
-        let (elected, electors) =
-            (if is_indirect { self.members('e') } else { 0 }, self.members('b'));
+        let elected = if is_indirect { self.members('e') } else { 0 };
+        let electors = self.members('b');
         let wins = 2 * self.weight(members & electors) > self.weight(electors);
         let ours = members & !elected | if wins { elected } else { 0 };
         let has_backing = self
@@ -241,7 +241,8 @@ impl Organisation {
                 .collect(),
         };
         let route = |proposer: Set| {
-            let (mut chance, mut stages) = (1.0, self.stages.iter());
+            let mut chance = 1.0;
+            let mut stages = self.stages.iter();
             while let Some(stage) = stages.next() {
                 let appeal = stage.appeals.then(|| stages.next()).flatten();
                 let passes = |stage| self.passes(stage, ours, proposer, is_indirect);
@@ -255,7 +256,8 @@ impl Organisation {
     /// Returns each member's Shapley value, and 1 for each who can stop a request alone; `None` if
     /// nothing passes.
     fn game(&self, is_indirect: bool) -> Option<[Vec<f64>; 2]> {
-        let (n, all) = (self.tokens.len() as u32, (1 << self.tokens.len()) - 1);
+        let n = self.tokens.len() as u32;
+        let all = (1 << self.tokens.len()) - 1;
         let values: Vec<_> = (0..=all).map(|members| self.value(members, is_indirect)).collect();
         let factorial = |n: u32| (1..=n).map(f64::from).product::<f64>();
         let shapley = |member: usize| {
@@ -276,7 +278,8 @@ impl Organisation {
 
 #[test]
 fn random_routes_of_up_to_eight_members_agree_with_enumeration() {
-    let (mut n_games, mut n_indirect) = (0, 0);
+    let mut n_games = 0;
+    let mut n_indirect = 0;
     for number in 0..400 {
         let organisation = Organisation::random(number);
         let expected = organisation.game(false).map_or_else(Vec::new, |[formal, stops]| {

@@ -145,7 +145,8 @@ fn a_large_body_is_measured_again_once_a_hundredth_has_moved() {
             ("crowd", 12_000, "a", "tokens = 1"),
         ];
         let scenario = scenario(&people, &[VOTE], "report_every = '1 day'", 150);
-        let (mut sim, mut record) = (Simulation::new(&scenario, 0), Recorder::new(&scenario));
+        let mut sim = Simulation::new(&scenario, 0);
+        let mut record = Recorder::new(&scenario);
         let mut ginis = Vec::new();
         while sim.step() {
             record.observe(sim.world(), sim.events());

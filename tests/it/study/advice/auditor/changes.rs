@@ -88,7 +88,8 @@ fn entries<'t>(rules: &'t mut Table, section: &str) -> &'t mut Table {
 
 /// Gives half of the requests of a kind to a copy of it.
 fn split(rules: &mut Table, kind: &str) {
-    let (mut copy, twin) = (rules["decisions"][kind].clone(), format!("{kind}_too"));
+    let mut copy = rules["decisions"][kind].clone();
+    let twin = format!("{kind}_too");
     let mut streams = entries(rules, "proposals").iter_mut();
     if let Some((_, stream)) = streams.find(|(_, it)| it["kind"].as_str() == Some(kind)) {
         halve_rate(&mut stream["arrivals"]);

@@ -26,7 +26,8 @@ struct Audit {
 
 impl Audit {
     fn new(shape: &'static Shape, change: changes::Change) -> Audit {
-        let (place, mut rule_sets) = (Place::new(), shape.rule_sets());
+        let place = Place::new();
+        let mut rule_sets = shape.rule_sets();
         for (rules, file) in rule_sets.iter_mut().zip(["now.toml", "new.toml"]) {
             change(rules, shape.kind);
             place.write(file, rules.to_string());
@@ -109,17 +110,15 @@ impl Audit {
             return vec![format!("the screen has no `{label}`")];
         };
 
-        let (compared, brief) =
-            (self.json("compare now.toml new.toml"), self.json("brief now.toml new.toml --quick"));
+        let compared = self.json("compare now.toml new.toml");
+        let brief = self.json("brief now.toml new.toml --quick");
         let find = |all: &Value, key: &str, wanted: &str| {
             let is_it =
                 |it: &&Value| it[key].as_str().is_some_and(|own| own.eq_ignore_ascii_case(wanted));
             all.as_array().and_then(|all| all.iter().find(is_it)).cloned().unwrap_or_default()
         };
-        let (finding, line) = (
-            find(&compared["pairs"][0]["findings"], "id", id),
-            find(&brief["page"]["lines"], "label", label),
-        );
+        let finding = find(&compared["pairs"][0]["findings"], "id", id);
+        let line = find(&brief["page"]["lines"], "label", label);
         let run = self.printed("run now.toml --out ran");
         let plots = self.place.results("compared");
         let is_in_plot = |(name, svg): (&String, &Vec<u8>)| {
@@ -169,7 +168,8 @@ fn audit_changes(is_chosen: fn(usize, usize) -> bool) {
         (0..SHAPES.len()).flat_map(|shape| (0..CHANGES.len()).map(move |change| (shape, change)));
     assert_silent(cases.filter(|(shape, change)| is_chosen(*shape, *change)).map(
         |(shape, change)| {
-            let (shape, (name, change)) = (&SHAPES[shape], CHANGES[change]);
+            let shape = &SHAPES[shape];
+            let (name, change) = CHANGES[change];
             (format!("{} with {name}", shape.name), Audit::new(shape, change).effect_faults())
         },
     ));

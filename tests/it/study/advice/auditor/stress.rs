@@ -157,9 +157,11 @@ fn names_and_units_leave_the_best_gain_alone_and_a_budget_never_raises_the_loss(
     let is_cosmetic =
         |(name, _): &&(&str, Change)| ["other names", "a thousand times the money"].contains(name);
     assert_silent(SHAPES.iter().map(|shape| {
-        let (audit, mut faults) = (unchanged(shape), Vec::new());
+        let audit = unchanged(shape);
+        let mut faults = Vec::new();
         let report = audit.attacks("");
-        let (loss, own) = (largest_loss(&report), &report["attacks"]["own"]);
+        let loss = largest_loss(&report);
+        let own = &report["attacks"]["own"];
         for (name, change) in CHANGES.iter().filter(is_cosmetic) {
             let [gain, other] =
                 [&report, &Audit::new(shape, *change).attacks("")].map(largest_gain);
