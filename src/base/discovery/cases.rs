@@ -112,12 +112,13 @@ impl Cases {
         number: u64,
     ) -> Vec<usize> {
         let crossing = self.crossing.among(among);
-        match crossing.is_crossed() {
-            true => crossing.order(
+        if crossing.is_crossed() {
+            crossing.order(
                 among.len(),
                 &mut random.stream(Purpose::Resample, Key::of(what).nth(number), Key::NONE, 0),
-            ),
-            false => order_of(among.len(), random, what, number),
+            )
+        } else {
+            order_of(among.len(), random, what, number)
         }
     }
 

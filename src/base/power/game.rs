@@ -121,9 +121,10 @@ impl Game {
             return Err(GameError::NobodyNeeded);
         }
         let quotas: Vec<u128> = quotas.iter().map(|&quota| quota.min(total + 1)).collect();
-        match quotas.is_sorted_by(|fewer, more| fewer >= more) {
-            true => Ok(Game { weights: weights.to_vec(), total_weight: total, quotas }),
-            false => Err(GameError::Perverse),
+        if quotas.is_sorted_by(|fewer, more| fewer >= more) {
+            Ok(Game { weights: weights.to_vec(), total_weight: total, quotas })
+        } else {
+            Err(GameError::Perverse)
         }
     }
 

@@ -192,13 +192,14 @@ impl Majority {
             Some(_) => "the votes cast, abstentions aside,",
             None => "all votes, cast or not,",
         };
-        let enough = match is_strict {
-            true => format!("more than {} of {votes}", exact_part(share)),
-            false if share.num < share.den => format!("at least {} of {votes}", exact_part(share)),
-            false if among.is_some() => format!("all {votes}"),
-            false => {
-                return Prose::of("it passes only if everybody who has a vote casts it in favour");
-            }
+        let enough = if is_strict {
+            format!("more than {} of {votes}", exact_part(share))
+        } else if share.num < share.den {
+            format!("at least {} of {votes}", exact_part(share))
+        } else if among.is_some() {
+            format!("all {votes}")
+        } else {
+            return Prose::of("it passes only if everybody who has a vote casts it in favour");
         };
         let lapse = match among {
             Some(QuorumBase::Cast) => "it lapses if nobody votes or abstains",

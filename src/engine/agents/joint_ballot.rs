@@ -47,10 +47,11 @@ fn rank_proposals(
         has_read = true;
         let matter = view.matter(*slot);
         let crowd = view.crowd(view.group(party), matter.source);
-        let total = match view.is_behind(party, &matter) {
-            true => OWN_PROPOSAL_UTILITY,
-            false => Opinion::of(&crowd, &view.sight(party, &matter, &crowd))
-                .line(view.bloc_stand(view.group(party), &matter)),
+        let total = if view.is_behind(party, &matter) {
+            OWN_PROPOSAL_UTILITY
+        } else {
+            Opinion::of(&crowd, &view.sight(party, &matter, &crowd))
+                .line(view.bloc_stand(view.group(party), &matter))
         };
         if total > crowd.tolerance && !view.is_against(party, &matter) {
             wanted.push((total, at));

@@ -130,9 +130,10 @@ fn differ(world: &World, one: &MemberPower, other: &MemberPower) -> bool {
     let moved = |one: &[f64], other: &[f64]| {
         one.iter().zip(other).map(|(one, other)| (one - other).max(0.0)).sum::<f64>()
     };
-    match one.is_exact && other.is_exact {
-        true => moved(&one.shares, &other.shares) > MIN_DIFFERENCE,
-        false => moved(&one.by_group(world), &other.by_group(world)) > MIN_DIFFERENCE,
+    if one.is_exact && other.is_exact {
+        moved(&one.shares, &other.shares) > MIN_DIFFERENCE
+    } else {
+        moved(&one.by_group(world), &other.by_group(world)) > MIN_DIFFERENCE
     }
 }
 

@@ -15,9 +15,10 @@ pub(crate) fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect
     let paid = |group: &Group| scenario.expected_contribution(group);
     let funder =
         scenario.groups.iter().rev().max_by(|one, other| paid(one).total_cmp(&paid(other)))?;
-    let table = match scenario.cells.iter().any(|cell| cell.name == funder.name) {
-        true => format!("cells.{}.people", funder.name),
-        false => format!("people.{}", funder.name),
+    let table = if scenario.cells.iter().any(|cell| cell.name == funder.name) {
+        format!("cells.{}.people", funder.name)
+    } else {
+        format!("people.{}", funder.name)
     };
     let lives_on_income = scenario.expected_revenue().major() > paid(funder);
     let pledge =

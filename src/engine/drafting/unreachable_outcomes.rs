@@ -99,12 +99,13 @@ fn beneficiary_defects(
     {
         return Vec::new();
     }
-    let (who, why) = match venue.stage().recused_groups.is_empty() {
-        true => (
+    let (who, why) = if venue.stage().recused_groups.is_empty() {
+        (
             format!("the beneficiaries of `{stream}`"),
             format!("benefits from the proposals of `{stream}` and "),
-        ),
-        false => ("the recused groups".to_owned(), String::new()),
+        )
+    } else {
+        ("the recused groups".to_owned(), String::new())
     };
     if !left.is_empty() {
         let recused = |defect: Defect| {
@@ -123,13 +124,15 @@ fn beneficiary_defects(
         };
         return mechanism_defects(venue, body, &left).into_iter().map(recused).collect();
     }
-    let (flaw, so) = match venue.is_veto() {
-        _ if body.eligibility.deputy.is_some() => return Vec::new(),
-        true => {
-            (Flaw::FutileObjections, "nobody is left to object, and every such proposal passes")
-        }
-        false if matches!(venue.stage().on_lapse, Next::Escalate(_)) => return Vec::new(),
-        false => (Flaw::UnmetQuorum, "nobody is left to decide"),
+    let is_escalated = !venue.is_veto() && matches!(venue.stage().on_lapse, Next::Escalate(_));
+    if body.eligibility.deputy.is_some() || is_escalated {
+        return Vec::new();
+    }
+
+    let (flaw, so) = if venue.is_veto() {
+        (Flaw::FutileObjections, "nobody is left to object, and every such proposal passes")
+    } else {
+        (Flaw::UnmetQuorum, "nobody is left to decide")
     };
     let message = format!("every member of `{name}` {why}is recused: {so}");
     vec![Defect::new(
@@ -196,12 +199,13 @@ fn recusal_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> V
         );
     }
     let recused = |defect: Defect| {
-        let message = match defect.is_fatal {
-            true => format!(
+        let message = if defect.is_fatal {
+            format!(
                 "no proposal by a member of `{}` can pass: too few members are left to approve it",
                 body.name
-            ),
-            false => format!("without the proposer, {}", defect.message),
+            )
+        } else {
+            format!("without the proposer, {}", defect.message)
         };
         let hint = if defect.hint.is_empty() {
             format!("require at most {}", seats.len())

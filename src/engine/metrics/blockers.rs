@@ -95,13 +95,14 @@ impl RouteBlockCheck<'_> {
         };
         acts.iter().any(|act| {
             let acting: Vec<GroupFacts> =
-                match is_objection_upheld(stage, *act) || stage.mechanism.counts_groups() {
-                    true => by_group()
+                if is_objection_upheld(stage, *act) || stage.mechanism.counts_groups() {
+                    by_group()
                         .map(|(run, facts)| {
                             group_facts_for_stance(facts, *act, run.group == self.group)
                         })
-                        .collect(),
-                    false => Vec::new(),
+                        .collect()
+                } else {
+                    Vec::new()
                 };
             let groups = if acting.is_empty() { &row.groups } else { &acting };
             match stage_ending(stage, *act, (row.electorate, own), groups) {

@@ -304,14 +304,10 @@ impl PowerBalance {
             .max_by(|one, other| one.1.total_cmp(&other.1))
             .filter(|_| self.has_indirect_power());
         if let Some((other, share)) = indirect {
-            text += &match other.group == group.group {
-                true => format!(" ({} indirectly)", whole_percent(share)),
-                false => format!(
-                    "; indirectly, the {} {} {}",
-                    other.name,
-                    has(other),
-                    whole_percent(share)
-                ),
+            text += &if other.group == group.group {
+                format!(" ({} indirectly)", whole_percent(share))
+            } else {
+                format!("; indirectly, the {} {} {}", other.name, has(other), whole_percent(share))
             };
         }
         let is_top = |(group, share): (&GroupBalance, f64)| {

@@ -107,13 +107,12 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
                 .ok_or_else(run_options::nothing_written)?;
         return Output::new(args.json, || render_inert_parameters(&report), || &report).print();
     }
-    let (scenario, problems, untried) = match is_page(path) {
-        true => {
-            let [present, proposed] = take_home::read(path)?.texts;
-            Scenario::load_text(path, &proposed, &[])?;
-            Scenario::review_text(path, &present, &args.sets)?
-        }
-        false => Scenario::review(path, &args.sets)?,
+    let (scenario, problems, untried) = if is_page(path) {
+        let [present, proposed] = take_home::read(path)?.texts;
+        Scenario::load_text(path, &proposed, &[])?;
+        Scenario::review_text(path, &present, &args.sets)?
+    } else {
+        Scenario::review(path, &args.sets)?
     };
     if !scenario.ranges.is_empty() {
         Ranges::of(std::slice::from_ref(&scenario))?;

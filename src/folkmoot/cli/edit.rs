@@ -64,10 +64,12 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         }
     };
     scenario::warn(&warnings);
-    let status = match preview.lines.is_empty() {
-        true => format!("{name} has these values already"),
-        false if args.dry_run => format!("{name} is unchanged; omit --dry-run to write it"),
-        false => format!("wrote {name}"),
+    let status = if preview.lines.is_empty() {
+        format!("{name} has these values already")
+    } else if args.dry_run {
+        format!("{name} is unchanged; omit --dry-run to write it")
+    } else {
+        format!("wrote {name}")
     };
     let lines = || {
         preview

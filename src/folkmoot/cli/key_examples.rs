@@ -42,17 +42,20 @@ pub(crate) fn for_term(term: &Term) -> Vec<KeyExample> {
         let (path, node) = find_at_path(file, &words)?;
         let value = inline(node, preset.text);
         // An option is written as the value of its key.
-        let line = match term
+        let line = if term
             .forms
             .first()
             .is_some_and(|form| form.starts_with(&format!("{{ {} =", term.name)))
         {
-            true if path[1].parse::<usize>().is_ok() => {
+            if path[1].parse::<usize>().is_ok() {
                 format!("{} = [{{ {} = {value} }}]", path[2], path[0])
+            } else {
+                format!("{} = {{ {} = {value} }}", path[1], path[0])
             }
-            true => format!("{} = {{ {} = {value} }}", path[1], path[0]),
-            false if path[0].parse::<usize>().is_ok() => format!("{} = [{value}]", path[1]),
-            false => format!("{} = {value}", path[0]),
+        } else if path[0].parse::<usize>().is_ok() {
+            format!("{} = [{value}]", path[1])
+        } else {
+            format!("{} = {value}", path[0])
         };
         let from_key = path.into_iter().skip_while(|word| !line.starts_with(&format!("{word} =")));
         let path = from_key.reduce(|below, word| format!("{word}.{below}"))?;

@@ -115,9 +115,12 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         .out(args.out.as_deref())
         .0;
     let report = RunReport::new(&scenario, &finished);
-    let text = || match args.all {
-        true => run_text::render(&report, &scenario, &again),
-        false => run_summary::render(&report, &scenario, &out, &again),
+    let text = || {
+        if args.all {
+            run_text::render(&report, &scenario, &again)
+        } else {
+            run_summary::render(&report, &scenario, &out, &again)
+        }
     };
     Output::new(args.json, text, || &report).print()?;
     run_options::report_completion(&out, already, &finished.runs, finished.undrawn)

@@ -59,9 +59,10 @@ pub(crate) fn read(path: &Path) -> Result<Setup, Failure> {
 
 /// Turns the workbench's sentence about some rules into the error of a command.
 pub(crate) fn failure(place: &str, Rejection(_, message): Rejection) -> Failure {
-    match STOP.load(Ordering::Relaxed) {
-        true => run_options::nothing_written(),
-        false => Problems::from(Problem::of_file(place, message)).into(),
+    if STOP.load(Ordering::Relaxed) {
+        run_options::nothing_written()
+    } else {
+        Problems::from(Problem::of_file(place, message)).into()
     }
 }
 

@@ -29,15 +29,16 @@ pub(crate) fn highlights(scenario: &Scenario, stages: &[StageTotals]) -> Option<
         let revises = [stage.on_pass, stage.on_block, stage.on_lapse]
             .iter()
             .any(|next| matches!(next, Next::Revise { .. }));
-        let words = match words.contains(" proposals ") {
-            true if revises => {
-                words.replace(" proposals ", " drafts ")
-                    + " (each revision of a proposal is another draft)"
-            }
-            true if matches!(&stage.mechanism, Mechanism::Jury(rule) if rule.appeals > 0) => {
-                words.replace(" proposals ", " cases ") + " (each appeal is another case)"
-            }
-            true | false => words,
+        let has_appeals = matches!(&stage.mechanism, Mechanism::Jury(rule) if rule.appeals > 0);
+        let words = if !words.contains(" proposals ") {
+            words
+        } else if revises {
+            words.replace(" proposals ", " drafts ")
+                + " (each revision of a proposal is another draft)"
+        } else if has_appeals {
+            words.replace(" proposals ", " cases ") + " (each appeal is another case)"
+        } else {
+            words
         };
         Some((priority, size, format!("in {}, {words}", stage_name(scenario, totals))))
     };
@@ -152,13 +153,14 @@ fn main_obstacle(
     let quorum = describe_quorum(
         rule.shares().iter().find(|(key, ..)| *key == "quorum").map(|(_, share, _)| *share),
     );
-    let by_quorum = match missed_quorum == ended {
-        true => format!("{quorum} let {} pass", fmt_part_of(0, ended)),
-        false => format!(
+    let by_quorum = if missed_quorum == ended {
+        format!("{quorum} let {} pass", fmt_part_of(0, ended))
+    } else {
+        format!(
             "{} proposals missed {quorum}, and {} passed",
             fmt_part_of(missed_quorum, ended),
             count_or_none(passed)
-        ),
+        )
     };
     let is_notable =
         |part: u64, whole: u64| part > 0 && part as f64 >= NOTABLE_SHARE * whole as f64;

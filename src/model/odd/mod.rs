@@ -27,13 +27,14 @@ pub fn describe(scenario: &Scenario, stipulations: &[SourcedValue], rules: &str)
     let drawn =
         if scenario.people_fixed { "once for all replicates" } else { "anew in each replicate" };
     let input = "The model uses no input data to represent processes that vary in time.\n";
-    let (first_step, newcomers) = match scenario.evolves() {
-        true => (
+    let (first_step, newcomers) = if scenario.evolves() {
+        (
             "\nAt the very start of the first phase, changes expire and begin, members join and leave by\nturnover, and motions for \
              changes are brought.\n",
             "Newcomers are described under Membership.",
-        ),
-        false => ("", "Nobody joins later."),
+        )
+    } else {
+        ("", "Nobody joins later.")
     };
     let start = description::INITIALISATION.trim_end();
     let elements = [

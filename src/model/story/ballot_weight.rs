@@ -45,9 +45,10 @@ impl WeightWords {
     pub(crate) fn behind(&mut self, side: Side) -> String {
         let Some(unit) = self.unit.filter(|_| side.seats > 0) else { return String::new() };
         let own = words::weight(side.weight, self.per_vote);
-        match std::mem::replace(&mut self.unit_stated, true) {
-            true => format!(" with {own}"),
-            false => format!(" with {own} of {} {unit}", words::weight(self.total, self.per_vote)),
+        if std::mem::replace(&mut self.unit_stated, true) {
+            format!(" with {own}")
+        } else {
+            format!(" with {own} of {} {unit}", words::weight(self.total, self.per_vote))
         }
     }
 

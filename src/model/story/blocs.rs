@@ -41,9 +41,10 @@ pub fn describe_tactic(n_groups: usize, favours: Bias, demands: Bias, boycotts: 
         _ => None,
     };
     let absence = boycotts.then(|| "staying away instead of voting no".to_owned());
-    let parts = match favours == Bias(-demands.0) && favours.0.abs() < Bias::ALL.0 {
-        true => [stand(favours.0, "all"), None, absence],
-        false => [stand(favours.0, "their own"), stand(-demands.0, "other"), absence],
+    let parts = if favours == Bias(-demands.0) && favours.0.abs() < Bias::ALL.0 {
+        [stand(favours.0, "all"), None, absence]
+    } else {
+        [stand(favours.0, "their own"), stand(-demands.0, "other"), absence]
     };
     match parts.into_iter().flatten().collect::<Vec<_>>() {
         parts if !parts.is_empty() => list(&parts),

@@ -34,12 +34,13 @@ pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
     let luck = if has_panel { " Fewer may be enough if they are the ones drawn." } else { "" };
     let lapsing: Vec<String> =
         procedure.bypassed.iter().map(|stage| scenario.called(&route[stage.idx()].name)).collect();
-    let silence = match procedure.control.is_ok() && !lapsing.is_empty() {
-        true => format!(
+    let silence = if procedure.control.is_ok() && !lapsing.is_empty() {
+        format!(
             " If the proposal lapses in the {} stage it goes on, and fewer members may then be enough.",
             joined(&lapsing, "or")
-        ),
-        false => String::new(),
+        )
+    } else {
+        String::new()
     };
     who_stands_aside(scenario, procedure)
         + &told(scenario, &procedure.control)
@@ -165,13 +166,12 @@ pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String
         } else {
             ""
         };
-        let holds = match scenario.has_own_funders(id) {
-            true if wallet.amount.0 == 0 => "what its own funders pay in".to_owned(),
-            true => format!(
-                "what its own funders pay in, and at least {} {holds}",
-                money(wallet.amount)
-            ),
-            false => format!("{} {holds}", money(wallet.amount)),
+        let holds = if !scenario.has_own_funders(id) {
+            format!("{} {holds}", money(wallet.amount))
+        } else if wallet.amount.0 == 0 {
+            "what its own funders pay in".to_owned()
+        } else {
+            format!("what its own funders pay in, and at least {} {holds}", money(wallet.amount))
         };
         found.push(format!("Only the wallet of {} pays: it holds {holds}{more}.", body(id)));
     } else if let Some(reserve) =
@@ -272,13 +272,14 @@ fn who_can(scenario: &Scenario, control: &Control, (can, verb): (&Coalitions, &s
         .filter(is_news)
         .map(|group| format!("the {}", scenario.people(*group)))
         .collect();
-    match groups.is_empty() {
-        true => capital(&sentence),
-        false => format!(
+    if groups.is_empty() {
+        capital(&sentence)
+    } else {
+        format!(
             "{} Acting as one, {} can {verb} it too.",
             capital(&sentence),
             joined(&groups, "or")
-        ),
+        )
     }
 }
 
@@ -368,12 +369,12 @@ fn describe_coalition(
 fn member_name(scenario: &Scenario, party: PartyId) -> String {
     let own = Names::of(scenario).party(party);
     let group = scenario.group_of(party);
-    match own == scenario.groups[group].name {
-        true => format!("the {}", scenario.people(group)),
-        false if is_unnamed_member(scenario, party) => {
-            format!("one of the {}", scenario.people(group))
-        }
-        false => own.replace('_', " "),
+    if own == scenario.groups[group].name {
+        format!("the {}", scenario.people(group))
+    } else if is_unnamed_member(scenario, party) {
+        format!("one of the {}", scenario.people(group))
+    } else {
+        own.replace('_', " ")
     }
 }
 

@@ -404,9 +404,10 @@ impl Scene<'_> {
     fn dismissal_reason(&self, p: ProposalId, tally: &Tally) -> &'static str {
         let is_tested =
             |stage: StageId| !self.names.stage(self.world, p, stage).mechanism.tests().is_empty();
-        match tally.stage.is_some_and(is_tested) {
-            true => "it fails a test, or its ground does not count",
-            false => "it is not on the list of grounds",
+        if tally.stage.is_some_and(is_tested) {
+            "it fails a test, or its ground does not count"
+        } else {
+            "it is not on the list of grounds"
         }
     }
 

@@ -60,9 +60,10 @@ impl Tactic for Obstruct {
             format!(" while {} are left", (wording.money)(least))
         });
         let accuses = if self.accuses { " as self-dealing" } else { "" };
-        let does = match self.boycotts {
-            true => "stays away from meetings and votes, and objects to",
-            false => "opposes",
+        let does = if self.boycotts {
+            "stays away from meetings and votes, and objects to"
+        } else {
+            "opposes"
         };
         format!(
             "{does} all other members' proposals{accuses}{}{end}",

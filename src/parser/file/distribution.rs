@@ -122,13 +122,12 @@ struct DistributionVisitor {
 impl<'de> Visitor<'de> for DistributionVisitor {
     type Value = Attention;
     fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
-        match self.allows_rate {
-            true => out.write_str(
-                "a rate such as `\"1 item per week\"`, a number a day, or a distribution",
-            ),
-            false => out.write_str(
+        if self.allows_rate {
+            out.write_str("a rate such as `\"1 item per week\"`, a number a day, or a distribution")
+        } else {
+            out.write_str(
                 "a number, or a distribution such as `{ normal = { mean = 0.4, sd = 0.1 } }`",
-            ),
+            )
         }
     }
     fn visit_i64<E: Error>(self, found: i64) -> Result<Attention, E> {

@@ -89,13 +89,16 @@ impl SourcedValue {
                 .filter(|(_, word)| *word == "*");
             names.map(|(name, _)| name).collect::<Vec<_>>().join(".")
         };
-        let told = |same: &Vec<&SourcedValue>| match alike.len() == 1 || same.len() == n_with_key {
-            true => value(&same[0].value),
-            false => format!(
-                "{} ({})",
-                value(&same[0].value),
-                owners(&same.iter().map(owner).collect::<Vec<_>>().join(", "))
-            ),
+        let told = |same: &Vec<&SourcedValue>| {
+            if alike.len() == 1 || same.len() == n_with_key {
+                value(&same[0].value)
+            } else {
+                format!(
+                    "{} ({})",
+                    value(&same[0].value),
+                    owners(&same.iter().map(owner).collect::<Vec<_>>().join(", "))
+                )
+            }
         };
         group_alike(alike.iter().copied(), |one, other| one.value == other.value)
             .iter()

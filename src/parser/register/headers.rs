@@ -229,9 +229,10 @@ impl Register {
         for (at, word) in columns.iter().filter_map(|(at, word)| Some((*at, (*word)?))) {
             let heading = self.heading(at);
             let place = self.heading_location(at);
-            let (message, severity) = match numbers_lost {
-                true => (format!("unknown column `{heading}`"), Severity::Error),
-                false => (format!("`{heading}` is not read"), Severity::Warning),
+            let (message, severity) = if numbers_lost {
+                (format!("unknown column `{heading}`"), Severity::Error)
+            } else {
+                (format!("`{heading}` is not read"), Severity::Warning)
             };
             let hint = format!(
                 "did you mean `{word}`? Rename it, or write `columns = {{ {word} = {heading:?} }}`"

@@ -125,9 +125,10 @@ impl Figure {
                     || whole.is_empty()
                     || whole.len() > 3
                     || whole.starts_with('0');
-                match clear {
-                    true => Some(Figure::One(join_decimal_parts(whole, fraction)?, Some(*mark))),
-                    false => Some(Figure::Two(whole.to_owned(), *mark, fraction.to_owned())),
+                if clear {
+                    Some(Figure::One(join_decimal_parts(whole, fraction)?, Some(*mark)))
+                } else {
+                    Some(Figure::Two(whole.to_owned(), *mark, fraction.to_owned()))
                 }
             }
             [first @ ('.' | ','), between @ .., last @ ('.' | ',')]

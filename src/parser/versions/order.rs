@@ -118,16 +118,15 @@ impl<'d> ChangeOrder<'d> {
         let change =
             self.all().iter().find(|change| self.earlier[change.idx()].contains(*change))?;
         let Declared { name, path, .. } = &self.changes[change.idx()];
-        let (key, message) = match self.prerequisites[change.idx()].contains(change) {
-            true => (
+        let (key, message) = if self.prerequisites[change.idx()].contains(change) {
+            (
                 "after",
                 format!(
                     "`{name}` can never begin: it comes `after` itself, directly or through other changes"
                 ),
-            ),
-            false => {
-                ("overrides", format!("`{name}` is applied both before and after another change"))
-            }
+            )
+        } else {
+            ("overrides", format!("`{name}` is applied both before and after another change"))
         };
         Some(
             document

@@ -95,9 +95,12 @@ fn settle_decimals(draft: &mut Draft) {
             .hint("a mapping with `decimals = 6` sets another unit")
             .note(),
     );
-    let settled = |raw: u128| match is_divisible {
-        true => raw / 10_u128.pow(PLACES - PROVISIONAL_DECIMALS),
-        false => raw.saturating_mul(10_u128.pow(PROVISIONAL_DECIMALS)),
+    let settled = |raw: u128| {
+        if is_divisible {
+            raw / 10_u128.pow(PLACES - PROVISIONAL_DECIMALS)
+        } else {
+            raw.saturating_mul(10_u128.pow(PROVISIONAL_DECIMALS))
+        }
     };
     for ProposalDraft { proposal, entries, stated_abstain, .. } in
         draft.proposals.iter_mut().filter(|listed| listed.has_raw_amounts)

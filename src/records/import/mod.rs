@@ -339,12 +339,10 @@ fn read_file(
     draft.size.add_file(&bytes);
     let Some(bytes) = formats::read_text(file, bytes, draft)? else { return Ok(None) };
     let mapped = mapped_headings(mapping).concat();
-    let score = |cell: &str| match mapped
-        .iter()
-        .any(|heading| heading.to_lowercase() == cell.to_lowercase())
-    {
-        true => 10,
-        false => {
+    let score = |cell: &str| {
+        if mapped.iter().any(|heading| heading.to_lowercase() == cell.to_lowercase()) {
+            10
+        } else {
             usize::from(cell.len() < 20 && formats::HEADINGS.contains(&plain_name(cell).as_str()))
         }
     };

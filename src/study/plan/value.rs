@@ -85,9 +85,10 @@ impl Notation {
     pub(super) fn quantile(&self, [low, high]: [f64; 2], place: f64) -> Value {
         let first = (low - 1e-9).ceil();
         let last = (high + 1e-9).floor();
-        match self.whole && first <= last {
-            true => self.value((first + ((last - first + 1.0) * place).floor()).min(last)),
-            false => self.value(low + (high - low) * place),
+        if self.whole && first <= last {
+            self.value((first + ((last - first + 1.0) * place).floor()).min(last))
+        } else {
+            self.value(low + (high - low) * place)
         }
     }
 

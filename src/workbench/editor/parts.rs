@@ -219,18 +219,22 @@ pub(crate) fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String
     };
     for group in scenario.groups.iter().filter(|it| sits_only_here(&it.name) && !gives_money(it)) {
         tree.put(&join("people", &group.name), None);
-        also.push(match group.name == key {
-            true => "its members".to_owned(),
-            false => with_article(&scenario.called(&group.name)),
+        also.push(if group.name == key {
+            "its members".to_owned()
+        } else {
+            with_article(&scenario.called(&group.name))
         });
         gone.push(&group.name);
     }
     for path in name_lists(authored) {
         // A group may have the name of a body that stays.
         let names_bodies = path != "constituents";
-        let is_gone = |name: &Tree| match names_bodies {
-            true => table != "people" && name.plain() == key,
-            false => gone[usize::from(table == "bodies")..].contains(&name.plain()),
+        let is_gone = |name: &Tree| {
+            if names_bodies {
+                table != "people" && name.plain() == key
+            } else {
+                gone[usize::from(table == "bodies")..].contains(&name.plain())
+            }
         };
         remove_elements(&mut tree, &path, &is_gone);
     }

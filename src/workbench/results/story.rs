@@ -211,9 +211,10 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
         .and_then(|text| text.split_once(": "))
         .map_or_else(String::new, |(_, reason)| capital(reason) + ".");
     let grounds: Vec<_> = request.grounds.iter().map(|it| words::ground(*it).to_owned()).collect();
-    let grounds = match grounds.is_empty() {
-        true => String::new(),
-        false => format!(" Objections call it {}.", format::list(&grounds)),
+    let grounds = if grounds.is_empty() {
+        String::new()
+    } else {
+        format!(" Objections call it {}.", format::list(&grounds))
     };
     let noticed = request.discovered.map_or_else(String::new, |at| {
         format!(" The theft is noticed after {}.", format_wait(days(at)))

@@ -105,12 +105,13 @@ pub(crate) fn describe_exit_terms(scenario: &Scenario, values: &[String]) -> Opt
     let last_payment = group.tranches.map_or(0.0, |it| {
         f64::from(it.count - 1) * scenario.clock.days(it.every.ticks(scenario.clock))
     });
-    Some(match last_payment < days && group.dues.is_none() {
-        true => format!(
+    Some(if last_payment < days && group.dues.is_none() {
+        format!(
             "By then {} paid in full, and cannot take it back.",
             with_verb(scenario, funder, ["has", "have"])
-        ),
-        false => "Under these rules, a funder who leaves takes no money back.".to_owned(),
+        )
+    } else {
+        "Under these rules, a funder who leaves takes no money back.".to_owned()
     })
 }
 
@@ -128,9 +129,10 @@ pub(super) fn group_stays_away(
     values: &[String],
 ) -> Option<Vec<Edit>> {
     let group = scenario.groups.iter().find(|group| Some(&group.name) == values.first())?;
-    let table = match is_team(scenario, group) {
-        true => join("cells", &group.name) + ".people",
-        false => join("people", &group.name),
+    let table = if is_team(scenario, group) {
+        join("cells", &group.name) + ".people"
+    } else {
+        join("people", &group.name)
     };
     Some(vec![
         (format!("{table}.turnout"), quoted("0%")),

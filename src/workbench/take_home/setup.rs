@@ -72,11 +72,12 @@ impl Setup {
                 "Expected a meeting of format {FORMAT}, found format {format}. Open it with a newer Folkmoot."
             )));
         }
-        Ok(match self.model_version.as_deref() == Some(MODEL_VERSION) {
-            true => String::new(),
-            false => format!(
+        Ok(if self.model_version.as_deref() == Some(MODEL_VERSION) {
+            String::new()
+        } else {
+            format!(
                 "This meeting was saved with another model than {MODEL_VERSION}, so its figures may differ."
-            ),
+            )
         })
     }
 

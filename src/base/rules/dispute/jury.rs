@@ -98,9 +98,10 @@ impl Jury {
 pub fn rewards(lost: u128, fees: u128, n: (u64, u64), is_tied: bool) -> (u128, u128) {
     let n_right = u128::from(n.0);
     let n_jurors = u128::from(n.1);
-    match is_tied {
-        true => (0, fees.checked_div(n_jurors).unwrap_or(0)),
-        false => (lost.checked_div(n_right).unwrap_or(0), fees.checked_div(n_right).unwrap_or(0)),
+    if is_tied {
+        (0, fees.checked_div(n_jurors).unwrap_or(0))
+    } else {
+        (lost.checked_div(n_right).unwrap_or(0), fees.checked_div(n_right).unwrap_or(0))
     }
 }
 

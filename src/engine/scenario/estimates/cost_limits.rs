@@ -127,14 +127,14 @@ fn gap_defect(
     };
     let place = route.iter().position(borders).unwrap_or_default();
     let costs = describe_cost_range(currency, above, up_to);
-    let message = match is_undecided {
-        true => format!("`{name}` accepts a proposal that costs {costs} without a decision"),
-        false if up_to == NO_LIMIT => {
-            format!("a proposal that costs {costs} passes fewer stages than a slightly cheaper one")
-        }
-        false => format!(
+    let message = if is_undecided {
+        format!("`{name}` accepts a proposal that costs {costs} without a decision")
+    } else if up_to == NO_LIMIT {
+        format!("a proposal that costs {costs} passes fewer stages than a slightly cheaper one")
+    } else {
+        format!(
             "a proposal that costs {costs} passes fewer stages than a cheaper or a more expensive one"
-        ),
+        )
     };
     let mend = match (above, up_to) {
         (None, _) => "remove `cost_above`".to_owned(),

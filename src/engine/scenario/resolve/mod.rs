@@ -333,9 +333,10 @@ impl<'a, 't> Resolver<'a, 't> {
     /// alone.
     fn report_defects(&mut self, defects: impl IntoIterator<Item = Defect>) {
         for defect in defects {
-            match defect.is_fatal {
-                true => self.reject_key(&defect.path, defect.message, &defect.hint),
-                false => self.add_problem(Severity::Warning, |document| document.warning(defect)),
+            if defect.is_fatal {
+                self.reject_key(&defect.path, defect.message, &defect.hint)
+            } else {
+                self.add_problem(Severity::Warning, |document| document.warning(defect))
             }
         }
     }

@@ -100,12 +100,13 @@ pub(super) fn turnout_draws(
 ) -> (Stream, f64) {
     let rule = &decisions.stage(slot).mechanism;
     let state = &decisions.states[slot.idx()];
-    let (subject, interest) = match rule.is_joint() {
-        true => (Key::NONE.nth(rule.ends(state.stage_state.opened).0.into()), 1.0),
-        false => (
+    let (subject, interest) = if rule.is_joint() {
+        (Key::NONE.nth(rule.ends(state.stage_state.opened).0.into()), 1.0)
+    } else {
+        (
             decisions.proposals.lineage()[state.proposal.idx()].0,
             decisions.proposals.interest()[state.proposal.idx()],
-        ),
+        )
     };
     let turnout = behaviour::attention::turnout(turnout.value(), interest);
     (run.rng.stream(Purpose::Turnout, subject, run.in_force.groups[group].key, 0), turnout)

@@ -442,10 +442,11 @@ impl Attention {
             n_acting += 1;
             finished_reads.push((party, slot));
         };
-        match has_deputies {
+        if has_deputies {
             // They are called in for their item.
-            true => bodies.seats.chairs(body).for_each(&mut read),
-            false => agendas.roster.iter().copied().for_each(&mut read),
+            bodies.seats.chairs(body).for_each(&mut read)
+        } else {
+            agendas.roster.iter().copied().for_each(&mut read)
         }
         n_acting
     }

@@ -258,10 +258,12 @@ impl Bodies {
         let is_insider = |(of, candidate): &(BodyId, PartyId)| {
             *of == body && members.table.bought()[candidate.idx()]
         };
-        let insiders = match members.table.bought()[party.idx()] {
-            true => Stance::Support,
-            false if self.appointments.candidates.iter().any(is_insider) => Stance::Oppose,
-            false => Stance::Judge,
+        let insiders = if members.table.bought()[party.idx()] {
+            Stance::Support
+        } else if self.appointments.candidates.iter().any(is_insider) {
+            Stance::Oppose
+        } else {
+            Stance::Judge
         };
         Motion { subject: Subject::Appointment(party, body), merit, prior: merit, insiders }
     }

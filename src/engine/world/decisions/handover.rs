@@ -42,12 +42,11 @@ impl Decisions<'_> {
         bodies: &Bodies,
         slot: Slot,
     ) -> bool {
-        match self.stage_state(slot).has_deputies {
-            true => self.have_deputies_changed(run, members, bodies, slot),
-            false => {
-                self.has_decider_changed(run, members, bodies, slot)
-                    || self.has_lost_its_members(run, members, bodies, slot)
-            }
+        if self.stage_state(slot).has_deputies {
+            self.have_deputies_changed(run, members, bodies, slot)
+        } else {
+            self.has_decider_changed(run, members, bodies, slot)
+                || self.has_lost_its_members(run, members, bodies, slot)
         }
     }
 

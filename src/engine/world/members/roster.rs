@@ -328,9 +328,12 @@ impl Members {
 
     /// Returns the rows of all who have arrived, in order.
     pub(crate) fn rows_in_use(&self, run: &Run) -> impl Iterator<Item = Range<usize>> {
-        (0..self.roster.rolls.len().max(1)).map(|at| match self.roster.rolls.is_empty() {
-            true => 0..self.table.active.len(),
-            false => self.roster.arrived(at, &run.day_zero.groups[at]),
+        (0..self.roster.rolls.len().max(1)).map(|at| {
+            if self.roster.rolls.is_empty() {
+                0..self.table.active.len()
+            } else {
+                self.roster.arrived(at, &run.day_zero.groups[at])
+            }
         })
     }
 

@@ -108,15 +108,16 @@ impl Check {
                 "",
             ]
             .map(|it| it.to_owned());
-            text += &match findings.is_empty() {
-                true => wrapped(
+            text += &if findings.is_empty() {
+                wrapped(
                     &message_line(&format!(
                         "{} makes no difference that counts, with tactics or without.",
                         name(other)
                     )),
                     "  ",
-                ),
-                false => aligned_table([head].into_iter().chain(findings.iter().map(row))),
+                )
+            } else {
+                aligned_table([head].into_iter().chain(findings.iter().map(row)))
             };
         }
         text + "Each side plays its best tactic and the reply; a threat enters no verdict. More: stress --goal tactics\n"

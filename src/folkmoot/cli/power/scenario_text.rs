@@ -89,9 +89,10 @@ pub(crate) fn render_report(scenario: &Scenario, report: &PowerReport) -> String
     if !scenario.live_changes().is_empty() {
         let names: Vec<_> =
             report.changes.iter().map(|change| scenario.called(&change.under)).collect();
-        let later = match names.is_empty() {
-            true => "No change alters them.".to_owned(),
-            false => format!("What changes follows at the end, for {}.", list(&names)),
+        let later = if names.is_empty() {
+            "No change alters them.".to_owned()
+        } else {
+            format!("What changes follows at the end, for {}.", list(&names))
         };
         text += &wrapped(
             &message_line(&format!(

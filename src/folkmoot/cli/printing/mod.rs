@@ -91,14 +91,17 @@ pub(crate) fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(
         (PRINTED_FILES[0], &pdf.bytes[..]),
         (PRINTED_FILES[1], png.as_deref().unwrap_or_default()),
     ];
-    let check = || match fs::read(page).is_ok_and(|now| now == html) {
-        true => Ok(()),
-        false => Err(refusal(
-            page,
-            "a page that has changed meanwhile",
-            "the page that was printed",
-            "repeat the command",
-        )),
+    let check = || {
+        if fs::read(page).is_ok_and(|now| now == html) {
+            Ok(())
+        } else {
+            Err(refusal(
+                page,
+                "a page that has changed meanwhile",
+                "the page that was printed",
+                "repeat the command",
+            ))
+        }
     };
     let terms = Terms { force: true, check: Some(&check), ..Terms::default() };
     result_folders::report_set_aside(

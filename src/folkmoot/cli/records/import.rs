@@ -167,18 +167,15 @@ fn text(summary: &ImportSummary, out: &Path) -> String {
     } else {
         String::new()
     };
-    let rule = match summary.is_rule_assumed {
-        _ if polls > 0 && polls == decided => {
-            format!(
-                "The rule in force, which is assumed unless the source states it; correct it in {}:",
-                out.join(Record::MANIFEST).display()
-            )
-        }
-        true => format!(
-            "The rule in force is assumed; correct it in {}:",
-            out.join("rule.toml").display()
-        ),
-        false => "The rule in force:".to_owned(),
+    let rule = if polls > 0 && polls == decided {
+        format!(
+            "The rule in force, which is assumed unless the source states it; correct it in {}:",
+            out.join(Record::MANIFEST).display()
+        )
+    } else if summary.is_rule_assumed {
+        format!("The rule in force is assumed; correct it in {}:", out.join("rule.toml").display())
+    } else {
+        "The rule in force:".to_owned()
     };
     format!(
         "{}{numbered}{}{}\n{rule}\n{}{}",

@@ -31,10 +31,11 @@ pub(crate) fn attach<'r>(
         "decisive.csv",
         csv_table([header_row("voter,ballots,decisive,new_decisive")].into_iter().chain(voters)),
     );
-    match report.decisions.is_empty() {
+    if report.decisions.is_empty() {
         // An empty file removes that of an earlier recount.
-        true => output.file("plots/recount.svg", Vec::new()).file("plots/recount.png", Vec::new()),
-        false => output.picture("recount", picture(report, has_other, command)),
+        output.file("plots/recount.svg", Vec::new()).file("plots/recount.png", Vec::new())
+    } else {
+        output.picture("recount", picture(report, has_other, command))
     }
 }
 
@@ -143,16 +144,17 @@ fn picture<'r>(report: &Recount, has_other: bool, command: &'r str) -> Picture<'
         Some((general, _)) => general.to_owned(),
         None => rule.clone(),
     });
-    let (title, question) = match has_other {
-        true => (headline(report), format!("New rule: {other}")),
-        false => (
+    let (title, question) = if has_other {
+        (headline(report), format!("New rule: {other}"))
+    } else {
+        (
             format!(
                 "{} of {} decisions pass under the rule in force",
                 report.passed[0],
                 report.decisions.len()
             ),
             String::new(),
-        ),
+        )
     };
     Picture {
         title,

@@ -195,9 +195,10 @@ pub(crate) fn ties(poll: &Poll, rule: usize) -> String {
 /// Tells what the ballots left open under one of the rules. `when` says which, if there are two.
 fn open_points(poll: &Poll, rule: usize, when: &str) -> Vec<(String, String)> {
     let ties = poll.ties[rule].iter().map(|tie| {
-        let heading = match tie.is_broken {
-            true => format!("a tie{when}, settled by the order of the options instead of a lot"),
-            false => format!("a tie{when}, which the ballots do not decide"),
+        let heading = if tie.is_broken {
+            format!("a tie{when}, settled by the order of the options instead of a lot")
+        } else {
+            format!("a tie{when}, which the ballots do not decide")
         };
         (heading, labels(poll, tie.options.iter().copied(), " = "))
     });
@@ -220,9 +221,10 @@ fn poll_lines(poll: &Poll, lists: &[(String, String)]) -> String {
 }
 
 fn poll_result(poll: &Poll) -> String {
-    let result = match poll.has_several_winners[0] {
-        true => ("winners".to_owned(), labels(poll, clear_winners(poll, 0), " | ")),
-        false => ("leader".to_owned(), leaders(poll, 0)),
+    let result = if poll.has_several_winners[0] {
+        ("winners".to_owned(), labels(poll, clear_winners(poll, 0), " | "))
+    } else {
+        ("leader".to_owned(), leaders(poll, 0))
     };
     poll_lines(poll, &[vec![result], open_points(poll, 0, "")].concat())
 }

@@ -211,11 +211,16 @@ fn format_interval(unit: Unit, summary: &Summary) -> String {
         return if summary.n == 1 { "(one run)" } else { "(same in all runs)" }.to_owned();
     };
     let percent = if is_percent(unit) { unit_suffix(Unit::Share) } else { "" };
-    match method == Method::ExactBound {
-        true if low <= 0.0 => format!("(up to {}{percent})", value(unit, high)),
-        true => format!("(at least {}{percent})", value(unit, low)),
-        false if high <= low => "(in every run)".to_owned(),
-        false => format!("({} to {})", value(unit, low), value(unit, high)),
+    if method == Method::ExactBound {
+        if low <= 0.0 {
+            format!("(up to {}{percent})", value(unit, high))
+        } else {
+            format!("(at least {}{percent})", value(unit, low))
+        }
+    } else if high <= low {
+        "(in every run)".to_owned()
+    } else {
+        format!("({} to {})", value(unit, low), value(unit, high))
     }
 }
 

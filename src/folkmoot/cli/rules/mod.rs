@@ -158,9 +158,10 @@ fn unknown_term_error(name: &str) -> Failure {
     let texts = texts.chain(terms.iter().map(|term| (term.name.as_str(), term.meaning.as_str())));
     let mentions = texts.filter(|(_, text)| word.len() > 2 && text.to_lowercase().contains(&word));
     let mentions = number_format::distinct(mentions.map(|(name, _)| format!("`{name}`")).take(6));
-    let further = match mentions.is_empty() {
-        true => "`folkmoot rules` lists all rules and keys".to_owned(),
-        false => format!("the word appears in the description of {}", joined(&mentions, "and")),
+    let further = if mentions.is_empty() {
+        "`folkmoot rules` lists all rules and keys".to_owned()
+    } else {
+        format!("the word appears in the description of {}", joined(&mentions, "and"))
     };
     let hint = near
         .filter(|hint| hint.ends_with('?'))

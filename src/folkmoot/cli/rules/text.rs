@@ -178,13 +178,14 @@ fn render_term_page(alike: &[&Term]) -> String {
 
 fn render_setting(term: &Term) -> String {
     let is_choice = !term.options.is_empty() && !term.is_random();
-    let line = match is_choice {
-        true if term.forms[0].starts_with('[') => format!("{} = a list of these", term.name),
-        true if term.forms[0].starts_with("{ NAME") => {
-            format!("{} = {{ NAME = one of these }}", term.name)
-        }
-        true => format!("{} = one of these", term.name),
-        false => syntax_line(term),
+    let line = if !is_choice {
+        syntax_line(term)
+    } else if term.forms[0].starts_with('[') {
+        format!("{} = a list of these", term.name)
+    } else if term.forms[0].starts_with("{ NAME") {
+        format!("{} = {{ NAME = one of these }}", term.name)
+    } else {
+        format!("{} = one of these", term.name)
     };
     let options = if is_choice { render_options(term, "        ", false) } else { String::new() };
     format!(
@@ -312,9 +313,10 @@ fn table_header(term: &Term) -> String {
 /// Sentences from a column on, behind what they are about or, where that is too long, below it.
 fn indent(head: &str, column: usize, prose: &str) -> String {
     let margin = " ".repeat(column);
-    match head.len() < column {
-        true => wrapped_after(&format!("{head:column$}"), prose, &margin),
-        false => format!("{head}\n{}", wrapped(prose, &margin)),
+    if head.len() < column {
+        wrapped_after(&format!("{head:column$}"), prose, &margin)
+    } else {
+        format!("{head}\n{}", wrapped(prose, &margin))
     }
 }
 

@@ -55,11 +55,10 @@ pub(crate) fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(
     messages::say(
         "if a task fails or runs out of time, the merge is cancelled: submit both again with the same line",
     );
-    messages::say(match force {
-        true => {
-            "every submission starts over; to continue instead, change `--force` to `--resume` in both scripts"
-        }
-        false => "finished shards then exit at once, and the others continue where they stopped",
+    messages::say(if force {
+        "every submission starts over; to continue instead, change `--force` to `--resume` in both scripts"
+    } else {
+        "finished shards then exit at once, and the others continue where they stopped"
     });
     Ok(())
 }
@@ -71,12 +70,10 @@ pub(crate) fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(
 pub(crate) fn time(text: &str) -> Result<String, String> {
     let (days, clock) = text.split_once('-').unwrap_or(("0", text));
     let is_number = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
-    match is_number(days) && clock.split(':').all(is_number) && clock.split(':').count() <= 3 {
-        true => Ok(text.to_owned()),
-        false => {
-            Err("expected MINUTES, HOURS:MINUTES:SECONDS or DAYS-HOURS, such as `12:00:00`"
-                .to_owned())
-        }
+    if is_number(days) && clock.split(':').all(is_number) && clock.split(':').count() <= 3 {
+        Ok(text.to_owned())
+    } else {
+        Err("expected MINUTES, HOURS:MINUTES:SECONDS or DAYS-HOURS, such as `12:00:00`".to_owned())
     }
 }
 

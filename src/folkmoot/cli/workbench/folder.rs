@@ -39,12 +39,14 @@ pub(crate) fn scenario_path(name: &str) -> Result<&Path, Rejection> {
     let is_allowed = (path.extension().is_some_and(|extension| extension == "toml")
         || is_page(path))
         && contains(path);
-    match is_allowed {
-        false => Err(Rejection::forbidden(
+    if !is_allowed {
+        Err(Rejection::forbidden(
             "Only .toml files and saved meetings inside the opened folder can be opened.",
-        )),
-        true if path.is_file() => Ok(path),
-        true => Err(Rejection::invalid(format!("There is no file {name}."))),
+        ))
+    } else if path.is_file() {
+        Ok(path)
+    } else {
+        Err(Rejection::invalid(format!("There is no file {name}.")))
     }
 }
 

@@ -195,12 +195,13 @@ impl Sheet {
             return format!("{done} {quota} or more of {} votes{tie}", self.fmt_ceiling(total));
         }
         let heads = quotas.iter().position(|&quota| quota <= total).unwrap_or(n);
-        match quotas[heads..].iter().all(|&quota| quota == 0) {
-            true => format!("{done} {heads} or more of {n} seats"),
-            false => format!(
+        if quotas[heads..].iter().all(|&quota| quota == 0) {
+            format!("{done} {heads} or more of {n} seats")
+        } else {
+            format!(
                 "{done} {heads} or more of {n} seats with {} votes, or more seats",
                 self.fmt_ceiling(quotas[heads])
-            ),
+            )
         }
     }
 

@@ -29,9 +29,10 @@ impl TextRenderer<'_> {
     fn cell_state(&self, id: CellId, cell: &Cell) -> Prose {
         let name = self.the_body(cell.body);
         let group = &self.scenario.groups[cell.group.idx()];
-        let members = match group.membership.later {
-            true => format!("{name} forms later"),
-            false => format!("{name} has {}", counted(group.count, "member")),
+        let members = if group.membership.later {
+            format!("{name} forms later")
+        } else {
+            format!("{name} has {}", counted(group.count, "member"))
         };
         let streams = self.scenario.sources.iter().filter(|it| it.per_day > 0.0);
         let streams: Vec<_> =
@@ -82,13 +83,17 @@ impl TextRenderer<'_> {
         let describe = |alike: &[(CostBand, Vec<(BodyId, bool)>)]| {
             let (first, others) = &alike[0];
             let (last, _) = &alike[alike.len() - 1];
-            let other = |(body, may_only_object): &(BodyId, bool)| match may_only_object {
-                true => format!("can be vetoed by {}", self.the_body(*body)),
-                false => format!("needs the approval of {}", self.the_body(*body)),
+            let other = |(body, may_only_object): &(BodyId, bool)| {
+                if *may_only_object {
+                    format!("can be vetoed by {}", self.the_body(*body))
+                } else {
+                    format!("needs the approval of {}", self.the_body(*body))
+                }
             };
-            let power = match others.is_empty() {
-                true => "decides alone".to_owned(),
-                false => list(&others.iter().map(other).collect::<Vec<_>>()),
+            let power = if others.is_empty() {
+                "decides alone".to_owned()
+            } else {
+                list(&others.iter().map(other).collect::<Vec<_>>())
             };
             let costs = self.describe_cost_range(first.above, last.at_most);
             costs.map_or_else(|| format!("it {power}"), |costs| format!("{costs} it {power}"))

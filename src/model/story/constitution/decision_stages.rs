@@ -54,12 +54,13 @@ impl TextRenderer<'_> {
                 *(if follows { &mut on_the_day } else { &mut has_record_date }) = true;
             }
         }
-        let (which, others) = match on_the_day && has_record_date {
-            true => (
+        let (which, others) = if on_the_day && has_record_date {
+            (
                 "a step that takes approvals or consent, or is taken by office holders or at a meeting,",
                 "any other step, and in a vote by tokens",
-            ),
-            false => ("a step", "a step"),
+            )
+        } else {
+            ("a step", "a step")
         };
         Prose::default()
             .and_if(on_the_day, format!("{which} is decided by those who have a seat on the day"))
@@ -324,12 +325,13 @@ impl TextRenderer<'_> {
         let rule = &stage.mechanism;
         let grounds = rule.grounds().map(|grounds| {
             let grounds: Vec<String> = grounds.iter().map(|one| ground(*one).to_owned()).collect();
-            match grounds.is_empty() {
-                true => "no ground for an objection is admitted".to_owned(),
-                false => format!(
+            if grounds.is_empty() {
+                "no ground for an objection is admitted".to_owned()
+            } else {
+                format!(
                     "an objection counts only on the ground that the proposal is {}",
                     joined(&grounds, "or")
-                ),
+                )
             }
         });
         let tests: Vec<String> =

@@ -77,12 +77,13 @@ impl TextRenderer<'_> {
         let bodies =
             special.bodies.iter().map(|body| format!("a majority of {}", self.the_body(*body)));
         let callers: Vec<String> = share.into_iter().chain(number).chain(bodies).collect();
-        let called = match callers.is_empty() {
-            true => "a special meeting is called for any proposal that waits".to_owned(),
-            false => format!(
+        let called = if callers.is_empty() {
+            "a special meeting is called for any proposal that waits".to_owned()
+        } else {
+            format!(
                 "{} can call a special meeting for a proposal that they support",
                 joined(&callers, "or")
-            ),
+            )
         };
         let notice = match special.notice {
             Ticks(0) => "without notice".to_owned(),
@@ -110,16 +111,17 @@ pub(super) fn dates_clause(who: &str, name: &str, dates: &Dates) -> String {
 /// Says when proposals can enter their route.
 pub(super) fn windows_clause(windows: &Dates) -> String {
     let span = |(month, last): (String, String)| format!("from 1 {month} to {last}");
-    let when = match windows.are_whole_months() {
-        true => format!("in {}", list(&windows.month_names())),
-        false => list(
+    let when = if windows.are_whole_months() {
+        format!("in {}", list(&windows.month_names()))
+    } else {
+        list(
             &windows
                 .month_names()
                 .into_iter()
                 .zip(windows.last_dates())
                 .map(span)
                 .collect::<Vec<_>>(),
-        ),
+        )
     };
     format!(
         "proposals are accepted for consideration only {when}{}, and wait at other times",

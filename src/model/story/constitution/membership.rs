@@ -51,10 +51,12 @@ impl TextRenderer<'_> {
         let scenario = self.scenario;
         let group = &scenario.groups[id.idx()];
         let who = the_group(scenario, id);
-        let each = match is_plural(&who) {
-            _ if group.count == 1 && !group.membership.is_dynamic() => who.clone(),
-            true => format!("each of {who}"),
-            false => format!("each member of {who}"),
+        let each = if group.count == 1 && !group.membership.is_dynamic() {
+            who.clone()
+        } else if is_plural(&who) {
+            format!("each of {who}")
+        } else {
+            format!("each member of {who}")
         };
         let in_kind = format!(
             "{each} contributes {} in kind, which counts where votes go by contribution but is not money",

@@ -190,13 +190,16 @@ impl<'t> Election<'t> {
             let hint = "its weights are fractions, or too large to be numbers of ballots";
             draft.note(file, "reading each line of a BLT file as one weighted ballot", hint);
         }
-        let pile = |(ranking, weight): (Vec<u32>, Amount)| match are_counts {
-            true => Pile {
-                choice: Choice::Ranked(ranking),
-                n_ballots: (weight.0 / Amount::ONE.0) as usize,
-                weight: None,
-            },
-            false => Pile { choice: Choice::Ranked(ranking), n_ballots: 1, weight: Some(weight) },
+        let pile = |(ranking, weight): (Vec<u32>, Amount)| {
+            if are_counts {
+                Pile {
+                    choice: Choice::Ranked(ranking),
+                    n_ballots: (weight.0 / Amount::ONE.0) as usize,
+                    weight: None,
+                }
+            } else {
+                Pile { choice: Choice::Ranked(ranking), n_ballots: 1, weight: Some(weight) }
+            }
         };
         self.lines.into_iter().map(pile).collect()
     }

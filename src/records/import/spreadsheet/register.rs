@@ -117,15 +117,16 @@ pub(crate) fn join_register(draft: &mut Draft, mapping: &Mapping) -> Result<(), 
                 missing.insert(entry.voter, name);
             }
             if joins && weight.is_none() && is_cast(entry) {
-                let (found, fix) = match name.starts_with(ANONYMOUS) {
-                    true => (
+                let (found, fix) = if name.starts_with(ANONYMOUS) {
+                    (
                         "a secret ballot".to_owned(),
                         "give the ballots of this proposal their weights in a column `weight`",
-                    ),
-                    false => (
+                    )
+                } else {
+                    (
                         format!("no `{name}` in {register}"),
                         "correct the name or add it to the register",
-                    ),
+                    )
                 };
                 let hint = format!("{fix}; for one vote each on all proposals, add {COUNT_HEADS}");
                 return Err(crate::invalid(

@@ -151,18 +151,17 @@ pub(crate) fn find_tables<'t>(
     let values = values.map_err(|error| {
         let place = format!("{file}:{}:{}", error.line(), error.column());
         let message = error.to_string();
-        match error.is_eof() {
-            true => crate::invalid(
+        if error.is_eof() {
+            crate::invalid(
                 &place,
                 "more JSON",
                 "the end of the file",
                 "the file is cut off: export or download it again",
-            ),
-            false => {
-                let found =
-                    format!("an error: {}", message.split(" at line ").next().unwrap_or_default());
-                crate::invalid(&place, "valid JSON", &found, "correct it, or export the file again")
-            }
+            )
+        } else {
+            let found =
+                format!("an error: {}", message.split(" at line ").next().unwrap_or_default());
+            crate::invalid(&place, "valid JSON", &found, "correct it, or export the file again")
         }
     })?;
     let mut tables = Vec::new();

@@ -18,9 +18,10 @@ impl Trials {
         scenarios: &[&Scenario],
     ) -> Option<Finding> {
         let finding = self.finding_in(row.metric_id(), pair, scenarios)?;
-        let leader = match (finding.paired.difference > 0.0) == row.is_more_better() {
-            true => [pair[1], pair[0]],
-            false => pair,
+        let leader = if (finding.paired.difference > 0.0) == row.is_more_better() {
+            [pair[1], pair[0]]
+        } else {
+            pair
         };
         Some(Finding {
             quantity: self.quantity(row, scenarios[0]),

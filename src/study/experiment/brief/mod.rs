@@ -242,9 +242,10 @@ pub(crate) fn analyse_rule_sets(
     seen(all);
     let trials = runner.run(request.scenarios, 0..request.trials, PowerDetail::ByGroup)?;
     let stated_choice = trials.choice();
-    let (judged, choice) = match checks_ranges {
-        true => judge_across_ranges(request, trials.clone(), stop, &mut || seen(all))?,
-        false => (trials.clone(), stated_choice.clone()),
+    let (judged, choice) = if checks_ranges {
+        judge_across_ranges(request, trials.clone(), stop, &mut || seen(all))?
+    } else {
+        (trials.clone(), stated_choice.clone())
     };
     let pair @ [best, _] = [stated_choice.best, stated_choice.reference()];
     let mut leads = trials.sized_leads(pair);

@@ -141,9 +141,10 @@ impl<'a> TrialRunner<'a> {
     ) -> Result<Trials, Halt> {
         self.run_by(Vec::from_iter(scenarios), &replicates, power, &mut |scenarios, metrics| {
             let evaluator = Evaluator { metrics, threads: self.n_threads, stop: self.stop };
-            match self.measures.keeps_thefts_apart {
-                true => run_apart(&evaluator, &scenarios, &replicates),
-                false => evaluator.run(scenarios, replicates.clone(), || ()),
+            if self.measures.keeps_thefts_apart {
+                run_apart(&evaluator, &scenarios, &replicates)
+            } else {
+                evaluator.run(scenarios, replicates.clone(), || ())
             }
         })
     }

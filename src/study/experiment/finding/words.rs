@@ -108,11 +108,10 @@ impl Finding {
     /// Empty if its ends read the same.
     pub fn interval(&self) -> String {
         let (low, high) = bounds(&self.paired);
-        let ends = match self.is_significant {
-            true => {
-                [low.abs().min(high.abs()), low.abs().max(high.abs())].map(|it| self.number(it))
-            }
-            false => [low, high].map(|end| format::signed(&self.number(end))),
+        let ends = if self.is_significant {
+            [low.abs().min(high.abs()), low.abs().max(high.abs())].map(|it| self.number(it))
+        } else {
+            [low, high].map(|end| format::signed(&self.number(end)))
         };
         if ends[0] == ends[1] { String::new() } else { ends.join(" to ") }
     }

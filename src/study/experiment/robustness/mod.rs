@@ -328,13 +328,13 @@ impl Worlds {
     /// Returns the verdict on a lead in value by the second half of the runs alone.
     fn judge_second_half(&self, finding: &StatedDifference) -> Option<Robustness> {
         let [a, b] = finding.pair;
-        let gaps = match self.ranges.assumptions.is_empty() {
+        let gaps = if self.ranges.assumptions.is_empty() {
             // All runs are then of the same world.
-            true => Vec::from_iter(self.late_difference(finding).map(|all| finding.gap_of(&all))),
-            false => self
-                .all()
+            Vec::from_iter(self.late_difference(finding).map(|all| finding.gap_of(&all)))
+        } else {
+            self.all()
                 .filter_map(|(_, samples)| finding.gap_in(LATE_VALUE_ID, &samples[a], &samples[b]))
-                .collect::<Vec<_>>(),
+                .collect::<Vec<_>>()
         };
         Robustness::judge(finding.stated(), &gaps)
     }

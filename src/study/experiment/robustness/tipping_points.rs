@@ -96,11 +96,10 @@ impl Checker<'_> {
             let beyond =
                 if is_reversed { " Within the plausible range it also reverses." } else { "" };
             let condition = assumption.condition(value, goes_up);
-            cause.text = Some(match way.abs() < BORDERLINE_WAY && number.step.is_none() {
-                true => {
-                    "The difference is borderline even under the stated assumptions.".to_owned()
-                }
-                false => format!("The difference {what} if {condition}.{beyond}"),
+            cause.text = Some(if way.abs() < BORDERLINE_WAY && number.step.is_none() {
+                "The difference is borderline even under the stated assumptions.".to_owned()
+            } else {
+                format!("The difference {what} if {condition}.{beyond}")
             });
             cause.tipping_point = Some(value);
         }

@@ -70,9 +70,10 @@ impl Parts {
                 || manifest.replicates != first.replicates
                 || other.of != shard.of
             {
-                let hint = match first.is_current_model() {
-                    true => "remove it, or run it again with the same experiment and `--force`",
-                    false => "remove it",
+                let hint = if first.is_current_model() {
+                    "remove it, or run it again with the same experiment and `--force`"
+                } else {
+                    "remove it"
                 };
                 let expected =
                     format!("a shard of the same sweep as {}", self.shards[0].0.display());

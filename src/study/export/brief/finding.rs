@@ -94,9 +94,10 @@ fn describe_choice(context: &Context, deciding: Criterion) -> (String, Vec<Strin
         (":".to_owned(), "Besides".to_owned())
     };
     // Among three or more, the first rule set can be eliminated by one that is eliminated in turn.
-    let title = match gains.is_empty() {
-        true => format!("Choose {chosen}, although it has no clear gain over {other}"),
-        false => format!("Choose {chosen} over {other}{link} {}", gains.join(", and ")),
+    let title = if gains.is_empty() {
+        format!("Choose {chosen}, although it has no clear gain over {other}")
+    } else {
+        format!("Choose {chosen} over {other}{link} {}", gains.join(", and "))
     };
     let sentences = [
         (!more.is_empty()).then(|| format!("{also}, {}.", list(&more))),
@@ -177,10 +178,12 @@ fn describe_shared_gains(context: &Context) -> Option<String> {
 fn describe_price(context: &Context) -> String {
     let Context { best, reference, .. } = *context;
     let last_named = Cell::new(0);
-    let price = |rival: usize, clause: String| match best == 0 && last_named.replace(rival) != rival
-    {
-        true => format!("with {}, {clause}", context.name(rival)),
-        false => clause,
+    let price = |rival: usize, clause: String| {
+        if best == 0 && last_named.replace(rival) != rival {
+            format!("with {}, {clause}", context.name(rival))
+        } else {
+            clause
+        }
     };
     let losses = drawbacks(context)
         .into_iter()

@@ -62,9 +62,10 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
         Some(_) => "Ticks mark leads that hold under other plausible assumptions.",
         None => "Ticks mark leads large enough to count, under the stated assumptions only.",
     };
-    let (lines, unit) = match options.for_researchers {
-        true => (" Thin lines cover nine in ten runs.", scenarios[0].describe_value_unit()),
-        false => ("", String::new()),
+    let (lines, unit) = if options.for_researchers {
+        (" Thin lines cover nine in ten runs.", scenarios[0].describe_value_unit())
+    } else {
+        ("", String::new())
     };
     Handout {
         heading: options.heading.clone(),

@@ -44,15 +44,16 @@ fn draw_exits_by_group(canvas: &mut Canvas, room: Frame, story: &Story) {
     let span = |(count, (label, id)): (String, (String, String))| Span {
         label: format!("{label} ({count})"),
         summary: story.summary(&id).copied().map(|summary| {
-            match summary.q95 < MIN_EXITS_FOR_BAND {
-                true => Summary {
+            if summary.q95 < MIN_EXITS_FOR_BAND {
+                Summary {
                     q05: summary.mean,
                     q25: summary.mean,
                     q75: summary.mean,
                     q95: summary.mean,
                     ..summary
-                },
-                false => summary,
+                }
+            } else {
+                summary
             }
         }),
         inks: [RED, BLUE],

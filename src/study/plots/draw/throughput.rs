@@ -20,13 +20,12 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     } else {
         String::new()
     };
-    let (id, heading, note) =
-        match story.summary("money_spent").is_some_and(|spent| spent.mean > 0.0) {
-            true => ("money_spent", "How much is spent on work?", "in all, since the start"),
-            false => {
-                ("decisions_per_month", "How much is decided?", "decisions in the previous 30 days")
-            }
-        };
+    let (id, heading, note) = if story.summary("money_spent").is_some_and(|spent| spent.mean > 0.0)
+    {
+        ("money_spent", "How much is spent on work?", "in all, since the start")
+    } else {
+        ("decisions_per_month", "How much is decided?", "decisions in the previous 30 days")
+    };
     let timeline = story.timeline();
     let marks = phases::marks(&timeline);
     let page = Page {

@@ -28,12 +28,10 @@ fn level(story: &Story, id: &str) -> Option<String> {
 pub(crate) fn throughput(story: &Story) -> Option<String> {
     let time = duration_words(story.days());
     let wait = level(story, "wait_by_money_days")?;
-    let done = match story.summary("money_spent").is_some_and(|spent| spent.mean > 0.0) {
-        true => format!("{} is spent on work in {time}", level(story, "money_spent")?),
-        false => format!(
-            "{} decisions are taken a month",
-            short(story.summary("decisions_per_month")?.mean)
-        ),
+    let done = if story.summary("money_spent").is_some_and(|spent| spent.mean > 0.0) {
+        format!("{} is spent on work in {time}", level(story, "money_spent")?)
+    } else {
+        format!("{} decisions are taken a month", short(story.summary("decisions_per_month")?.mean))
     };
     Some(format!("{done}, and the wait for a decision is {wait}"))
 }

@@ -23,9 +23,8 @@ pub fn signed(share: f64) -> String {
 
 /// Formats a change with its interval: `+11 % (10 to 12)`.
 pub fn with_interval(change: Mean) -> String {
-    let ends = [change.low, change.high].map(|end| match change.low < 0.0 {
-        true => signed(end).replace(" %", ""),
-        false => short(100.0 * end),
+    let ends = [change.low, change.high].map(|end| {
+        if change.low < 0.0 { signed(end).replace(" %", "") } else { short(100.0 * end) }
     });
     let interval =
         if ends[0] == ends[1] { String::new() } else { format!(" ({})", ends.join(" to ")) };
@@ -115,9 +114,10 @@ pub fn remedy_effect(outcome: &Outcome, remedy: &TacticRemedy) -> String {
         none if none.is_empty() => NO_PRICE.to_owned(),
         price => price,
     };
-    let given_up = match outcome.value.low > 0.0 {
-        true => format!(" But the tactic raises useful work by {}.", percent(outcome.value.mean)),
-        false => String::new(),
+    let given_up = if outcome.value.low > 0.0 {
+        format!(" But the tactic raises useful work by {}.", percent(outcome.value.mean))
+    } else {
+        String::new()
     };
     format!(
         "{}; other blocs were not tried. The price, with sincere members: {price}.{given_up}",

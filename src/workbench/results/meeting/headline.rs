@@ -142,13 +142,10 @@ fn of_proposal(look: &Look, shift: Option<String>) -> [String; 3] {
     let n = look.proposal.trials.n();
     let has_finding = proposal.findings.quotable().next().is_some();
     let is_too_few = look.is_last && n < TRIALS_BEFORE_CHECK && !has_finding;
-    let [title, lead, rest] = match is_too_few {
-        true => [
-            "No clear difference".to_owned(),
-            format!("{n} runs are too few to tell."),
-            String::new(),
-        ],
-        false => answer(&proposal.findings, look.is_last),
+    let [title, lead, rest] = if is_too_few {
+        ["No clear difference".to_owned(), format!("{n} runs are too few to tell."), String::new()]
+    } else {
+        answer(&proposal.findings, look.is_last)
     };
     let reason = say::describe_reason(proposal.scenarios).unwrap_or_default();
     match shift.map(|shift| capital(&shift)) {

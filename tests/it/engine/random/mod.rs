@@ -737,12 +737,10 @@ fn besides(c: &mut Choices, period: &str, quorum: &str) -> String {
         write!(besides, ", early = {early}").expect("strings do not fail");
     }
     if c.chance(0.3) && !period.is_empty() {
-        let late = match quorum.contains("none") || c.chance(0.5) {
-            true => format!(
-                "objection_only = {{ last = \"1 day\", lasts = \"{} days\" }}",
-                c.between(1, 9)
-            ),
-            false => format!("quorum_extends = \"{} days\"", c.between(1, 9)),
+        let late = if quorum.contains("none") || c.chance(0.5) {
+            format!("objection_only = {{ last = \"1 day\", lasts = \"{} days\" }}", c.between(1, 9))
+        } else {
+            format!("quorum_extends = \"{} days\"", c.between(1, 9))
         };
         write!(besides, ", late = {{ {late} }}").expect("strings do not fail");
     }

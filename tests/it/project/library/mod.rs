@@ -98,17 +98,21 @@ impl Entry {
             } else if has_number(code)
                 && !EXEMPT_KEYS.contains(&code.split([' ', '=']).next().unwrap_or_default())
             {
-                let basis = match words(comment)
-                    .find(|word| !["the", "a", "as"].contains(word))
-                    .is_some_and(is_source)
-                {
-                    _ if comment.starts_with("assumed") => Basis::Assumed,
-                    true if comment.contains("assumed") => Basis::PartlySourced,
-                    true => Basis::Sourced,
-                    false if comment.contains("assumed") => Basis::Assumed,
-                    false if header.starts_with("all assumed but") => Basis::PartlySourced,
-                    false if header.starts_with("all assumed") => Basis::Assumed,
-                    false => Basis::Unmarked,
+                let first_word = words(comment).find(|word| !["the", "a", "as"].contains(word));
+                let has_source =
+                    first_word.is_some_and(is_source) && !comment.starts_with("assumed");
+                let basis = if has_source && comment.contains("assumed") {
+                    Basis::PartlySourced
+                } else if has_source {
+                    Basis::Sourced
+                } else if comment.contains("assumed") {
+                    Basis::Assumed
+                } else if header.starts_with("all assumed but") {
+                    Basis::PartlySourced
+                } else if header.starts_with("all assumed") {
+                    Basis::Assumed
+                } else {
+                    Basis::Unmarked
                 };
                 found.push((line, basis));
             }

@@ -189,9 +189,10 @@ fn the_reference_lists_every_table_with_every_column() {
                 let rows = describe(&path, &file, entries.as_table().expect("a table"));
                 let own = format!("`{file}` of `{command}`");
                 let first = first_with.entry(rows.clone()).or_insert(own.clone());
-                let columns = match *first == own {
-                    true => table(["Column", "Unit", "Definition"], rows),
-                    false => format!("\nIt has the columns of {first}.\n"),
+                let columns = if *first == own {
+                    table(["Column", "Unit", "Definition"], rows)
+                } else {
+                    format!("\nIt has the columns of {first}.\n")
                 };
                 body += &format!(
                     "\n### `{file}`\n\n{}\n{columns}",

@@ -14,10 +14,11 @@ use serde_json::{Value, json};
 /// Answers `GET /api/files`.
 pub(crate) fn files() -> Value {
     folder::scenarios().into_iter().filter_map(|path| {
-        let text = match is_page(&path) {
-            true => take_home::read(&path).ok()?.texts[0].clone(),
-            false => TextFile::read(&path).map(|file| file.text).unwrap_or_default(),
-        };
+        let text = if is_page(&path) {
+take_home::read(&path).ok()?.texts[0].clone()
+} else {
+TextFile::read(&path).map(|file| file.text).unwrap_or_default()
+};
         Some(json!({ "name": path, "title": title(&path.file_stem().unwrap_or_default().to_string_lossy(), &text) }))
     }).collect()
 }

@@ -201,9 +201,10 @@ impl Poll {
         let is_weighted = self.is_weighted();
         let has_all =
             self.n_voters.is_none_or(|n| n.0 == self.stances.len() as u128 * Amount::ONE.0);
-        self.proposal.electorate = match is_weighted {
-            true => has_all.then(|| self.stances.iter().map(|stance| stance.weight).sum()),
-            false => self.n_voters,
+        self.proposal.electorate = if is_weighted {
+            has_all.then(|| self.stances.iter().map(|stance| stance.weight).sum())
+        } else {
+            self.n_voters
         };
         let id = self.proposal.id.clone();
         let listed = draft.listed(&id);

@@ -212,9 +212,10 @@ impl Organisation {
                 !(1..=seated).filter(|it| it & !(seated & !ours) == 0).any(|objectors| {
                     let judges =
                         judges.map_or(0, |body| self.members(body)) & !objectors & !proposer;
-                    let are_enough = match by_tokens {
-                        true => 100 * self.weight(objectors) >= needs * self.weight(seated),
-                        false => u64::from(objectors.count_ones()) >= needs,
+                    let are_enough = if by_tokens {
+                        100 * self.weight(objectors) >= needs * self.weight(seated)
+                    } else {
+                        u64::from(objectors.count_ones()) >= needs
                     };
                     are_enough && (judges & !ours).count_ones() >= (judges & ours).count_ones()
                 })
