@@ -116,14 +116,33 @@ impl ChoiceWords {
     }
 }
 
+/// What a known word says of an outcome.
+#[derive(Clone, Copy)]
+pub(crate) enum OutcomeWord {
+    States(Outcome),
+    StatesNothing,
+}
+
+impl OutcomeWord {
+    pub(crate) fn stated(self) -> Option<Outcome> {
+        match self {
+            OutcomeWord::States(outcome) => Some(outcome),
+            OutcomeWord::StatesNothing => None,
+        }
+    }
+}
+
 impl OutcomeWords {
-    /// Returns the meaning of a word, if it has one; that may be that the outcome is not stated.
-    pub(crate) fn meaning(&self, word: &str) -> Option<Option<Outcome>> {
+    /// Returns the meaning of a word; `None` if it is not known.
+    pub(crate) fn meaning(&self, word: &str) -> Option<OutcomeWord> {
         let lists = [&self.passed, &self.failed, &self.open, &self.cancelled, &self.unknown];
         let at = listed(lists, word)
             .or_else(|| usual(USUAL_OUTCOMES, word))
             .or_else(|| listed(lists, ANY_OTHER));
-        at.map(|at| OUTCOMES[at]).or_else(|| outcome_of_phrase(word).map(Some))
+        match at {
+            Some(at) => Some(OUTCOMES[at].map_or(OutcomeWord::StatesNothing, OutcomeWord::States)),
+            None => outcome_of_phrase(word).map(OutcomeWord::States),
+        }
     }
 }
 
@@ -147,10 +166,10 @@ fn outcome_of_phrase(text: &str) -> Option<Outcome> {
 impl Mapping {
     /// Returns the meaning of a cell among the ballots that states an outcome, for which yes and no
     /// will do.
-    pub(crate) fn outcome(&self, text: &str) -> Option<Option<Outcome>> {
+    pub(crate) fn outcome(&self, text: &str) -> Option<OutcomeWord> {
         self.outcomes.meaning(text).or_else(|| match self.words.known(text)? {
-            Meaning::Cast(Answer::Yes) => Some(Some(Outcome::Passed)),
-            Meaning::Cast(Answer::No) => Some(Some(Outcome::Failed)),
+            Meaning::Cast(Answer::Yes) => Some(OutcomeWord::States(Outcome::Passed)),
+            Meaning::Cast(Answer::No) => Some(OutcomeWord::States(Outcome::Failed)),
             _ => None,
         })
     }

@@ -63,9 +63,11 @@ pub(in crate::world) struct Meeting {
     /// The address of its random numbers.
     pub subject: Key,
     pub is_regular: bool,
-    /// If this is a first attempt, the tick by which its items must have come; `None` inside if
-    /// nothing can have had notice.
-    first: Option<Option<Tick>>,
+    /// Whether it is a regular or special meeting, and not only a reconvened one.
+    is_first_attempt: bool,
+    /// The tick by which the items of a first attempt must have come; `None` if none can have had
+    /// notice.
+    notified_by: Option<Tick>,
     /// The same for reconvened business.
     reconvened: Option<Tick>,
 }
@@ -89,15 +91,22 @@ pub(in crate::world) struct MeetingPowers {
     waives_notice: bool,
 }
 
+/// Whether a meeting may take up the items of a stage.
+#[derive(PartialEq, Eq)]
+enum Admission {
+    QuorumMissed,
+    /// Unless notice is waived, an item must have come by this tick; `None` if none can have.
+    IfNotifiedBy(Option<Tick>),
+}
+
 impl MeetingPowers {
-    /// Returns `None` for a stage whose quorum is missed; else the tick by which an item must have
-    /// come, unless notice is waived.
-    fn admits(&self, stage: &Stage) -> Option<Option<Tick>> {
+    fn admits(&self, stage: &Stage) -> Admission {
         match stage.meeting_quorum {
-            None => self.is_held.then_some(self.notified_by),
-            Some(quorum) => {
-                quorum.is_reached_by(self.n_present, self.base).then_some(self.has_notice)
+            None if self.is_held => Admission::IfNotifiedBy(self.notified_by),
+            Some(quorum) if quorum.is_reached_by(self.n_present, self.base) => {
+                Admission::IfNotifiedBy(self.has_notice)
             }
+            None | Some(_) => Admission::QuorumMissed,
         }
     }
 }
@@ -185,7 +194,8 @@ impl Attention {
         Some(Meeting {
             subject: regular.unwrap_or_else(|| dated_meeting(run, id)),
             is_regular: regular.is_some(),
-            first: (regular.is_some() || special.is_some()).then_some(notified_by),
+            is_first_attempt: regular.is_some() || special.is_some(),
+            notified_by,
             reconvened,
         })
     }
@@ -240,7 +250,7 @@ impl Attention {
         events: &mut Vec<Event>,
         id: BodyId,
         meets: &Meetings,
-        Meeting { first, reconvened: second, .. }: Meeting,
+        meeting: Meeting,
     ) -> MeetingPowers {
         let present = u32::try_from(self.agendas.roster.len()).expect("members are counted in u32");
         let still_there =
@@ -256,12 +266,12 @@ impl Attention {
             quorum.is_none_or(|quorum| quorum.is_reached_by(u64::from(present), base))
         };
         let rules = &meets.convening;
-        let is_quorate = first.is_some() && reaches(meets.quorum);
-        let has_notice = first.flatten().max(second);
-        let second = second.filter(|_| {
+        let is_quorate = meeting.is_first_attempt && reaches(meets.quorum);
+        let has_notice = meeting.notified_by.max(meeting.reconvened);
+        let second = meeting.reconvened.filter(|_| {
             reaches(rules.reconvene.map_or(meets.quorum, |reconvene| reconvene.quorum))
         });
-        let notified_by = first.flatten().filter(|_| is_quorate).max(second);
+        let notified_by = meeting.notified_by.filter(|_| is_quorate).max(second);
         events.push(Event::Met(id, present, is_quorate || second.is_some()));
         MeetingPowers {
             n_present: present.into(),
@@ -296,10 +306,11 @@ impl Attention {
             .and_then(|meets| meets.convening.reconvene);
         let reconvene =
             reconvene.filter(|reconvene| meeting.is_regular || !reconvene.is_regular_only);
-        if let (Some(notified_by), Some(reconvene)) =
-            (meeting.first.filter(|_| !powers.is_quorate), reconvene)
+        if meeting.is_first_attempt
+            && !powers.is_quorate
+            && let Some(reconvene) = reconvene
         {
-            self.adjourn((run, decisions), events, id, notified_by, reconvene.after);
+            self.adjourn((run, decisions), events, id, meeting.notified_by, reconvene.after);
         }
     }
 
@@ -373,7 +384,9 @@ impl Attention {
         self.report_missed_stage_quorum(events, decisions, body, powers);
         for at in 0..self.agendas.bodies[body.idx()].items.len() {
             let slot = self.agendas.bodies[body.idx()].items[at];
-            let Some(notified_by) = powers.admits(decisions.stage(slot)) else { continue };
+            let Admission::IfNotifiedBy(notified_by) = powers.admits(decisions.stage(slot)) else {
+                continue;
+            };
             let is_late = Some(decisions.stage_state(slot).opened) > notified_by;
             if left == 0 || is_late && !powers.waives_notice {
                 continue;
@@ -403,7 +416,7 @@ impl Attention {
     ) {
         let is_left = |slot: &&Slot| {
             let state = decisions.stage_state(**slot);
-            powers.admits(decisions.stage(**slot)).is_none()
+            powers.admits(decisions.stage(**slot)) == Admission::QuorumMissed
                 && !state.tabled
                 && Some(state.opened) <= powers.has_notice
         };

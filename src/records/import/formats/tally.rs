@@ -4,6 +4,7 @@ use super::ledger::{Act, Origin, Position, Subject, Vote};
 use crate::amount::Amount;
 use crate::import::draft::{Draft, update};
 use crate::import::mapping::Mapping;
+use crate::import::words::OutcomeWord;
 use crate::record::Outcome;
 use crate::rule::Counts;
 use crate::table::{Row, Table, parse_objects};
@@ -168,7 +169,7 @@ pub(crate) fn read_proposals(
         let subject = ids.subject(table, row, draft)?;
         subject.is_listed = true;
         match outcome_of(row.text(status), mapping) {
-            Some(outcome) => update(&mut subject.outcome, outcome),
+            Some(word) => update(&mut subject.outcome, word.stated()),
             None => unknown_status = Some(row.text(status).to_owned()),
         }
         update(&mut subject.opens, row.moment(start)?);
@@ -187,14 +188,14 @@ pub(crate) fn read_proposals(
     Ok(true)
 }
 
-fn outcome_of(status: &str, mapping: &Mapping) -> Option<Option<Outcome>> {
+fn outcome_of(status: &str, mapping: &Mapping) -> Option<OutcomeWord> {
     match status.to_lowercase().as_str() {
         // These follow a vote that has passed.
         "pendingexecution" | "callexecuted" | "crosschainexecuted" | "expired" => {
-            Some(Some(Outcome::Passed))
+            Some(OutcomeWord::States(Outcome::Passed))
         }
-        "submitted" | "extended" => Some(Some(Outcome::Open)),
-        "vetoed" => Some(Some(Outcome::Cancelled)),
+        "submitted" | "extended" => Some(OutcomeWord::States(Outcome::Open)),
+        "vetoed" => Some(OutcomeWord::States(Outcome::Cancelled)),
         other => mapping.outcomes.meaning(other),
     }
 }

@@ -7,6 +7,7 @@ use crate::import::draft::{Draft, Entry, Known, Mark, update};
 use crate::import::mapping::{BallotColumns, Mapping, is_same_value};
 use crate::import::source::line;
 use crate::import::words::Meaning;
+use crate::import::words::OutcomeWord;
 use crate::table::{Row, Table};
 use folkmoot_model::scenario::Problems;
 
@@ -119,7 +120,7 @@ fn read_outcome(
     mapping: &Mapping,
     draft: &mut Draft,
 ) -> Result<(), Problems> {
-    let Some(outcome) = mapping.outcome(row.text(column)) else {
+    let Some(outcome) = mapping.outcome(row.text(column)).map(OutcomeWord::stated) else {
         let message = format!(
             "not checking the outcomes under `{}` whose words are not known",
             table.columns[column]

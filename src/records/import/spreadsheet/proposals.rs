@@ -132,7 +132,7 @@ impl Reader<'_> {
             let outcome = self.mapping.outcomes.meaning(row.text(column));
             update(
                 &mut proposal.outcome,
-                outcome.ok_or_else(|| row.error(column, "a known outcome", hint))?,
+                outcome.ok_or_else(|| row.error(column, "a known outcome", hint))?.stated(),
             );
         }
         Ok(())

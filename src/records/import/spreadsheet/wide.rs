@@ -290,7 +290,7 @@ impl Sheet<'_> {
                 .mapping
                 .outcome(row.text(column))
                 .ok_or_else(|| row.error(column, "a known outcome", hint))?;
-            update(&mut draft.proposals[proposal].proposal.outcome, outcome);
+            update(&mut draft.proposals[proposal].proposal.outcome, outcome.stated());
         }
         Ok(())
     }
@@ -300,10 +300,9 @@ impl Sheet<'_> {
         let outcomes: Option<Vec<_>> =
             self.named.iter().map(|(at, _)| self.mapping.outcome(row.text(*at))).collect();
         let Some(outcomes) = outcomes.filter(|_| !self.ids.is_empty()) else { return false };
-        self.ids
-            .iter()
-            .zip(outcomes)
-            .for_each(|(id, outcome)| update(&mut draft.proposals[*id].proposal.outcome, outcome));
+        self.ids.iter().zip(outcomes).for_each(|(id, outcome)| {
+            update(&mut draft.proposals[*id].proposal.outcome, outcome.stated())
+        });
         let message = format!(
             "reading the row `{}` as the outcomes",
             self.reader.labels(row).collect::<String>()

@@ -14,6 +14,7 @@ use super::Origin;
 use crate::amount::Amount;
 use crate::import::draft::{Cast, Draft, Mark, ProposalDraft, update};
 use crate::import::mapping::Mapping;
+use crate::import::words::OutcomeWord;
 use crate::invalid;
 use crate::record::Outcome;
 use crate::table::{Row, Table, parse_list};
@@ -142,7 +143,7 @@ impl ProposalColumns {
             Origin::Snapshot(stated) => stated,
             _ => Box::default(),
         };
-        let outcome = mapping.outcomes.meaning(row.text(self.state)).flatten();
+        let outcome = mapping.outcomes.meaning(row.text(self.state)).and_then(OutcomeWord::stated);
         let is_open = outcome == Some(Outcome::Open);
         self.check_space(row, &listed.proposal.id, &mut stated)?;
         if !(is_open && stated.has_ended) {
