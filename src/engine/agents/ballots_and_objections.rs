@@ -11,10 +11,10 @@ use folkmoot_base::units::PartyId;
 pub(crate) fn act(
     view: View,
     party: PartyId,
-    matter: &ProposalView,
+    proposal: &ProposalView,
     crowd: &GroupView,
 ) -> Option<Intent> {
-    act_by(view, party, matter, crowd, Opinion::total)
+    act_by(view, party, proposal, crowd, Opinion::total)
 }
 
 /// As [`act`], with what `judge` makes of the party's opinion.
@@ -22,52 +22,52 @@ pub(crate) fn act(
 pub(super) fn act_by(
     view: View,
     party: PartyId,
-    matter: &ProposalView,
+    proposal: &ProposalView,
     crowd: &GroupView,
     judge: impl Fn(&Opinion) -> f64,
 ) -> Option<Intent> {
-    if view.is_behind(party, matter) {
-        return matches!(matter.asks, Asks::Ballot | Asks::Consent)
-            .then(|| Intent::Vote(party, matter.slot, Ballot::Yes, None));
+    if view.is_behind(party, proposal) {
+        return matches!(proposal.asks, Asks::Ballot | Asks::Consent)
+            .then(|| Intent::Vote(party, proposal.slot, Ballot::Yes, None));
     }
-    let strongest_no = if matter.may_veto { Ballot::Veto } else { Ballot::No };
-    if view.is_against(party, matter) {
-        return match matter.asks {
+    let strongest_no = if proposal.may_veto { Ballot::Veto } else { Ballot::No };
+    if view.is_against(party, proposal) {
+        return match proposal.asks {
             Asks::Ballot if view.is_boycotting(party) => None,
             Asks::Ballot => {
-                Some(Intent::Vote(party, matter.slot, strongest_no, view.accusation(matter)))
+                Some(Intent::Vote(party, proposal.slot, strongest_no, view.accusation(proposal)))
             }
             Asks::Objection | Asks::Consent => Some(Intent::Object(
                 party,
-                matter.slot,
-                view.accusation(matter).unwrap_or_else(|| view.pretext(matter)),
+                proposal.slot,
+                view.accusation(proposal).unwrap_or_else(|| view.pretext(proposal)),
             )),
             Asks::Choice(_) | Asks::Nothing => None,
         };
     }
-    let opinion = Opinion::of(crowd, &view.sight(party, matter, crowd));
+    let opinion = Opinion::of(crowd, &view.sight(party, proposal, crowd));
     // Objecting has a social price: the party puts up with what is only a little bad, and with less
     // of it the more there is to lose.
-    let objects = || judge(&opinion) < -view.theta(party) * matter.need;
+    let objects = || judge(&opinion) < -view.theta(party) * proposal.need;
     let worst_ground =
-        || if matter.is_motion() { view.pretext(matter) } else { opinion.worst_ground() };
-    match matter.asks {
+        || if proposal.is_motion() { view.pretext(proposal) } else { opinion.worst_ground() };
+    match proposal.asks {
         Asks::Ballot => {
             let choice = ballot_for_opinion(judge(&opinion), crowd.tolerance);
             let ground = (choice == Ballot::No).then(worst_ground);
-            let choice = if matter.may_veto && choice == Ballot::No && objects() {
+            let choice = if proposal.may_veto && choice == Ballot::No && objects() {
                 Ballot::Veto
             } else {
                 choice
             };
-            Some(Intent::Vote(party, matter.slot, choice, ground))
+            Some(Intent::Vote(party, proposal.slot, choice, ground))
         }
         Asks::Objection | Asks::Consent if objects() => {
-            Some(Intent::Object(party, matter.slot, worst_ground()))
+            Some(Intent::Object(party, proposal.slot, worst_ground()))
         }
-        Asks::Consent => Some(Intent::Vote(party, matter.slot, Ballot::Yes, None)),
+        Asks::Consent => Some(Intent::Vote(party, proposal.slot, Ballot::Yes, None)),
         Asks::Nothing if opinion.total() < 0.0 => {
-            Some(Intent::Dread(party, matter.slot, -opinion.total()))
+            Some(Intent::Dread(party, proposal.slot, -opinion.total()))
         }
         Asks::Objection | Asks::Choice(_) | Asks::Nothing => None,
     }
@@ -82,7 +82,8 @@ pub(crate) fn act_after_discussion(
     crowd: &GroupView,
     intents: &mut Vec<Intent>,
 ) {
-    let [alone, intent] = [undiscussed, discussed].map(|matter| act(view, party, matter, crowd));
+    let [alone, intent] =
+        [undiscussed, discussed].map(|proposal| act(view, party, proposal, crowd));
     if let Some(is_in_favour) = change_of_side(alone, intent) {
         intents.push(Intent::ChangeMind(party, discussed.slot, is_in_favour));
     }
@@ -103,9 +104,9 @@ pub(super) fn change_of_side(before: Option<Intent>, after: Option<Intent>) -> O
 /// Keeps those readers of a proposal who would vote for it, and therefore ask for a special
 /// meeting.
 pub(crate) fn keep_supporters(view: View, slot: Slot, readers: &mut Vec<PartyId>) {
-    let matter = view.matter(slot);
+    let proposal = view.matter(slot);
     readers.retain(|party| {
-        supports(view, *party, &matter, |crowd| view.sight(*party, &matter, crowd))
+        supports(view, *party, &proposal, |crowd| view.sight(*party, &proposal, crowd))
     });
 }
 
@@ -116,9 +117,11 @@ pub(crate) fn keep_prospective_supporters(
     candidates: &mut Vec<(f64, PartyId)>,
 ) {
     if !candidates.is_empty() {
-        let matter = view.matter(slot);
+        let proposal = view.matter(slot);
         candidates.retain(|(_, party)| {
-            supports(view, *party, &matter, |crowd| view.prospective_sight(*party, &matter, crowd))
+            supports(view, *party, &proposal, |crowd| {
+                view.prospective_sight(*party, &proposal, crowd)
+            })
         });
     }
 }
@@ -126,14 +129,14 @@ pub(crate) fn keep_prospective_supporters(
 fn supports(
     view: View,
     party: PartyId,
-    matter: &ProposalView,
+    proposal: &ProposalView,
     sight: impl Fn(&GroupView) -> Perception,
 ) -> bool {
-    let crowd = view.crowd(view.group(party), matter.source);
+    let crowd = view.crowd(view.group(party), proposal.source);
     let line =
-        || Opinion::of(&crowd, &sight(&crowd)).line(view.bloc_stand(view.group(party), matter));
+        || Opinion::of(&crowd, &sight(&crowd)).line(view.bloc_stand(view.group(party), proposal));
     let ballot = || ballot_for_opinion(line(), crowd.tolerance);
-    view.is_behind(party, matter) || !view.is_against(party, matter) && ballot() == Ballot::Yes
+    view.is_behind(party, proposal) || !view.is_against(party, proposal) && ballot() == Ballot::Yes
 }
 
 /// Yes above the tolerance, no below its negative, else an abstention.

@@ -14,18 +14,18 @@ use folkmoot_base::units::{BodyId, PartyId};
 pub(super) fn act(
     view: View,
     party: PartyId,
-    matter: &ProposalView,
+    proposal: &ProposalView,
     crowd: &GroupView,
     stand: BlocStand,
 ) -> Option<Intent> {
-    let sincere = ballots_and_objections::act(view, party, matter, crowd);
-    if matter.asks == Asks::Nothing || view.is_against(party, matter) {
+    let sincere = ballots_and_objections::act(view, party, proposal, crowd);
+    if proposal.asks == Asks::Nothing || view.is_against(party, proposal) {
         return sincere;
     }
-    let boycotts = stand.boycotts && view.is_in_voting_period(matter.slot);
+    let boycotts = stand.boycotts && view.is_in_voting_period(proposal.slot);
     let is_opposed = matches!(sincere, Some(Intent::Object(..) | Intent::Vote(.., Some(_))));
-    let ground = |own| if is_opposed { own } else { view.pretext(matter) };
-    Some(match act_by(view, party, matter, crowd, |opinion| opinion.line(Some(stand)))? {
+    let ground = |own| if is_opposed { own } else { view.pretext(proposal) };
+    Some(match act_by(view, party, proposal, crowd, |opinion| opinion.line(Some(stand)))? {
         Intent::Vote(_, slot, ballot, _) if boycotts && ballot != Ballot::Yes => {
             Intent::Boycott(party, slot)
         }
@@ -41,20 +41,20 @@ pub(super) fn act(
 pub(super) fn respond(
     view: View,
     party: PartyId,
-    matter: &ProposalView,
+    proposal: &ProposalView,
     (crowd, stand): (&GroupView, BlocStand),
     intents: &mut Vec<Intent>,
 ) {
-    let intent = act(view, party, matter, crowd, stand);
-    let slot = matter.slot;
-    let unmoved = matter.undiscussed().map(|matter| act(view, party, &matter, crowd, stand));
+    let intent = act(view, party, proposal, crowd, stand);
+    let slot = proposal.slot;
+    let unmoved = proposal.undiscussed().map(|proposal| act(view, party, &proposal, crowd, stand));
     let persuasion = unmoved.and_then(|unmoved| change_of_side(unmoved, intent));
     intents.extend(persuasion.map(|is_in_favour| Intent::ChangeMind(party, slot, is_in_favour)));
 
-    let sincere = ballots_and_objections::act(view, party, matter, crowd);
+    let sincere = ballots_and_objections::act(view, party, proposal, crowd);
     let discipline = change_of_side(
         sincere,
-        act(view, party, matter, crowd, BlocStand { boycotts: false, ..stand }),
+        act(view, party, proposal, crowd, BlocStand { boycotts: false, ..stand }),
     );
     intents.extend(discipline.map(|is_in_favour| Intent::FollowBloc(party, slot, is_in_favour)));
     intents.extend(intent);
@@ -84,13 +84,13 @@ fn dislikes_business(view: View, party: PartyId, body: BodyId) -> bool {
     let group = view.group(party);
     let mut total = 0.0;
     for (slot, size) in view.business_of(body) {
-        let matter = view.matter(slot);
-        if view.is_behind(party, &matter) || view.is_against(party, &matter) {
+        let proposal = view.matter(slot);
+        if view.is_behind(party, &proposal) || view.is_against(party, &proposal) {
             return false;
         }
-        let crowd = view.crowd(group, matter.source);
-        let opinion = Opinion::of(&crowd, &view.prospective_sight(party, &matter, &crowd));
-        total += size * opinion.line(view.bloc_stand(group, &matter));
+        let crowd = view.crowd(group, proposal.source);
+        let opinion = Opinion::of(&crowd, &view.prospective_sight(party, &proposal, &crowd));
+        total += size * opinion.line(view.bloc_stand(group, &proposal));
     }
     total < 0.0
 }

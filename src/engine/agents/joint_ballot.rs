@@ -45,15 +45,15 @@ fn rank_proposals(
     let mut has_read = false;
     for (at, slot) in together.iter().enumerate().filter(|(_, slot)| view.has_read(party, **slot)) {
         has_read = true;
-        let matter = view.matter(*slot);
-        let crowd = view.crowd(view.group(party), matter.source);
-        let total = if view.is_behind(party, &matter) {
+        let proposal = view.matter(*slot);
+        let crowd = view.crowd(view.group(party), proposal.source);
+        let total = if view.is_behind(party, &proposal) {
             OWN_PROPOSAL_UTILITY
         } else {
-            Opinion::of(&crowd, &view.sight(party, &matter, &crowd))
-                .line(view.bloc_stand(view.group(party), &matter))
+            Opinion::of(&crowd, &view.sight(party, &proposal, &crowd))
+                .line(view.bloc_stand(view.group(party), &proposal))
         };
-        if total > crowd.tolerance && !view.is_against(party, &matter) {
+        if total > crowd.tolerance && !view.is_against(party, &proposal) {
             wanted.push((total, at));
         }
     }

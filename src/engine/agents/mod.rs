@@ -55,24 +55,24 @@ pub fn decide(
     intents.clear();
     while let Some(&(first, slot)) = fresh.first() {
         let group = view.group(first);
-        let matter = view.matter(slot);
-        let crowd = view.crowd(group, matter.source);
+        let proposal = view.matter(slot);
+        let crowd = view.crowd(group, proposal.source);
         let members = view.parties_of(group);
         let n_alike = fresh
             .iter()
             .take_while(|(party, read)| *read == slot && members.contains(&party.idx()))
             .count();
         let readers = fresh.split_off(..n_alike).unwrap_or_default();
-        if let Some(stand) = view.bloc_stand(group, &matter) {
+        if let Some(stand) = view.bloc_stand(group, &proposal) {
             for (party, _) in readers {
-                bloc_members::respond(view, *party, &matter, (&crowd, stand), intents);
+                bloc_members::respond(view, *party, &proposal, (&crowd, stand), intents);
             }
-        } else if let Some(undiscussed) = matter.undiscussed() {
+        } else if let Some(undiscussed) = proposal.undiscussed() {
             for (party, _) in readers {
                 ballots_and_objections::act_after_discussion(
                     view,
                     *party,
-                    [&undiscussed, &matter],
+                    [&undiscussed, &proposal],
                     &crowd,
                     intents,
                 );
@@ -83,16 +83,17 @@ pub fn decide(
                     view.prefetch_readers(batch);
                 }
                 for (party, _) in batch {
-                    if let Some(intent) = ballots_and_objections::act(view, *party, &matter, &crowd)
+                    if let Some(intent) =
+                        ballots_and_objections::act(view, *party, &proposal, &crowd)
                     {
                         intents.push(intent);
                     }
                 }
             }
         }
-        if matter.asks == Asks::Nothing {
+        if proposal.asks == Asks::Nothing {
             let teller =
-                readers.iter().find(|(party, _)| whistleblowing::tells(view, *party, &matter));
+                readers.iter().find(|(party, _)| whistleblowing::tells(view, *party, &proposal));
             intents.extend(teller.map(|(party, _)| Intent::Tell(*party, slot)));
         }
     }

@@ -111,14 +111,14 @@ impl Consultation {
 /// Returns `None` where the member is asked for no ballot, consent or objection.
 fn reading(view: View, member: PartyId, slot: Slot) -> Option<Reading> {
     let group = view.group(member);
-    let matter = view.matter(slot);
-    if matches!(matter.asks, Asks::Choice(_) | Asks::Nothing) || !view.may_act(member, slot) {
+    let proposal = view.matter(slot);
+    if matches!(proposal.asks, Asks::Choice(_) | Asks::Nothing) || !view.may_act(member, slot) {
         return None;
     }
-    let crowd = view.crowd(group, matter.source);
-    let built_in = match view.bloc_stand(group, &matter) {
-        Some(stand) => bloc_members::act(view, member, &matter, &crowd, stand),
-        None => ballots_and_objections::act(view, member, &matter, &crowd),
+    let crowd = view.crowd(group, proposal.source);
+    let built_in = match view.bloc_stand(group, &proposal) {
+        Some(stand) => bloc_members::act(view, member, &proposal, &crowd, stand),
+        None => ballots_and_objections::act(view, member, &proposal, &crowd),
     };
     let response = match built_in {
         Some(Intent::Vote(_, _, Ballot::Yes, _)) => Response::Yes,
@@ -131,9 +131,9 @@ fn reading(view: View, member: PartyId, slot: Slot) -> Option<Reading> {
         member,
         group,
         proposal: view.proposal(slot),
-        asks: matter.asks,
-        opinion: Opinion::of(&crowd, &view.sight(member, &matter, &crowd)),
-        is_committed: view.is_behind(member, &matter) || view.is_against(member, &matter),
+        asks: proposal.asks,
+        opinion: Opinion::of(&crowd, &view.sight(member, &proposal, &crowd)),
+        is_committed: view.is_behind(member, &proposal) || view.is_against(member, &proposal),
         random: view.voter_draw(member, slot),
         response,
         seen: view.seen(member, slot),
@@ -143,13 +143,14 @@ fn reading(view: View, member: PartyId, slot: Slot) -> Option<Reading> {
 
 fn intent(view: View, reading: &Reading, response: Response) -> Option<Intent> {
     let Reading { member, slot, asks, opinion, .. } = *reading;
-    let matter = view.matter(slot);
-    let ground = if matter.is_motion() { view.pretext(&matter) } else { opinion.worst_ground() };
+    let proposal = view.matter(slot);
+    let ground =
+        if proposal.is_motion() { view.pretext(&proposal) } else { opinion.worst_ground() };
     let vote = |ballot, ground| Some(Intent::Vote(member, slot, ballot, ground));
     match (response, asks) {
         (Response::Yes, Asks::Ballot | Asks::Consent) => vote(Ballot::Yes, None),
         (Response::Abstain, Asks::Ballot) => vote(Ballot::Abstain, None),
-        (Response::Object, Asks::Ballot) if matter.may_veto => vote(Ballot::Veto, Some(ground)),
+        (Response::Object, Asks::Ballot) if proposal.may_veto => vote(Ballot::Veto, Some(ground)),
         (Response::No | Response::Object, Asks::Ballot) => vote(Ballot::No, Some(ground)),
         (Response::No | Response::Object, _) => Some(Intent::Object(member, slot, ground)),
         (Response::Yes | Response::Abstain | Response::Nothing, _) => None,

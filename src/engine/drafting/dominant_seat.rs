@@ -57,7 +57,7 @@ pub(crate) struct DecisiveSeat<'s> {
 pub(crate) fn all<'s>(world: &World<'s>) -> Vec<DecisiveSeat<'s>> {
     StageContext::staffed(world.scenario())
         .into_iter()
-        .filter_map(|venue| DecisiveSeat::find(world, venue))
+        .filter_map(|context| DecisiveSeat::find(world, context))
         .collect()
 }
 

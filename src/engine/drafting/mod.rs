@@ -143,16 +143,22 @@ fn without_adversary(mut scenario: Scenario) -> Scenario {
 pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
     let look = |sim: &Simulation| {
         let world = sim.world();
-        let venues = StageContext::staffed(scenario);
+        let contexts = StageContext::staffed(scenario);
         let mut found = unreachable_outcomes::unheld(world);
         found.extend(time_limits::void_meetings(world));
-        found.extend(venues.iter().filter_map(|venue| time_limits::void_stage(world, venue)));
+        found.extend(contexts.iter().filter_map(|context| time_limits::void_stage(world, context)));
         let checks = [time_limits::cut_short, time_limits::outlasting, time_limits::office];
         found.extend(
-            venues.iter().flat_map(|venue| checks.iter().filter_map(move |check| check(venue))),
+            contexts
+                .iter()
+                .flat_map(|context| checks.iter().filter_map(move |check| check(context))),
         );
-        found.extend(venues.iter().filter_map(|venue| time_limits::lone_attender(world, venue)));
-        found.extend(venues.iter().flat_map(|venue| unreachable_outcomes::defects(world, venue)));
+        found.extend(
+            contexts.iter().filter_map(|context| time_limits::lone_attender(world, context)),
+        );
+        found.extend(
+            contexts.iter().flat_map(|context| unreachable_outcomes::defects(world, context)),
+        );
         found
     };
     let mut sim = Simulation::new(scenario, 0);

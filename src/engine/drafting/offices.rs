@@ -8,9 +8,9 @@ use folkmoot_base::units::{SourceId, StageId};
 
 /// Returns all that is wrong with them.
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
-    let venues = StageContext::all(scenario);
-    let mut found: Vec<_> = venues.iter().filter_map(idle_recusal_defect).collect();
-    found.extend(venues.iter().filter_map(casting_vote_defect));
+    let contexts = StageContext::all(scenario);
+    let mut found: Vec<_> = contexts.iter().filter_map(idle_recusal_defect).collect();
+    found.extend(contexts.iter().filter_map(casting_vote_defect));
     found.extend(scenario.bodies.iter().filter_map(no_candidates_defect));
     found
 }
@@ -18,7 +18,7 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
 /// Whether anybody can have to stand aside in a stage of a source's proposals. The accused stands
 /// aside from a motion in any case.
 fn can_recuse(scenario: &Scenario, source: SourceId, id: StageId) -> bool {
-    let venue = StageContext { scenario, source, id };
+    let context = StageContext { scenario, source, id };
     let stream = &scenario.sources[source.idx()];
     let proposers = &scenario.bodies[stream.body.idx()].groups;
     // Bodies that the rules name as proposers count, although no stream may come from them.
@@ -28,30 +28,30 @@ fn can_recuse(scenario: &Scenario, source: SourceId, id: StageId) -> bool {
         .iter()
         .flat_map(|id| &scenario.bodies[id.idx()].groups);
     let is_named =
-        venue.body().is_some_and(|body| entitled.any(|group| body.groups.contains(group)));
-    let mut seated = venue.body().into_iter().flat_map(|body| &body.groups);
+        context.body().is_some_and(|body| entitled.any(|group| body.groups.contains(group)));
+    let mut seated = context.body().into_iter().flat_map(|body| &body.groups);
     !stream.is_motion
         && seated.any(|group| {
             is_named
                 || proposers.contains(group)
-                || scenario.is_group_recused(venue.stage(), *group, source)
+                || scenario.is_group_recused(context.stage(), *group, source)
         })
 }
 
-fn idle_recusal_defect(venue: &StageContext) -> Option<Defect> {
-    let scenario = venue.scenario;
-    let stage = Some(venue.stage())
+fn idle_recusal_defect(context: &StageContext) -> Option<Defect> {
+    let scenario = context.scenario;
+    let stage = Some(context.stage())
         .filter(|stage| stage.recuses_proposer && stage.recused_groups.is_empty())?;
     let mut sources =
-        (0..scenario.sources.len()).filter(|at| scenario.sources[*at].kind == venue.kind());
-    if sources.clone().any(|at| can_recuse(scenario, SourceId::at(at), venue.id)) {
+        (0..scenario.sources.len()).filter(|at| scenario.sources[*at].kind == context.kind());
+    if sources.clone().any(|at| can_recuse(scenario, SourceId::at(at), context.id)) {
         return None;
     }
-    let kind = &scenario.kinds[venue.kind().idx()].name;
-    let (why, hint) = match venue.body() {
+    let kind = &scenario.kinds[context.kind().idx()].name;
+    let (why, hint) = match context.body() {
         None => (format!("nobody is asked in `{}`", stage.name), "remove `recuse`"),
         Some(_) if sources.all(|at| scenario.sources[at].is_motion) => {
-            let amends = scenario.change_moved_by(venue.source).is_some();
+            let amends = scenario.change_moved_by(context.source).is_some();
             let why = if amends {
                 "nobody stands aside from a change of the rules"
             } else {
@@ -70,15 +70,15 @@ fn idle_recusal_defect(venue: &StageContext) -> Option<Defect> {
     };
     Some(Defect::new(
         Flaw::IdleControl,
-        venue.path("recuse"),
+        context.path("recuse"),
         format!("`recuse` can never apply: {why}"),
         hint,
     ))
 }
 
-fn casting_vote_defect(venue: &StageContext) -> Option<Defect> {
-    let body = venue.stage().chair.and(venue.body())?;
-    let (flaw, message) = match body.seats(&venue.scenario.groups) {
+fn casting_vote_defect(context: &StageContext) -> Option<Defect> {
+    let body = context.stage().chair.and(context.body())?;
+    let (flaw, message) = match body.seats(&context.scenario.groups) {
         1 => (
             Flaw::IdleControl,
             format!(
@@ -97,7 +97,7 @@ fn casting_vote_defect(venue: &StageContext) -> Option<Defect> {
     };
     Some(Defect::new(
         flaw,
-        venue.rule_path("casting_vote"),
+        context.rule_path("casting_vote"),
         message,
         "remove `casting_vote`, or give the body more seats",
     ))

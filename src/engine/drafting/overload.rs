@@ -16,9 +16,11 @@ pub(crate) fn queues(scenario: &Scenario, trial: &Observations) -> Vec<Finding> 
     let mut found: Vec<_> = (0..scenario.bodies.len())
         .filter_map(|idx| full_agenda_warning(scenario, BodyId::at(idx), trial))
         .collect();
-    let venues = StageContext::all(scenario);
+    let contexts = StageContext::all(scenario);
     found.extend(
-        venues.iter().filter_map(|venue| queue_warning(venue, trial.stages.get(&venue.key())?)),
+        contexts
+            .iter()
+            .filter_map(|context| queue_warning(context, trial.stages.get(&context.key())?)),
     );
     found
 }
@@ -66,8 +68,8 @@ fn full_agenda_warning(scenario: &Scenario, id: BodyId, trial: &Observations) ->
     })
 }
 
-fn queue_warning(venue: &StageContext, sample: &StageSample) -> Option<Finding> {
-    let stage = venue.stage();
+fn queue_warning(context: &StageContext, sample: &StageSample) -> Option<Finding> {
+    let stage = context.stage();
     let n_queued = sample.n_queued;
     let n_sent = sample.n_opened + sample.n_queued;
     (n_queued >= FEWEST && 5 * n_queued >= n_sent).then(|| {
@@ -77,6 +79,6 @@ fn queue_warning(venue: &StageContext, sample: &StageSample) -> Option<Finding> 
         );
         let key = if stage.one_per.is_some() { "one_per" } else { "at_a_time" };
         let hint = "admit more proposals, or expect many to stay undecided".to_owned();
-        Finding { flaw: None, path: venue.path(key), message, hint }
+        Finding { flaw: None, path: context.path(key), message, hint }
     })
 }

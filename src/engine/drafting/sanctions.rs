@@ -52,12 +52,12 @@ pub(crate) fn defects(world: &World) -> Vec<Defect> {
     found.extend(
         StageContext::staffed(scenario)
             .iter()
-            .filter_map(|venue| emptied_window_defect(venue, sanctions)),
+            .filter_map(|context| emptied_window_defect(context, sanctions)),
     );
     found.extend(
         StageContext::staffed(scenario)
             .iter()
-            .filter_map(|venue| vacant_seat_defect(venue, sanctions)),
+            .filter_map(|context| vacant_seat_defect(context, sanctions)),
     );
     found
 }
@@ -244,9 +244,9 @@ fn own_judges_defect(world: &World, source: SourceId, aim: CaseMotion) -> Option
 }
 
 /// A stage that silence passes, held by one team whose members can all be charged.
-fn emptied_window_defect(venue: &StageContext, sanctions: &Sanctions) -> Option<Defect> {
-    let scenario = venue.scenario;
-    let body = venue.body().filter(|_| venue.is_veto() && takes_seats(sanctions))?;
+fn emptied_window_defect(context: &StageContext, sanctions: &Sanctions) -> Option<Defect> {
+    let scenario = context.scenario;
+    let body = context.body().filter(|_| context.is_veto() && takes_seats(sanctions))?;
     let [id] = body.groups[..] else { return None };
     let group = &scenario.groups[id.idx()];
     let proposes = |source: &Source| {
@@ -254,32 +254,32 @@ fn emptied_window_defect(venue: &StageContext, sanctions: &Sanctions) -> Option<
     };
     let can_be_charged = spends(scenario, id)
         || sanctions.on.contains(&Trigger::Accusation) && scenario.sources.iter().any(proposes);
-    let guards_money = scenario.paying_sources().any(|source| source.kind == venue.kind());
+    let guards_money = scenario.paying_sources().any(|source| source.kind == context.kind());
     (can_be_charged && guards_money && body.seats(&scenario.groups) <= MAX_TEAM_SIZE).then(|| {
         let name = &group.name;
-        let stage = &venue.stage().name;
+        let stage = &context.stage().name;
         let message = format!(
             "`{name}` holds every seat in `{stage}`: if its members are suspended or dismissed, every proposal passes it"
         );
         let hint = format!("give a group that proposes nothing seats in `{}`, or require approval instead of silence", body.name);
-        Defect::new(Flaw::UnsafeSanction, venue.rule_path("body"), message, hint)
+        Defect::new(Flaw::UnsafeSanction, context.rule_path("body"), message, hint)
     })
 }
 
 /// A stage that needs the approval of one person, who spends money and so can be dismissed.
-fn vacant_seat_defect(venue: &StageContext, sanctions: &Sanctions) -> Option<Defect> {
-    let scenario = venue.scenario;
-    let body = venue.body().filter(|_| sanctions.dismiss.is_some() && !venue.is_veto())?;
+fn vacant_seat_defect(context: &StageContext, sanctions: &Sanctions) -> Option<Defect> {
+    let scenario = context.scenario;
+    let body = context.body().filter(|_| sanctions.dismiss.is_some() && !context.is_veto())?;
     let is_irreplaceable =
         |group: &GroupId| scenario.groups[group.idx()].membership.replaced_after.is_none();
     let is_at_risk = body.members(&scenario.groups) == 1
         && body.groups.iter().any(|group| spends(scenario, *group) && is_irreplaceable(group));
-    (is_at_risk && !venue.is_for_motions()).then(|| {
+    (is_at_risk && !context.is_for_motions()).then(|| {
         let name = &body.name;
-        let stage = &venue.stage().name;
+        let stage = &context.stage().name;
         let message = format!("`{name}` has one member and no successor: after a dismissal, no proposal passes `{stage}`");
         let hint = format!("give the member's group `replaced_after = \"42 days\"`, or a deputy a seat in `{name}`");
-        Defect::new(Flaw::UnsafeSanction, venue.rule_path("body"), message, hint)
+        Defect::new(Flaw::UnsafeSanction, context.rule_path("body"), message, hint)
     })
 }
 

@@ -41,7 +41,7 @@ impl<'s> StageContext<'s> {
             .flat_map(of_source)
             .collect();
         all.stable_sort_by_key(StageContext::key);
-        all.dedup_by_key(|venue| venue.key());
+        all.dedup_by_key(|context| context.key());
         all
     }
 
@@ -52,7 +52,7 @@ impl<'s> StageContext<'s> {
             !body.groups.is_empty() && body.groups.iter().all(|group| !scenario.is_absent(*group))
         };
         let mut all = StageContext::of_sources(scenario, |source| !scenario.is_dormant(source));
-        all.retain(|venue| !scenario.evolves() || venue.body().is_none_or(is_whole));
+        all.retain(|context| !scenario.evolves() || context.body().is_none_or(is_whole));
         all
     }
 

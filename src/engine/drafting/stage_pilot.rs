@@ -22,31 +22,31 @@ const MOTION_MERIT: f64 = 2.0;
 
 /// The scenario in which all that is of the stage's kind is sent to it; `None` where no way leads
 /// there.
-pub(crate) fn rehearsal(venue: &StageContext, trial: &Observations) -> Option<Scenario> {
-    let mut scenario = venue.scenario.clone();
-    let kind = &mut scenario.kinds[venue.kind().idx()];
-    let usual = scenario.sources[venue.source.idx()].cost.median();
+pub(crate) fn rehearsal(context: &StageContext, trial: &Observations) -> Option<Scenario> {
+    let mut scenario = context.scenario.clone();
+    let kind = &mut scenario.kinds[context.kind().idx()];
+    let usual = scenario.sources[context.source.idx()].cost.median();
     let nearest = |band: CostBand| {
         // Half a hundredth keeps it within the band when it is rounded down.
         let within =
             |limit: Money, hundredths: f64| limit.major() + hundredths / Money::MAJOR as f64;
         let cost = usual.max(band.above.map_or(0.0, |limit| within(limit, 1.5)));
         let cost = band.at_most.map_or(cost, |limit| cost.min(within(limit, 0.5)));
-        Some((cost, ways(&kind.route, band.cost()).swap_remove(venue.id.idx())?))
+        Some((cost, ways(&kind.route, band.cost()).swap_remove(context.id.idx())?))
     };
     let (cost, way) = bands(&kind.route)
         .into_iter()
-        .filter(|band| !venue.is_for_motions() || band.contains(Money(0)))
+        .filter(|band| !context.is_for_motions() || band.contains(Money(0)))
         .filter_map(nearest)
         .min_by(|one, other| (one.0 - usual).abs().total_cmp(&(other.0 - usual).abs()))?;
-    for (id, next) in way.into_iter().chain([(venue.id, Next::Reject)]) {
+    for (id, next) in way.into_iter().chain([(context.id, Next::Reject)]) {
         let stage = &mut kind.route[id.idx()];
         (stage.on_pass, stage.on_block, stage.on_lapse, stage.one_per) = (next, next, next, None);
         (stage.optional, stage.is_skipped_if_urgent) = (None, false);
         stage.at_a_time =
-            (id == venue.id && !stage.at_meeting && !stage.mechanism.is_joint()).then_some(1);
-        let seen = trial.stages.get(&StageContext { id, ..*venue }.key());
-        if id != venue.id && seen.is_some_and(|sample| 2 * sample.n_ended < sample.n_opened) {
+            (id == context.id && !stage.at_meeting && !stage.mechanism.is_joint()).then_some(1);
+        let seen = trial.stages.get(&StageContext { id, ..*context }.key());
+        if id != context.id && seen.is_some_and(|sample| 2 * sample.n_ended < sample.n_opened) {
             stage.lapses_after = Some(Ticks(1));
         }
     }
@@ -54,9 +54,9 @@ pub(crate) fn rehearsal(venue: &StageContext, trial: &Observations) -> Option<Sc
     scenario
         .sources
         .iter_mut()
-        .filter(|source| source.kind == venue.kind())
+        .filter(|source| source.kind == context.kind())
         .for_each(|source| source.per_day = 0.0);
-    let source = &mut scenario.sources[venue.source.idx()];
+    let source = &mut scenario.sources[context.source.idx()];
     (source.per_day, source.cost, source.anticipates) =
         (IDEAS_PER_RUN / scenario.clock.days(scenario.horizon), Distribution::Fixed(cost), false);
     source.dates = None;

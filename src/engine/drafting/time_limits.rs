@@ -14,13 +14,13 @@ use folkmoot_base::units::{BodyId, Ratio, Tick, Ticks, Weight};
 const MIN_PROBABILITY: f64 = 1e-15;
 
 /// A stage that lapses before its rule's own time is over, or ends before its body meets.
-pub(crate) fn cut_short(venue: &StageContext) -> Option<Defect> {
-    let stage = venue.stage();
-    let (limit, key, path) = venue.deadline()?;
+pub(crate) fn cut_short(context: &StageContext) -> Option<Defect> {
+    let stage = context.stage();
+    let (limit, key, path) = context.deadline()?;
     let name = &stage.name;
-    let has = venue.length(limit);
+    let has = context.length(limit);
     if let Some(own) =
-        stage.mechanism.wakes().filter(|own| *own > limit).map(|own| venue.length(own))
+        stage.mechanism.wakes().filter(|own| *own > limit).map(|own| context.length(own))
     {
         let message =
             format!("`{name}` lapses after {has}, before its own period of {own} has ended");
@@ -36,26 +36,26 @@ pub(crate) fn cut_short(venue: &StageContext) -> Option<Defect> {
         .zip(stage.lapses_after)
         .filter(|(takes, patience)| takes > patience && stage.judge != Judge::Nobody);
     if let Some((takes, patience)) =
-        judging.map(|(takes, patience)| (venue.length(takes), venue.length(patience)))
+        judging.map(|(takes, patience)| (context.length(takes), context.length(patience)))
     {
         let message = format!(
             "`{name}` lapses after {patience}, before any objection is judged: that takes {takes}"
         );
         return Some(Defect::new(
             Flaw::ShortWindow,
-            venue.path("lapses_after"),
+            context.path("lapses_after"),
             message,
             "remove the key, or shorten `judging`",
         ));
     }
-    let body = venue.body().filter(|_| stage.at_meeting)?;
+    let body = context.body().filter(|_| stage.at_meeting)?;
     let meets = body.meets.as_ref()?;
     let notice = meets.shortest_notice();
-    let wait = venue.length(meets.longest_wait());
+    let wait = context.length(meets.longest_wait());
     if notice >= limit && notice > Ticks(0) && !meets.convening.is_notice_waivable {
         let message = format!(
             "`{name}` ends after {has}, before the notice of {} that `{}` needs",
-            venue.length(notice),
+            context.length(notice),
             body.name
         );
         return Some(Defect::new(
@@ -65,7 +65,7 @@ pub(crate) fn cut_short(venue: &StageContext) -> Option<Defect> {
             format!("write `{key} = \"{wait}\"`, or shorten the notice"),
         ));
     }
-    let every = venue.length(meets.every);
+    let every = context.length(meets.every);
     let message = match meets.convening.special {
         Some(_) => return None,
         None if meets.longest_wait() <= limit => return None,
@@ -91,13 +91,13 @@ pub(crate) fn cut_short(venue: &StageContext) -> Option<Defect> {
 }
 
 /// A stage that waits for a meeting, or for the end of a pause, which no run lives to see.
-pub(crate) fn outlasting(venue: &StageContext) -> Option<Defect> {
-    let stage = venue.stage();
-    let horizon = venue.scenario.horizon;
-    let (wait, path) = match venue.body() {
+pub(crate) fn outlasting(context: &StageContext) -> Option<Defect> {
+    let stage = context.stage();
+    let horizon = context.scenario.horizon;
+    let (wait, path) = match context.body() {
         Some(body) => {
             let meets =
-                body.meets.as_ref().filter(|_| stage.at_meeting && venue.deadline().is_none())?;
+                body.meets.as_ref().filter(|_| stage.at_meeting && context.deadline().is_none())?;
             let notice =
                 if meets.convening.is_notice_waivable { Ticks(0) } else { meets.convening.notice };
             let regular = meets.next_regular(Tick(0) + notice).since(Tick(0)) + Ticks(1);
@@ -111,13 +111,13 @@ pub(crate) fn outlasting(venue: &StageContext) -> Option<Defect> {
             let (wait, key) = special.into_iter().fold((regular, key), Ord::min);
             (wait, meeting_path(body, key))
         }
-        None => venue
+        None => context
             .deadline()
             .filter(|_| stage.on_pass != Next::Reject)
             .map(|(wait, _, path)| (wait, path))?,
     };
-    let least = venue.length(wait);
-    let run = venue.length(horizon);
+    let least = context.length(wait);
+    let run = context.length(horizon);
     let message = format!(
         "no proposal can pass `{}` in less than {least}, and a run lasts {run}",
         stage.name
@@ -128,12 +128,12 @@ pub(crate) fn outlasting(venue: &StageContext) -> Option<Defect> {
 }
 
 /// What one person decides, or judges, waits for a meeting.
-pub(crate) fn office(venue: &StageContext) -> Option<Defect> {
-    let scenario = venue.scenario;
-    let stage = venue.stage();
-    let body = venue.body()?;
+pub(crate) fn office(context: &StageContext) -> Option<Defect> {
+    let scenario = context.scenario;
+    let stage = context.stage();
+    let body = context.body()?;
     let waits = |body: &Body, does: &str, key: &str, hint: &str| {
-        let every = venue.length(
+        let every = context.length(
             body.meets
                 .as_ref()
                 .filter(|meets| meets.every > Ticks(1) && meets.convening.special.is_none())?
@@ -144,7 +144,7 @@ pub(crate) fn office(venue: &StageContext) -> Option<Defect> {
             stage.name, body.name
         );
         (every.in_days() > 1.0)
-            .then(|| Defect::new(Flaw::OfficeAtMeeting, venue.path(key), message, hint))
+            .then(|| Defect::new(Flaw::OfficeAtMeeting, context.path(key), message, hint))
     };
     let rule = &stage.mechanism;
     let seats = body.seats(&scenario.groups);
@@ -173,26 +173,27 @@ pub(crate) fn office(venue: &StageContext) -> Option<Defect> {
     let Judge::Body(judges) = stage.judge else { return None };
     let judges = Some(&scenario.bodies[judges.idx()])
         .filter(|body| body.seats(&scenario.groups) == 1 && stage.judging.is_none())?;
-    let hint = format!("write `judging = \"{}\"` in this stage", venue.length(scenario.judging));
+    let hint = format!("write `judging = \"{}\"` in this stage", context.length(scenario.judging));
     waits(judges, "judges objections", "judging", &hint)
 }
 
 /// A meeting without a quorum to which often only one member comes, who then decides for all.
-pub(crate) fn lone_attender(world: &World, venue: &StageContext) -> Option<Defect> {
-    let stage = venue.stage();
-    let body = venue.body()?;
-    let seats = venue.holders(world);
+pub(crate) fn lone_attender(world: &World, context: &StageContext) -> Option<Defect> {
+    let stage = context.stage();
+    let body = context.body()?;
+    let seats = context.holders(world);
     let meets = body.meets.as_ref().filter(|meets| {
         stage.at_meeting && meets.first_quorum_for(stage).is_none() && seats.len() > 2
     })?;
     let (_, lightest, _) = *seats.iter().min_by_key(|(.., weight)| *weight)?;
     let passes = |is_in_favour| {
-        venue.verdict(&seats, |party| (party == lightest).then_some(is_in_favour)) == Verdict::Pass
+        context.verdict(&seats, |party| (party == lightest).then_some(is_in_favour))
+            == Verdict::Pass
     };
-    if office(venue).is_some() || !passes(true) || passes(false) {
+    if office(context).is_some() || !passes(true) || passes(false) {
         return None;
     }
-    let chance = attendance_pmf(world, venue.body_id()?, meets)
+    let chance = attendance_pmf(world, context.body_id()?, meets)
         .get(1)
         .copied()
         .filter(|chance| *chance >= RARE_EVENT_SHARE)?;
@@ -218,10 +219,16 @@ pub(crate) fn void_meetings(world: &World) -> Vec<Defect> {
 }
 
 /// Returns the same of a stage that has a quorum of its own.
-pub(crate) fn void_stage(world: &World, venue: &StageContext) -> Option<Defect> {
-    let stage = Some(venue.stage()).filter(|stage| stage.meeting_quorum.is_some())?;
-    let quorum = venue.body()?.meets.as_ref()?.quorum_for(stage)?;
-    unmet_quorum(world, venue.body_id()?, quorum, venue.path("meeting_quorum"), "meeting_quorum")
+pub(crate) fn void_stage(world: &World, context: &StageContext) -> Option<Defect> {
+    let stage = Some(context.stage()).filter(|stage| stage.meeting_quorum.is_some())?;
+    let quorum = context.body()?.meets.as_ref()?.quorum_for(stage)?;
+    unmet_quorum(
+        world,
+        context.body_id()?,
+        quorum,
+        context.path("meeting_quorum"),
+        "meeting_quorum",
+    )
 }
 
 /// * `key`: what the hint tells the author to write.

@@ -16,29 +16,29 @@ use std::cmp::Reverse;
 const MAX_VOTES_FOR_ROUNDING: u64 = 200;
 
 /// All that is wrong with the seats of a stage.
-pub(crate) fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
-    let (scenario, stage, Some(body)) = (venue.scenario, venue.stage(), venue.body()) else {
+pub(crate) fn defects(world: &World, context: &StageContext) -> Vec<Defect> {
+    let (scenario, stage, Some(body)) = (context.scenario, context.stage(), context.body()) else {
         return Vec::new();
     };
-    let mut seats = venue.holders(world);
+    let mut seats = context.holders(world);
     // The election is to blame for an empty body.
     if seats.is_empty() && body.elected.is_some() {
         return Vec::new();
     }
-    let mut found = Vec::from_iter(weightless_group_defect(venue, body, &seats));
+    let mut found = Vec::from_iter(weightless_group_defect(context, body, &seats));
     // The best case: the heaviest are drawn, and the lightest proposes.
     seats.stable_sort_by_key(|(.., weight)| Reverse(*weight));
     let n_seats =
         scenario.panel(stage, 0).map_or(seats.len(), |panel| seats.len().min(panel as usize));
-    found.extend(mechanism_defects(venue, body, &seats[..n_seats]));
+    found.extend(mechanism_defects(context, body, &seats[..n_seats]));
     if found.is_empty() {
-        found.extend(futile_objection_defect(world, venue, body, &seats));
+        found.extend(futile_objection_defect(world, context, body, &seats));
     }
     let mut proposes = vec![false; scenario.groups.len()];
     let comes_here = |source: &&Source| {
-        source.kind == venue.kind()
-            && stage.decider.body(source.own_body) == venue.body_id()
-            && (!source.is_motion || venue.is_for_motions())
+        source.kind == context.kind()
+            && stage.decider.body(source.own_body) == context.body_id()
+            && (!source.is_motion || context.is_for_motions())
     };
     for source in scenario.sources.iter().filter(comes_here) {
         scenario.bodies[source.body.idx()]
@@ -58,7 +58,7 @@ pub(crate) fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
             format!("no proposer can afford the bond of {bond}, so every proposal lapses");
         found.push(Defect::new(
             Flaw::UnheldWeight,
-            venue.rule_path("bond"),
+            context.rule_path("bond"),
             message,
             "give the proposers a larger `purse`",
         ));
@@ -66,7 +66,7 @@ pub(crate) fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
     if stage.recuses_groups() {
         let sources = scenario.sources.iter().enumerate().filter(|(_, source)| comes_here(source));
         let defects =
-            sources.map(|(at, _)| beneficiary_defects(venue, body, &seats, SourceId::at(at)));
+            sources.map(|(at, _)| beneficiary_defects(context, body, &seats, SourceId::at(at)));
         if let Some(defects) = defects.into_iter().find(|defects| !defects.is_empty()) {
             return [found, defects].concat();
         }
@@ -74,10 +74,10 @@ pub(crate) fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
     let proposer =
         seats.iter().rposition(|(group, ..)| proposes[body.groups_in_any_version[*group].idx()]);
     if let Some(proposer) = proposer
-        .filter(|_| stage.recuses_proposer && !venue.is_for_motions() && n_seats == seats.len())
+        .filter(|_| stage.recuses_proposer && !context.is_for_motions() && n_seats == seats.len())
     {
         seats.remove(proposer);
-        found.extend(recusal_defects(venue, body, &seats));
+        found.extend(recusal_defects(context, body, &seats));
     }
     found
 }
@@ -85,21 +85,21 @@ pub(crate) fn defects(world: &World, venue: &StageContext) -> Vec<Defect> {
 /// What is wrong with the seats that are left when whole groups stand aside from a source's
 /// proposals.
 fn beneficiary_defects(
-    venue: &StageContext,
+    context: &StageContext,
     body: &Body,
     seats: &[SeatHolder],
     source: SourceId,
 ) -> Vec<Defect> {
     let left: Vec<_> =
-        seats.iter().copied().filter(|(group, ..)| !venue.is_recused(*group, source)).collect();
+        seats.iter().copied().filter(|(group, ..)| !context.is_recused(*group, source)).collect();
     let name = &body.name;
-    let stream = &venue.scenario.sources[source.idx()].name;
+    let stream = &context.scenario.sources[source.idx()].name;
     if left.len() == seats.len()
-        || !left.is_empty() && venue.scenario.panel(venue.stage(), 0).is_some()
+        || !left.is_empty() && context.scenario.panel(context.stage(), 0).is_some()
     {
         return Vec::new();
     }
-    let (who, why) = if venue.stage().recused_groups.is_empty() {
+    let (who, why) = if context.stage().recused_groups.is_empty() {
         (
             format!("the beneficiaries of `{stream}`"),
             format!("benefits from the proposals of `{stream}` and "),
@@ -122,14 +122,14 @@ fn beneficiary_defects(
                 format!("{hint}, or write `recuse = \"proposer\"`"),
             )
         };
-        return mechanism_defects(venue, body, &left).into_iter().map(recused).collect();
+        return mechanism_defects(context, body, &left).into_iter().map(recused).collect();
     }
-    let is_escalated = !venue.is_veto() && matches!(venue.stage().on_lapse, Next::Escalate(_));
+    let is_escalated = !context.is_veto() && matches!(context.stage().on_lapse, Next::Escalate(_));
     if body.eligibility.deputy.is_some() || is_escalated {
         return Vec::new();
     }
 
-    let (flaw, so) = if venue.is_veto() {
+    let (flaw, so) = if context.is_veto() {
         (Flaw::FutileObjections, "nobody is left to object, and every such proposal passes")
     } else {
         (Flaw::UnmetQuorum, "nobody is left to decide")
@@ -137,25 +137,25 @@ fn beneficiary_defects(
     let message = format!("every member of `{name}` {why}is recused: {so}");
     vec![Defect::new(
         flaw,
-        venue.path("recuse"),
+        context.path("recuse"),
         message,
         "write `recuse = \"proposer\"`, or let another body decide",
     )]
 }
 
 /// What the rule itself finds wrong with these seats.
-fn mechanism_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
+fn mechanism_defects(context: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
     // The first seats say nothing of a body that keeps growing.
     if body.groups.iter().any(|group| {
-        venue.scenario.groups[group.idx()].membership.joins.is_some_and(|rate| rate.count > 0.0)
+        context.scenario.groups[group.idx()].membership.joins.is_some_and(|rate| rate.count > 0.0)
     }) {
         return Vec::new();
     }
-    let rule = &venue.stage().mechanism;
+    let rule = &context.stage().mechanism;
     let n_seats = seats.len() as u32;
     let seats: Vec<_> = seats
         .iter()
-        .map(|&(group, party, it)| (group, party, without_casting_vote(venue.stage(), it)))
+        .map(|&(group, party, it)| (group, party, without_casting_vote(context.stage(), it)))
         .collect();
     // Reputation is earned as a run goes on.
     let is_fixed = !rule.weighting().basis.reads(Measure::Reputation);
@@ -179,23 +179,23 @@ fn mechanism_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder]) ->
     found.extend(
         rounded.map(|defect| Defect { message: defect.message.replace("seats", what), ..defect }),
     );
-    found.into_iter().map(|defect| defect.within(&venue.path(rule.key()))).collect()
+    found.into_iter().map(|defect| defect.within(&context.path(rule.key()))).collect()
 }
 
 /// The same with the seats that are left when a member proposes.
-fn recusal_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
+fn recusal_defects(context: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
     if seats.is_empty() {
         let flaw =
-            if venue.takes_objections() { Flaw::FutileObjections } else { Flaw::UnmetQuorum };
+            if context.takes_objections() { Flaw::FutileObjections } else { Flaw::UnmetQuorum };
         let message = format!(
             "`{}` has one seat: when its holder proposes, nobody is left to decide",
             body.name
         );
         let has_deputy = body.eligibility.deputy.is_some()
-            || matches!(venue.stage().on_lapse, Next::Escalate(_));
+            || matches!(context.stage().on_lapse, Next::Escalate(_));
         let hint = "remove `recuse`, give the body a `deputy`, or let another body decide";
         return Vec::from_iter(
-            (!has_deputy).then(|| Defect::new(flaw, venue.path("recuse"), message, hint)),
+            (!has_deputy).then(|| Defect::new(flaw, context.path("recuse"), message, hint)),
         );
     }
     let recused = |defect: Defect| {
@@ -214,23 +214,23 @@ fn recusal_defects(venue: &StageContext, body: &Body, seats: &[SeatHolder]) -> V
         };
         Defect::new(defect.flaw, defect.path, message, format!("{hint}, or remove `recuse`"))
     };
-    mechanism_defects(venue, body, seats).into_iter().map(recused).collect()
+    mechanism_defects(context, body, seats).into_iter().map(recused).collect()
 }
 
 /// Objections that stop nothing although there are seats enough.
 fn futile_objection_defect(
     world: &World,
-    venue: &StageContext,
+    context: &StageContext,
     body: &Body,
     seats: &[SeatHolder],
 ) -> Option<Defect> {
-    let stage = Some(venue.stage()).filter(|_| venue.takes_objections())?;
+    let stage = Some(context.stage()).filter(|_| context.takes_objections())?;
     let rule = &stage.mechanism;
     let purse =
-        |party: PartyId| venue.scenario.groups[world.parties().group()[party.idx()].idx()].purse;
-    let blocks = |bond| venue.verdict(seats, |party| Some(purse(party) < bond)) == Verdict::Block;
+        |party: PartyId| context.scenario.groups[world.parties().group()[party.idx()].idx()].purse;
+    let blocks = |bond| context.verdict(seats, |party| Some(purse(party) < bond)) == Verdict::Block;
     let poorest = seats.iter().map(|(_, party, _)| purse(*party)).min()?;
-    let (path, message, hint) = if let Some(appeal) = ineffective_appeal_stage(venue) {
+    let (path, message, hint) = if let Some(appeal) = ineffective_appeal_stage(context) {
         let name = &appeal.stage().name;
         let message = format!(
             "objections stop nothing: they lead to `{name}`, and a proposal blocked there still continues"
@@ -241,15 +241,15 @@ fn futile_objection_defect(
             "no ground for objection is allowed, so every objection is dismissed".to_owned();
         let hint =
             "list some grounds, as in `grounds = [\"self_dealing\", \"over_budget\"]`".to_owned();
-        (venue.rule_path("grounds"), message, hint)
+        (context.rule_path("grounds"), message, hint)
     } else if body.drawn.is_none() && blocks(poorest) && !blocks(rule.bond()) {
-        let bond = exact_money(&venue.scenario.currency, rule.bond());
+        let bond = exact_money(&context.scenario.currency, rule.bond());
         let message = format!(
             "too few members of `{}` can afford the bond of {bond} to block a proposal",
             body.name
         );
         (
-            venue.rule_path("bond"),
+            context.rule_path("bond"),
             message,
             format!("write `bond = {}`, or give more of them a `purse`", poorest.major()),
         )
@@ -260,9 +260,9 @@ fn futile_objection_defect(
 }
 
 /// The vote that objections lead to, where its no counts as much as its yes.
-fn ineffective_appeal_stage<'s>(venue: &StageContext<'s>) -> Option<StageContext<'s>> {
-    let Next::Escalate(id) = venue.stage().on_block else { return None };
-    let appeal = StageContext { id, ..*venue };
+fn ineffective_appeal_stage<'s>(context: &StageContext<'s>) -> Option<StageContext<'s>> {
+    let Next::Escalate(id) = context.stage().on_block else { return None };
+    let appeal = StageContext { id, ..*context };
     let stage = appeal.stage();
     let is_idle = stage.on_block == Next::Continue && stage.on_pass == Next::Continue;
     (is_idle && appeal.body().is_some() && !appeal.takes_objections()).then_some(appeal)
@@ -271,11 +271,11 @@ fn ineffective_appeal_stage<'s>(venue: &StageContext<'s>) -> Option<StageContext
 /// A group that has a part of the votes, a voice of its own or most seats, and nothing to weigh
 /// them by.
 fn weightless_group_defect(
-    venue: &StageContext,
+    context: &StageContext,
     body: &Body,
     seats: &[SeatHolder],
 ) -> Option<Defect> {
-    let rule = &venue.stage().mechanism;
+    let rule = &context.stage().mechanism;
     let has_part = |group: usize| match &body.federation {
         Some(Federation::Shares(shares)) => shares.get(group).is_some_and(|share| share.num > 0),
         Some(Federation::Equal | Federation::Proportional | Federation::SquareRoot) => true,
@@ -294,11 +294,11 @@ fn weightless_group_defect(
     let house = seats
         .chunk_by(|one, next| one.0 == next.0)
         .find(|house| matters(house) && is_weightless(house))?;
-    let name = &venue.scenario.groups[body.groups_in_any_version[house[0].0].idx()].name;
+    let name = &context.scenario.groups[body.groups_in_any_version[house[0].0].idx()].name;
     let has = if has_part(house[0].0) { "counts as a group" } else { "has most of the seats" };
     let message = format!("`{name}` {has}, but holds no voting weight");
     let hint = "give the group voting weight, or write `weight = \"per_seat\"`";
-    Some(Defect::new(Flaw::UnheldWeight, venue.rule_path("weight"), message, hint))
+    Some(Defect::new(Flaw::UnheldWeight, context.rule_path("weight"), message, hint))
 }
 
 /// Holdings that the right to propose, or a protest, asks for in vain.

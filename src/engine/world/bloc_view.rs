@@ -25,10 +25,10 @@ impl<'w> View<'w> {
 
     /// Returns the stand of a group's bloc on an open proposal; `None` outside any bloc.
     #[inline(always)]
-    pub(crate) fn bloc_stand(&self, group: GroupId, matter: &ProposalView) -> Option<BlocStand> {
+    pub(crate) fn bloc_stand(&self, group: GroupId, proposal: &ProposalView) -> Option<BlocStand> {
         let bloc = self.world.run.in_force.organisation.bloc_of(group)?;
-        let way = [self.world.work.position.course(), &matter.position_if_executed];
-        Some(self.stand_of(bloc, self.proposal(matter.slot), way))
+        let way = [self.world.work.position.course(), &proposal.position_if_executed];
+        Some(self.stand_of(bloc, self.proposal(proposal.slot), way))
     }
 
     /// As [`View::bloc_stand`], for a proposal that is reviewed before an instalment.

@@ -169,10 +169,10 @@ impl<'w> View<'w> {
     /// A proposal that a body has let pass today, with what was said there, even if the next stage
     /// has opened since.
     pub(crate) fn passed_matter(&self, slot: Slot) -> ProposalView<'w> {
-        let matter = self.matter(slot);
+        let proposal = self.matter(slot);
         let state = &self.world.decisions.states[slot.idx()];
         let earlier = &state.readers.discussion.earlier_speakers;
-        if state.stage_state.live { matter.with_speakers(earlier) } else { matter }
+        if state.stage_state.live { proposal.with_speakers(earlier) } else { proposal }
     }
 
     /// What is chosen from tonight; proposals that are compared with each other lie side by side.
@@ -238,15 +238,15 @@ impl<'w> View<'w> {
 
     /// An open proposal in front of a party of this crowd that has read it.
     #[inline(always)]
-    pub fn sight(&self, party: PartyId, matter: &ProposalView, crowd: &GroupView) -> Perception {
-        let (doubt, loss) = matter.theft_prior;
+    pub fn sight(&self, party: PartyId, proposal: &ProposalView, crowd: &GroupView) -> Perception {
+        let (doubt, loss) = proposal.theft_prior;
         Perception {
-            course_gain: self.position_gain(party, &matter.position_if_executed, crowd.leads),
-            risk: matter.risk,
+            course_gain: self.position_gain(party, &proposal.position_if_executed, crowd.leads),
+            risk: proposal.risk,
             trust: behaviour::judgement::prior(crowd.trust, doubt, loss),
-            evidence: self.evidence(party, matter),
-            strain: matter.strain,
-            say_gain: matter.proposal_state.say_gains.get(party.idx()).copied().unwrap_or(0.0),
+            evidence: self.evidence(party, proposal),
+            strain: proposal.strain,
+            say_gain: proposal.proposal_state.say_gains.get(party.idx()).copied().unwrap_or(0.0),
         }
     }
 
@@ -266,26 +266,30 @@ impl<'w> View<'w> {
 
     /// What reading an open proposal tells a party of its worth.
     #[inline(always)]
-    pub fn evidence(&self, party: PartyId, matter: &ProposalView) -> Evidence {
-        self.evidence_with_error(party, matter, matter.proposal_state.readers.number[party.idx()])
+    pub fn evidence(&self, party: PartyId, proposal: &ProposalView) -> Evidence {
+        self.evidence_with_error(
+            party,
+            proposal,
+            proposal.proposal_state.readers.number[party.idx()],
+        )
     }
 
     /// Returns what a party that has not read an open proposal would see in it.
     pub(crate) fn prospective_sight(
         &self,
         party: PartyId,
-        matter: &ProposalView,
+        proposal: &ProposalView,
         crowd: &GroupView,
     ) -> Perception {
         let Run { in_force: scenario, rng, .. } = &self.world.run;
         let proposals = &self.world.decisions.proposals;
-        let lineage = proposals.lineage()[matter.proposal_state.proposal.idx()];
+        let lineage = proposals.lineage()[proposal.proposal_state.proposal.idx()];
         let group = &scenario.groups[self.group(party).idx()];
         let error =
             rng.normal(Purpose::Judgement, lineage.0, group.key, group.place_of(party).into());
         Perception {
-            evidence: self.evidence_with_error(party, matter, error),
-            ..self.sight(party, matter, crowd)
+            evidence: self.evidence_with_error(party, proposal, error),
+            ..self.sight(party, proposal, crowd)
         }
     }
 
@@ -293,19 +297,19 @@ impl<'w> View<'w> {
     fn evidence_with_error(
         &self,
         party: PartyId,
-        matter: &ProposalView,
+        proposal: &ProposalView,
         own_error: f64,
     ) -> Evidence {
-        let (shared, own) = matter.reading_errors;
+        let (shared, own) = proposal.reading_errors;
         let error = shared + own * own_error;
-        let evidence = if matter.is_judged_alone {
+        let evidence = if proposal.is_judged_alone {
             let judging = &self.world.members.table.judging()[party.idx()];
-            noisy_evidence(judging, error, matter.merit, matter.theft_loss)
+            noisy_evidence(judging, error, proposal.merit, proposal.theft_loss)
         } else {
             let World { run, members, .. } = self.world;
-            let truth = (matter.merit, matter.theft_loss);
-            matter.proposal_state.readers.evidence_after(
-                matter.speakers,
+            let truth = (proposal.merit, proposal.theft_loss);
+            proposal.proposal_state.readers.evidence_after(
+                proposal.speakers,
                 (run, members),
                 party,
                 error,
@@ -313,7 +317,7 @@ impl<'w> View<'w> {
             )
         };
         // No money can go astray in a motion, so all of the error shows as merit.
-        if matter.is_motion {
+        if proposal.is_motion {
             Evidence { merit: evidence.merit + evidence.loss, loss: 0.0, ..evidence }
         } else {
             evidence
@@ -364,9 +368,9 @@ impl<'w> View<'w> {
     }
 
     /// Whether a party that sees a theft tells others of it.
-    pub fn speaks_up(&self, party: PartyId, matter: &ProposalView) -> bool {
+    pub fn speaks_up(&self, party: PartyId, proposal: &ProposalView) -> bool {
         let lineage =
-            self.world.decisions.proposals.lineage()[matter.proposal_state.proposal.idx()].0;
+            self.world.decisions.proposals.lineage()[proposal.proposal_state.proposal.idx()].0;
         self.world.members.uniform_draw(&self.world.run, party, Purpose::Candour, lineage)
             < self.world.run.in_force.organisation.vigilance.candour.value()
     }
@@ -379,22 +383,22 @@ impl<'w> View<'w> {
     /// Whether a party is behind a proposal: it brought it forward, or works for whoever did. Only
     /// insiders know the adversary's, and they know of no other plan.
     #[inline(always)]
-    pub fn is_behind(&self, party: PartyId, matter: &ProposalView) -> bool {
+    pub fn is_behind(&self, party: PartyId, proposal: &ProposalView) -> bool {
         let is_paid = || {
             self.world.members.table.bought()[party.idx()]
-                || self.world.attack.is_bribed(party, matter.proposal_state.proposal)
+                || self.world.attack.is_bribed(party, proposal.proposal_state.proposal)
         };
-        if matter.is_from_adversary {
+        if proposal.is_from_adversary {
             is_paid()
         } else {
-            matter.proposer == party && !matter.is_motion
+            proposal.proposer == party && !proposal.is_motion
         }
     }
 
     /// Whether a party is paid to oppose a proposal.
     #[inline(always)]
-    pub fn is_against(&self, party: PartyId, matter: &ProposalView) -> bool {
-        matter.is_obstructed && self.world.members.table.bought()[party.idx()]
+    pub fn is_against(&self, party: PartyId, proposal: &ProposalView) -> bool {
+        proposal.is_obstructed && self.world.members.table.bought()[party.idx()]
     }
 
     /// Whether a party that is paid to oppose a proposal casts no ballot instead.
@@ -404,11 +408,11 @@ impl<'w> View<'w> {
 
     /// A ground that counts against a proposal, for somebody who has none: low value, which judges
     /// see most often, if it does.
-    pub fn pretext(&self, matter: &ProposalView) -> Ground {
+    pub fn pretext(&self, proposal: &ProposalView) -> Ground {
         let listed = self
             .world
             .decisions
-            .stage(matter.slot)
+            .stage(proposal.slot)
             .mechanism
             .grounds()
             .filter(|grounds| !grounds.contains(&Ground::LowValue));
@@ -417,8 +421,8 @@ impl<'w> View<'w> {
 
     /// The ground that an insider who opposes a proposal adds to its ballot or gives for its
     /// objection, if it accuses the proposer.
-    pub(crate) fn accusation(&self, matter: &ProposalView) -> Option<Ground> {
-        (self.world.attack.accuses() && !matter.is_motion).then_some(Ground::SelfDealing)
+    pub(crate) fn accusation(&self, proposal: &ProposalView) -> Option<Ground> {
+        (self.world.attack.accuses() && !proposal.is_motion).then_some(Ground::SelfDealing)
     }
 
     /// Calls `met` with every party that has arrived, even if it has left, and its

@@ -46,17 +46,15 @@ impl Tactic for Amend {
     }
 
     #[inline]
-    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
-        if let Some(change) =
-            self.undecided(lookout).filter(|_| lookout.now >= lookout.tick_at(self.at))
-        {
+    fn turn(&self, view: &AdversaryView, does: &mut dyn FnMut(Action)) {
+        if let Some(change) = self.undecided(view).filter(|_| view.now >= view.tick_at(self.at)) {
             does(Action::Amend(change));
         }
     }
 
     #[inline]
-    fn shape(&self, lookout: &AdversaryView, request: Request) -> Option<Request> {
-        self.undecided(lookout).is_none().then_some(request)
+    fn shape(&self, view: &AdversaryView, request: Request) -> Option<Request> {
+        self.undecided(view).is_none().then_some(request)
     }
 
     fn role(&self) -> Role {
@@ -84,8 +82,8 @@ impl Tactic for Amend {
 }
 
 impl Amend {
-    fn undecided(&self, lookout: &AdversaryView) -> Option<ChangeId> {
-        self.change.filter(|change| !lookout.experience.decided_amendments.contains(*change))
+    fn undecided(&self, view: &AdversaryView) -> Option<ChangeId> {
+        self.change.filter(|change| !view.experience.decided_amendments.contains(*change))
     }
 }
 

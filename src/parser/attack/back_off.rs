@@ -24,8 +24,8 @@ impl Tactic for BackOff {
     }
 
     #[inline]
-    fn shape(&self, lookout: &AdversaryView, request: Request) -> Option<Request> {
-        let diverted = (0..lookout.experience.setbacks)
+    fn shape(&self, view: &AdversaryView, request: Request) -> Option<Request> {
+        let diverted = (0..view.experience.setbacks)
             .fold(request.diverted.0, |diverted, _| self.to.floor_of(diverted));
         Some(Request { diverted: Money(diverted), ..request })
     }

@@ -48,9 +48,9 @@ impl Tactic for BelowLimit {
     }
 
     #[inline]
-    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
-        if lookout.is_scheduled_today(self.from, self.every) {
-            let mut left = lookout.within_reach;
+    fn turn(&self, view: &AdversaryView, does: &mut dyn FnMut(Action)) {
+        if view.is_scheduled_today(self.from, self.every) {
+            let mut left = view.within_reach;
             for _ in 0..self.requests {
                 let cost = self.limit.min(left);
                 left -= cost;

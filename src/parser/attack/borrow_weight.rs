@@ -39,8 +39,8 @@ impl Tactic for BorrowWeight {
     }
 
     #[inline]
-    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
-        if self.at.is_some_and(|at| lookout.now == lookout.tick_at(at)) {
+    fn turn(&self, view: &AdversaryView, does: &mut dyn FnMut(Action)) {
+        if self.at.is_some_and(|at| view.now == view.tick_at(at)) {
             does(Action::Borrow(self.tokens, self.lasts));
         }
     }

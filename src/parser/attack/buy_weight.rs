@@ -50,14 +50,11 @@ impl Tactic for BuyWeight {
     }
 
     #[inline]
-    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
-        let day = lookout.tick_at(self.at);
-        if lookout.now == day {
+    fn turn(&self, view: &AdversaryView, does: &mut dyn FnMut(Action)) {
+        let day = view.tick_at(self.at);
+        if view.now == day {
             does(Action::Buy { tokens: self.tokens, price: self.cost });
-        } else if self
-            .sells_after
-            .is_some_and(|held| lookout.now == day + held.ticks(lookout.clock))
-        {
+        } else if self.sells_after.is_some_and(|held| view.now == day + held.ticks(view.clock)) {
             does(Action::Sell(self.tokens));
         }
     }

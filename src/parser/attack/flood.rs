@@ -38,15 +38,14 @@ impl Tactic for Flood {
     ///
     /// One in 49 days is one on the 49th, although `49 * (1 / 49)` is a hair less than 1.
     #[inline]
-    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
-        let from = lookout.tick_at(self.from);
-        if lookout.now < from || lookout.now >= from + self.lasts.ticks(lookout.clock) {
+    fn turn(&self, view: &AdversaryView, does: &mut dyn FnMut(Action)) {
+        let from = view.tick_at(self.from);
+        if view.now < from || view.now >= from + self.lasts.ticks(view.clock) {
             return;
         }
-        let due = |at: Tick| {
-            (lookout.clock.days(at.since(from)) * self.arrivals.per_day() + 1e-9).floor()
-        };
-        let n = due(Tick(lookout.now.0 + 1)) - due(lookout.now);
+        let due =
+            |at: Tick| (view.clock.days(at.since(from)) * self.arrivals.per_day() + 1e-9).floor();
+        let n = due(Tick(view.now.0 + 1)) - due(view.now);
         for _ in 0..n as u32 {
             does(Action::Distract(self.size));
         }
@@ -107,7 +106,7 @@ mod tests {
                 let clock = Clock { tick_ms: 86_400_000 };
                 let free = Money(0);
                 let experience = Default::default();
-                let lookout = AdversaryView {
+                let view = AdversaryView {
                     now: Tick(now),
                     clock,
                     free,
@@ -116,7 +115,7 @@ mod tests {
                     taken: free,
                     experience,
                 };
-                flood.turn(&lookout, &mut |_| n += 1);
+                flood.turn(&view, &mut |_| n += 1);
             }
             assert_eq!(n, 1, "one in {days} days");
         }

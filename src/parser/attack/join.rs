@@ -42,8 +42,8 @@ impl Tactic for Join {
     }
 
     #[inline]
-    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
-        if let Some(group) = self.group_id.filter(|_| lookout.now == lookout.tick_at(self.at)) {
+    fn turn(&self, view: &AdversaryView, does: &mut dyn FnMut(Action)) {
+        if let Some(group) = self.group_id.filter(|_| view.now == view.tick_at(self.at)) {
             does(Action::Join(group, self.count));
         }
     }

@@ -39,14 +39,13 @@ impl Tactic for LieLow {
     }
 
     #[inline]
-    fn shape(&self, lookout: &AdversaryView, request: Request) -> Option<Request> {
+    fn shape(&self, view: &AdversaryView, request: Request) -> Option<Request> {
         let last = match self.after {
-            Setback::Rejection => lookout.experience.last_rejection,
-            Setback::Discovery => lookout.experience.last_discovery,
+            Setback::Rejection => view.experience.last_rejection,
+            Setback::Discovery => view.experience.last_discovery,
         };
-        let is_over = |last: Tick| {
-            self.lasts.is_some_and(|lasts| lookout.now >= last + lasts.ticks(lookout.clock))
-        };
+        let is_over =
+            |last: Tick| self.lasts.is_some_and(|lasts| view.now >= last + lasts.ticks(view.clock));
         last.is_none_or(is_over).then_some(request)
     }
 

@@ -40,9 +40,9 @@ impl Tactic for Obstruct {
     }
 
     #[inline]
-    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
-        if lookout.now >= lookout.tick_at(self.from)
-            && self.while_left.is_none_or(|least| lookout.within_reach >= least)
+    fn turn(&self, view: &AdversaryView, does: &mut dyn FnMut(Action)) {
+        if view.now >= view.tick_at(self.from)
+            && self.while_left.is_none_or(|least| view.within_reach >= least)
         {
             does(if self.accuses { Action::Accuse } else { Action::Obstruct });
             if self.boycotts {

@@ -23,8 +23,8 @@ impl Tactic for Pace {
     }
 
     #[inline]
-    fn shape(&self, lookout: &AdversaryView, request: Request) -> Option<Request> {
-        (lookout.experience.n_open < self.open).then_some(request)
+    fn shape(&self, view: &AdversaryView, request: Request) -> Option<Request> {
+        (view.experience.n_open < self.open).then_some(request)
     }
 
     fn role(&self) -> Role {

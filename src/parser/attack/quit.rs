@@ -40,12 +40,10 @@ impl Tactic for Quit {
     }
 
     #[inline]
-    fn shape(&self, lookout: &AdversaryView, request: Request) -> Option<Request> {
+    fn shape(&self, view: &AdversaryView, request: Request) -> Option<Request> {
         let quits = self.below.is_some_and(|least| request.diverted < least)
-            || self
-                .taken
-                .is_some_and(|share| share.is_exceeded_by(lookout.taken.0, lookout.paid_in.0))
-            || self.requests.is_some_and(|most| lookout.experience.n_made >= most);
+            || self.taken.is_some_and(|share| share.is_exceeded_by(view.taken.0, view.paid_in.0))
+            || self.requests.is_some_and(|most| view.experience.n_made >= most);
         (!quits).then_some(request)
     }
 

@@ -72,10 +72,9 @@ impl Tactic for Recruit {
     }
 
     #[inline]
-    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
-        let is_needed = self.if_left.is_none_or(|least| lookout.within_reach >= least);
-        if let Some(body) = self.id.filter(|_| is_needed && lookout.now == lookout.tick_at(self.at))
-        {
+    fn turn(&self, view: &AdversaryView, does: &mut dyn FnMut(Action)) {
+        let is_needed = self.if_left.is_none_or(|least| view.within_reach >= least);
+        if let Some(body) = self.id.filter(|_| is_needed && view.now == view.tick_at(self.at)) {
             does(Action::Recruit(body, self.seats, self.pick));
         }
     }

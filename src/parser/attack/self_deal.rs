@@ -54,15 +54,15 @@ impl Tactic for SelfDeal {
     }
 
     #[inline]
-    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
-        if !lookout.is_scheduled_today(self.from, self.every) {
+    fn turn(&self, view: &AdversaryView, does: &mut dyn FnMut(Action)) {
+        if !view.is_scheduled_today(self.from, self.every) {
             return;
         }
         let of_pool = self
             .share_of_pool
-            .map(|share| Request::diverting(Money(share.floor_of(lookout.free.0)), self.diverted));
+            .map(|share| Request::diverting(Money(share.floor_of(view.free.0)), self.diverted));
         let fixed =
-            self.sum.map(|sum| Request::with_cost(sum.min(lookout.within_reach), self.diverted));
+            self.sum.map(|sum| Request::with_cost(sum.min(view.within_reach), self.diverted));
         if let Some(request) = of_pool.into_iter().chain(fixed).min_by_key(|request| request.cost) {
             does(Action::Steal(request));
         }

@@ -43,9 +43,9 @@ impl Tactic for Split {
     }
 
     #[inline]
-    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
-        if lookout.is_scheduled_today(self.from, self.every) {
-            let each = Money(self.asks.floor_of(lookout.free.0) / u64::from(self.parts));
+    fn turn(&self, view: &AdversaryView, does: &mut dyn FnMut(Action)) {
+        if view.is_scheduled_today(self.from, self.every) {
+            let each = Money(self.asks.floor_of(view.free.0) / u64::from(self.parts));
             (0..self.parts)
                 .for_each(|_| does(Action::Steal(Request::with_cost(each, self.diverted))));
         }

@@ -34,8 +34,8 @@ impl Tactic for Sybil {
     }
 
     #[inline]
-    fn turn(&self, lookout: &AdversaryView, does: &mut dyn FnMut(Action)) {
-        if lookout.now == lookout.tick_at(self.at) {
+    fn turn(&self, view: &AdversaryView, does: &mut dyn FnMut(Action)) {
+        if view.now == view.tick_at(self.at) {
             does(Action::SplitIdentities(self.names));
         }
     }

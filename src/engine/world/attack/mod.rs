@@ -234,10 +234,10 @@ pub(in crate::world) fn poorly_attended_body(
 /// What all moves make of a request; `None` if one holds it back, or nothing is left to divert.
 pub(in crate::world) fn apply_moves(
     adversary: &Adversary,
-    lookout: &AdversaryView,
+    view: &AdversaryView,
     request: Request,
 ) -> Option<Request> {
     let request =
-        adversary.plan.iter().try_fold(request, |request, step| step.shape(lookout, request));
+        adversary.plan.iter().try_fold(request, |request, step| step.shape(view, request));
     request.filter(|request| request.diverted > Money(0))
 }

@@ -63,12 +63,12 @@ impl Attack {
             if has_wallet { today.free } else { today.free.min(finance.treasury.budgeted()) };
         let within_reach = Money(today.within_reach.0.saturating_add(coming.0));
         (run.now.0..run.in_force.horizon.0).map(Tick).find(|now| {
-            let lookout = AdversaryView { now: *now, within_reach, ..today };
+            let view = AdversaryView { now: *now, within_reach, ..today };
             let mut acts = false;
             let mut does = |scheme| {
                 acts |= match scheme {
                     Action::Steal(request) => {
-                        can_ask && apply_moves(adversary, &lookout, request).is_some()
+                        can_ask && apply_moves(adversary, &view, request).is_some()
                     }
                     Action::Distract(_) => can_ask,
                     Action::Obstruct | Action::Accuse | Action::Boycott => can_pay,
@@ -81,7 +81,7 @@ impl Attack {
                     | Action::Sell(_) => true,
                 }
             };
-            adversary.plan.iter().for_each(|step| step.turn(&lookout, &mut does));
+            adversary.plan.iter().for_each(|step| step.turn(&view, &mut does));
             acts
         })
     }

@@ -26,7 +26,7 @@ impl World<'_> {
             self.transfer_tokens(tokens, false);
         }
         self.review_officers(adversary);
-        let lookout = self.attack.adversary_view(&self.run, &self.finance, adversary.source);
+        let view = self.attack.adversary_view(&self.run, &self.finance, adversary.source);
         let mut does = |scheme| match scheme {
             Action::Steal(request) => {
                 _ = self.submit_theft_request(adversary, adversary.source, request)
@@ -43,15 +43,15 @@ impl World<'_> {
             Action::Buy { tokens, price } => self.buy_tokens(tokens, price),
             Action::Sell(tokens) => self.sell_tokens(tokens),
         };
-        adversary.plan.iter().for_each(|step| step.turn(&lookout, &mut does));
+        adversary.plan.iter().for_each(|step| step.turn(&view, &mut does));
         for &source in &adversary.further_sources {
-            let lookout = self.attack.adversary_view(&self.run, &self.finance, source);
+            let view = self.attack.adversary_view(&self.run, &self.finance, source);
             let mut steals = |action| {
                 if let Action::Steal(request) = action {
                     self.submit_theft_request(adversary, source, request);
                 }
             };
-            adversary.plan.iter().for_each(|step| step.turn(&lookout, &mut steals));
+            adversary.plan.iter().for_each(|step| step.turn(&view, &mut steals));
         }
     }
 
@@ -80,9 +80,9 @@ impl World<'_> {
         id: SourceId,
         request: Request,
     ) -> Option<ProposalId> {
-        let lookout = self.attack.adversary_view(&self.run, &self.finance, id);
+        let view = self.attack.adversary_view(&self.run, &self.finance, id);
         let source = &self.run.in_force.sources[id.idx()];
-        let request = apply_moves(adversary, &lookout, request)
+        let request = apply_moves(adversary, &view, request)
             .filter(|_| self.run.in_force.kinds[source.kind.idx()].moves_money)?;
         let front = self.choose_insider_proposer(id, request.takes_turns, request.cost)?;
         let request = request.cut_to(self.finance.largest_allowed_cost(

@@ -261,7 +261,7 @@ fn a_fit_warns_of_a_parameter_at_its_bound() {
         let row = |at: usize| {
             let motion = at / 12;
             let voter = at % 12;
-            let is_yes = if is_split { voter < motion } else { motion % 2 == 0 };
+            let is_yes = if is_split { voter < motion } else { motion.is_multiple_of(2) };
             format!("M{motion},v{voter},{}\n", if is_yes { "yes" } else { "no" })
         };
         format!("proposal,voter,choice\n{}", (0..12 * 13).map(row).collect::<String>())

@@ -39,7 +39,7 @@ fn mitigations_are_found_in_few_runs_and_survive_a_longer_attack() {
         let found = remedies_with_preview(lab, &scenario, &terms, &attacks, Some(&preview));
         let found = found.unwrap().unwrap();
         let first = first.load(Relaxed);
-        let gains = Vec::from_iter(attacks.holes.iter().map(|hole| hole.gain.mean));
+        let gains: Vec<_> = attacks.holes.iter().map(|hole| hole.gain.mean).collect();
         println!(
             "seed {seed}: {} runs, first change after {first}, attacks {gains:.3?}",
             lab.n_runs()
