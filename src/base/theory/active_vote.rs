@@ -35,7 +35,7 @@ pub struct PassRates {
 /// totals. Nobody passes nothing: without members all three are zero.
 ///
 /// # Source
-/// Enumeration over independent turnout and preference (`rules.md`, E2).
+/// Enumeration over independent turnout and preference.
 pub fn pass_rates(voters: &[Voter], quorum: Ratio) -> PassRates {
     let total: u64 = voters.iter().map(|voter| voter.weight).sum();
     let floor = quorum.floor_of(total);

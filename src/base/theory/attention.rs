@@ -20,7 +20,7 @@ pub struct Oversight {
 ///   it.
 ///
 /// # Source
-/// Closed form of this project (`rules.md`, D1): `P(Bin(N, d c / m) < k)`.
+/// Closed form of this project: `P(Bin(N, d c / m) < k)`.
 pub fn oversight(reviewers: u32, read: u32, open: u32, detects: f64, objections: u32) -> Oversight {
     let reads = f64::from(read.min(open)) / f64::from(open.max(1));
     Oversight {

@@ -18,7 +18,7 @@ pub struct Escalation {
 ///   then passes.
 ///
 /// # Source
-/// Closed form over Cosmos ADR-069 (`rules.md`, E3): latency `D + v L`, pass `(1 - v) + v q`.
+/// Closed form over Cosmos ADR-069: latency `D + v L`, pass `(1 - v) + v q`.
 pub fn converts(window: f64, vote: f64, blocks: f64, vote_passes: f64) -> Escalation {
     let pass = (1.0 - blocks) + blocks * vote_passes;
     Escalation { pass, latency: window + blocks * vote, attempts: 1.0 }
@@ -30,7 +30,7 @@ pub fn converts(window: f64, vote: f64, blocks: f64, vote_passes: f64) -> Escala
 /// * returns: `None` if every window ends in a block, for then it never ends.
 ///
 /// # Source
-/// Closed form over Optimism's appeal (`rules.md`, E3), with the same threshold at each attempt:
+/// Closed form over Optimism's appeal, with the same threshold at each attempt:
 /// attempts `1 / (1 - v)`, latency `D / (1 - v) + L v / (1 - v)`.
 pub fn resubmits(window: f64, discussion: f64, blocks: f64) -> Option<Escalation> {
     let passes = 1.0 - blocks;

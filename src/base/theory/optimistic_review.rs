@@ -11,7 +11,7 @@ use crate::units::Ratio;
 ///   nobody reaches it, and where there is no weight nobody can object.
 ///
 /// # Source
-/// Closed form over Aragon's optimistic rule (`rules.md`, E1). It agrees with
+/// Closed form over Aragon's optimistic rule. It agrees with
 /// [`crate::rules::Optimistic`] on every pattern of objections.
 pub fn passes(reviewers: &[(u64, f64)], share: Ratio) -> f64 {
     let total: u64 = reviewers.iter().map(|&(weight, _)| weight).sum();

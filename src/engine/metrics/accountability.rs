@@ -56,7 +56,10 @@ impl SanctionsRecord {
     }
 }
 
-const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Theft, "guides: accountability");
+const METRIC_DEFAULTS: Metric = Metric::with_defaults(
+    Topic::Theft,
+    "SuperBenefit, Multi-Stakeholder Governance: accountability",
+);
 
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[

@@ -15,7 +15,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Distance,
         better: Better::Down,
         definition: "Mean distance between the organisation's position and its purpose.",
-        source: "guides: accountability mismatches",
+        source: "SuperBenefit, Multi-Stakeholder Governance: accountability mismatches",
         value: Value::SoFar(|r| r.society.purpose_distance()),
         ..METRIC_DEFAULTS
     },
@@ -25,7 +25,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Up,
         definition: "Share of decisions in which only the proposing cell or body had a say.",
-        source: "guides: subsidiarity",
+        source: "SuperBenefit, Multi-Stakeholder Governance: subsidiarity",
         value: Value::OfRun(|r| share_that(r.decisions().filter(|l| !l.is_motion), |l| l.local)),
         ..METRIC_DEFAULTS
     },
@@ -35,7 +35,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Neither,
         definition: "Share of decisions in which another body blocked the proposal at some stage.",
-        source: "guides: operational autonomy",
+        source: "SuperBenefit, Multi-Stakeholder Governance: operational autonomy",
         value: Value::OfRun(|r| share_that(r.decisions(), |l| l.intervened)),
         ..METRIC_DEFAULTS
     },
@@ -45,7 +45,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Score,
         better: Better::Up,
         definition: "Motivation of the cells, 0.1 to 1.5; mean over cells and over the run.",
-        source: "guides: autonomy drives motivation",
+        source: "SuperBenefit, Multi-Stakeholder Governance: autonomy drives motivation",
         value: Value::SoFar(|r| Some(r.society.cells()?.0)),
         ..METRIC_DEFAULTS
     },
@@ -55,7 +55,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Distance,
         better: Better::Down,
         definition: "Distance between a cell's position and the purpose; mean over cells and over the run.",
-        source: "guides: context gaps",
+        source: "SuperBenefit, Multi-Stakeholder Governance: context gaps",
         value: Value::OfRun(|r| Some(r.society.cells()?.1)),
         ..METRIC_DEFAULTS
     },
@@ -68,7 +68,7 @@ pub(crate) const METRICS: &[Metric] = &[
         is_headline: true,
         definition: "Share of eligible seats that voted, consented, objected or (in an optimistic stage) read the proposal; \
                      mean over stages.",
-        source: "guides: engagement",
+        source: "SuperBenefit, Multi-Stakeholder Governance: engagement",
         value: Value::OfRun(|r| r.society.participation()),
     },
 ];

@@ -15,7 +15,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         topic: Topic::Health,
         is_headline: false,
         definition: "Mean satisfaction of the remaining members of <group>.",
-        source: "guides: balanced power",
+        source: "SuperBenefit, Multi-Stakeholder Governance: balanced power",
         value: Value::SoFar(|r, group| r.groups.rows[group].satisfaction),
     },
     Family {
@@ -26,7 +26,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         topic: Topic::Power,
         is_headline: false,
         definition: "Share of the voting weight that <group> holds in the stage that `gini_weight` is measured on.",
-        source: "guides: balanced power",
+        source: "SuperBenefit, Multi-Stakeholder Governance: balanced power",
         value: Value::SoFar(|r, group| r.weights.by_group[group].share),
     },
     Family {
@@ -38,7 +38,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         is_headline: false,
         definition: "Share of the spending planned within `leverage.horizon` that would be unfunded if the most important funder \
                      in <group> left; for a run, the mean over reporting dates.",
-        source: "guides: accountability mismatches; the largest among its funders, as in `dependency_top`",
+        source: "SuperBenefit, Multi-Stakeholder Governance: accountability mismatches; the largest among its funders, as in `dependency_top`",
         value: Value::Apart {
             run: |r, group| r.groups.mean_dependency(group),
             at_date: |r, group| r.groups.rows[group].dependency,
@@ -88,7 +88,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         is_headline: false,
         definition: "Share of decisions in which <group> was decisive: a stage would have ended differently without all its \
                      members.",
-        source: "guides: power imbalances; one step, same state, same dice, its own proposals included",
+        source: "SuperBenefit, Multi-Stakeholder Governance: power imbalances; one step, same state, same dice, its own proposals included",
         value: Value::SoFar(|r, group| r.share_of_decisions(r.groups.decisive.of(group))),
     },
     Family {
@@ -99,7 +99,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         topic: Topic::Health,
         is_headline: false,
         definition: "Number of members of <group> who left; dismissals, turnover and lapses over dues are not counted.",
-        source: "guides: exit rights",
+        source: "SuperBenefit, Multi-Stakeholder Governance: exit rights",
         value: Value::SoFar(|r, group| Some(f64::from(r.groups.rows[group].exits))),
     },
 ];

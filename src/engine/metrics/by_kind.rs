@@ -15,7 +15,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         is_headline: false,
         definition: "Median time from submission to decision of <kind> proposals; in a time series, of those decided in the \
                      last 90 days.",
-        source: "guides: decision bottlenecks",
+        source: "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
         value: Value::Apart {
             run: |r, kind| {
                 median(delays(r).filter(|(l, _)| l.kind.idx() == kind).map(|(_, days)| days))
@@ -34,7 +34,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         topic: Topic::Speed,
         is_headline: false,
         definition: "Number of <kind> proposals decided, whatever the outcome.",
-        source: "guides: decision bottlenecks",
+        source: "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
         value: Value::SoFar(|r, kind| Some(f64::from(r.n_decisions_of[kind]))),
     },
 ];

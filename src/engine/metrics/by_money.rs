@@ -18,7 +18,10 @@ pub(crate) const METRICS: &[Metric] = &[
             let wait = |l: &History| r.days_between(l.submitted, l.decided.unwrap_or(r.now));
             mean_by_money(r, r.after_warm_up().map(|l| (l, wait(l))))
         }),
-        ..Metric::with_defaults(Topic::Speed, "guides: decision bottlenecks")
+        ..Metric::with_defaults(
+            Topic::Speed,
+            "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
+        )
     },
     Metric {
         id: "good_blocked_by_money_share",
@@ -31,7 +34,10 @@ pub(crate) const METRICS: &[Metric] = &[
             let stopped = |l: &History| if l.stopped() { 1.0 } else { l.withheld_share };
             mean_by_money(r, r.settled().filter(|l| l.good()).map(|l| (l, stopped(l))))
         }),
-        ..Metric::with_defaults(Topic::Errors, "guides: power imbalances")
+        ..Metric::with_defaults(
+            Topic::Errors,
+            "SuperBenefit, Multi-Stakeholder Governance: power imbalances",
+        )
     },
 ];
 

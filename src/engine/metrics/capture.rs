@@ -5,7 +5,8 @@ use crate::event::Means;
 use folkmoot_base::units::{Tick, share_of};
 
 /// What the metrics below have in common, unless they state otherwise.
-const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Theft, "guides: capture risk");
+const METRIC_DEFAULTS: Metric =
+    Metric::with_defaults(Topic::Theft, "SuperBenefit, Multi-Stakeholder Governance: capture risk");
 
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[

@@ -71,7 +71,7 @@ impl EvolutionRecord {
     }
 }
 
-const SOURCE: &str = "guides: organisational evolution";
+const SOURCE: &str = "SuperBenefit, Multi-Stakeholder Governance: organisational evolution";
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Change, SOURCE);
 
 /// A metric, and whether a scenario has it.

@@ -22,7 +22,10 @@ pub(crate) const METRICS: &[Metric] = &[
         definition: "Month of the run, counted from 1, from which on a request of median cost could no longer be paid; no value \
                      unless the run ended without money.",
         value: Value::OfRun(|r| r.funding.ran_out().map(|tick| month_of(r.scenario, tick))),
-        ..Metric::with_defaults(Topic::Health, "guides: resource flow")
+        ..Metric::with_defaults(
+            Topic::Health,
+            "SuperBenefit, Multi-Stakeholder Governance: resource flow",
+        )
     },
     Metric {
         id: "funder_shortfall",
@@ -35,7 +38,7 @@ pub(crate) const METRICS: &[Metric] = &[
         value: Value::OfRun(|r| Some(r.funding.shortfall())),
         ..Metric::with_defaults(
             Topic::Power,
-            "guides: accountability mismatches; the first day and a reporting date every four weeks",
+            "SuperBenefit, Multi-Stakeholder Governance: accountability mismatches; the first day and a reporting date every four weeks",
         )
     },
 ];

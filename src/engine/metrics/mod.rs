@@ -193,7 +193,8 @@ pub struct Metric<F = fn(&Recorder) -> Option<f64>> {
     pub is_headline: bool,
     /// What it is, in one sentence that a newcomer understands.
     pub definition: &'static str,
-    /// Where the definition comes from.
+    /// Where the definition comes from. SuperBenefit's "Implementation Guide for Multi-Stakeholder
+    /// Governance" names many of the concerns, but gives no formula.
     pub source: &'static str,
     /// How it is read.
     pub value: Value<F>,

@@ -12,8 +12,10 @@ const MASS_EXIT_DAYS: f64 = 30.0;
 const LASTING_SHARE: f64 = 0.9;
 
 /// What the metrics below have in common, unless they state otherwise.
-const METRIC_DEFAULTS: Metric =
-    Metric::with_defaults(Topic::Health, "guides: organisational evolution");
+const METRIC_DEFAULTS: Metric = Metric::with_defaults(
+    Topic::Health,
+    "SuperBenefit, Multi-Stakeholder Governance: organisational evolution",
+);
 
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
@@ -23,7 +25,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Count,
         better: Better::Down,
         definition: "Number of members who left; dismissals, turnover and lapses over dues are not counted.",
-        source: "guides: exit rights",
+        source: "SuperBenefit, Multi-Stakeholder Governance: exit rights",
         value: Value::SoFar(|r| Some(r.society.exits.len() as f64)),
         ..METRIC_DEFAULTS
     },
@@ -33,7 +35,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Down,
         definition: "Money withdrawn by departing members, as a share of all money paid in.",
-        source: "guides: exit rights",
+        source: "SuperBenefit, Multi-Stakeholder Governance: exit rights",
         value: Value::OfRun(|r| {
             share_of(r.society.pool.returned().major(), r.society.pool.paid_in().major())
         }),
@@ -68,7 +70,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Score,
         better: Better::Down,
         definition: "Standard deviation of satisfaction among the remaining members.",
-        source: "guides: balanced power",
+        source: "SuperBenefit, Multi-Stakeholder Governance: balanced power",
         value: Value::SoFar(|r| Some(r.society.satisfaction?.1)),
         ..METRIC_DEFAULTS
     },
@@ -79,7 +81,7 @@ pub(crate) const METRICS: &[Metric] = &[
         better: Better::Up,
         definition: "Uncommitted money, including budgets, divided by mean daily spending so far; no value before the first \
                      spending.",
-        source: "guides: resource flow",
+        source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
         value: Value::SoFar(runway_days),
         ..METRIC_DEFAULTS
     },
@@ -89,7 +91,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Up,
         definition: "Money spent on work and purchases, as a share of that spending plus diverted money.",
-        source: "guides: resource flow",
+        source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
         value: Value::OfRun(|r| {
             let pool = &r.society.pool;
             share_of(pool.spent().major(), (pool.spent() + pool.diverted()).major())
@@ -153,7 +155,7 @@ pub(crate) const MISSING: &[Metric] = &[
         better: Better::Down,
         definition: "Whether some stage could pass nothing at the end, even if all its remaining members agreed, and no election \
                      or end of a suspension could refill it.",
-        source: "guides: decision bottlenecks",
+        source: "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
         value: Value::OfRun(|r| Some(f64::from(r.impasse.has_lasting_lock))),
         ..METRIC_DEFAULTS
     },

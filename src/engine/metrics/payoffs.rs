@@ -24,7 +24,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         is_headline: false,
         definition: "What completed work and purchases are worth to <group>, per 30 days: as useful work, but with its own \
                      `ideal`, `stake`, `rho` and `own_benefit`. It counts whether or not the members have stayed.",
-        source: "guides: capture",
+        source: "SuperBenefit, Multi-Stakeholder Governance: capture",
         value: Value::OfRun(|r, group| {
             per_month(r, benefit(r, GroupId::at(group)), r.now.since(r.warm_up))
         }),
@@ -37,7 +37,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         topic: Topic::Health,
         is_headline: false,
         definition: "Share of the money spent on completed work and purchases that members of <group> proposed.",
-        source: "guides: capture",
+        source: "SuperBenefit, Multi-Stakeholder Governance: capture",
         value: Value::OfRun(|r, group| {
             let spent = &r.payoffs.spent_by_group;
             share_of(spent.get(group).copied().unwrap_or(0.0), spent.iter().sum())

@@ -16,7 +16,7 @@ pub(crate) const METRICS: &[Metric] = &[
         is_headline: false,
         definition: "Largest share of decisions in which one member was decisive: a stage would have ended differently without \
                      that member.",
-        source: "guides: power imbalances; one step, same state, same dice, its own proposals left out",
+        source: "SuperBenefit, Multi-Stakeholder Governance: power imbalances; one step, same state, same dice, its own proposals left out",
         value: Value::OfRun(|r| r.share_of_decisions(r.society.decisive.most())),
     },
     Metric {
@@ -58,7 +58,7 @@ pub(crate) const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Share of the spending planned within `leverage.horizon` that would be unfunded if the most important funder \
                      left; for a run, the mean over reporting dates.",
-        source: "guides: accountability mismatches; runway without it against the planning horizon",
+        source: "SuperBenefit, Multi-Stakeholder Governance: accountability mismatches; runway without it against the planning horizon",
         value: Value::Apart {
             run: |r| r.society.dependency(),
             at_date: |r| r.society.dependency_now,

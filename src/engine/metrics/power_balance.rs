@@ -45,7 +45,7 @@ pub(crate) const METRICS: &[Metric] = &[
         better: Better::Neither,
         definition: "Number of groups that can each block all work of all cells, even if everybody else takes part and \
                      supports it.",
-        source: "guides: power imbalances; where others judge objections, none stands by will alone",
+        source: "SuperBenefit, Multi-Stakeholder Governance: power imbalances; where others judge objections, none stands by will alone",
         value: Value::SoFar(|r| r.weights.n_blockers.map(|count| count as f64)),
         ..METRIC_DEFAULTS
     },
@@ -56,7 +56,7 @@ pub(crate) const METRICS: &[Metric] = &[
         better: Better::Neither,
         definition: "Largest share of decisions in which one member could have changed a stage's outcome by voting \
                      differently, objecting or staying away.",
-        source: "guides: power imbalances; one step, same state, its own proposals left out; an objection that others judge turns nothing",
+        source: "SuperBenefit, Multi-Stakeholder Governance: power imbalances; one step, same state, its own proposals left out; an objection that others judge turns nothing",
         value: Value::OfRun(|r| r.share_of_decisions(r.society.pivotal.most())),
         ..METRIC_DEFAULTS
     },
@@ -69,7 +69,7 @@ pub(crate) const METRICS: &[Metric] = &[
         is_headline: false,
         definition: "How far the threat of exit pulls the organisation's position from its purpose to the lead funder: 0 not \
                      at all, 1 completely.",
-        source: "guides: accountability mismatches; paired with runs in which nobody leans, where `[leverage] measured = true`",
+        source: "SuperBenefit, Multi-Stakeholder Governance: accountability mismatches; paired with runs in which nobody leans, where `[leverage] measured = true`",
         value: Value::OfRun(|r| r.pull.mean()),
     },
 ];

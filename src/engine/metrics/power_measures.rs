@@ -9,9 +9,8 @@ use folkmoot_base::text::{capital, verb_ending_after};
 use folkmoot_base::units::share_of;
 use serde::Serialize;
 
-const SHAPLEY: &str =
-    "guides: power imbalances; Shapley and Shubik 1954, on the compound game of each route";
-const COUNTERFACTUAL: &str = "guides: power imbalances; one stage, same state, same random numbers";
+const SHAPLEY: &str = "SuperBenefit, Multi-Stakeholder Governance: power imbalances; Shapley and Shubik 1954, on the compound game of each route";
+const COUNTERFACTUAL: &str = "SuperBenefit, Multi-Stakeholder Governance: power imbalances; one stage, same state, same random numbers";
 const DEFAULTS: Metric = Metric {
     unit: Unit::Share,
     better: Better::Down,
@@ -55,7 +54,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "reserves short within the horizon",
         definition: "Share of the spending planned within `leverage.horizon` (180 days unless set) that would be unfunded if the \
                      most important funder left; 0 if there is no funder.",
-        source: "guides: accountability mismatches; `dependency_top` where there are funders",
+        source: "SuperBenefit, Multi-Stakeholder Governance: accountability mismatches; `dependency_top` where there are funders",
         value: Value::OfRun(|r| Some(r.society.dependency().unwrap_or(0.0))),
         ..DEFAULTS
     },
@@ -64,7 +63,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "funders who leave",
         topic: Topic::Health,
         definition: "Share of the members who paid a pledge or dues that left; dismissals, turnover and lapses over dues are not counted.",
-        source: "guides: exit rights",
+        source: "SuperBenefit, Multi-Stakeholder Governance: exit rights",
         value: Value::OfRun(|r| {
             share_of(f64::from(r.society.n_funder_exits), r.society.n_payers as f64)
         }),
@@ -75,7 +74,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "requests that teams decide alone",
         better: Better::Up,
         definition: "Share of the cells' own honest proposals that were decided in which only that cell had a say.",
-        source: "guides: subsidiarity",
+        source: "SuperBenefit, Multi-Stakeholder Governance: subsidiarity",
         value: Value::OfRun(|r| {
             share_of(f64::from(r.n_cell_decisions_alone), f64::from(r.n_cell_decisions))
         }),
@@ -88,7 +87,7 @@ pub(crate) const FAMILIES: &[Family] = &[
     by_group(
         ["money_share_<group>", "money given by <group>"],
         "Share of the members' payments into the pool that came from <group>.",
-        "guides: power imbalances",
+        "SuperBenefit, Multi-Stakeholder Governance: power imbalances",
         Value::OfRun(|r, group| {
             share_of(
                 r.groups.rows[group].paid_in,
@@ -123,14 +122,14 @@ pub(crate) const FAMILIES: &[Family] = &[
     by_group(
         ["veto_share_<group>", "money that one of <group> can stop"],
         "Largest share of the spending that one member of <group> can stop alone, in office or indirectly.",
-        "guides: power imbalances; veto players in the games of formal power",
+        "SuperBenefit, Multi-Stakeholder Governance: power imbalances; veto players in the games of formal power",
         Value::OfRun(|r, group| r.formal_power.mean(|power| power.veto_by_group[group])),
     ),
     by_group(
         ["influence_<group>", "influence of <group> on direction"],
         "Share of <group> in what the honest work and purchases that were carried out aimed at, by cost: as proposers, as \
          members who could stop them, or as funders to whom leaders defer. Its level rests on `leverage.accommodation`.",
-        "guides: accountability mismatches; real authority (Aghion and Tirole 1997)",
+        "SuperBenefit, Multi-Stakeholder Governance: accountability mismatches; real authority (Aghion and Tirole 1997)",
         Value::OfRun(|r, group| r.groups.influence(group)),
     ),
 ];

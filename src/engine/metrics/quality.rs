@@ -8,7 +8,10 @@ use crate::event::Outcome;
 use folkmoot_base::units::share_of;
 
 /// What the metrics below have in common, unless they state otherwise.
-const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Errors, "guides: context gaps");
+const METRIC_DEFAULTS: Metric = Metric::with_defaults(
+    Topic::Errors,
+    "SuperBenefit, Multi-Stakeholder Governance: context gaps",
+);
 
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
@@ -40,7 +43,7 @@ pub(crate) const METRICS: &[Metric] = &[
         topic: Topic::Theft,
         is_headline: false,
         definition: "Share of the dishonest proposals that were paid, excluding harmless ones.",
-        source: "guides: capture risk",
+        source: "SuperBenefit, Multi-Stakeholder Governance: capture risk",
         value: Value::OfRun(|r| harmful_pass_rate(r, |l| l.adversary)),
     },
     Metric {
@@ -72,7 +75,7 @@ pub(crate) const METRICS: &[Metric] = &[
         topic: Topic::Errors,
         is_headline: true,
         definition: "Share of the good proposals that were rejected, lapsed or were withdrawn after revision.",
-        source: "guides: power imbalances",
+        source: "SuperBenefit, Multi-Stakeholder Governance: power imbalances",
         value: Value::SoFar(|r| share_that(r.settled().filter(|l| l.good()), History::stopped)),
     },
     Metric {
@@ -81,7 +84,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Down,
         definition: "Share of the accepted proposals for which there was no money.",
-        source: "guides: resource flow",
+        source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
         value: Value::OfRun(|r| {
             let accepted =
                 r.decisions().filter(|l| l.executed() || l.outcome == Some(Outcome::Unfunded));
@@ -97,7 +100,7 @@ pub(crate) const METRICS: &[Metric] = &[
         topic: Topic::Speed,
         is_headline: false,
         definition: "Share of the proposals submitted that were still open at the end.",
-        source: "guides: decision bottlenecks",
+        source: "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
         value: Value::OfRun(|r| share_that(r.after_warm_up(), |l| l.outcome.is_none())),
     },
     Metric {
@@ -106,7 +109,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Days,
         better: Better::Down,
         definition: "Mean time from submission to decision of good proposals that were carried out.",
-        source: "guides: decision bottlenecks",
+        source: "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
         value: Value::OfRun(|r| {
             let done = || r.settled().filter(|l| l.good() && l.executed());
             let days = done().filter_map(|l| Some(r.days_between(l.submitted, l.decided?)));
@@ -123,7 +126,7 @@ pub(crate) const METRICS: &[Metric] = &[
         is_headline: false,
         definition: "Right minus wrong decisions, as a size-weighted share of all but unfunded ones: 1 perfect, 0 random, -1 \
                      always wrong.",
-        source: "guides: context gaps; normalised as voter satisfaction efficiency is, between a coin and the truth",
+        source: "SuperBenefit, Multi-Stakeholder Governance: context gaps; normalised as voter satisfaction efficiency is, between a coin and the truth",
         value: Value::OfRun(|r| {
             let decided = || r.settled().filter(|l| l.judged());
             let right = |l: &History| {
@@ -161,7 +164,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Up,
         definition: "Share of the good proposals with above-median risk that were carried out.",
-        source: "guides: risk mismatches",
+        source: "SuperBenefit, Multi-Stakeholder Governance: risk mismatches",
         value: Value::OfRun(|r| {
             share_that(r.settled().filter(|l| l.good() && l.risky), History::executed)
         }),

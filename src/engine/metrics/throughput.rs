@@ -12,7 +12,10 @@ use folkmoot_base::units::{DAYS_PER_MONTH, Ticks, share_of};
 pub(crate) const LATELY_DAYS: f64 = 90.0;
 
 /// What the metrics below have in common, unless they state otherwise.
-const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Speed, "guides: decision bottlenecks");
+const METRIC_DEFAULTS: Metric = Metric::with_defaults(
+    Topic::Speed,
+    "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
+);
 
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
@@ -36,7 +39,7 @@ pub(crate) const METRICS: &[Metric] = &[
         is_headline: true,
         definition: "True value times size of completed work and purchases, per 30 days; a theft counts 0. In a time series, in \
                      the previous 30 days.",
-        source: "guides: resource flow",
+        source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
         value: Value::Apart {
             run: |r| value_per_month(r, r.now.since(r.warm_up)),
             at_date: |r| {
@@ -109,7 +112,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Days,
         better: Better::Down,
         definition: "Median time from submission to completed work, completed work only.",
-        source: "guides: resource flow",
+        source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
         value: Value::OfRun(|r| {
             median(
                 r.after_warm_up().filter_map(|l| Some(r.days_between(l.submitted, l.completed?))),
@@ -132,7 +135,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Down,
         definition: "Share of decided proposals that lapsed because a quorum was missed or time ran out.",
-        source: "guides: quorum",
+        source: "SuperBenefit, Multi-Stakeholder Governance: quorum",
         value: Value::OfRun(|r| share_that(r.decisions(), |l| l.outcome == Some(Outcome::Lapsed))),
         ..METRIC_DEFAULTS
     },
@@ -153,7 +156,7 @@ pub(crate) const METRICS: &[Metric] = &[
         topic: Topic::Speed,
         is_headline: true,
         definition: "Hours that members spent reading, meeting, voting and judging, per decision.",
-        source: "guides: context and attention",
+        source: "SuperBenefit, Multi-Stakeholder Governance: context gaps",
         value: Value::OfRun(|r| r.mean_per_closed_proposal(r.governing_hours)),
     },
 ];

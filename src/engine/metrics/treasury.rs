@@ -8,7 +8,10 @@ use crate::world::Treasury;
 use folkmoot_base::units::Money;
 
 /// What the metrics below have in common, unless they state otherwise.
-const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Health, "guides: resource flow");
+const METRIC_DEFAULTS: Metric = Metric::with_defaults(
+    Topic::Health,
+    "SuperBenefit, Multi-Stakeholder Governance: resource flow",
+);
 
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
@@ -65,7 +68,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Money,
         better: Better::Down,
         definition: "Money withdrawn by departing members.",
-        source: "guides: exit rights",
+        source: "SuperBenefit, Multi-Stakeholder Governance: exit rights",
         value: Value::SoFar(|r| treasury_amount(r, Treasury::returned)),
         ..METRIC_DEFAULTS
     },
@@ -77,7 +80,7 @@ pub(crate) const METRICS: &[Metric] = &[
         topic: Topic::Theft,
         is_headline: false,
         definition: "Money stolen through dishonest proposals.",
-        source: "guides: capture risk",
+        source: "SuperBenefit, Multi-Stakeholder Governance: capture risk",
         value: Value::SoFar(|r| treasury_amount(r, Treasury::diverted)),
     },
 ];
