@@ -5,7 +5,7 @@ use crate::amount::Amount;
 use crate::ballot::Choice;
 use crate::count::{Counter, Terms};
 use crate::outcomes::{Checked, describe_one_sided};
-use crate::polls::{PollResult, Tie, describe_rule};
+use crate::polls::{PollResult, Tie, describe_rule, describe_rule_briefly};
 use crate::record::{LeftOut, Outcome, PollTerms, Proposal, Record};
 use crate::rule::Rules;
 use folkmoot_base::rules::turnout::next_usual;
@@ -19,6 +19,10 @@ use serde::Serialize;
 pub struct Recount {
     /// Both rules in words.
     pub rules: [String; 2],
+    /// Both in one line each.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub brief_rules: [String; 2],
     /// The proposals that were not counted.
     pub left_out: LeftOut,
     /// How the rule in force agrees with the outcomes of the decisions that were counted.
@@ -236,9 +240,9 @@ pub fn recount(
     let caution = describe_one_sided(&checked.collect::<Vec<_>>());
     let passed =
         [0, 1].map(|rule| decisions.iter().filter(|decision| decision.counts[rule].passes).count());
-    let rules = rules.map(|rules| describe_rule(rules, record));
     Ok(Recount {
-        rules,
+        rules: rules.map(|rules| describe_rule(rules, record)),
+        brief_rules: rules.map(|rules| describe_rule_briefly(rules, record)),
         left_out,
         reproduction,
         reproduction_of_incomplete,

@@ -31,7 +31,7 @@ schemas! {
     Number, { "type": "number" };
     NonNegative, { "type": "number", "minimum": 0 };
     Positive, { "type": "number", "exclusiveMinimum": 0 };
-    Money, { "type": "number", "minimum": 0 };
+    Money, { "type": "number", "minimum": 0, "x-unit": "money" };
     Weight, { "type": "number", "minimum": 0 };
     Seed, { "oneOf": [{ "type": "integer", "minimum": 0 }, { "type": "string", "pattern": "^[0-9]{1,20}$" }] };
     Ratio, { "oneOf": [

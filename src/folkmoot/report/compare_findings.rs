@@ -129,8 +129,8 @@ impl View {
                 .iter()
                 .fold(answer.title, |title, attack| format!("{title} if {attack}"));
             // A loss under attack is a price too.
-            let is_blank = answer.counterpart.is_empty()
-                || answer.counterpart.starts_with("No ") && risk.is_some();
+            let is_blank =
+                answer.counterpart.is_empty() || !answer.has_counterpart && risk.is_some();
             let others = [
                 Some(answer.counterpart).filter(|_| has_counterpart && !is_blank),
                 risk.clone().filter(|_| has_risk),

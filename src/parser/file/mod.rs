@@ -275,6 +275,7 @@ with_defaults! {
         /// streams, weighted by their rates and without those that ask for under 1 % as much as the
         /// largest; in a comparison or a sweep, that of the first scenario.
         #[serde(skip_serializing_if = "Option::is_none")]
+        #[schemars(extend("x-unit" = "money"))]
         pub reference_cost: Option<Positive> = None,
         /// How fast trust adapts to the value of completed work, 0 to 1 per completion. Default:
         /// 5%, assumed.
@@ -289,6 +290,7 @@ with_defaults! {
         /// units, above 0. It changes no run. A comparison or a sweep uses that of its first
         /// scenario. Default: `reference_cost`.
         #[serde(skip_serializing_if = "Option::is_none")]
+        #[schemars(extend("x-unit" = "money"))]
         pub unit: Option<Positive> = None,
         /// Merit that a blocked proposal gains in a revision, if an opponent with context 1 has
         /// criticised it. Plausible: 0 to 1. Default: 0.5, assumed; criticism improves a plan

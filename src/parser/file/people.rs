@@ -187,6 +187,7 @@ people! {
     /// Default: the mean exit threshold plus 0.1, assumed.
     renewal: Number,
     /// Money that each member pledges, in currency units. Default: 0.
+    #[schemars(extend("x-unit" = "money"))]
     pledge: DistributionSpec,
     /// Instalments in which the pledge is paid. Absent: all of it at the start.
     tranches: Tranches,
@@ -197,6 +198,7 @@ people! {
     tokens: DistributionSpec,
     /// Private money that a member can stake in disputes and on objections, in currency units.
     /// Default: 0.
+    #[schemars(extend("x-unit" = "money"))]
     purse: NonNegative,
 }
 
@@ -253,6 +255,7 @@ pub struct MemberFile {
     pub theta: Option<Number>,
     /// Money pledged, in currency units. Absent: the group's.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schemars(extend("x-unit" = "money"))]
     pub pledge: Option<NonNegative>,
     /// Voting tokens, in votes or in the unit set by the group's `decimals`; write a very long
     /// number as a string. Absent: the group's.

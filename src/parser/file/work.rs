@@ -137,6 +137,7 @@ pub struct CellFile {
     pub meets: Option<MeetsFile>,
     /// Money per member and day of work, in currency units, above 0. Default: 150, assumed.
     #[serde(default = "default_day_rate")]
+    #[schemars(extend("x-unit" = "money"))]
     pub day_rate: Positive,
     /// Productivity: person-days of work completed per member per day, above 0. Default: 1.
     #[serde(default = "default_skill")]
@@ -194,6 +195,7 @@ pub struct WorkFile {
     /// per day.
     pub arrivals: Rate,
     /// Cost of a proposal, in currency units.
+    #[schemars(extend("x-unit" = "money"))]
     pub size: DistributionSpec,
     /// Kind of decision under which the proposals are submitted. Default: `operational`.
     #[serde(default = "default_decision_kind")]
@@ -240,6 +242,7 @@ pub struct ProposalsFile {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub day: Option<u32>,
     /// Cost of a proposal, in currency units.
+    #[schemars(extend("x-unit" = "money"))]
     pub size: DistributionSpec,
     /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation
     /// 1, assumed.

@@ -67,6 +67,18 @@ pub struct Term {
     pub stops: &'static [&'static str],
     /// Whether people often change it, so that a form shows it first.
     pub common: bool,
+    /// Whether its value is an amount of money.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub is_money: bool,
+    /// Whether it has no value where it is left out, and something else holds instead.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub is_absent_by_default: bool,
+    /// Whether its default is an assumption.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub is_assumed: bool,
 }
 
 impl Term {
@@ -112,6 +124,11 @@ impl Term {
         let [name, meaning, default] = [name, meaning.trim(), default].map(str::to_owned);
         let mut term =
             Term { name, path: path.clone(), meaning, default, required, ..Term::default() };
+        term.is_money = shape["x-unit"] == "money";
+        // The documentation of a key marks its default with these words. Only this place reads them.
+        term.is_absent_by_default = term.default.starts_with("Absent:");
+        term.is_assumed = term.default.contains("assumed");
+
         term.forms = term.collect_syntax_forms(&path, shape);
         let form = term.forms.first().map_or("", String::as_str);
         let (label, stops, common) = labels::presentation(&path, form);

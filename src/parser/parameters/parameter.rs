@@ -49,7 +49,7 @@ impl Parameter {
     /// Returns whether its key takes an amount of money, which has at most two decimals.
     #[doc(hidden)]
     pub fn is_money(&self) -> bool {
-        Term::at(&self.path).is_some_and(|term| term.meaning.contains("currency units"))
+        Term::at(&self.path).is_some_and(|term| term.is_money)
     }
 
     /// Another number in its place, as the scenario would say it.

@@ -50,7 +50,7 @@ const LABEL_KEYS: [&str; 5] = ["question", "title", "currency", "without", "name
 impl Term {
     /// Returns the basis of the default of this key.
     pub fn warrant(&'static self) -> Basis {
-        basis_of(&self.default).0
+        basis_of(self).0
     }
 }
 
@@ -173,7 +173,7 @@ impl ResolvedScenario<'_> {
             {
                 (Basis::Author, "")
             } else {
-                basis_of(&term.default)
+                basis_of(term)
             };
             let value =
                 rows.map_or_else(|| inline(node, &text), |rows| format!("{} rows", rows.len()));
@@ -223,10 +223,11 @@ fn add_leaves<'n, 't>(
 
 /// What the documentation of a default rests it on: evidence is a sentence of its own, or a clause
 /// that ends in its source.
-fn basis_of(default: &'static str) -> (Basis, &'static str) {
+fn basis_of(term: &'static Term) -> (Basis, &'static str) {
+    let default = term.default.as_str();
     let cited = default.split_once("; ").filter(|(_, clause)| clause.ends_with(")."));
     let evidence = cited.or(default.split_once(". ")).map_or("", |(_, evidence)| evidence);
-    match (default.contains("assumed"), evidence) {
+    match (term.is_assumed, evidence) {
         (true, _) => (Basis::Assumption, evidence),
         (false, "") => (Basis::Convention, evidence),
         (false, _) => (Basis::Literature, evidence),

@@ -59,6 +59,7 @@ with_defaults! {
         pub apologies: Ratio = Ratio::percent(50),
         /// Price of one token, in currency units. Default: all money divided by all tokens.
         #[serde(skip_serializing_if = "Option::is_none")]
+        #[schemars(extend("x-unit" = "money"))]
         pub token: Option<NonNegative> = None,
         /// Price impact: the percentage by which the token price moves for each per cent of all
         /// tokens traded. Default: 4, assumed.

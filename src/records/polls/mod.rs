@@ -7,7 +7,7 @@ mod ties;
 mod words;
 
 pub use ties::Tie;
-pub(crate) use words::describe_rule;
+pub(crate) use words::{describe_rule, describe_rule_briefly};
 
 use crate::amount::Amount;
 use crate::ballot::Choice;

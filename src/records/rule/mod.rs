@@ -377,12 +377,16 @@ impl Rules {
         self.kinds.values().chain([&self.keys])
     }
 
-    pub(crate) fn describe(&self, is_weighted: bool) -> String {
-        let kinds = self
-            .kinds
-            .iter()
-            .map(|(kind, keys)| format!("\nFor the kind `{kind}`: {}", keys.describe(is_weighted)));
-        self.keys.describe(is_weighted) + &kinds.collect::<String>()
+    pub(crate) fn describe_general(&self, is_weighted: bool) -> String {
+        self.keys.describe(is_weighted)
+    }
+
+    /// Describes the rule of each kind that has its own.
+    pub(crate) fn describe_kinds(&self, is_weighted: bool) -> Vec<String> {
+        let kinds = self.kinds.iter();
+        kinds
+            .map(|(kind, keys)| format!("For the kind `{kind}`: {}", keys.describe(is_weighted)))
+            .collect()
     }
 
     /// Says only how it changes the recorded weights; empty if it does not.

@@ -42,7 +42,7 @@ fn safeguard(
     needs: impl Fn(&Kind) -> bool,
 ) -> Amendment {
     let kinds = scenario.kinds.iter().filter(|kind| kind.pays_out && needs(kind));
-    Amendment { words, edits: kinds.map(|kind| appended(kind, "safeguard", stage)).collect() }
+    Amendment::with_edits(words, kinds.map(|kind| appended(kind, "safeguard", stage)).collect())
 }
 
 fn appended(kind: &Kind, name: &str, stage: &str) -> (String, String) {
@@ -130,10 +130,10 @@ fn referrals(scenario: &Scenario, higher: BodyId) -> Vec<Amendment> {
         let decides = |kind: &&Kind| kind.route.iter().any(|it| it.decider == Decider::Body(id));
         let stages = scenario.kinds.iter().filter(decides).filter(|kind| kind.moves_money);
         let stages = stages.map(|kind| appended(kind, "referral", &stage));
-        Some(Amendment {
+        Some(Amendment::with_edits(
             words,
-            edits: stages.chain([(format!("bodies.{}.limit", body.name), limit)]).collect(),
-        })
+            stages.chain([(format!("bodies.{}.limit", body.name), limit)]).collect(),
+        ))
     };
     (0..).map(BodyId::at).zip(&scenario.bodies).filter_map(draft).collect()
 }
@@ -151,9 +151,9 @@ pub(crate) fn appeals(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
             }
             let [from, to] = [&stage.name, &body.name].map(|name| scenario.called(name));
             let on_block = format!("decisions.{}.route.{}.on_block", kind.name, stage.name);
-            drafts.push(Amendment {
-                words: format!("what the {from} stage blocks goes to a 14-day vote of the {to}"),
-                edits: vec![
+            drafts.push(Amendment::with_edits(
+                format!("what the {from} stage blocks goes to a 14-day vote of the {to}"),
+                vec![
                     appended(
                         kind,
                         "appeal",
@@ -161,7 +161,7 @@ pub(crate) fn appeals(scenario: &Scenario, kind: &Kind) -> Vec<Amendment> {
                     ),
                     (on_block, "{ escalate = \"appeal\" }".to_owned()),
                 ],
-            });
+            ));
         }
     }
     drafts

@@ -15,6 +15,10 @@ pub struct Amendment {
     pub words: String,
     /// Paths and values, as `--set` takes them.
     pub edits: Vec<(String, String)>,
+    /// The words of each change that it combines; empty for a single change.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub combined: Vec<String>,
 }
 
 /// The keys in the path of an edit, and what such an edit brings; the first that fits counts.
@@ -36,7 +40,11 @@ const TOPICS: [(&[&str], &str); 13] = [
 
 impl Amendment {
     pub(super) fn new(words: String, path: String, value: impl Into<String>) -> Amendment {
-        Amendment { words, edits: vec![(path, value.into())] }
+        Amendment::with_edits(words, vec![(path, value.into())])
+    }
+
+    pub(super) fn with_edits(words: String, edits: Vec<(String, String)>) -> Amendment {
+        Amendment { words, edits, combined: Vec::new() }
     }
 
     /// Applies the change and removes the adversary; `None` if the result is invalid. Drafting
@@ -55,7 +63,10 @@ impl Amendment {
     /// Returns its changes in words, one by one.
     #[doc(hidden)]
     pub fn parts(&self) -> Vec<&str> {
-        self.words.split("; ").map(|part| part.strip_prefix("and ").unwrap_or(part)).collect()
+        if self.combined.is_empty() {
+            return vec![&self.words];
+        }
+        self.combined.iter().map(String::as_str).collect()
     }
 
     /// Names what it changes in a few words: `a spending limit and instalments`.
@@ -91,9 +102,16 @@ impl Amendment {
         let mut edits = [&self.edits[..], &other.edits].concat();
         edits.sort();
         let is_one_rule = edits.windows(2).any(|pair| pair[0].0 == pair[1].0);
-        (!is_one_rule).then(|| Amendment {
-            words: format!("{}; and {}", self.words.replace("; and ", "; "), other.words),
+        if is_one_rule {
+            return None;
+        }
+
+        let parts = [self.parts(), other.parts()].concat();
+        let (last, earlier) = parts.split_last()?;
+        Some(Amendment {
+            words: format!("{}; and {last}", earlier.join("; ")),
             edits,
+            combined: parts.into_iter().map(str::to_owned).collect(),
         })
     }
 }

@@ -11,9 +11,10 @@ use folkmoot_base::format;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Decider, Stage};
 use folkmoot_base::units::Money;
+use folkmoot_base::units::Ticks;
 use folkmoot_model::attack::amend::key_label;
 use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{BodyKind, InsidersFile, Kind, NONE, Pays, Scenario, knobs};
+use folkmoot_model::scenario::{BodyKind, InsidersFile, Kind, Length, NONE, Pays, Scenario, knobs};
 use folkmoot_model::story::words::list;
 
 /// Which changes are drafted.
@@ -23,7 +24,12 @@ enum AmendmentScope {
     Safeguards,
     /// Those too that make deciding easier.
     BothWays,
+    /// In place of other numbers, each time cut to a [part](DEEP_CUT) of itself.
+    DeepCuts,
 }
+
+/// Halving a long wait can gain too little to count, so it is also cut to this part.
+const DEEP_CUT: f64 = 0.1;
 
 /// The one list of candidate changes. Those that tighten or loosen a rule come first, then those that
 /// add one.
@@ -65,6 +71,14 @@ pub fn single_changes(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
         Variant::new(scenario, &draft.edits)
             .filter(|variant| is_number || variant.is_advisable(&baseline))
     })
+}
+
+/// Returns the valid changes that cut a time of the rules to less than its half.
+pub(crate) fn deep_cuts(scenario: &Scenario) -> Vec<Amendment> {
+    let usual = drafts(scenario, AmendmentScope::BothWays, None);
+    let mut cuts = drafts(scenario, AmendmentScope::DeepCuts, None);
+    cuts.retain(|cut| !usual.contains(cut) && Variant::new(scenario, &cut.edits).is_some());
+    cuts
 }
 
 /// Every change that may answer an attack, with the rules that it gives. Easier rules answer only an
@@ -203,13 +217,15 @@ pub(super) fn admission_changes(scenario: &Scenario) -> Vec<Amendment> {
         ),
         ("members caught stealing may no longer submit proposals", "bars_thieves", "true"),
     ];
-    let everywhere = |(words, key, value): (&str, &str, &str)| Amendment {
-        words: words.to_owned(),
-        edits: scenario
-            .kinds
-            .iter()
-            .map(|kind| (format!("decisions.{}.{key}", kind.name), value.to_owned()))
-            .collect(),
+    let everywhere = |(words, key, value): (&str, &str, &str)| {
+        Amendment::with_edits(
+            words.to_owned(),
+            scenario
+                .kinds
+                .iter()
+                .map(|kind| (format!("decisions.{}.{key}", kind.name), value.to_owned()))
+                .collect(),
+        )
     };
     rules.map(everywhere).into()
 }
@@ -309,7 +325,7 @@ fn stage_changes(scenario: &Scenario, kind: &Kind, scope: AmendmentScope) -> Vec
                 "the {} stage applies above {after} instead of {before}",
                 scenario.called(&stage.name)
             );
-            drafts.push(Amendment { words, edits: moved_limit(kind, limit, new) });
+            drafts.push(Amendment::with_edits(words, moved_limit(kind, limit, new)));
         }
     }
     drafts
@@ -365,29 +381,40 @@ fn numbers(
         knobs(&scenario.resolved, false).into_iter().filter(|knob| knob.path.starts_with(below))
     {
         let found = knob.found.trim_matches('"');
-        if found.starts_with(|c: char| c.is_ascii_digit()) {
-            let one_more = found.parse::<u8>().ok().map(|count| (u32::from(count) + 1).to_string());
-            let one_less = found
-                .parse::<u8>()
-                .ok()
-                .filter(|count| *count > 1 && scope == AmendmentScope::BothWays);
-            for other in knob
-                .others
-                .into_iter()
-                .chain(one_more)
-                .chain(one_less.map(|count| (count - 1).to_string()))
-            {
-                let words = format!(
-                    "{} {} instead of {found}",
-                    key_label(&knob.path[below.len()..]),
-                    other.trim_matches('"')
-                );
-                let words = words.replace(" 1 days", " 1 day");
-                all.push((words, knob.path.clone(), other));
-            }
+        if !found.starts_with(|c: char| c.is_ascii_digit()) {
+            continue;
+        }
+
+        let others = match scope {
+            AmendmentScope::DeepCuts => Vec::from_iter(deep_cut(scenario, found)),
+            _ => [knob.others, neighbours(found, scope)].concat(),
+        };
+        for other in others {
+            let label = key_label(&knob.path[below.len()..]);
+            let words = format!("{label} {} instead of {found}", other.trim_matches('"'));
+            all.push((words.replace(" 1 days", " 1 day"), knob.path.clone(), other));
         }
     }
     all
+}
+
+/// Returns a count with one more and, both ways, with one less; nothing if it is no count.
+fn neighbours(found: &str, scope: AmendmentScope) -> Vec<String> {
+    let Ok(count) = found.parse::<u8>() else { return Vec::new() };
+    let mut others = vec![(u32::from(count) + 1).to_string()];
+    if count > 1 && scope == AmendmentScope::BothWays {
+        others.push((count - 1).to_string());
+    }
+    others
+}
+
+/// Returns a time cut to whole ticks, as a value in TOML; `None` unless that is less than its half.
+fn deep_cut(scenario: &Scenario, found: &str) -> Option<String> {
+    let before = Length::parse(found)?;
+    let tick = scenario.clock.days(Ticks(1));
+    let days = (DEEP_CUT * before.in_days() / tick).ceil() * tick;
+    let cut = Length((days * Length::days(1).0 as f64).round() as u64);
+    (2 * cut.0 < before.0).then(|| format!("\"{cut}\""))
 }
 
 #[cfg(test)]

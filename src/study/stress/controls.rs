@@ -178,7 +178,7 @@ fn largest_proposal(scenario: &Scenario) -> Option<Amendment> {
         "no proposal may cost more than {}",
         amounts_in_words(scenario, &amounts, kinds.len() > 1)
     );
-    (!amounts.is_empty()).then(|| Amendment { words, edits: amounts.iter().map(edit).collect() })
+    (!amounts.is_empty()).then(|| Amendment::with_edits(words, amounts.iter().map(edit).collect()))
 }
 
 /// Limits on all kinds, on all cells, and on each body that approves. Those that would only repeat
@@ -203,7 +203,7 @@ fn period_limits(scenario: &Scenario, (days, margin): (u32, f64)) -> Vec<Amendme
             "in each period of {days} days, {verb} at most {}",
             amounts_in_words(scenario, &amounts, are_named)
         );
-        Amendment { words, edits: amounts.iter().flat_map(edits).collect() }
+        Amendment::with_edits(words, amounts.iter().flat_map(edits).collect())
     };
     let kinds = paying_kinds(scenario);
     let all = Demand::of(scenario, |_| true).unwrap_or_default();
@@ -277,7 +277,7 @@ fn wallets(scenario: &Scenario) -> Option<Amendment> {
     }
     let words =
         "each team's budget becomes a wallet, which is all that the team can spend".to_owned();
-    (!edits.is_empty()).then_some(Amendment { words, edits })
+    (!edits.is_empty()).then_some(Amendment::with_edits(words, edits))
 }
 
 /// Half a year of honest spending, and whatever that spending is unlikely to need in the whole run;
@@ -314,14 +314,14 @@ fn instalments(scenario: &Scenario) -> Vec<Amendment> {
         let terms = format!("{{ count = 3, every = \"{days} days\"{threshold} }}");
         let kinds =
             scenario.kinds.iter().filter(|kind| kind.pays_out && kind.instalments.is_none());
-        Amendment {
-            words: format!(
+        Amendment::with_edits(
+            format!(
                 "proposals{which} are paid in three instalments {days} days apart, with a check before the later ones"
             ),
-            edits: kinds
+            kinds
                 .map(|kind| (format!("decisions.{}.instalments", kind.name), terms.clone()))
                 .collect(),
-        }
+        )
     };
     [(14, None), (30, Some(rounded_up(demand.median)))].map(draft).into()
 }
@@ -413,7 +413,7 @@ fn dismissal_by_motion(
         "members {accused} are suspended until the {} can decide on their dismissal",
         scenario.called(&body.name)
     );
-    Some(Amendment { words, edits })
+    Some(Amendment::with_edits(words, edits))
 }
 
 /// None unless a finding has a consequence.

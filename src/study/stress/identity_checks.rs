@@ -28,7 +28,7 @@ pub(crate) fn draft(scenario: &Scenario) -> Vec<Amendment> {
         let edits: Vec<_> =
             curve.into_iter().chain(cap).map(|(path, to)| (path, to.to_owned())).collect();
         let words = format!("in the {name} stage, weight is in proportion to holdings");
-        drafts.extend((!edits.is_empty()).then_some(Amendment { words, edits }));
+        drafts.extend((!edits.is_empty()).then_some(Amendment::with_edits(words, edits)));
     }
     drafts
 }
@@ -39,14 +39,16 @@ fn checks(scenario: &Scenario, body: BodyId) -> [Amendment; 3] {
     let prices = &scenario.organisation.prices;
     let who = scenario.called(name);
     let path = |key| format!("bodies.{name}.identity.{key}");
-    let check = |catches: u32, excludes: u32| Amendment {
-        words: format!(
-            "the {who} checks identities, which catches {catches} % of false names and shuts out {excludes} % of honest members"
-        ),
-        edits: vec![
-            (path("catches"), format!("\"{catches}%\"")),
-            (path("excludes"), format!("\"{excludes}%\"")),
-        ],
+    let check = |catches: u32, excludes: u32| {
+        Amendment::with_edits(
+            format!(
+                "the {who} checks identities, which catches {catches} % of false names and shuts out {excludes} % of honest members"
+            ),
+            vec![
+                (path("catches"), format!("\"{catches}%\"")),
+                (path("excludes"), format!("\"{excludes}%\"")),
+            ],
+        )
     };
     let funds = folkmoot_model::engine::Simulation::new(scenario, 0).world().ledger().funds;
     let fee = prices.insider.of(prices.base(funds)).0 / Money::MAJOR;

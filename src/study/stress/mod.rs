@@ -45,6 +45,7 @@ pub mod words;
 pub use crate::runs::variants::Halt;
 pub use amendment::Amendment;
 pub use attack_summary::{Attack, Mean};
+pub(crate) use candidate_changes::deep_cuts;
 pub use candidate_changes::single_changes;
 pub use coalition_bounds::{Coalition, StageBound, bounds};
 pub use episode::{Episode, Goal};

@@ -387,7 +387,7 @@ impl<'p> Form<'p> {
             _ if is_word_list => (Widget::Checkboxes, choices),
             _ => {
                 let can_be_absent = self.value(path).is_none()
-                    || term.default.starts_with("Absent")
+                    || term.is_absent_by_default
                     || term.default.is_empty() && !term.required;
                 choices.splice(..0, can_be_absent.then(|| self.absent_choice(path)));
                 (Widget::Select, choices)

@@ -37,8 +37,7 @@ fn is_money(term: &Term) -> bool {
     let owner =
         term.path.rsplitn(3, '.').nth(2).and_then(Term::at).filter(|owner| owner.is_random());
     let has_unit = !["sigma", "alpha"].contains(&term.name.as_str());
-    form(term) == "NUMBER"
-        && owner.filter(|_| has_unit).unwrap_or(term).meaning.contains("currency units")
+    form(term) == "NUMBER" && owner.filter(|_| has_unit).unwrap_or(term).is_money
 }
 
 /// Returns the names that a key can refer to; none if it takes any text.

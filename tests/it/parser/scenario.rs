@@ -433,3 +433,14 @@ fn a_route_may_take_longer_than_anybody_counts() {
         found.err().map_or_else(String::new, |problems| problems.to_string())
     );
 }
+
+#[test]
+fn a_key_that_is_documented_in_currency_units_is_known_to_be_money() {
+    let terms = folkmoot::scenario::CATALOGUE.descendants();
+    let documented: Vec<_> =
+        terms.iter().filter(|term| term.meaning.contains("currency units")).collect();
+    assert!(documented.len() > 30);
+    for term in documented {
+        assert!(term.is_money, "{}", term.path);
+    }
+}

@@ -75,6 +75,7 @@ pub enum Sharing {
         /// Donation of a seat per round, in currency units per vote of its weight, split equally
         /// among the proposals it approves; with `weight = "contribution"`, a share of its pledge.
         /// It is paid from the pool.
+        #[schemars(extend("x-unit" = "money"))]
         gives: Factor,
     },
     /// Pairwise-bounded quadratic funding: the more two members donate to the same proposals, the
@@ -82,6 +83,7 @@ pub enum Sharing {
     Pairwise {
         /// Donation of a seat per round, in currency units per vote of its weight, as for
         /// `quadratic`.
+        #[schemars(extend("x-unit" = "money"))]
         gives: Factor,
         /// A pair of donors attracts at most twice this amount in matching, in currency units,
         /// above 0.

@@ -5,7 +5,7 @@ use crate::cli::Output;
 use crate::cli::number_format::header_row;
 use crate::experiment::brief::bounds;
 use crate::experiment::compare::{Change, contrasts};
-use crate::experiment::robustness::{SampleSize, Verdict};
+use crate::experiment::robustness::{SampleSize, SecondHalf, Verdict};
 use crate::export::{Chart, Effect, FindingSpread, Picture, RuleSetSummary};
 use crate::folder::{csv_table, stems};
 use crate::report::CompareReport;
@@ -163,7 +163,7 @@ fn verdict_plot<'t>(view: &View, command: &'t str) -> Option<Picture<'t>> {
         name: row_name(view, finding),
         size: finding.span(),
         verdict: finding.remark(),
-        counts: found.describe_counts().replace("true in ", ""),
+        counts: found.second_half.map_or_else(|| found.describe_sets(), SecondHalf::describe),
         stated: finding.paired.difference,
         differences: found.differences.iter().copied().zip(found.are_leads.clone()).collect(),
         is_more_better: finding.quantity.is_more_better.filter(|_| finding.no_credit.is_none()),

@@ -137,13 +137,7 @@ fn picture<'r>(report: &Recount, has_other: bool, command: &'r str) -> Picture<'
             .collect(),
     };
     // The rules of single kinds and of polls would make the caption too long.
-    let [in_force, other] = report.rules.each_ref().map(|rule| match rule.split_once('\n') {
-        Some((general, rest)) if rest.starts_with("For the kind") => {
-            format!("{general} Some kinds of decision differ.")
-        }
-        Some((general, _)) => general.to_owned(),
-        None => rule.clone(),
-    });
+    let [in_force, other] = &report.brief_rules;
     let (title, question) = if has_other {
         (headline(report), format!("New rule: {other}"))
     } else {

@@ -98,15 +98,9 @@ static TERMS: LazyLock<Vec<Term>> = LazyLock::new(|| {
         name: path.rsplit('.').next().unwrap_or(path).to_owned(),
         path: format!("{ROOT}.{path}"),
         meaning: meaning.to_owned(),
-        details: String::new(),
         required: REQUIRED.contains(&path),
-        default: String::new(),
         forms: vec![example.to_owned()],
-        options: Vec::new(),
-        settings: Vec::new(),
-        label: String::new(),
-        stops: &[],
-        common: false,
+        ..Term::default()
     };
     KEYS.iter().map(term).collect()
 });

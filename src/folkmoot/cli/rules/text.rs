@@ -76,11 +76,8 @@ pub(crate) fn overview() -> String {
             );
         }
         // What people are like is no part of a constitution.
-        let is_described = |part: &Term| {
-            !part.default.contains("assumed")
-                || !part.settings.is_empty()
-                || part.forms[0] == "RATE"
-        };
+        let is_described =
+            |part: &Term| !part.is_assumed || !part.settings.is_empty() || part.forms[0] == "RATE";
         text += &render_summaries(term.parts().filter(|part| !rules.contains(part)), is_described);
     }
     append_legend(text)

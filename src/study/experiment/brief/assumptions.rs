@@ -14,6 +14,9 @@ use folkmoot_model::scenario::{Body, Change, Parameter, Scenario};
 use rayon::prelude::*;
 use std::collections::BTreeSet;
 
+/// The words for 100 %.
+const WHOLE_SHARE: &str = "all";
+
 /// What a question supposes at one step.
 pub(crate) struct Alternative {
     /// In words: `half as often`, `two`.
@@ -32,6 +35,8 @@ pub(crate) struct Assumption {
     pub asker: Respondent,
     /// Words for what was assumed: `as assumed`, `three (assumed)`.
     pub assumed: String,
+    /// What was assumed, if that is one percentage: `60 %`.
+    pub assumed_share: Option<String>,
     /// Steps below the assumption, the lowest first.
     pub below: Vec<Alternative>,
     /// Steps above it.
@@ -129,6 +134,7 @@ fn merit_question(scenarios: &[Scenario]) -> Option<Assumption> {
         when: "people believe {} in the proposed changes".to_owned(),
         asker: Respondent::Member,
         assumed: "as assumed".to_owned(),
+        assumed_share: None,
         below: step("less", -1.0)?,
         above: step("more", 1.0)?,
     })
@@ -151,7 +157,7 @@ fn common_share_text<'t>(mut texts: impl Iterator<Item = &'t str>) -> Option<Str
     let is_all = (percent - 100.0).abs() < 0.05;
     texts.all(|other| other == first).then(|| {
         if is_all {
-            "all".to_owned()
+            WHOLE_SHARE.to_owned()
         } else {
             format!("{} %", folkmoot_model::story::words::number(percent))
         }
@@ -195,6 +201,7 @@ fn build_assumption(
         when,
         asker: Respondent::Modeller,
         assumed,
+        assumed_share: own.filter(|share| share != WHOLE_SHARE),
         below,
         above,
     })
@@ -314,6 +321,7 @@ fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
         } else {
             "as assumed".to_owned()
         },
+        assumed_share: None,
         below: steps(&|n| n < seats),
         above: steps(&|n| n > seats && seats < count),
     })

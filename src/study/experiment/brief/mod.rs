@@ -129,6 +129,9 @@ pub struct DecisiveAssumption {
     pub nearest: usize,
     /// Money that the choice of the page would lose more there than the better one.
     pub at_stake: f64,
+    /// What was assumed, if that is one percentage: `60 %`.
+    #[doc(hidden)]
+    pub assumed_share: Option<String>,
 }
 
 /// An answer.
@@ -335,7 +338,7 @@ fn find_reversal(
     best: usize,
 ) -> Option<(DecisiveAssumption, Vec<Scenario>)> {
     let lost = |step: &AssumptionResult| step.taken(best) - step.taken(step.best);
-    let Assumption { ask, when, asker, below, above, .. } = question;
+    let Assumption { ask, when, asker, below, above, assumed_share, .. } = question;
     let assumed = below.len();
     let nearest = (0..steps.len())
         .filter(|&at| steps[at].best != best)
@@ -346,7 +349,10 @@ fn find_reversal(
         nearest - 1
     })?;
     let at_stake = lost(&steps[nearest]);
-    Some((DecisiveAssumption { ask, when, asker, steps, nearest, at_stake }, supposed.scenarios))
+    Some((
+        DecisiveAssumption { ask, when, asker, steps, nearest, at_stake, assumed_share },
+        supposed.scenarios,
+    ))
 }
 
 #[deprecated(note = "renamed to `Criterion`")]

@@ -21,6 +21,8 @@ pub struct Answer {
     pub assurance: String,
     /// The largest finding that goes the other way; empty if no side is the better one.
     pub counterpart: String,
+    /// Whether that says more than that no gain or price was found.
+    pub has_counterpart: bool,
 }
 
 impl Finding {
@@ -118,6 +120,7 @@ impl Findings {
                     .assurance()
             }
             .to_owned(),
+            has_counterpart: other.is_some(),
             counterpart: match other {
                 Some(it) => format!("The {noun}: {}.", it.clause()),
                 None if side.is_some() && self.iter().any(is_small_counterpart) => {
@@ -157,6 +160,7 @@ impl Findings {
                 title: capital(&detail.clause()),
                 assurance: detail.assurance().to_owned(),
                 counterpart: "Nothing larger differs.".to_owned(),
+                has_counterpart: true,
             };
         }
         let (title, why) = if self.0.is_empty() {
@@ -172,7 +176,7 @@ impl Findings {
         } else {
             ("It makes hardly any difference", "Every difference is too small to count.")
         };
-        Answer { title: title.to_owned(), assurance: why.to_owned(), counterpart: String::new() }
+        Answer { title: title.to_owned(), assurance: why.to_owned(), ..Answer::default() }
     }
 }
 

@@ -1,14 +1,9 @@
 //! The rule sets that the search tries, and which of them no other beats.
 
 use crate::experiment::robustness::is_below;
-use crate::runs::variants::Variant;
-use crate::stress::{Amendment, single_changes};
+use crate::stress::{Amendment, deep_cuts, single_changes};
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::units::Ticks;
 use folkmoot_model::scenario::{Length, Scenario};
-
-/// Halving a long wait can gain too little to count, so it is also cut to this part.
-const DEEP_CUT: f64 = 0.1;
 
 /// A rule set with its means.
 pub(super) struct Candidate {
@@ -22,23 +17,6 @@ pub(super) struct Candidate {
 
 /// Returns every change of one rule that is not below a path of `kept`.
 pub(super) fn open_changes(scenario: &Scenario, kept: &[String]) -> Vec<Amendment> {
-    let numbers = scenario.numbers();
-    let tick = scenario.clock.days(Ticks(1));
-    let deeper = |change: &Amendment| {
-        let [(path, value)] = change.edits.as_slice() else { return None };
-        let before = Length::parse(&numbers.iter().find(|it| it.path == *path)?.shown())?;
-        let halved = value.trim_matches('"');
-        let days = (DEEP_CUT * before.in_days() / tick).ceil() * tick;
-        let cut = Length((days * Length::days(1).0 as f64).round() as u64);
-        let after = Length::parse(halved)?;
-        let edits = vec![(path.clone(), format!("\"{cut}\""))];
-        let words = change.words.replace(&format!(" {halved} instead"), &format!(" {cut} instead"));
-        (cut.0 < after.0
-            && after.0 < before.0
-            && words != change.words
-            && Variant::new(scenario, &edits).is_some())
-        .then_some(Amendment { words, edits })
-    };
     let mut changes: Vec<_> =
         single_changes(scenario).into_iter().map(|(change, _)| change).collect();
     changes.retain(|change| {
@@ -47,8 +25,26 @@ pub(super) fn open_changes(scenario: &Scenario, kept: &[String]) -> Vec<Amendmen
             .iter()
             .all(|(path, _)| kept.iter().all(|kept| !is_below(kept, path) && !is_below(path, kept)))
     });
-    let cuts: Vec<_> = changes.iter().filter_map(deeper).collect();
+
+    let mut cuts = deep_cuts(scenario);
+    cuts.retain(|cut| changes.iter().any(|change| lies_between(scenario, cut, change)));
     [changes, cuts].concat()
+}
+
+/// Returns whether a change shortens the same time as a deep cut, but by less.
+fn lies_between(scenario: &Scenario, cut: &Amendment, change: &Amendment) -> bool {
+    let ([(path, shortest)], [(own_path, shorter)]) = (&cut.edits[..], &change.edits[..]) else {
+        return false;
+    };
+    if path != own_path {
+        return false;
+    }
+
+    let Some(stated) = scenario.numbers().into_iter().find(|it| it.path == *path) else {
+        return false;
+    };
+    let length = |text: &str| Length::parse(text.trim_matches('"')).map(|it| it.0);
+    length(shortest) < length(shorter) && length(shorter) < length(&stated.shown())
 }
 
 /// Returns whether the first is better by a threshold in one goal, and worse by one in none.

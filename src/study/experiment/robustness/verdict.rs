@@ -213,15 +213,21 @@ impl Robustness {
         [self.kept, self.reversed].map(|share| (share * self.n as f64).round() as usize)
     }
 
-    /// Says `true in 29 of 64, reversed in 11`.
+    /// Says `true in 29 of 160, reversed in 11`.
     #[doc(hidden)]
     pub fn describe_counts(&self) -> String {
         if let Some(late) = self.second_half {
             return late.describe();
         }
+        format!("true in {}", self.describe_sets())
+    }
+
+    /// Says `29 of 160, reversed in 11`.
+    #[doc(hidden)]
+    pub fn describe_sets(&self) -> String {
         match self.counts() {
-            [kept, 0] => format!("true in {kept} of {}", self.n),
-            [kept, reversed] => format!("true in {kept} of {}, reversed in {reversed}", self.n),
+            [kept, 0] => format!("{kept} of {}", self.n),
+            [kept, reversed] => format!("{kept} of {}, reversed in {reversed}", self.n),
         }
     }
 

@@ -6,39 +6,38 @@ use super::verdict::Verdict;
 use super::{Alternative, Doubt};
 use crate::experiment::brief::{AssumptionResult, Brief, DecisiveAssumption};
 
-/// Fills `answers` into the condition `when`, and adds the assumed value if `steps` has it as a
-/// percentage.
-fn format_condition(when: &str, answers: &str, steps: &[AssumptionResult]) -> String {
+/// Fills `answers` into the condition `when`, and sets it against the `assumed` share.
+fn format_condition(when: &str, answers: &str, assumed: Option<&str>) -> String {
     // The verb agrees with a single thief.
     let when = if answers == "one" {
         when.replace(" are dishonest", " is dishonest")
     } else {
         when.to_owned()
     };
-    let assumed = steps
-        .iter()
-        .find(|step| step.assumed)
-        .and_then(|step| step.words.strip_suffix(" % (assumed)"));
-    let assumed = assumed.map_or_else(String::new, |assumed| format!(" instead of {assumed} %"));
+    let assumed = assumed.map_or_else(String::new, |share| format!(" instead of {share}"));
     when.replace("{}", &format!("{answers}{assumed}"))
 }
 
 /// States the nearest value on each side of the assumption that reverses the recommendation.
 ///
-/// Pass the switch's `steps` to mention the assumed value too, or none if a chart shows it.
-fn reversing_condition(switch: &DecisiveAssumption, steps: &[AssumptionResult]) -> String {
+/// * `assumed_share`: is mentioned too; `None` if a chart shows it.
+fn reversing_condition(switch: &DecisiveAssumption, assumed_share: Option<&str>) -> String {
     let assumed = switch.steps.iter().position(|step| step.assumed).unwrap_or(0);
     let reverses = |step: &&AssumptionResult| step.best == nearest_reversal(switch).best;
     let below = switch.steps[..assumed].iter().rfind(reverses);
     let above = switch.steps[assumed..].iter().find(reverses);
     let answers: Vec<String> =
         below.into_iter().chain(above).map(|step| describe_reversing_value(switch, step)).collect();
-    format!("if {}", format_condition(&switch.when, &answers.join(" or "), steps))
+    format!("if {}", format_condition(&switch.when, &answers.join(" or "), assumed_share))
 }
 
 /// States the single nearest value that reverses the recommendation.
 pub(crate) fn nearest_reversing_condition(switch: &DecisiveAssumption) -> String {
-    format_condition(&switch.when, &describe_reversing_value(switch, nearest_reversal(switch)), &[])
+    format_condition(
+        &switch.when,
+        &describe_reversing_value(switch, nearest_reversal(switch)),
+        None,
+    )
 }
 
 /// Describes a reversing value. It is marked "exactly" if a more extreme value changes the choice
@@ -69,7 +68,7 @@ pub(crate) fn describe_condition(switch: &DecisiveAssumption, context: &Context)
     format!(
         "{} is better {}.",
         context.name(nearest_reversal(switch).best),
-        reversing_condition(switch, &[])
+        reversing_condition(switch, None)
     )
 }
 
@@ -86,8 +85,10 @@ pub(crate) fn summarise_assumptions(context: &Context) -> String {
     match context.brief.switches.as_slice() {
         [] => format!("{choice}, whichever of {n} assumptions is halved or doubled"),
         reversals => {
-            let when: Vec<String> =
-                reversals.iter().map(|switch| reversing_condition(switch, &switch.steps)).collect();
+            let when: Vec<String> = reversals
+                .iter()
+                .map(|switch| reversing_condition(switch, switch.assumed_share.as_deref()))
+                .collect();
             format!(
                 "{choice}; another is better {}; {} others do not matter",
                 when.join(", or "),
