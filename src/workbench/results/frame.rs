@@ -30,7 +30,7 @@ const USUAL_ROWS: [Criterion; 6] = [
 /// Any other row is shown if it differs by this part of its threshold, or is named in the headline.
 const MIN_FURTHER_ROW_SIZE: f64 = 0.5;
 
-/// A difference below this part of its threshold reads as "about the same" even if it is significant.
+/// A difference below this part of its threshold reads as "too small" even if it is significant.
 const NEGLIGIBLE_SIZE: f64 = 0.01;
 
 /// The rows of the presentation.

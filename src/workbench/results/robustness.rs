@@ -29,7 +29,7 @@ pub(crate) fn panel(trials: &Trials, [baseline, draft]: [&Scenario; 2]) -> Value
             };
             let cells = vec![
                 cell("baseline ahead", baseline, Some(0)),
-                cell("about the same", found.n - kept - reversed, None),
+                cell("neither ahead", found.n - kept - reversed, None),
                 cell("draft ahead", draft, Some(1)),
             ];
             (format!("{} under other plausible assumptions", capital(&main.quantity.label)), cells)

@@ -21,6 +21,7 @@ use crate::stress::Halt;
 use crate::stress::tactics::sincere;
 use folkmoot_study::command_line::without_attack;
 use folkmoot_study::experiment::finding::{benefit_metrics, headline_metrics};
+use robustness::Depth;
 use serde_json::json;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -41,15 +42,17 @@ with nobody dishonest, then under the scenario's attack. It ends with what to fi
 --all adds every finding, every metric with its interval, and the requests that ended differently;
 so does --metrics, for the metrics that it names. These tables and the CSV files include the attack.
 
-Most inputs are assumed, so every difference is run again under 64 to 160 sets of assumptions,
+Most inputs are assumed, so every difference is run again under 160 sets of assumptions,
 whose ranges `folkmoot explain --defaults` prints. Its verdict is the first that applies:
-  depends     each rule set is ahead somewhere: as stated, or clearly in a tenth of the sets
-  too small   as stated, it is not significant, or below its threshold (`folkmoot brief --help`;
-              other shares 5 points, other metrics 5 %)
+  depends     each rule set is ahead somewhere: as stated, or in a tenth of the sets once the
+              simulation noise is taken out
+  too small   as stated, it is below its threshold (`folkmoot brief --help`; other shares 5 points,
+              other metrics 5 %); or it is not significant, and the screen says `could be chance`
   holds       the same rule set leads by the threshold in nine sets of ten, net of reversals
   may vanish  otherwise
-Under --all, up to three findings get a tipping point: the value of one assumption at which it is
-gone. --no-verdicts skips this check, and so do fewer than 100 replicates.
+The count beside it is of the sets in which the lead is kept. With --all, --metrics, --json or --out,
+up to three findings get a tipping point: the value of one assumption at which it is gone.
+--no-verdicts skips this check, and so do fewer than 100 replicates.
 
 All rule sets use common random numbers and the seed of the first scenario, so in each run the same
 members face the same ideas. They also use its unit of value. The columns are:
@@ -200,11 +203,17 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         has_chosen_metrics: !args.metrics.is_empty(),
         honest: None,
     };
-    let checks = !args.no_verdicts && replicates >= robustness::MIN_REPLICATES;
-    complete(&contest, &mut report, checks)?
+    let all = args.all || report.has_chosen_metrics;
+    let depth = if args.no_verdicts || replicates < robustness::MIN_REPLICATES {
+        Depth::Unchecked
+    } else if all || args.json || args.out.is_some() {
+        Depth::TippingPoints
+    } else {
+        Depth::Verdicts
+    };
+    complete(&contest, &mut report, depth)?
         .ok_or_else(|| interruption_failure(args, n, replicates))?;
     let command = reproducing_command(args, &report);
-    let all = args.all || report.has_chosen_metrics;
     let tactics = match args.tactics.then(|| tactics::Check::run(&contest, &report)).transpose() {
         Ok(check) => check,
         Err(Halt::Fault(error)) => return Err(error.into()),
@@ -232,11 +241,11 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     }))
 }
 
-/// Adds the comparison with nobody dishonest and, if it `checks`, the verdicts; `None` if it was interrupted.
+/// Adds the comparison with nobody dishonest and the verdicts; `None` if it was interrupted.
 fn complete(
     request: &CompareRequest,
     report: &mut CompareReport,
-    checks: bool,
+    depth: Depth,
 ) -> Result<Option<()>, Error> {
     let is_attacked = request.scenarios.iter().any(|it| it.organisation.adversary.is_some());
     let honest = (is_attacked && !report.has_chosen_metrics)
@@ -250,12 +259,11 @@ fn complete(
             request.metrics.iter().filter(|id| headlines.contains(id)).cloned().collect();
         let request = CompareRequest { scenarios: &scenarios, metrics: &metrics, ..*request };
         report.honest = experiment::compare(&request, Vec::new(), &STOP, &mut |_| Ok(()))?;
-        if report.honest.is_none() || checks && robustness::check(&request, report, true)?.is_none()
-        {
+        if report.honest.is_none() || robustness::check(&request, report, true, depth)?.is_none() {
             return Ok(None);
         }
     }
-    if checks { robustness::check(request, report, false) } else { Ok(Some(())) }
+    robustness::check(request, report, false, depth)
 }
 
 /// An interruption, and what is left.

@@ -3,12 +3,13 @@
 use super::robustness;
 use crate::cli::number_format::aligned_table;
 use crate::cli::trace_text::wrapped;
+use crate::experiment::robustness::Verdict;
 use crate::export::brief::numbers::duration_words;
 use crate::report::CompareReport;
 use crate::report::compare_findings::View;
 use crate::text::message_line;
 use folkmoot_base::format::{count_of, distinct};
-use folkmoot_study::experiment::finding::Finding;
+use folkmoot_study::experiment::finding::{Finding, Remark};
 
 /// What fits three lines.
 const MAX_ANSWER_LENGTH: usize = 280;
@@ -16,10 +17,10 @@ const MAX_ANSWER_LENGTH: usize = 280;
 const MAX_ROWS: usize = 10;
 const MIN_ROWS: usize = 4;
 
-const LEGEND: [(&str, &str); 3] = [
-    ("holds", "true in nine of ten plausible sets of assumptions"),
-    ("may vanish", "true in fewer"),
-    ("depends", "each side is ahead in some"),
+const LEGEND: [(Verdict, &str); 3] = [
+    (Verdict::Holds, "true in nine of ten plausible sets of assumptions"),
+    (Verdict::MayVanish, "true in fewer"),
+    (Verdict::Depends, "each side is ahead in some"),
 ];
 
 /// Renders the screen; with `all` findings, it may be longer.
@@ -30,9 +31,12 @@ pub(super) fn render(report: &CompareReport, all: bool) -> String {
     let question = views.iter().find_map(|view| view.first_question()?.describe());
     text.extend(question.map(|it| wrapped(&message_line(&format!("Find out first: {it}")), "")));
 
-    let remarks: Vec<_> =
-        views.iter().flat_map(|view| view.shown(most).concat()).map(Finding::remark).collect();
-    let used = LEGEND.iter().filter(|(word, _)| remarks.iter().any(|remark| remark == word));
+    let remarks: Vec<_> = views
+        .iter()
+        .flat_map(|view| view.shown(most).concat())
+        .filter_map(Finding::applicable_remark)
+        .collect();
+    let used = LEGEND.iter().filter(|(verdict, _)| remarks.contains(&Remark::Verdict(*verdict)));
     let first = &report.variants[0].scenario;
     let method = format!(
         "{} of {} each; not a forecast.",
@@ -46,7 +50,7 @@ pub(super) fn render(report: &CompareReport, all: bool) -> String {
     let failed = failed
         .map(|(variant, n)| format!("{n} runs of {} failed and are not counted.", variant.label));
     let notes = used
-        .map(|(word, meaning)| format!("{word}: {meaning}."))
+        .map(|(verdict, meaning)| format!("{}: {meaning}.", verdict.words()))
         .chain([method])
         .chain(failed)
         .chain(robustness::describe_gaps(report));
@@ -67,7 +71,7 @@ fn section(view: &View, most: usize) -> String {
     };
     let row = |it: &Finding| {
         let [before, after] = it.levels();
-        [format!("  {}", message_line(&it.quantity.label)), before, after, it.remark()]
+        [format!("  {}", message_line(&it.quantity.label)), before, after, it.remark_with_count()]
     };
     let head = ["", "from", "to", ""].map(str::to_owned);
     let table = aligned_table([head].into_iter().chain(shown.concat().into_iter().map(row)));

@@ -3,7 +3,7 @@
 //!
 //! ```text
 //!   rule sets as they are                  --> runs with common random numbers --> the leads
-//!   64 plausible sets of assumptions       --> the same, few                   --> verdicts, and the choice
+//!   160 plausible sets of assumptions      --> the same, few                   --> verdicts, and the choice
 //!   every question halved and doubled      --> the same, fewer                 --> other choices? the whole table
 //!   those that seem to reverse it          --> the same, many                  --> switching values
 //!   every rule of the choice, there        --> the same, few, then many        --> a change that helps

@@ -37,11 +37,7 @@ impl RangeRunner<'_> {
     /// # Errors
     /// If `[ranges]` is invalid, or the machine has no room for the runs.
     pub fn run(&self, trials: &Trials, done: &mut dyn FnMut()) -> Result<Option<Worlds>, Error> {
-        let findings = trials.differences();
-        let findings = Vec::from_iter(&findings);
-        self.with_checker(trials, &mut |checker| {
-            checker.run_worlds(SampleSize::USUAL, &findings, done)
-        })
+        self.with_checker(trials, &mut |checker| checker.run_worlds(SampleSize::USUAL, done))
     }
 
     /// Adds a few tipping points to the verdicts on a pair, for these rows by importance; `None` if

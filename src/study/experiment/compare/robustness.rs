@@ -73,8 +73,7 @@ impl RangeCheck<'_> {
                 findings.push(([at, contrast.metric], finding));
             }
         }
-        let all: Vec<_> = findings.iter().map(|(_, finding)| finding).collect();
-        let worlds = checker.run_worlds(self.size, &all, &mut || seen(self.size.n_worlds + 1))?;
+        let worlds = checker.run_worlds(self.size, &mut || seen(self.size.n_worlds + 1))?;
         let with_verdict =
             |(place, finding)| worlds.judge(&finding).map(|found| (place, finding, found));
         let mut judged: Vec<_> = findings.into_iter().filter_map(with_verdict).collect();

@@ -8,7 +8,7 @@
 
 mod answer;
 mod beneficiaries;
-
+mod remark;
 mod words;
 
 use crate::quantity::STANDSTILL;
@@ -18,6 +18,7 @@ pub use crate::quantity::{
 };
 pub use answer::{Answer, Findings};
 pub use beneficiaries::benefit_metrics;
+pub use remark::Remark;
 
 use crate::experiment::brief::{LEVEL, NoCredit, bounds};
 use crate::experiment::robustness::{Robustness, Threshold, Verdict};

@@ -44,22 +44,6 @@ impl Finding {
         self.attack.iter().fold(self.clause(), |clause, attack| format!("{clause} if {attack}"))
     }
 
-    /// Returns what stands beside the levels in a table: the verdict, or why there is no finding.
-    pub fn remark(&self) -> String {
-        match (self.verdict(), self.no_credit) {
-            _ if self.is_identical() => "the same".to_owned(),
-            (Some(Verdict::Depends), _) => Verdict::Depends.words(),
-            _ if !self.counts() && self.size() > 1.0 => "could be chance".to_owned(),
-            _ if self.is_nearly_counted() => Verdict::TooSmall.words(),
-            _ if !self.counts() => "about the same".to_owned(),
-            (_, Some(_)) => "no credit".to_owned(),
-            _ if self.is_by_rule() => "by the rules".to_owned(),
-            (Some(verdict), _) => verdict.words(),
-            (None, _) if self.is_checked => "no verdict".to_owned(),
-            (None, _) => String::new(),
-        }
-    }
-
     /// Says why a lead is not counted as a gain; `None` if it is. `names` are those of both rule sets.
     pub fn describe_missing_credit(&self, names: [&str; 2]) -> Option<String> {
         let (why, is_gain) = self.no_credit.zip(self.is_gain())?;

@@ -186,7 +186,7 @@ pub fn search(
             "keep fewer rules, or narrower paths",
         ));
     }
-    let done = &mut || seen(MAX_CANDIDATES + MAX_FINALISTS + 2 + SampleSize::USUAL.n_worlds);
+    let done = &mut || seen(MAX_CANDIDATES + MAX_FINALISTS + 2 + SampleSize::SEARCH.n_worlds);
     unless_interrupted(
         Screening::run(request, stop, done).and_then(|found| confirm(request, found, stop, done)),
     )
@@ -297,7 +297,7 @@ fn judge(
     };
     // Each further set would run every finalist under its attacks, so close calls get none here.
     let worlds =
-        (sets.len() > 1).then(|| checker.run_worlds(SampleSize::USUAL, &[], done)).transpose()?;
+        (sets.len() > 1).then(|| checker.run_worlds(SampleSize::SEARCH, done)).transpose()?;
     let finalist = |(set, (candidate, found)): (usize, &(&Candidate, &Measurement))| {
         let effect = |goal: &Column| {
             let finding = finding(set, goal);

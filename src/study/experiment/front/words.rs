@@ -38,9 +38,9 @@ pub fn rows(request: &FrontRequest, front: &Front, set: &Finalist) -> Vec<[Strin
         let level = mean(set, id).map_or("no value".to_owned(), |mean| quantity.level(mean, base));
         let verdict = findings.get(id).map(|it| match it.is_gain().filter(|_| it.counts()) {
             Some(is_gain) => {
-                format!("a {}, {}", if is_gain { "gain" } else { "price" }, it.remark())
+                format!("a {}, {}", if is_gain { "gain" } else { "price" }, it.remark_with_count())
             }
-            None => it.remark(),
+            None => it.remark_with_count(),
         });
         let attack =
             set.worst_attack.as_ref().filter(|_| id == NET_LOSS).map(|it| format!("lost to {it}"));

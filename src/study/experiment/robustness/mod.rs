@@ -1,9 +1,8 @@
 //! Checks whether differences between rule sets survive other plausible assumptions.
 //!
 //! ```text
-//!   ranges of the assumptions --> 64 sets, by Latin hypercube --> 8 fresh runs of each rule set in each
-//!   more sets while a finding is near the boundary of "holds"
-//!   a stated difference + its 64 others --> verdict --> the strongest causes --> a few tipping points
+//!   ranges of the assumptions --> 160 sets, by Latin hypercube --> 4 fresh runs of each rule set in each
+//!   a stated difference + its 160 others --> verdict --> the strongest causes --> a few tipping points
 //! ```
 //!
 //! Significance rules out simulation noise only, and most inputs are assumed. A set of assumptions
@@ -28,7 +27,6 @@ use crate::experiment::brief::{COST_THRESHOLDS, Criterion, LEVEL};
 use crate::plan::cube::{Source, latin_hypercube};
 use crate::runs::variants::{Halt, Sample};
 use crate::runs::{Pool, in_order};
-use folkmoot_base::format::distinct;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::sensitivity::{correlations, ranks};
 use folkmoot_base::stats::{Kind, Paired, paired};
@@ -41,10 +39,6 @@ use verdict::Gap;
 
 /// The first replicate of the first world, beyond those that any command runs as stated.
 const FIRST_REPLICATE: u64 = 1 << 40;
-
-/// Further sets are drawn so many at a time, and up to so many in all.
-const N_FURTHER_WORLDS: usize = 32;
-const MAX_WORLDS: usize = 160;
 
 /// The metric whose leads must outlast the start of a run.
 const VALUE: &str = "delivered_value_per_month";
@@ -61,7 +55,10 @@ pub struct SampleSize {
 }
 
 impl SampleSize {
-    pub const USUAL: SampleSize = SampleSize { n_worlds: 64, n_runs: 8 };
+    pub const USUAL: SampleSize = SampleSize { n_worlds: 160, n_runs: 4 };
+
+    /// For the search for better rules, which checks many rule sets at once.
+    pub(crate) const SEARCH: SampleSize = SampleSize { n_worlds: 64, n_runs: 8 };
 }
 
 /// The largest difference that is too small to count.
@@ -115,8 +112,12 @@ impl StatedDifference {
 
     fn gap_of(&self, paired: &Paired) -> Gap {
         let Paired { a, b, difference, error, .. } = *paired;
-        let is_clear = error.is_some_and(|error| difference.abs() > 2.0 * error.size);
-        Gap { difference, threshold: self.threshold.at([a, b]), is_clear }
+        Gap {
+            difference,
+            threshold: self.threshold.at([a, b]),
+            standard_error: error.map_or(0.0, |error| error.size),
+            is_clear: error.is_some_and(|error| difference.abs() > 2.0 * error.size),
+        }
     }
 
     fn gap_between(&self, first: &Sample, second: &Sample) -> Option<Gap> {
@@ -168,8 +169,6 @@ pub struct Worlds {
     ranges: Ranges,
     size: SampleSize,
     runs: Vec<World>,
-    /// Those that were drawn for findings near the boundary, and measure only what these need.
-    further: Vec<World>,
     /// Why the first world that is missing was refused.
     refusal: Option<String>,
 }
@@ -186,67 +185,35 @@ pub struct Coverage {
 }
 
 impl Checker<'_> {
-    /// Draws the sets of assumptions and runs them, with more for as long as a finding is too near the
-    /// boundary of "holds" to tell. Calls `done` after each of the first sets.
+    /// Draws the sets of assumptions as one Latin hypercube, and runs them. Calls `done` after each.
     pub(crate) fn run_worlds(
         &self,
         size: SampleSize,
-        findings: &[&StatedDifference],
         done: &mut dyn FnMut(),
     ) -> Result<Worlds, Halt> {
         let ranges = Ranges::of(self.scenarios)?;
-        let (runs, refusal) =
-            self.run_hypercube(&ranges, 0..size.n_worlds, size.n_runs, None, done)?;
-        let mut worlds = Worlds { ranges, size, runs, further: Vec::new(), refusal };
-
-        let mut unsettled = findings.to_vec();
-        for first in (size.n_worlds..MAX_WORLDS).step_by(N_FURTHER_WORLDS) {
-            unsettled.retain(|finding| worlds.is_near_boundary(finding));
-            if unsettled.is_empty() {
-                break;
-            }
-            let metrics = with_late_value(&distinct(unsettled.iter().map(|it| it.metric.clone())));
-            let numbers = first..first + N_FURTHER_WORLDS;
-            let (runs, _) = self.run_hypercube(
-                &worlds.ranges,
-                numbers,
-                size.n_runs,
-                Some(&metrics),
-                &mut || (),
-            )?;
-            worlds.further.extend(runs);
-        }
-        Ok(worlds)
-    }
-
-    /// Runs the worlds of these numbers, which are one Latin hypercube. Also returns why the first that
-    /// is missing was refused.
-    fn run_hypercube(
-        &self,
-        ranges: &Ranges,
-        numbers: Range<usize>,
-        n_runs: u64,
-        metrics: Option<&[String]>,
-        done: &mut dyn FnMut(),
-    ) -> Result<(Vec<World>, Option<String>), Halt> {
         let paths = ranges.assumptions.iter().map(|it| it.first().path.as_str()).collect();
-        // Above the bits of the seeds that people choose, so that no other seed has these sets.
-        let seed = self.scenarios[0].seed ^ ((numbers.start as u64) << 48);
-        let draws = latin_hypercube(numbers.len(), &Source { seed, paths });
+        let draws = latin_hypercube(size.n_worlds, &Source { seed: self.scenarios[0].seed, paths });
+
         let run_world = |world: u64| {
             let moved = self.scenarios.iter().enumerate().map(|(set, scenario)| {
                 ranges.world((set, scenario), &draws[world as usize]).map(|moved| (set, moved))
             });
-            let first = FIRST_REPLICATE + (numbers.start as u64 + world) * n_runs;
+            let first = FIRST_REPLICATE + world * size.n_runs;
             let samples = moved.collect::<Result<Vec<_>, _>>().map(|scenarios| {
-                let replicates = first..first + n_runs;
-                (self.measure)(&Batch { scenarios: &scenarios, metrics, replicates, threads: 1 })
+                let replicates = first..first + size.n_runs;
+                (self.measure)(&Batch {
+                    scenarios: &scenarios,
+                    metrics: None,
+                    replicates,
+                    threads: 1,
+                })
             });
             Some((world as usize, samples))
         };
 
         let bytes = self.scenarios.iter().map(|it| it.demand.bytes()).fold(0.0, f64::max);
-        let n_worlds = numbers.len() as u64;
+        let n_worlds = size.n_worlds as u64;
         let pool = Pool::start(self.threads, n_worlds, 2.0 * bytes, self.stop)?;
         let mut runs = Vec::new();
         let mut refusal = None;
@@ -266,7 +233,10 @@ impl Checker<'_> {
                 Ok::<(), Halt>(())
             },
         )?;
-        (n_done == n_worlds).then_some((runs, refusal)).ok_or(Halt::Interruption)
+        if n_done < n_worlds {
+            return Err(Halt::Interruption);
+        }
+        Ok(Worlds { ranges, size, runs, refusal })
     }
 }
 
@@ -319,10 +289,12 @@ impl Worlds {
             // If nothing varies, the few runs of a world would only add noise.
             Some(if draws.is_empty() { finding.stated() } else { gap })
         };
-        let is_enough = 2 * self.runs.iter().filter_map(gap).count() >= self.size.n_worlds;
         let (draws, gaps): (Vec<&Vec<f64>>, Vec<Gap>) =
-            self.all().filter_map(|world| Some((&world.0, gap(world)?))).unzip();
-        Some((draws, Robustness::judge(finding.stated(), &gaps).filter(|_| is_enough)?))
+            self.runs.iter().filter_map(|world| Some((&world.0, gap(world)?))).unzip();
+        if 2 * gaps.len() < self.size.n_worlds {
+            return None;
+        }
+        Some((draws, Robustness::judge(finding.stated(), &gaps)?))
     }
 
     /// Returns the verdict on a lead in value by the second half of the runs alone.
@@ -332,14 +304,15 @@ impl Worlds {
             // All runs are then of the same world.
             Vec::from_iter(self.late_difference(finding).map(|all| finding.gap_of(&all)))
         } else {
-            self.all()
+            self.runs
+                .iter()
                 .filter_map(|(_, samples)| finding.gap_in(LATE_VALUE_ID, &samples[a], &samples[b]))
                 .collect::<Vec<_>>()
         };
         Robustness::judge(finding.stated(), &gaps)
     }
 
-    /// Returns the difference in value in the second half of the runs, over all the first worlds.
+    /// Returns the difference in value in the second half of the runs, over all worlds.
     fn late_difference(&self, finding: &StatedDifference) -> Option<Paired> {
         let [first, second] = finding.pair.map(|set| {
             let values =
@@ -358,23 +331,6 @@ impl Worlds {
         } else {
             difference.signum() * f64::from(difference.abs() > 0.0)
         })
-    }
-
-    /// Returns whether further worlds could well move a finding into "holds", or out of it.
-    fn is_near_boundary(&self, finding: &StatedDifference) -> bool {
-        let Some((_, whole)) = self.judge_whole_run(finding) else { return false };
-        if self.ranges.assumptions.is_empty()
-            || !matches!(whole.verdict, Verdict::Holds | Verdict::MayVanish)
-        {
-            return false;
-        }
-        let late = (finding.metric == VALUE).then(|| self.judge_second_half(finding)).flatten();
-        let weaker = late.filter(|late| late.kept - late.reversed < whole.kept - whole.reversed);
-        weaker.unwrap_or(whole).is_near_boundary()
-    }
-
-    fn all(&self) -> impl Iterator<Item = &World> {
-        self.runs.iter().chain(&self.further)
     }
 
     fn strongest_causes(&self, draws: &[&Vec<f64>], differences: &[f64]) -> Vec<Cause> {

@@ -9,10 +9,11 @@ use serde::Serialize;
 /// The share of the sets in which a lead that holds is kept, less that in which it is reversed. A
 /// lead that just passes on the first alone, with some reversals, often fails in a larger sample.
 const MIN_KEPT: f64 = 0.9;
-/// The share of the sets in which a side must lead clearly to be ahead somewhere.
-const MIN_CLEARLY_AHEAD: f64 = 0.1;
-/// Among some sixty assumptions, chance alone gives a rank correlation of nearly this size.
-const MIN_TELLING_CORRELATION: f64 = 0.4;
+/// The share of the sets in which a side must lead, without the noise, to be ahead somewhere.
+const MIN_AHEAD: f64 = 0.1;
+/// Among some sixty assumptions and in 160 sets, chance alone gives a rank correlation of nearly
+/// this size.
+const MIN_TELLING_CORRELATION: f64 = 0.25;
 
 /// How far a difference between two rule sets survives other plausible assumptions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -83,6 +84,18 @@ pub struct Robustness {
     #[serde(skip)]
     #[doc(hidden)]
     pub are_leads: Vec<bool>,
+    /// Whether the difference as stated is significant, and above its threshold.
+    #[serde(skip)]
+    #[doc(hidden)]
+    pub counts_as_stated: bool,
+    /// The same as `kept`, once the noise is taken out of the differences.
+    #[serde(skip)]
+    #[doc(hidden)]
+    pub kept_without_noise: f64,
+    /// The same as `reversed`, once the noise is taken out of the differences.
+    #[serde(skip)]
+    #[doc(hidden)]
+    pub reversed_without_noise: f64,
 }
 
 /// The value delivered once the start of a run no longer tells.
@@ -138,6 +151,8 @@ pub struct Cause {
 pub(super) struct Gap {
     pub difference: f64,
     pub threshold: f64,
+    /// That of the difference; 0 if there is only one pair of runs.
+    pub standard_error: f64,
     /// Whether it is more than noise.
     pub is_clear: bool,
 }
@@ -157,22 +172,53 @@ impl Gap {
     }
 }
 
+/// Returns the gaps with the spread that they would have without simulation noise.
+///
+/// A few runs seldom make a reversal significant within its own set, and counting every reversal
+/// mistakes luck for an assumption. So the noise is taken out of all sets together.
+///
+/// # Source
+/// The constrained Bayes estimate of Louis (1984).
+fn without_noise(gaps: &[Gap]) -> Vec<Gap> {
+    let n = gaps.len() as f64;
+    let mean = gaps.iter().map(|gap| gap.difference).sum::<f64>() / n;
+    let square = |value: f64| value * value;
+    let variance =
+        gaps.iter().map(|gap| square(gap.difference - mean)).sum::<f64>() / (n - 1.0).max(1.0);
+    let noise = gaps.iter().map(|gap| square(gap.standard_error)).sum::<f64>() / n;
+
+    let factor = if variance > noise { sqrt(1.0 - noise / variance) } else { 0.0 };
+    gaps.iter()
+        .map(|gap| Gap { difference: mean + (gap.difference - mean) * factor, ..*gap })
+        .collect()
+}
+
+/// Returns the share of the gaps in which the side with this sign leads beyond the threshold.
+fn share_led(gaps: &[Gap], sign: f64) -> f64 {
+    gaps.iter().filter(|gap| gap.margin(sign) > 0.0).count() as f64 / gaps.len() as f64
+}
+
 impl Robustness {
     /// Judges a stated difference by those in other sets of assumptions; `None` without any.
     pub(super) fn judge(stated: Gap, others: &[Gap]) -> Option<Robustness> {
-        let share = |is_so: &dyn Fn(&Gap) -> bool| {
-            others.iter().filter(|gap| is_so(gap)).count() as f64 / others.len() as f64
-        };
-        let leads = |sign: f64| share(&|gap| gap.margin(sign) > 0.0);
-        let is_ahead_somewhere = |sign: f64| {
-            let is_ahead = |gap: &Gap| gap.is_clear && gap.margin(sign) > 0.0;
-            is_ahead(&stated) || share(&is_ahead) >= MIN_CLEARLY_AHEAD
-        };
-        let kept = leads(stated.sign());
-        let reversed = leads(-stated.sign());
+        let differences: Vec<_> = others.iter().map(|gap| gap.difference).collect();
+        let mut sorted = differences.clone();
+        sort_numbers(&mut sorted);
+        let low = quantile(&sorted, 0.1)?;
+        let high = quantile(&sorted, 0.9)?;
+
+        // "Holds" rests on the plain differences, whose noise errs on the safe side.
         let n = others.len() as f64;
+        let kept = share_led(others, stated.sign());
+        let reversed = share_led(others, -stated.sign());
         let share_net = (n * (kept - reversed)).round() / n;
-        let verdict = if is_ahead_somewhere(1.0) && is_ahead_somewhere(-1.0) {
+
+        let steady = without_noise(others);
+        let kept_without_noise = share_led(&steady, stated.sign());
+        let reversed_without_noise = share_led(&steady, -stated.sign());
+        let is_ahead_somewhere = stated.counts() || kept_without_noise >= MIN_AHEAD;
+
+        let verdict = if is_ahead_somewhere && reversed_without_noise >= MIN_AHEAD {
             Verdict::Depends
         } else if !stated.counts() {
             Verdict::TooSmall
@@ -181,30 +227,21 @@ impl Robustness {
         } else {
             Verdict::MayVanish
         };
-        let differences: Vec<_> = others.iter().map(|gap| gap.difference).collect();
-        let mut sorted = differences.clone();
-        sort_numbers(&mut sorted);
-        let low = quantile(&sorted, 0.1)?;
-        let high = quantile(&sorted, 0.9)?;
-        let n = others.len();
         Some(Robustness {
             verdict,
             kept,
             reversed,
             low,
             high,
-            n,
+            n: others.len(),
             depends_on: Vec::new(),
             second_half: None,
             differences,
             are_leads: others.iter().map(|gap| gap.margin(gap.sign()) > 0.0).collect(),
+            counts_as_stated: stated.counts(),
+            kept_without_noise,
+            reversed_without_noise,
         })
-    }
-
-    /// Returns whether the share that decides on "holds" lies within two standard errors of its bound.
-    pub(super) fn is_near_boundary(&self) -> bool {
-        let standard_error = sqrt(MIN_KEPT * (1.0 - MIN_KEPT) / self.n as f64);
-        (self.kept - self.reversed - MIN_KEPT).abs() < 2.0 * standard_error
     }
 
     /// Returns in how many sets the lead is kept, and in how many reversed.
@@ -231,6 +268,18 @@ impl Robustness {
         }
     }
 
+    /// Says what stands beside the verdict in a table: `141 of 160, 4 reversed`.
+    pub(crate) fn describe_briefly(&self) -> String {
+        let [kept, reversed] = self.counts();
+        if self.second_half.is_some() {
+            "in the second half".to_owned()
+        } else if reversed == 0 || self.verdict == Verdict::Holds {
+            format!("{kept} of {}", self.n)
+        } else {
+            format!("{kept} of {}, {reversed} reversed", self.n)
+        }
+    }
+
     /// Gives a tipping point in a sentence, or else names the strongest cause.
     #[doc(hidden)]
     pub fn describe_cause(&self) -> Option<String> {
@@ -250,7 +299,7 @@ pub struct FirstQuestion {
     pub paths: Vec<String>,
     /// The names of the unsettled findings that vary with it.
     pub findings: Vec<String>,
-    /// Whether it tips one of them, or goes with one more closely than chance would.
+    /// Whether it goes with one of them more closely than chance would.
     pub stands_out: bool,
 }
 
@@ -272,10 +321,8 @@ impl FirstQuestion {
         };
         let (_, best) = causes().max_by(|(_, a), (_, b)| explained(a).total_cmp(&explained(b)))?;
         let names = causes().filter(|(_, it)| it.question == best.question);
-        let tells = |it: &Cause| {
-            it.tipping_point.is_some() || it.correlation.abs() >= MIN_TELLING_CORRELATION
-        };
-        let stands_out = names.clone().any(|(_, it)| tells(it));
+        let stands_out =
+            names.clone().any(|(_, it)| it.correlation.abs() >= MIN_TELLING_CORRELATION);
         Some(FirstQuestion {
             question: best.question.clone(),
             paths: best.paths.clone(),
@@ -298,21 +345,38 @@ impl FirstQuestion {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use folkmoot_base::random::{Key, Purpose, RandomSource};
+
+    /// Returns a gap against a threshold of 1.
+    fn gap(difference: f64, standard_error: f64) -> Gap {
+        let is_clear = difference.abs() > 2.0 * standard_error;
+        Gap { difference, threshold: 1.0, standard_error, is_clear }
+    }
+
+    /// Judges a clear lead by 160 sets with these true differences, and normal noise of this size.
+    fn judge_noisy(lead: f64, truth: &dyn Fn(u64) -> f64, noise: f64) -> Robustness {
+        let mut stream =
+            RandomSource::new(1, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
+        let mut normal = || (0..12).map(|_| stream.uniform()).sum::<f64>() - 6.0;
+        let others: Vec<_> =
+            (0..160).map(|set| gap(truth(set) + noise * normal(), noise)).collect();
+        Robustness::judge(gap(lead, 0.0), &others).unwrap()
+    }
 
     #[test]
     fn the_first_verdict_that_applies_is_given() {
-        let gap = |difference: f64, is_clear: bool| Gap { difference, threshold: 1.0, is_clear };
-        let [up, down, flat, noisy] =
-            [gap(2.0, true), gap(-2.0, true), gap(1.0, true), gap(-2.0, false)];
+        let [up, down, flat] = [2.0, -2.0, 0.9].map(|difference| gap(difference, 0.0));
+        let noisy = gap(-2.0, 1.5);
         for (stated, parts, expected) in [
             (up, vec![(up, 18), (flat, 2)], Verdict::Holds),
             (down, vec![(noisy, 19), (up, 1)], Verdict::Holds),
             (down, vec![(noisy, 18), (up, 1), (flat, 1)], Verdict::MayVanish),
             (up, vec![(up, 17), (flat, 3)], Verdict::MayVanish),
-            (up, vec![(up, 10), (noisy, 9), (down, 1)], Verdict::MayVanish),
+            (up, vec![(up, 10), (flat, 9), (down, 1)], Verdict::MayVanish),
             (up, vec![(up, 18), (down, 2)], Verdict::Depends),
             (up, vec![(flat, 18), (down, 2)], Verdict::Depends),
             (flat, vec![(up, 2), (flat, 16), (down, 2)], Verdict::Depends),
+            (flat, vec![(up, 1), (flat, 17), (down, 2)], Verdict::TooSmall),
             (flat, vec![(up, 20)], Verdict::TooSmall),
             (noisy, vec![(down, 20)], Verdict::TooSmall),
         ] {
@@ -320,5 +384,18 @@ mod tests {
             let found = Robustness::judge(stated, &others).unwrap();
             assert_eq!(found.verdict, expected, "{stated:?} {parts:?}");
         }
+    }
+
+    #[test]
+    fn pure_noise_around_a_lead_does_not_depend() {
+        let found = judge_noisy(3.0, &|_| 3.0, 6.0);
+        assert!(found.reversed > 0.15, "the plain differences would call it reversed");
+        assert_eq!(found.verdict, Verdict::MayVanish);
+    }
+
+    #[test]
+    fn a_reversal_in_a_quarter_of_the_sets_depends_under_noise_as_large_as_the_lead() {
+        let found = judge_noisy(4.0, &|set| if set % 4 == 0 { -4.0 } else { 4.0 }, 4.0);
+        assert_eq!(found.verdict, Verdict::Depends);
     }
 }

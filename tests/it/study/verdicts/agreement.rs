@@ -1,62 +1,90 @@
-//! Compares the verdicts with those of a sample ten times as large.
+//! Compares the verdicts with those of a sample eight times as large.
 
 use folkmoot::experiment::compare::{CompareRequest, RangeCheck, compare};
-use folkmoot::experiment::robustness::{SampleSize, Verdict};
+use folkmoot::experiment::robustness::{Robustness, SampleSize, Verdict};
 use folkmoot::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
-const LARGE: SampleSize = SampleSize { n_worlds: 320, n_runs: 16 };
+const REFERENCE: SampleSize = SampleSize { n_worlds: 320, n_runs: 16 };
 
-/// Returns the verdict of the usual sample and of the large one, for each metric that has both.
-fn verdicts(names: [&str; 2]) -> Vec<(String, [Verdict; 2])> {
+const RULE_SETS: [&str; 4] = ["funder_control", "funder_approval", "board_approval", "partnership"];
+const PAIRS: [[usize; 2]; 4] = [[0, 3], [1, 3], [2, 3], [0, 1]];
+
+/// A finding that counts as stated.
+struct Judged {
+    name: String,
+    verdict: Verdict,
+    reference: Robustness,
+}
+
+impl Judged {
+    fn falsely_holds(&self) -> bool {
+        let kept = self.reference.kept_without_noise - self.reference.reversed_without_noise;
+        self.verdict == Verdict::Holds && kept < 0.8
+    }
+
+    fn misjudges_reversals(&self) -> bool {
+        let reversed = self.reference.reversed_without_noise;
+        if self.verdict == Verdict::Depends { reversed < 0.03 } else { reversed >= 0.2 }
+    }
+}
+
+/// Judges every metric of the four pairs by the usual sample and by the reference.
+fn judge_all() -> Vec<Judged> {
     let seed = [("seed".to_owned(), "7".to_owned())];
-    let scenarios = names.map(|name| {
+    let scenarios = RULE_SETS.map(|name| {
         Scenario::load_with(format!("scenarios/{name}.toml"), &seed).expect("a valid scenario").0
     });
     let metrics: Vec<_> = folkmoot::metrics::all().map(|metric| metric.id.to_owned()).collect();
     let request =
         CompareRequest { scenarios: &scenarios, metrics: &metrics, replicates: 200, threads: 2 };
     let stop = AtomicBool::new(false);
-    let [usual, large] = [SampleSize::USUAL, LARGE].map(|size| {
-        let mut checked = compare(&request, Vec::new(), &stop, &mut |_| Ok(()))
-            .expect("it runs")
-            .expect("nobody stops it");
-        let check = RangeCheck { size, important: &[] };
-        check
-            .apply(&request, &mut checked, &stop, &mut |_| ())
-            .expect("it runs")
-            .expect("nobody stops it");
-        assert_eq!(
-            checked.coverage.expect("it was checked").n_sets,
-            size.n_worlds,
-            "every set is valid"
-        );
-        let contrasts = checked.pairs.remove(0).contrasts;
-        contrasts.into_iter().map(|it| it.robustness.map(|it| it.verdict)).collect::<Vec<_>>()
+
+    let [usual, reference] = [SampleSize::USUAL, REFERENCE].map(|size| {
+        let compared = compare(&request, Vec::new(), &stop, &mut |_| Ok(()));
+        let mut compared = compared.expect("it runs").expect("nobody stops it");
+        let checked =
+            RangeCheck { size, important: &[] }.apply(&request, &mut compared, &stop, &mut |_| ());
+        checked.expect("it runs").expect("nobody stops it");
+
+        let coverage = compared.coverage.expect("it was checked");
+        assert_eq!(coverage.n_sets, size.n_worlds, "every set is valid");
+        compared.pairs.retain(|pair| PAIRS.contains(&pair.of));
+        assert_eq!(compared.pairs.len(), PAIRS.len());
+        compared.pairs
     });
-    let both = metrics.into_iter().zip(usual.into_iter().zip(large));
-    both.filter_map(|(id, (usual, large))| Some((id, [usual?, large?]))).collect()
+
+    let mut all = Vec::new();
+    for (pair, larger) in usual.into_iter().zip(reference) {
+        let [a, b] = pair.of.map(|at| RULE_SETS[at]);
+        for (contrast, larger) in pair.contrasts.into_iter().zip(larger.contrasts) {
+            if let (Some(found), Some(reference)) = (contrast.robustness, larger.robustness)
+                && found.counts_as_stated
+            {
+                let name = format!("{a} {b} {}", metrics[contrast.metric]);
+                all.push(Judged { name, verdict: found.verdict, reference });
+            }
+        }
+    }
+    all
 }
 
 #[test]
-#[ignore = "slow: 46 000 runs"]
-fn the_usual_sample_agrees_with_one_ten_times_as_large() {
-    let mut shares = Vec::new();
-    for pair in [
-        ["funder_control", "partnership"],
-        ["funder_approval", "partnership"],
-        ["board_approval", "partnership"],
-        ["funder_control", "funder_approval"],
-    ] {
-        let all = verdicts(pair);
-        let differing: Vec<_> = all.iter().filter(|(_, [usual, large])| usual != large).collect();
-        let n_counting = all.iter().filter(|(_, both)| *both != [Verdict::TooSmall; 2]).count();
-        println!("{pair:?}: {} findings, {n_counting} count; differing: {differing:?}", all.len());
-        assert!(
-            all.iter().all(|(_, both)| *both != [Verdict::Holds, Verdict::Depends]),
-            "{pair:?}"
-        );
-        shares.push(1.0 - differing.len() as f64 / all.len() as f64);
+#[ignore = "slow: 25 000 runs"]
+fn no_verdict_misleads_beside_a_sample_eight_times_as_large() {
+    let all = judge_all();
+    for Judged { name, verdict, reference } in &all {
+        let kept = reference.kept_without_noise;
+        let reversed = reference.reversed_without_noise;
+        println!("{name}: {}; kept {kept:.3}, reversed {reversed:.3}", verdict.id());
     }
-    assert!(shares.iter().all(|share| *share >= 0.9), "{shares:?}");
+    let names = |is_so: fn(&Judged) -> bool| -> Vec<&str> {
+        all.iter().filter(|it| is_so(it)).map(|it| it.name.as_str()).collect()
+    };
+
+    assert!(names(|it| it.verdict == Verdict::Holds).len() > 20);
+    assert!(names(|it| it.reference.reversed_without_noise >= 0.2).len() > 4);
+    assert_eq!(names(Judged::falsely_holds), [""; 0]);
+    let misjudged = names(Judged::misjudges_reversals);
+    assert!(misjudged.len() <= 4, "{misjudged:?}");
 }

@@ -1,6 +1,7 @@
 //! The brief claims only what holds.
 
 use super::{ONE_UNKNOWN, PANEL, SLOW, board_with, unwrapped};
+use folkmoot_study::experiment::finding::Remark;
 
 #[test]
 fn a_lead_that_depends_decides_nothing_and_has_a_tipping_point() {
@@ -48,4 +49,13 @@ fn a_minor_lead_that_holds_does_not_win_against_the_choice_in_most_sets() {
     ] {
         assert!(text.contains(part), "`{part}` in {text}");
     }
+}
+
+#[test]
+fn the_manual_defines_every_remark_in_the_order_in_which_they_apply() {
+    let page = std::fs::read_to_string("docs/guides/verdicts.md").expect("the guide is there");
+    let table = page.lines().skip_while(|line| !line.starts_with("| remark |"));
+    let rows = table.skip(2).take_while(|line| line.starts_with('|'));
+    let defined: Vec<&str> = rows.filter_map(|row| row.split('|').nth(1)).map(str::trim).collect();
+    assert_eq!(defined, Remark::ALL.map(Remark::words));
 }
