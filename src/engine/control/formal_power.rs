@@ -5,6 +5,7 @@
 //! game, electors play in place of those whom they elect, and every holder has its own votes.
 
 use super::flows::{Flow, weighted};
+use super::known_games::KnownGames;
 use super::proposal_case::ProposalCase;
 use super::request::{Representation, Request};
 use crate::world::World;
@@ -81,8 +82,12 @@ pub(crate) fn inputs(world: &World, flows: &[Flow]) -> Vec<u64> {
 }
 
 /// Measures formal power under the rules and seats of this moment; `None` if no request can pass.
-pub(crate) fn measure(world: &World, flows: &[Flow]) -> Option<FormalPower> {
-    let games = both_games(world, flows)?;
+pub(crate) fn measure(
+    world: &World,
+    flows: &[Flow],
+    known: &mut KnownGames,
+) -> Option<FormalPower> {
+    let games = both_games(world, flows, known)?;
     let in_office = &games[0];
     let indirect = &games[games.len() - 1];
     let mut veto_by_group = vec![0.0_f64; world.scenario().groups.len()];
@@ -102,12 +107,16 @@ pub(crate) fn measure(world: &World, flows: &[Flow]) -> Option<FormalPower> {
 
 /// Returns power in office, followed by indirect power if elections or delegation can make a
 /// difference.
-pub(super) fn both_games(world: &World, flows: &[Flow]) -> Option<Vec<MemberPower>> {
+pub(super) fn both_games(
+    world: &World,
+    flows: &[Flow],
+    known: &mut KnownGames,
+) -> Option<Vec<MemberPower>> {
     let routes = distinct_routes(world, &weighted(world, flows.iter()));
-    let in_office = MemberPower::of(world, &routes, Representation::InOffice)?;
+    let in_office = MemberPower::of(world, &routes, Representation::InOffice, known)?;
     let differs = routes.iter().any(|(case, _)| Request::has_representatives(case));
     let indirect =
-        differs.then(|| MemberPower::of(world, &routes, Representation::Indirect)).flatten();
+        differs.then(|| MemberPower::of(world, &routes, Representation::Indirect, known)).flatten();
     Some([in_office].into_iter().chain(indirect).collect())
 }
 
@@ -138,6 +147,7 @@ impl MemberPower {
         world: &World,
         routes: &[(ProposalCase, f64)],
         representation: Representation,
+        known: &mut KnownGames,
     ) -> Option<MemberPower> {
         let n_members = world.parties().active().len();
         let mut power = MemberPower {
@@ -156,8 +166,8 @@ impl MemberPower {
             // Equal games get equal samples.
             let start = u64::from(world.now().0) << 32;
             let random = RandomSource::new(world.scenario().seed, world.replicate());
-            let (found, can_stop) =
-                game.power(&mut random.stream(Purpose::Coalition, Key::NONE, Key::NONE, start));
+            let mut stream = random.stream(Purpose::Coalition, Key::NONE, Key::NONE, start);
+            let (found, can_stop) = known.power(&game, &mut stream);
             for (party, (share, can_stop)) in
                 game.parties().iter().zip(found.shares.iter().zip(can_stop))
             {

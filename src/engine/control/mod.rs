@@ -16,6 +16,7 @@ mod delegation;
 #[doc(hidden)]
 pub mod flows;
 pub(crate) mod formal_power;
+pub(crate) mod known_games;
 mod payable;
 mod proposal_case;
 mod request;

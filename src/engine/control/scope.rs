@@ -3,6 +3,7 @@
 
 use super::flows::{Flow, flows, weighted};
 use super::formal_power::{MemberPower, both_games, distinct_routes};
+use super::known_games::KnownGames;
 use super::proposal_case::ProposalCase;
 use super::request::Representation;
 use crate::engine::Simulation;
@@ -47,7 +48,9 @@ impl Scope {
         let sim = Simulation::new(scenario, 0);
         let world = sim.world();
         let flows = flows(sim.world().rules());
-        let Some(games) = both_games(world, &flows) else { return Scope::default() };
+        let Some(games) = both_games(world, &flows, &mut KnownGames::default()) else {
+            return Scope::default();
+        };
         let mut scope = Scope {
             is_approximate: games.iter().any(|game| game.is_approximate),
             ..Scope::default()
@@ -77,8 +80,12 @@ impl Scope {
             );
             let called = name(&scenario.called(&scenario.kinds[kind.idx()].name));
             let called = if is_main { format!("unpaid {called}") } else { called };
-            let power =
-                MemberPower::of(world, &distinct_routes(world, &own), Representation::InOffice);
+            let power = MemberPower::of(
+                world,
+                &distinct_routes(world, &own),
+                Representation::InOffice,
+                &mut KnownGames::default(),
+            );
             scope.other_kinds.extend(
                 power
                     .filter(|it| differ(world, it, &games[0]))
@@ -92,7 +99,12 @@ impl Scope {
         let cases: Vec<_> =
             motions.into_iter().map(|source| ProposalCase::of_motion(world, source)).collect();
         for case in &cases {
-            let power = MemberPower::of(world, &[(*case, 1.0)], Representation::InOffice);
+            let power = MemberPower::of(
+                world,
+                &[(*case, 1.0)],
+                Representation::InOffice,
+                &mut KnownGames::default(),
+            );
             scope.amendments_differ |=
                 power.as_ref().is_some_and(|power| differ(world, power, &games[0]));
             scope.amendments.push((case.source().kind, power.map(|power| holder(world, &power))));

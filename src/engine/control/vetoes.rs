@@ -2,6 +2,7 @@
 
 use super::flows::{asks_for_money, flows};
 use super::formal_power::both_games;
+use super::known_games::KnownGames;
 use crate::engine::Simulation;
 use crate::scenario::Scenario;
 
@@ -9,7 +10,7 @@ use crate::scenario::Scenario;
 /// in office or indirectly, with the rules and seats of the first day of run 0.
 pub fn veto_holders(scenario: &Scenario) -> Vec<u32> {
     let sim = Simulation::new(scenario, 0);
-    let games = both_games(sim.world(), &flows(sim.world().rules()))
+    let games = both_games(sim.world(), &flows(sim.world().rules()), &mut KnownGames::default())
         .filter(|_| asks_for_money(scenario))
         .unwrap_or_default();
     let mut counts = vec![0; scenario.groups.len()];

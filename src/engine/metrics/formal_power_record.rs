@@ -6,6 +6,7 @@
 use super::roll::{Roll, is_large};
 use crate::control::flows::{Flow, flows};
 use crate::control::formal_power::{self, FormalPower};
+use crate::control::known_games::KnownGames;
 use crate::scenario::{ChangeSet, Kind};
 use crate::world::World;
 use folkmoot_base::units::{BodyId, VersionId, share_of};
@@ -24,6 +25,7 @@ pub(super) struct FormalPowerRecord {
     pub is_skipped: bool,
     flows_by_version: BTreeMap<VersionId, Vec<Flow>>,
     known: BTreeMap<Vec<u64>, FormalPower>,
+    games: KnownGames,
     run: Run,
 }
 
@@ -106,7 +108,7 @@ impl FormalPowerRecord {
         if let Some(known) = inputs.as_ref().and_then(|inputs| self.known.get(inputs)) {
             return Some(known.clone());
         }
-        let power = formal_power::measure(world, flows)?;
+        let power = formal_power::measure(world, flows, &mut self.games)?;
         if power.is_exact && self.known.len() < MAX_KNOWN_STATES {
             self.known.extend(inputs.map(|inputs| (inputs, power.clone())));
         }

@@ -61,7 +61,7 @@ pub struct RequestGame {
 }
 
 /// The route as one set of proposers finds it.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 struct Way {
     game: Compound,
     counters: Range<usize>,
@@ -73,7 +73,7 @@ struct Way {
 }
 
 /// An election within a tally.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 struct Contest {
     rule: Election,
     counter: usize,
@@ -85,7 +85,7 @@ struct Contest {
 }
 
 /// The seats that one group can hold, and the counter of its electors.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 struct GroupCap {
     n_seats: u32,
     counter: usize,
@@ -249,6 +249,18 @@ impl RequestGame {
     /// Returns the players, in order.
     pub fn parties(&self) -> &[PartyId] {
         &self.parties
+    }
+
+    /// Returns whether another game is the same, whoever its players are.
+    #[doc(hidden)]
+    pub fn is_played_like(&self, other: &RequestGame) -> bool {
+        let RequestGame { parties: _, votes, n_counters, rights, ways, backing, elections } = self;
+        *n_counters == other.n_counters
+            && *votes == other.votes
+            && *rights == other.rights
+            && *backing == other.backing
+            && *elections == other.elections
+            && *ways == other.ways
     }
 
     /// Returns whether a stage is no voting game, unequal electors have one vote each for several
