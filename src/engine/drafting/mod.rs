@@ -80,7 +80,12 @@ pub(crate) fn add_drafting_warnings(
 ) -> Vec<String> {
     let mut pilot = Pilot::one_of(1);
     let honest = without_adversary(scenario.clone());
-    let trial = pilot.survey(&honest);
+    // With changes, each snapshot has its own pilot runs for the stages.
+    let trial = if scenario.changes.is_empty() {
+        pilot.survey(&honest)
+    } else {
+        pilot.survey_money(&honest)
+    };
     let (mut findings, untried) = if scenario.changes.is_empty() {
         let Review { flaws, overloads, untried } = review(scenario, Some(&trial), &mut pilot);
         (flaws.into_iter().map(|(finding, _)| finding).chain(overloads).collect(), untried)

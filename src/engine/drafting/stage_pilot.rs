@@ -9,13 +9,16 @@ use super::pilot::Observations;
 use super::stage_context::StageContext;
 use super::unused_stages::ways;
 use crate::control::{CostBand, bands};
-use crate::scenario::{Distribution, Scenario};
+use crate::scenario::{Distribution, Length, Scenario};
 use folkmoot_base::rules::Next;
 use folkmoot_base::rules::admission::Admission;
 use folkmoot_base::units::{Money, Ticks};
 
 /// Ideas in a run.
 const IDEAS_PER_RUN: f64 = 12.0;
+
+/// Days that a run lasts at least, unless the scenario's are shorter. Members need time to settle.
+const MIN_DAYS: u64 = 365;
 
 /// Merit of what stands in for a motion: most readers support it.
 const MOTION_MERIT: f64 = 2.0;
@@ -56,6 +59,7 @@ pub(crate) fn rehearsal(context: &StageContext, trial: &Observations) -> Option<
         .iter_mut()
         .filter(|source| source.kind == context.kind())
         .for_each(|source| source.per_day = 0.0);
+    scenario.horizon = needed_horizon(context, cost);
     let source = &mut scenario.sources[context.source.idx()];
     (source.per_day, source.cost, source.anticipates) =
         (IDEAS_PER_RUN / scenario.clock.days(scenario.horizon), Distribution::Fixed(cost), false);
@@ -64,4 +68,20 @@ pub(crate) fn rehearsal(context: &StageContext, trial: &Observations) -> Option<
         source.merit = Distribution::Fixed(MOTION_MERIT);
     }
     Some(scenario)
+}
+
+/// Returns a horizon in which the ideas of a run seldom have to wait for each other.
+///
+/// * `cost`: that of each idea, in major units.
+fn needed_horizon(context: &StageContext, cost: f64) -> Ticks {
+    let scenario = context.scenario;
+    let kind = &scenario.kinds[context.kind().idx()];
+    let proposer = scenario.sources[context.source.idx()].body;
+    let cost = Money((cost * Money::MAJOR as f64) as u64);
+    let Ok(longest) = scenario.timing(kind, cost, &[proposer]).worst else {
+        return scenario.horizon;
+    };
+
+    let needed = Ticks(longest.0.saturating_mul(2 * IDEAS_PER_RUN as u32));
+    needed.max(Length::days(MIN_DAYS).ticks(scenario.clock)).min(scenario.horizon)
 }

@@ -188,6 +188,15 @@ impl Scenario {
         }
     }
 
+    /// Returns when members come to a group, and how many, if each change begins at its earliest.
+    fn earliest_arrivals(&self, id: GroupId) -> Vec<(Ticks, u32)> {
+        // The starts are costly to work out, and matter only where a change brings members.
+        let may_grow =
+            self.is_absent(id) || self.changes.iter().any(|change| self.n_brought(change, id) > 0);
+        let starts = if may_grow { self.earliest_starts() } else { Vec::new() };
+        self.arrivals(id, &starts)
+    }
+
     /// Dues that a group is expected to pay within the horizon, major units, if whoever leaves is
     /// replaced and all pay up.
     pub(crate) fn expected_dues(&self, id: GroupId) -> f64 {
@@ -195,7 +204,7 @@ impl Scenario {
         let n_payments = |from: Ticks| {
             self.horizon.0.saturating_sub(from.0).div_ceil(dues.every.ticks(self.clock).0.max(1))
         };
-        let arrivals = self.arrivals(id, &self.earliest_starts());
+        let arrivals = self.earliest_arrivals(id);
         let newcomers = self.expected_newcomers(&self.groups[id.idx()], &arrivals);
         let members = arrivals.iter().map(|(at, count)| (*at, f64::from(*count))).chain(newcomers);
         dues.amount.major()
@@ -219,8 +228,7 @@ impl Scenario {
             return whole.max(0.0) * paid(Ticks(0));
         }
         let id = self.groups.iter().position(|other| other.name == group.name).map(GroupId::at);
-        let mut arrivals =
-            id.map_or_else(Vec::new, |id| self.arrivals(id, &self.earliest_starts()));
+        let mut arrivals = id.map_or_else(Vec::new, |id| self.earliest_arrivals(id));
         arrivals.stable_sort_by_key(|(at, _)| *at);
         let mut pledges = group.members.iter().map(|member| member.pledge.unwrap_or(mean));
         let brought = arrivals.iter().map(|&(at, count)| {
