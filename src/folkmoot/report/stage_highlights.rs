@@ -26,20 +26,6 @@ pub(crate) fn highlights(scenario: &Scenario, stages: &[StageTotals]) -> Option<
     let runs = stages.first().map(|totals| totals.runs).filter(|runs| *runs > 0)?;
     let describe = |(stage, totals): (&Stage, &StageTotals)| {
         let (priority, size, words) = stage_remark(scenario, stage, totals)?;
-        let revises = [stage.on_pass, stage.on_block, stage.on_lapse]
-            .iter()
-            .any(|next| matches!(next, Next::Revise { .. }));
-        let has_appeals = matches!(&stage.mechanism, Mechanism::Jury(rule) if rule.appeals > 0);
-        let words = if !words.contains(" proposals ") {
-            words
-        } else if revises {
-            words.replace(" proposals ", " drafts ")
-                + " (each revision of a proposal is another draft)"
-        } else if has_appeals {
-            words.replace(" proposals ", " cases ") + " (each appeal is another case)"
-        } else {
-            words
-        };
         Some((priority, size, format!("in {}, {words}", stage_name(scenario, totals))))
     };
     let mut remarks: Vec<_> = stages_with_totals(scenario, stages).filter_map(describe).collect();
@@ -103,6 +89,7 @@ fn stage_remark(
     totals: &StageTotals,
 ) -> Option<(RemarkPriority, u64, String)> {
     let counts = &totals.counts;
+    let (noun, note) = counted_things(stage);
     if let Some((size, words)) = main_obstacle(scenario, stage, totals) {
         return Some((RemarkPriority::Obstacle, size, words));
     }
@@ -113,7 +100,7 @@ fn stage_remark(
         None
     } else if counts.passed == counts.ended() {
         let words = format!(
-            "nothing was ever stopped, though {} proposals did harm",
+            "nothing was ever stopped, though {} {noun} did harm{note}",
             fmt_part_of(harmful, counts.passed)
         );
         Some((RemarkPriority::Idle, harmful, words))
@@ -123,7 +110,7 @@ fn stage_remark(
         Some((
             RemarkPriority::Routine,
             harmful,
-            format!("{harmful_passed} harmful proposals passed, and {good_passed} good ones"),
+            format!("{harmful_passed} harmful {noun} passed, and {good_passed} good ones{note}"),
         ))
     }
 }
@@ -135,6 +122,7 @@ fn main_obstacle(
     totals: &StageTotals,
 ) -> Option<(u64, String)> {
     let counts = &totals.counts;
+    let (noun, note) = counted_things(stage);
     let StageCounts {
         came_in,
         passed,
@@ -157,7 +145,7 @@ fn main_obstacle(
         format!("{quorum} let {} pass", fmt_part_of(0, ended))
     } else {
         format!(
-            "{} proposals missed {quorum}, and {} passed",
+            "{} {noun} missed {quorum}, and {} passed{note}",
             fmt_part_of(missed_quorum, ended),
             count_or_none(passed)
         )
@@ -184,14 +172,14 @@ fn main_obstacle(
         (
             stopped_good,
             good,
-            format!("{} good proposals were {when_stopped}", fmt_part_of(stopped_good, good)),
+            format!("{} good {noun} were {when_stopped}{note}", fmt_part_of(stopped_good, good)),
         ),
         (missed_quorum, ended, by_quorum),
         (
             expired,
             ended,
             format!(
-                "{why}{} proposals lapsed undecided after {patience}",
+                "{why}{} {noun} lapsed undecided after {patience}{note}",
                 fmt_part_of(expired, ended)
             ),
         ),
@@ -199,7 +187,7 @@ fn main_obstacle(
             others,
             ended,
             format!(
-                "{} proposals lapsed, as they do when {}",
+                "{} {noun} lapsed, as they do when {}{note}",
                 fmt_part_of(others, ended),
                 rule.lapses_as()
             ),
@@ -208,7 +196,7 @@ fn main_obstacle(
             open,
             came_in,
             format!(
-                "{why}{} proposals were still undecided at the end",
+                "{why}{} {noun} were still undecided at the end{note}",
                 fmt_part_of(open, came_in)
             ),
         ),
@@ -216,14 +204,14 @@ fn main_obstacle(
             queued,
             sent,
             format!(
-                "{} proposals were still waiting for their turn at the end",
+                "{} {noun} were still waiting for their turn at the end{note}",
                 fmt_part_of(queued, sent)
             ),
         ),
         (
             missed_majority,
             ended,
-            format!("{} proposals {too_narrow}", fmt_part_of(missed_majority, ended)),
+            format!("{} {noun} {too_narrow}{note}", fmt_part_of(missed_majority, ended)),
         ),
     ];
     // That good proposals were stopped names no cause: it gives way where the majority is one.
@@ -232,6 +220,18 @@ fn main_obstacle(
         causes.filter(|(part, whole, _)| is_notable(*part, *whole)).max_by_key(|(part, ..)| *part);
     most.map(|(part, _, words)| (part, words))
         .or(is_inquorate.then_some((counts.meetings_inquorate, meetings)))
+}
+
+/// Returns what the counts of a stage are of, and a note for the end of a remark on them.
+fn counted_things(stage: &Stage) -> (&'static str, &'static str) {
+    let endings = [stage.on_pass, stage.on_block, stage.on_lapse];
+    if endings.iter().any(|next| matches!(next, Next::Revise { .. })) {
+        ("drafts", " (each revision of a proposal is another draft)")
+    } else if matches!(&stage.mechanism, Mechanism::Jury(rule) if rule.appeals > 0) {
+        ("cases", " (each appeal is another case)")
+    } else {
+        ("proposals", "")
+    }
 }
 
 /// Harmful and good proposals on which the stage has ended.
