@@ -7,11 +7,12 @@ use folkmoot::engine::Simulation;
 use folkmoot::plan::{Overrides, Plan};
 use folkmoot::runs::Identity;
 use folkmoot::scenario::Scenario;
+use std::path::Path;
 
 /// The last release of version 0.1.0. It alone has samples of some formats.
 pub const EARLIER: &str = "4d92d106";
 
-/// The samples that are TOML but no scenario, by the end of their paths.
+/// The samples that are TOML but no scenario, by their file names.
 const OTHER_TOML: [&str; 12] = [
     "w.toml",
     "sampled.toml",
@@ -31,7 +32,7 @@ const OTHER_TOML: [&str; 12] = [
 fn assert_scenarios_run(commit: &str, n_scenarios: usize) {
     let place = release(commit);
     let is_scenario = |name: &String| {
-        name.ends_with(".toml") && !OTHER_TOML.iter().any(|end| name.ends_with(end))
+        name.ends_with(".toml") && !OTHER_TOML.iter().any(|other| Path::new(name).ends_with(other))
     };
     let names: Vec<_> = place.results("").into_keys().filter(is_scenario).collect();
     assert_eq!(names.len(), n_scenarios);
