@@ -2,6 +2,7 @@
 
 mod later_openings;
 mod plain_plans;
+mod random_steps;
 mod several_routes;
 mod within_limits;
 
@@ -11,8 +12,6 @@ use super::attack_surface::{AttackSurface, twins};
 use super::evolution::{add_election_openings, add_openings};
 use super::plan_parameters::Scaler;
 use super::{Goal, Plan, SearchOptions};
-use folkmoot_base::math;
-use folkmoot_base::random::Stream;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Ratio;
 use folkmoot_base::written::Length;
@@ -284,27 +283,6 @@ impl Space {
         (1..40).map_while(with).collect()
     }
 
-    /// A plan that differs in one thing, by lot: a number, all numbers, a move, or its people. One
-    /// in three differs in more.
-    pub(crate) fn neighbour(&self, plan: &Plan, random: &mut Stream) -> Plan {
-        let n_parameters = Scaler::n_parameters(plan);
-        let spread = [0.1, 0.4, 1.2][random.below(3)];
-        let factors: Vec<f64> =
-            (0..n_parameters).map(|_| math::exp(spread * random.normal())).collect();
-        let dial = random.below(n_parameters.max(1));
-        let next = match random.below(13) {
-            0..4 => Some(self.scaler.scaled(plan, |at| if at == dial { factors[at] } else { 1.0 })),
-            4..6 => Some(self.scaler.scaled(plan, |at| factors[at])),
-            6 => pick_random(self.simpler(plan), random),
-            7..9 => self.with_varied_head_count(plan, random),
-            9 => pick_random(self.siege_variants(plan), random),
-            _ => self.with_random_move(plan, random),
-        };
-        let mut next = with_kinds_of(plan, next.unwrap_or_else(|| plan.clone()));
-        next.plan.iter_mut().for_each(|step| self.clamp_to_body_size(step));
-        if random.below(3) == 0 { self.neighbour(&next, random) } else { next }
-    }
-
     /// The plan with one number turned, a little and much.
     pub(crate) fn rescalings(&self, plan: &Plan) -> Vec<Plan> {
         let rescalings = |dial| {
@@ -393,50 +371,6 @@ impl Space {
         surface.all_sketches().any(|step| self.is_goal_move(step))
     }
 
-    fn with_varied_head_count(&self, plan: &Plan, random: &mut Stream) -> Option<Plan> {
-        let stays = random.below(2) == 0;
-        let seats = plan.insiders.seats;
-        let surface = pick_random(
-            self.surfaces
-                .iter()
-                .filter(|surface| self.serves_goal(surface) && surface.is_of(plan) == stays),
-            random,
-        )?;
-        let near = if stays { [seats + 1, 2 * seats] } else { [seats; 2] };
-        let is_of_use = |step: &&Move| {
-            let Move::Recruit(own) = step else { return true };
-            let mut recruits = surface.recruits.iter().chain(&surface.later_sketches);
-            recruits.any(|other| matches!(other, Move::Recruit(other) if other.body == own.body))
-        };
-        let moves = plan.plan.iter().filter(is_of_use).cloned().collect();
-        Some(self.build_plan(
-            surface,
-            pick_random(key_insider_counts(surface.members).into_iter().chain(near), random)?,
-            moves,
-        ))
-    }
-
-    /// The lot falls on a role first, then on a move: one with many sketches is no likelier to help
-    /// than one with few.
-    fn with_random_move(&self, plan: &Plan, random: &mut Stream) -> Option<Plan> {
-        let surface = self.attack_surface_of(plan)?;
-        let sketches = || surface.all_sketches();
-        let role =
-            pick_random(sketches().map(|step| step.role()).collect::<BTreeSet<_>>(), random)?;
-        let key = pick_random(
-            sketches().filter(|step| step.role() == role).map(Move::key).collect::<BTreeSet<_>>(),
-            random,
-        )?;
-        pick_random(
-            self.having(
-                surface,
-                plan,
-                pick_random(sketches().filter(|step| step.key() == key), random)?,
-            ),
-            random,
-        )
-    }
-
     /// Eleven of a body of seven do what seven do, but read as nonsense, and no small step leads
     /// from them to six.
     fn clamp_to_body_size(&self, step: &mut Move) {
@@ -497,12 +431,6 @@ fn head_count_mut(plan: &mut Plan, at: usize) -> Option<&mut u32> {
         Some(_) => None,
         None => Some(&mut plan.insiders.seats),
     }
-}
-
-/// One of these, by lot.
-fn pick_random<T>(all: impl IntoIterator<Item = T>, random: &mut Stream) -> Option<T> {
-    let mut all: Vec<T> = all.into_iter().collect();
-    (!all.is_empty()).then(|| all.swap_remove(random.below(all.len())))
 }
 
 /// Every size of a small group, else as [`key_insider_counts`].

@@ -89,7 +89,8 @@ proptest! {
 
     #[test]
     fn more_than_half_of_the_first_places_wins(mut cast in rankings(), favourite in order()) {
-        let (others, first) = (cast.iter().map(|(_, power)| power).sum::<u128>(), favourite[0]);
+        let others = cast.iter().map(|(_, power)| power).sum::<u128>();
+        let first = favourite[0];
         cast.push((favourite, others + 1));
         let scores = ranked(&cast);
         prop_assert!((0..CHOICES).all(|choice| choice + 1 == first || scores[choice] < scores[first - 1]), "{scores:?}");
