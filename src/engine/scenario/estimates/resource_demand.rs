@@ -30,7 +30,7 @@ pub const MOST_RUNS: u64 = 100_000_000;
 
 /// Bytes of a run that is asked for next to nothing, and of each thing that it is asked for.
 /// `tests/it/engine/alloc.rs` measures them.
-const BASE_BYTES_PER_RUN: f64 = 100e3;
+const BASE_BYTES_PER_RUN: f64 = 130e3;
 const BYTES_PER_MEMBER: f64 = 250.0;
 /// A party, for each open proposal that it may read: alone, or from a desk that holds all of them.
 const BYTES_PER_READER_SLOT: f64 = 20.0;
