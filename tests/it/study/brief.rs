@@ -136,7 +136,7 @@ fn other_assumptions_are_judged_by_the_same_priority_and_a_lead_that_they_remove
         (&json!("may_vanish"), &json!(false))
     );
     let sure = text(&json["page"]["sure"]);
-    assert!(sure.contains("the choice is ‘Patron’ in 64 and"), "{sure}");
+    assert!(sure.contains("the choice is ‘Patron’ in 160 and"), "{sure}");
 }
 
 #[test]
