@@ -203,8 +203,8 @@ fn a_comparison_reads_in_plain_words() {
 
                                             from     to
         If three of the core team overcharge
-          long wait                         13 days  12 days  about the same
-          bad or dishonest requests passed  50 %     51 %     about the same
+          long wait                         13 days  12 days  too small
+          bad or dishonest requests passed  50 %     51 %     too small
           captured                          100 %    100 %    the same
           Under both rule sets the money runs out in month 20 to 22 of 24 (65 % to 70 % of runs).
 
