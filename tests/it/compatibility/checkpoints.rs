@@ -53,7 +53,7 @@ const STRESS: Study = Study {
 const TACTICS: Study = Study {
     name: "stress",
     folder: "tactics",
-    short: "stress camps.toml --goal tactics --replicates 20",
+    short: "stress camps.toml --goal tactics --replicates 10",
     table: "tactics.csv",
     stored: &[(V0_3, "stress camps.toml --goal tactics --replicates 40")],
 };

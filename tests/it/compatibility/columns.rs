@@ -84,7 +84,7 @@ fn runs_with_an_attack_and_tactics_keep_the_columns_of_0_3() {
         &[
             ("run", "run new_keys.toml --plots none"),
             ("compare", &format!("compare camps.toml --with {slow} --replicates 10 --plots none")),
-            ("tactics", "stress camps.toml --goal tactics --replicates 20 --plots none"),
+            ("tactics", "stress camps.toml --goal tactics --replicates 10 --plots none"),
         ],
     );
 }

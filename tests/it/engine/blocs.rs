@@ -206,14 +206,21 @@ fn two_of_five_stop_a_meeting_by_staying_away_unless_it_is_reconvened() {
 #[test]
 fn teams_in_a_bloc_trade_votes() {
     let sincere = edited(&five_teams(), &[]);
-    assert_near(pass_rate(&sincere), 0.5, 0.015);
+    let sincere_rate = pass_rate(&sincere);
+    assert_near(sincere_rate, 0.5, 0.015);
+    let benefit = |scenario: &Scenario, team: &str| mean(scenario, &format!("benefit_{team}"), 60);
+    let sincere_benefits = TEAMS.map(|team| benefit(&sincere, team));
+
     // The ideas of a bloc of n pass with the probability Phi(1 / n).
     for (n, phi, expected) in
         [(2, 0.5, 0.0), (3, 0.6306, 0.026), (4, 0.5987, 0.020), (5, 0.5793, 0.016)]
     {
         let bloc = with_bloc(&sincere, &format!("{{ groups = {:?} }}", &TEAMS[..n]));
-        assert_near(pass_rate(&bloc) - pass_rate(&sincere), (phi - 0.5) * n as f64 / 5.0, 0.01);
-        assert_near(gain(&sincere, &bloc, &TEAMS[..n]), expected, 0.003);
+        assert_near(pass_rate(&bloc) - sincere_rate, (phi - 0.5) * n as f64 / 5.0, 0.01);
+
+        let before: f64 = sincere_benefits[..n].iter().sum();
+        let after: f64 = TEAMS[..n].iter().map(|team| benefit(&bloc, team)).sum();
+        assert_near(after / before - 1.0, expected, 0.003);
     }
 }
 

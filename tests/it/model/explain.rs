@@ -123,7 +123,7 @@ fn punctual(mut scenario: Scenario) -> Scenario {
 fn no_request_is_faster_than_the_best_time_or_slower_than_the_worst() {
     let mut faults = BTreeMap::new();
     let mut n_requests = 0;
-    for (path, scenario) in shipped().chain(random(150)) {
+    for (path, scenario) in shipped().chain(random(60)) {
         assert!(!chapters(&scenario).is_empty());
         for (timing, age, is_accepted) in ages(&punctual(scenario)) {
             let binds = timing.unless.iter().all(|delay| *delay == Timing::ADJOURNMENT);

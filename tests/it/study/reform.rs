@@ -98,6 +98,8 @@ fn what_is_no_clear_help_is_no_rival_of_the_best() {
         "--rules",
         "--replicates",
         "10",
+        "--set",
+        "horizon=\"1 year\"",
     ]));
     let parts: Vec<String> = said
         .split("\n\n")

@@ -131,7 +131,7 @@ fn the_last_frame_has_the_numbers_of_its_command_and_an_assumption_changes_both_
         "{command}"
     );
     let output = crate::support::shell(
-        &format!("{command} --replicates 1000 --json"),
+        &format!("{command} --replicates 1000 --no-verdicts --json"),
         &server.place.path("opened"),
     );
     let metrics = &serde_json::from_slice::<Value>(&output.stdout).unwrap()["pairs"][0]["metrics"];

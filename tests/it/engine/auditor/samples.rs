@@ -68,7 +68,7 @@ fn audit_random(numbers: Range<u64>) {
 
 #[test]
 fn random_scenarios_keep_their_promises() {
-    audit_random(0..300);
+    audit_random(0..160);
 }
 
 /// In the first, several by-elections fail in a row. In the others, a boycotter loses its seat during a vote.

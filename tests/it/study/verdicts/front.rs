@@ -15,7 +15,15 @@ fn members(report: &Value) -> &[Value] {
 #[test]
 fn a_useless_stage_is_shortened_by_an_edit_that_can_be_applied() {
     let place = board_with(USELESS_STAGE);
-    let report = place.json(&SEARCH);
+    let [(report, one), (again, three)] = ["1", "3"].map(|threads| {
+        let report = place.json(&[&SEARCH[..], &["--threads", threads, "--out", "out"]].concat());
+        let files = place.results("out");
+        std::fs::remove_dir_all(place.path("out")).expect("it can be removed");
+        (report, files)
+    });
+    assert_eq!(report, again);
+    assert_same(&one, &three);
+
     let best = &members(&report)[0];
     assert_eq!(
         (&best["is_confirmed"], &report["is_present_on_front"]),
@@ -23,13 +31,6 @@ fn a_useless_stage_is_shortened_by_an_edit_that_can_be_applied() {
     );
     assert_eq!(best["goals"]["wait_by_money_days"]["robustness"]["verdict"], "holds");
 
-    let [one, three] = ["1", "3"].map(|threads| {
-        let text =
-            place.printed(&[&SEARCH[..], &["--threads", threads, "--out", threads]].concat());
-        (text, place.results(threads))
-    });
-    assert_eq!(one.0, three.0);
-    assert_same(&one.1, &three.1);
     let edits = best["change"]["edits"].as_array().expect("a list").iter();
     let edits: Vec<_> = edits
         .map(|it| format!("--set={}={}", it[0].as_str().unwrap(), it[1].as_str().unwrap()))

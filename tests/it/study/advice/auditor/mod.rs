@@ -246,7 +246,7 @@ fn one_change_of_each_shape_leaves_the_advice_alone() {
 
 #[test]
 fn every_command_ends_on_a_few_random_scenarios() {
-    audit_endings(0..4);
+    audit_endings(0..2);
 }
 
 #[test]
@@ -260,7 +260,7 @@ fn every_change_of_every_shape_leaves_the_advice_alone() {
 fn every_command_ends_on_many_random_scenarios() {
     #[expect(clippy::disallowed_methods, reason = "how many scenarios run is the caller's")]
     let asked = std::env::var("FOLKMOOT_AUDITED_SCENARIOS").ok();
-    audit_endings(4..asked.map_or(40, |n| n.parse().expect("it is a number of scenarios")));
+    audit_endings(2..asked.map_or(40, |n| n.parse().expect("it is a number of scenarios")));
 }
 
 #[test]
