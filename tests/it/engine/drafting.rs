@@ -456,3 +456,26 @@ fn every_warning_on_a_shipped_scenario_is_answered_there() {
     }
     assert!(failed.is_empty() && n_scenarios > 80, "{failed}");
 }
+
+#[test]
+fn pilot_runs_end_once_a_quorum_is_surely_out_of_reach() {
+    let place = crate::support::Place::new();
+    place.write(
+        "absent.toml",
+        r#"
+        schema = 1
+        question = "?"
+        horizon = "1 year"
+        people.members = { archetype = "community_member", count = 40, turnout = 0.2, seats = ["all"] }
+        bodies.all = { kind = "stakeholder_group" }
+        proposals.ideas = { body = "all", kind = "idea", arrivals = "1 per month", size = 0, anticipates = false }
+        decisions.idea.route = [{ vote = { body = "all", period = "7 days", quorum = { participation = "90%" } } }]
+        "#,
+    );
+    let said = crate::support::stderr(&place.folkmoot(&["check", "absent.toml"]));
+
+    let count =
+        said.split_once(" in 0 of ").and_then(|(_, rest)| rest.split(' ').next()?.parse().ok());
+    let n_votes: u32 = count.unwrap_or_else(|| panic!("{said}"));
+    assert!((40..200).contains(&n_votes), "{said}");
+}
