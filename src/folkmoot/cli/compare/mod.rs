@@ -50,9 +50,9 @@ whose ranges `folkmoot explain --defaults` prints. Its verdict is the first that
               other metrics 5 %); or it is not significant, and the screen says `could be chance`
   holds       the same rule set leads by the threshold in nine sets of ten, net of reversals
   may vanish  otherwise
-The count beside it is of the sets in which the lead is kept. With --all, --metrics, --json or --out,
-up to three findings get a tipping point: the value of one assumption at which it is gone.
---no-verdicts skips this check, and so do fewer than 100 replicates.
+The counts beside it are of the sets in which the lead is kept, or reversed; they include luck.
+With --all, --metrics, --json or --out, up to three findings get a tipping point: the value of one
+assumption at which it is gone. --no-verdicts skips this check, and so do fewer than 100 replicates.
 
 All rule sets use common random numbers and the seed of the first scenario, so in each run the same
 members face the same ideas. They also use its unit of value. The columns are:

@@ -19,7 +19,7 @@ const MIN_ROWS: usize = 4;
 
 const LEGEND: [(Verdict, &str); 3] = [
     (Verdict::Holds, "true in nine of ten plausible sets of assumptions"),
-    (Verdict::MayVanish, "true in fewer"),
+    (Verdict::MayVanish, "true in fewer, and seldom reversed but by luck"),
     (Verdict::Depends, "each side is ahead in some"),
 ];
 

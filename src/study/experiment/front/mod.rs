@@ -295,7 +295,6 @@ fn judge(
         let threshold = threshold_of(goal);
         Some(StatedDifference { pair, metric, threshold, paired, is_significant })
     };
-    // Each further set would run every finalist under its attacks, so close calls get none here.
     let worlds =
         (sets.len() > 1).then(|| checker.run_worlds(SampleSize::SEARCH, done)).transpose()?;
     let finalist = |(set, (candidate, found)): (usize, &(&Candidate, &Measurement))| {

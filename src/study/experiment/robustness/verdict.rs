@@ -11,9 +11,13 @@ use serde::Serialize;
 const MIN_KEPT: f64 = 0.9;
 /// The share of the sets in which a side must lead, without the noise, to be ahead somewhere.
 const MIN_AHEAD: f64 = 0.1;
-/// Among some sixty assumptions and in 160 sets, chance alone gives a rank correlation of nearly
-/// this size.
-const MIN_TELLING_CORRELATION: f64 = 0.25;
+/// The share of the variance between sets that the assumptions must explain before a difference that
+/// does not count as stated can depend on them. In 160 sets, luck alone hardly ever seems to explain
+/// so much.
+const MIN_EXPLAINED: f64 = 1.0 / 3.0;
+/// The standard errors that the strongest of some sixty correlations seldom reaches by chance. In 160
+/// sets, that is a correlation of 0.25.
+const MIN_TELLING_ERRORS: f64 = 3.16;
 
 /// How far a difference between two rule sets survives other plausible assumptions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -172,6 +176,22 @@ impl Gap {
     }
 }
 
+fn mean_difference(gaps: &[Gap]) -> f64 {
+    gaps.iter().map(|gap| gap.difference).sum::<f64>() / gaps.len() as f64
+}
+
+/// Returns the share of the variance between the gaps that is not simulation noise.
+fn explained_share(gaps: &[Gap]) -> f64 {
+    let n = gaps.len() as f64;
+    let mean = mean_difference(gaps);
+    let square = |value: f64| value * value;
+
+    let variance =
+        gaps.iter().map(|gap| square(gap.difference - mean)).sum::<f64>() / (n - 1.0).max(1.0);
+    let noise = gaps.iter().map(|gap| square(gap.standard_error)).sum::<f64>() / n;
+    if variance > noise { 1.0 - noise / variance } else { 0.0 }
+}
+
 /// Returns the gaps with the spread that they would have without simulation noise.
 ///
 /// A few runs seldom make a reversal significant within its own set, and counting every reversal
@@ -180,14 +200,8 @@ impl Gap {
 /// # Source
 /// The constrained Bayes estimate of Louis (1984).
 fn without_noise(gaps: &[Gap]) -> Vec<Gap> {
-    let n = gaps.len() as f64;
-    let mean = gaps.iter().map(|gap| gap.difference).sum::<f64>() / n;
-    let square = |value: f64| value * value;
-    let variance =
-        gaps.iter().map(|gap| square(gap.difference - mean)).sum::<f64>() / (n - 1.0).max(1.0);
-    let noise = gaps.iter().map(|gap| square(gap.standard_error)).sum::<f64>() / n;
-
-    let factor = if variance > noise { sqrt(1.0 - noise / variance) } else { 0.0 };
+    let mean = mean_difference(gaps);
+    let factor = sqrt(explained_share(gaps));
     gaps.iter()
         .map(|gap| Gap { difference: mean + (gap.difference - mean) * factor, ..*gap })
         .collect()
@@ -216,7 +230,9 @@ impl Robustness {
         let steady = without_noise(others);
         let kept_without_noise = share_led(&steady, stated.sign());
         let reversed_without_noise = share_led(&steady, -stated.sign());
-        let is_ahead_somewhere = stated.counts() || kept_without_noise >= MIN_AHEAD;
+        // Where the noise dwarfs the threshold, a chance excess of variance puts both sides ahead.
+        let is_ahead_somewhere = stated.counts()
+            || kept_without_noise >= MIN_AHEAD && explained_share(others) >= MIN_EXPLAINED;
 
         let verdict = if is_ahead_somewhere && reversed_without_noise >= MIN_AHEAD {
             Verdict::Depends
@@ -321,8 +337,13 @@ impl FirstQuestion {
         };
         let (_, best) = causes().max_by(|(_, a), (_, b)| explained(a).total_cmp(&explained(b)))?;
         let names = causes().filter(|(_, it)| it.question == best.question);
-        let stands_out =
-            names.clone().any(|(_, it)| it.correlation.abs() >= MIN_TELLING_CORRELATION);
+        let stands_out = findings.iter().any(|(_, found)| {
+            let least = MIN_TELLING_ERRORS / sqrt(found.n as f64);
+            found
+                .depends_on
+                .iter()
+                .any(|it| it.question == best.question && it.correlation.abs() >= least)
+        });
         Some(FirstQuestion {
             question: best.question.clone(),
             paths: best.paths.clone(),
@@ -391,6 +412,16 @@ mod tests {
         let found = judge_noisy(3.0, &|_| 3.0, 6.0);
         assert!(found.reversed > 0.15, "the plain differences would call it reversed");
         assert_eq!(found.verdict, Verdict::MayVanish);
+    }
+
+    #[test]
+    fn without_a_lead_a_slight_excess_over_the_noise_does_not_depend() {
+        let verdict = |spread: f64| {
+            let others = [gap(spread, 10.0), gap(-spread, 10.0)].repeat(80);
+            Robustness::judge(gap(0.0, 1.0), &others).unwrap().verdict
+        };
+        assert_eq!(verdict(12.0), Verdict::TooSmall);
+        assert_eq!(verdict(13.0), Verdict::Depends);
     }
 
     #[test]
