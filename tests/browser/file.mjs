@@ -154,7 +154,7 @@ task('a released page opens, and a job leaves the page free and ends when it is 
 async function assertShowsStoredMeeting(page) {
   await page.waitForSelector('h1:has-text("With these events")')
   await page.locator('.named').getByText('Meet more often').waitFor()
-  assert.match(await text(page, '.lanes'), /4\s000/)
+  assert.match(await text(page, '.lever >> nth=0'), /4\s000/)
 }
 
 task('a link of 0.3.0 opens with its proposals and events', async (open) => {
