@@ -85,38 +85,43 @@ impl<'s> Simulation<'s> {
     /// Runs one tick like [`Simulation::step`], but `voter` responds for the groups that it claims.
     /// A voter that keeps the built-in responses changes nothing.
     pub fn step_with(&mut self, voter: &mut dyn agents::Voter) -> bool {
-        self.step_revising(|sim| {
+        self.step_revising(|sim, first| {
             let view = View::new(&sim.world);
             let (reads, _) = sim.world.due_to_act();
-            sim.consultation.revise(view, reads, voter, &mut sim.intents);
+            sim.consultation.revise(view, &reads[first..], voter, &mut sim.intents);
         })
     }
 
     /// The same as `step`, with the acts of the day worked off in another order. Nothing may depend on it: a
     /// test shuffles them.
     pub fn step_in_order(&mut self, mut order: impl FnMut(&mut [Intent])) -> bool {
-        self.step_revising(|sim| order(&mut sim.intents))
+        self.step_revising(|sim, _| order(&mut sim.intents))
     }
 
-    /// Runs one tick, in which `revise` may change the members' intents before they take effect.
-    fn step_revising(&mut self, revise: impl FnOnce(&mut Self)) -> bool {
+    /// Runs one tick, in which `revise` may change the members' intents before they take effect. It is
+    /// told the place from which on those due to act have not acted yet.
+    fn step_revising(&mut self, mut revise: impl FnMut(&mut Self, usize)) -> bool {
         if self.world.now().0 >= self.world.scenario().horizon.0 {
             return false;
         }
         self.world.begin_tick();
         self.run_arrival_phase();
         self.run_decision_phase();
-        revise(self);
+        revise(self, 0);
         self.run_if(!self.intents.is_empty(), |sim| sim.world.apply_intents(&sim.intents));
         if self.world.features().rally {
             self.rally_supporters();
         }
         self.world.evaluate_changed_stages();
+        if self.world.features().same_meeting {
+            self.continue_meetings(&mut revise);
+        }
         // Members of bodies that have let something pass today may tell others what they saw in it,
         // before it is carried out.
         self.run_if(self.world.has_passed_proposals(), |sim| {
             sim.collect_and_apply(agents::speak_up)
         });
+        self.run_if(self.world.features().costs, |sim| sim.world.pay_owed_costs());
         self.run_if(self.world.has_outcomes_to_settle(), |sim| sim.world.execute_accepted());
         self.world.advance_cell_work();
         self.run_exit_phase();
@@ -242,6 +247,20 @@ impl<'s> Simulation<'s> {
             );
         }
         self.world.hold_meetings(&self.absentees);
+    }
+
+    /// Decides the stages that follow at today's meetings, one after the other.
+    #[inline(never)]
+    fn continue_meetings(&mut self, revise: &mut dyn FnMut(&mut Self, usize)) {
+        while let Some(first) = self.world.continue_meeting() {
+            let (reads, hearings) = self.world.due_to_act();
+            self.intents.clear();
+            agents::decide(View::new(&self.world), &reads[first..], hearings, &mut self.intents);
+
+            revise(self, first);
+            self.world.apply_intents(&self.intents);
+            self.world.evaluate_changed_stages();
+        }
     }
 
     /// Supporters turn out for the votes that would end tonight short of their quorum.

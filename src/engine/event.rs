@@ -355,4 +355,8 @@ pub enum Event {
     Boycotted(PartyId, ProposalId),
     /// A party that would have come to a meeting of a body stayed away, because its bloc boycotts it.
     StayedAway(PartyId, BodyId),
+    /// So many absent members count as present by proxy at the meeting of a body that follows.
+    Represented(BodyId, u32),
+    /// Fixed costs fell due, or arrears were paid: the money paid, and the money that is still owed.
+    CostsPaid(Money, Money),
 }

@@ -168,6 +168,8 @@ pub enum Purpose {
     /// Errors in the review of an instalment. Subject: lineage and instalment. Position: index in the
     /// group; the shared error has no group.
     Review = 63,
+    /// Whether anybody canvasses for a special meeting. Subject: lineage. Group: the body.
+    Canvass = 64,
 }
 
 /// The purposes that draw one number per axis, by axis.

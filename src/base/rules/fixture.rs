@@ -49,6 +49,8 @@ pub(crate) fn stage(name: &str, guard: Guard, [on_pass, on_block, on_lapse]: [Ne
         is_skipped_if_urgent: false,
         recused_groups: Vec::new(),
         meeting_quorum: None,
+        quorum_terms: super::meeting_quorum::QuorumTerms::default(),
+        is_at_same_meeting: false,
         beyond: None,
     }
 }

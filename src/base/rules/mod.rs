@@ -29,6 +29,8 @@ pub mod federation;
 pub mod fork;
 pub mod hat;
 pub mod majority;
+#[doc(hidden)]
+pub mod meeting_quorum;
 pub mod objection;
 pub mod optimistic;
 pub mod quorum;

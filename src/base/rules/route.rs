@@ -16,6 +16,7 @@
 //! [`begin`] and [`advance`] lead into an optional stage like any other; [`bypass`] says where a
 //! proposal goes that does not take it.
 
+use super::meeting_quorum::{MeetingQuorum, QuorumTerms};
 use super::{Facts, Mechanism, Verdict};
 use crate::units::{BodyId, GroupId, Money, Ratio, StageId, Ticks};
 use serde::Serialize;
@@ -148,11 +149,17 @@ pub struct Stage {
     /// Groups that stay out of every proposal.
     pub recused_groups: Vec<GroupId>,
     /// Share of the seats that must attend a meeting for this stage, instead of the quorum of its
-    /// body's meetings.
+    /// body's meetings. Of a quorum with further terms, only its share: 0 for a number of members.
     pub meeting_quorum: Option<Ratio>,
     /// The later stage that decides a proposal which passes this one, and exceeds the spending
     /// limit of its body.
     pub beyond: Option<StageId>,
+    /// The rest of `meeting_quorum`.
+    #[doc(hidden)]
+    pub quorum_terms: QuorumTerms,
+    /// Whether the meeting that ends the stage before it takes it up at once.
+    #[doc(hidden)]
+    pub is_at_same_meeting: bool,
 }
 
 /// How a stage ended.
@@ -185,6 +192,13 @@ pub enum Likeness {
 }
 
 impl Stage {
+    /// Returns the quorum that a meeting needs for this stage, instead of its usual one.
+    #[doc(hidden)]
+    #[inline]
+    pub fn own_quorum(&self) -> Option<MeetingQuorum> {
+        Some(MeetingQuorum { share: self.meeting_quorum?, terms: self.quorum_terms })
+    }
+
     /// Compares two stages in everything but the costs to which they apply.
     #[doc(hidden)]
     pub fn likeness(&self, other: &Stage) -> Likeness {
@@ -212,6 +226,8 @@ impl Stage {
             recused_groups,
             meeting_quorum,
             beyond,
+            quorum_terms,
+            is_at_same_meeting,
         } = other;
         let is_same_question = self.guard.only_escalated == *only_escalated
             && self.decider == *decider
@@ -224,9 +240,11 @@ impl Stage {
             && self.chair_office == *chair_office
             && self.optional == *optional
             && self.meeting_quorum == *meeting_quorum
+            && self.quorum_terms == *quorum_terms
             && discriminant(&self.on_block) == discriminant(on_block);
         let is_same_course = self.name == *name
             && self.at_meeting == *at_meeting
+            && self.is_at_same_meeting == *is_at_same_meeting
             && self.at_a_time == *at_a_time
             && self.one_per == *one_per
             && self.lapses_after == *lapses_after

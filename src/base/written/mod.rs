@@ -1,12 +1,16 @@
 //! Parses and formats quantities as people write them: `"2/3"`, `"7 days"`, `2_000`. Errors state
 //! what was expected, and values are written back in the same notation.
 
+mod interval;
 pub mod number;
 mod scalar;
 pub mod share;
 mod threshold;
 pub mod time;
 
+#[doc(hidden)]
+pub use interval::Interval;
+pub use interval::IntervalUnit;
 pub use number::{NonNegative, Number, Positive, Seed};
 pub use share::{Factor, ratio_of};
 pub use threshold::Threshold;

@@ -75,7 +75,9 @@ impl fmt::Display for Length {
     }
 }
 
-fn parse_length(found: Unexpected) -> Parsed<Length> {
+pub(super) const EXPECTED_LENGTH: &str = "a length of time such as `\"7 days\"`";
+
+pub(super) fn parse_length(found: Unexpected) -> Parsed<Length> {
     const NEGATIVE_HINT: &str = "a length of time cannot be negative: remove the minus sign";
     const UNITS_HINT: &str = "write a number and a unit: milliseconds, seconds, minutes, hours, days, weeks, months (30 days) or years (365 days)";
     let no_unit = |number: String| {
@@ -96,8 +98,7 @@ fn parse_length(found: Unexpected) -> Parsed<Length> {
 
 impl<'de> Deserialize<'de> for Length {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer
-            .deserialize_any(ScalarVisitor("a length of time such as `\"7 days\"`", parse_length))
+        deserializer.deserialize_any(ScalarVisitor(EXPECTED_LENGTH, parse_length))
     }
 }
 

@@ -20,10 +20,10 @@ pub(crate) fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect
     } else {
         format!("people.{}", funder.name)
     };
-    let lives_on_income = scenario.expected_revenue().major() > paid(funder);
+    let lives_on_income =
+        scenario.expected_revenue().max(scenario.opening_balance()).major() > paid(funder);
     let pledge =
         if lives_on_income { largest_revenue_path(scenario) } else { format!("{table}.pledge") };
-    let reserve = scenario.binding_reserve().filter(|reserve| reserve.0 > 0);
     let mut dry: Vec<Tick> = trial.dry.iter().flatten().copied().collect();
     dry.sort_unstable();
     let n_dry = dry.len() as f64;
@@ -40,21 +40,9 @@ pub(crate) fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect
     } else {
         funds - scenario.expected_requests()
     };
-    if months < horizon && (n_dry >= RARE_EVENT_SHARE * n_runs || is_stuck) {
-        let missing = (-spare).ceil() as u64;
-        let missing = missing
-            .saturating_add(1)
-            .checked_next_multiple_of(10_u64.pow(missing.max(10).ilog10() - 1))?;
-        let missing = format::with_currency(&scenario.currency, &format::count(missing));
-        let changes = if is_fixed { "" } else { " and each change came at its earliest" };
-        let message = format!(
-            "if every proposal were approved{changes}, the money would last {months:.1} months (a run lasts {horizon:.1} months)"
-        );
-        let lower = if reserve.is_some() { " lower the `reserve`," } else { "" };
-        let hint = format!(
-            "increase the money paid in during the run by {missing},{lower} or expect accepted work to go unfunded"
-        );
-        return Some(Defect::new(Flaw::ShortRunway, pledge, message, hint));
+    let are_bills_unpaid = scenario.total_costs().major() > scenario.expected_funds();
+    if months < horizon && (n_dry >= RARE_EVENT_SHARE * n_runs || is_stuck || are_bills_unpaid) {
+        return too_little_money(scenario, pledge, [months, horizon], -spare);
     }
     let first = dry.get(dry.len() / 2).filter(|_| n_dry >= (1.0 - RARE_EVENT_SHARE) * n_runs)?;
     let months = scenario.clock.days(Ticks(first.0)) / DAYS_PER_MONTH;
@@ -107,8 +95,49 @@ pub(crate) fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect
     Some(Defect::new(Flaw::ShortRunway, format!("{table}.{key}"), message, hint))
 }
 
-/// Returns the path of the amount that brings in most: the regular income, or a group's dues.
+/// Reports that the money lasts fewer months than the run.
+///
+/// * `missing`: in major units.
+fn too_little_money(
+    scenario: &Scenario,
+    path: String,
+    [months, horizon]: [f64; 2],
+    missing: f64,
+) -> Option<Defect> {
+    let missing = missing.ceil() as u64;
+    let missing = missing
+        .saturating_add(1)
+        .checked_next_multiple_of(10_u64.pow(missing.max(10).ilog10() - 1))?;
+    let missing = format::with_currency(&scenario.currency, &format::count(missing));
+
+    let changes = if scenario.live_changes().is_empty() {
+        ""
+    } else {
+        " and each change came at its earliest"
+    };
+    let costs = if scenario.organisation.treasury.costs.is_some() {
+        ", besides the fixed costs"
+    } else {
+        ""
+    };
+    let message = format!(
+        "if every proposal were approved{changes}{costs}, the money would last {months:.1} months (a run lasts {horizon:.1} months)"
+    );
+
+    let has_reserve = scenario.binding_reserve().is_some_and(|reserve| reserve.0 > 0);
+    let lower = if has_reserve { " lower the `reserve`," } else { "" };
+    let hint = format!(
+        "increase the money paid in during the run by {missing},{lower} or expect accepted work to go unfunded"
+    );
+    Some(Defect::new(Flaw::ShortRunway, path, message, hint))
+}
+
+/// Returns the path of the amount that brings in most: the balance, the regular income, or a group's dues.
 fn largest_revenue_path(scenario: &Scenario) -> String {
+    if scenario.opening_balance() > scenario.expected_revenue() {
+        return "treasury.balance".to_owned();
+    }
+
     let dues = scenario
         .groups
         .iter()

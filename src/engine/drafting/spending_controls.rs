@@ -6,7 +6,7 @@ use super::unused_stages::ways;
 use super::{RARE_EVENT_SHARE, body_path};
 use crate::control::{CostBand, bands};
 use crate::scenario::{
-    Approvers, Budget, Cell, Instalments, Kind, Pays, Scenario, Source, SpendingControl,
+    Approvers, Cell, Instalments, Kind, Pays, Scenario, Source, SpendingControl,
 };
 use folkmoot_base::format::{self, exact_money};
 use folkmoot_base::rules::{Asks, Defect, Flaw, Stage};
@@ -89,7 +89,8 @@ fn applies_to(scenario: &Scenario, control: SpendingControl, source: &Source) ->
 
 /// A budget only sets money aside, so that without a limit per period the cell spends beyond it.
 fn budget_defect(scenario: &Scenario, cell: &Cell) -> Option<Defect> {
-    let Budget { amount, every } = cell.budget?;
+    let amount = cell.budget?.amount;
+    let every = cell.budget?.interval();
     let mut work = scenario
         .paying_sources()
         .filter(|source| source.cell().is_some() && source.own_body == cell.body);

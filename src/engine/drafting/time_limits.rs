@@ -5,6 +5,7 @@ use super::{RARE_EVENT_SHARE, meeting_path};
 use crate::scenario::{Body, Meetings, Schedule};
 use crate::world::World;
 use folkmoot_base::format::percent;
+use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::rules::route::Judge;
 use folkmoot_base::rules::{Asks, Count, Defect, Facts, Flaw, Next, Side, Verdict, share_below};
 use folkmoot_base::theory::binomial;
@@ -211,8 +212,11 @@ pub(crate) fn lone_attender(world: &World, context: &StageContext) -> Option<Def
 pub(crate) fn void_meetings(world: &World) -> Vec<Defect> {
     let void = |(idx, body): (usize, &Body)| {
         let meets = body.meets.as_ref()?;
-        let quorum = meets.lowest_quorum()?;
-        let key = if meets.quorum == Some(quorum) { "quorum" } else { "reconvene.quorum" };
+        let n_seats = world.seats().members(BodyId::at(idx)).count() as u64;
+        let quorums =
+            [("quorum", meets.first_quorum()?), ("reconvene.quorum", meets.second_quorum()?)];
+        let (key, quorum) =
+            quorums.into_iter().min_by_key(|(_, quorum)| quorum.n_needed(n_seats))?;
         unmet_quorum(world, BodyId::at(idx), quorum, meeting_path(body, key), "quorum")
     };
     world.scenario().bodies.iter().enumerate().filter_map(void).collect()
@@ -220,8 +224,7 @@ pub(crate) fn void_meetings(world: &World) -> Vec<Defect> {
 
 /// Returns the same of a stage that has a quorum of its own.
 pub(crate) fn void_stage(world: &World, context: &StageContext) -> Option<Defect> {
-    let stage = Some(context.stage()).filter(|stage| stage.meeting_quorum.is_some())?;
-    let quorum = context.body()?.meets.as_ref()?.quorum_for(stage)?;
+    let quorum = context.stage().own_quorum()?;
     unmet_quorum(
         world,
         context.body_id()?,
@@ -235,16 +238,23 @@ pub(crate) fn void_stage(world: &World, context: &StageContext) -> Option<Defect
 fn unmet_quorum(
     world: &World,
     id: BodyId,
-    quorum: Ratio,
+    quorum: MeetingQuorum,
     path: String,
     key: &str,
 ) -> Option<Defect> {
     let Body { name, meets, .. } = &world.scenario().bodies[id.idx()];
-    let present = attendance_pmf(world, id, meets.as_ref()?);
+    let meets = meets.as_ref()?;
+    // The number of those who come does not tell whether such a quorum is met.
+    if quorum.terms.weight.is_some() || meets.counted_proxies().is_some() {
+        return None;
+    }
+
+    let present = attendance_pmf(world, id, meets);
     let seats = present.len() as u64 - 1;
-    let needed = quorum.ceil_of(seats);
-    let chance: f64 = present[needed as usize..].iter().sum();
+    let needed = quorum.n_needed(seats);
+    let chance: f64 = present.iter().skip(needed as usize).sum();
     if chance >= RARE_EVENT_SHARE {
+        let quorum = quorum.plain_share()?;
         return (needed == seats && seats > 2 && quorum.num < quorum.den).then(|| {
             let message = format!("`{quorum}` requires all {seats} members of `{name}`: a single absence prevents a meeting");
             let hint = format!("write `{key} = \"{}/{seats}\"`, or `\"100%\"` if that is intended", seats - 1);
@@ -256,7 +266,11 @@ fn unmet_quorum(
         Some(*sum)
     });
     let n_usual = fewer.take_while(|sum| *sum <= RARE_EVENT_SHARE).count() as u64;
-    let usual = share_below(Ratio { num: n_usual, den: seats });
+    let usual = if quorum.terms.at_least > 0 && n_usual > 0 {
+        format!("{{ members = {n_usual} }}")
+    } else {
+        share_below(Ratio { num: n_usual, den: seats.max(1) })
+    };
     let chance = percent(chance.max(MIN_PROBABILITY));
     let message = format!(
         "a meeting of `{name}` needs {needed} of {seats} members: the probability that enough attend is {chance}"

@@ -1,8 +1,10 @@
 //! Metrics of sanctions, audits and instalments: what they bring back, and what they cost honest
 //! members.
 
+use super::treasury::flow;
 use super::{Better, Metric, Topic, Unit, Value};
 use crate::event::{Event, Reason};
+use crate::world::Treasury;
 use crate::world::World;
 use folkmoot_base::units::{Money, Tick, share_of};
 
@@ -22,15 +24,14 @@ pub(super) struct SanctionsRecord {
 }
 
 impl SanctionsRecord {
-    /// Takes in an event. Money counts from the start, like the treasury's; the rest only once the
-    /// warm-up is over.
+    /// Takes in an event. Only those after the warm-up count.
     pub(crate) fn take_in(&mut self, world: &World, event: &Event, now: Tick, counts: bool) {
         let table = world.proposals();
         match *event {
-            Event::Cancelled(proposal, _) => {
+            Event::Cancelled(proposal, _) if counts => {
                 self.stopped += table.diverted()[proposal.idx()] - table.stolen()[proposal.idx()]
             }
-            Event::Audited(fee) | Event::Trained(_, _, fee) => {
+            Event::Audited(fee) | Event::Trained(_, _, fee) if counts => {
                 self.fees.0 = self.fees.0.saturating_add(fee.0)
             }
             Event::Charged(..) | Event::Complaint(_, None) if counts => self.n_cases += 1,
@@ -70,8 +71,9 @@ pub(crate) const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Money stolen and not recovered, as a share of all money paid in.",
         value: Value::SoFar(|r| {
-            let pool = &r.society.pool;
-            share_of((pool.diverted() - pool.recovered()).major(), pool.paid_in().major())
+            // What comes back after the warm-up may have been stolen in it.
+            let lost = r.since_warm_up(Treasury::diverted) - r.since_warm_up(Treasury::recovered);
+            share_of(lost.max(0.0), r.society.pool.paid_in().major())
         }),
         ..METRIC_DEFAULTS
     },
@@ -80,9 +82,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "money recovered",
         unit: Unit::Money,
         definition: "Stolen money that has been recovered.",
-        value: Value::SoFar(|r| {
-            r.society.pool.is_limited().then(|| r.society.pool.recovered().major())
-        }),
+        value: Value::SoFar(|r| flow(r, Treasury::recovered)),
         ..METRIC_DEFAULTS
     },
     Metric {

@@ -2,6 +2,7 @@
 
 use super::{Better, Metric, Recorder, Topic, Unit, Value};
 use crate::event::Means;
+use crate::world::Treasury;
 use folkmoot_base::units::{Tick, share_of};
 
 /// What the metrics below have in common, unless they state otherwise.
@@ -77,8 +78,8 @@ pub(crate) const METRICS: &[Metric] = &[
         definition: "Money stolen, as a share of all money paid in.",
         // Recovered money can be stolen a second time.
         value: Value::SoFar(|r| {
-            let pool = &r.society.pool;
-            share_of(pool.diverted().min(pool.paid_in()).major(), pool.paid_in().major())
+            let paid_in = r.society.pool.paid_in().major();
+            share_of(r.since_warm_up(Treasury::diverted).min(paid_in), paid_in)
         }),
         ..METRIC_DEFAULTS
     },
@@ -88,7 +89,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Money,
         better: Better::Up,
         definition: "Money that the adversary paid for insiders, proposals, bribes and votes, minus the proceeds of votes \
-                     sold.",
+                     sold; the warm-up is included.",
         value: Value::OfRun(|r| {
             r.scenario.organisation.adversary.as_ref().map(|_| r.society.attack_cost.major())
         }),

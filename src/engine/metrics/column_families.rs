@@ -7,6 +7,7 @@
 //! Which columns there are depends on the scenario's names and keys alone, so that every table of a
 //! result folder has the same.
 
+use super::treasury;
 use super::{Better, Metric, Recorder, Topic, Unit, all, evolution, families};
 use crate::scenario::Scenario;
 use folkmoot_base::text::snake_case;
@@ -186,6 +187,7 @@ impl Columns {
         columns.extend(families().flat_map(of_family));
         columns.extend(used(evolution::METRICS, scenario).map(Column::for_metric));
         columns.extend(used(evolution::FAMILIES, scenario).flat_map(of_family));
+        columns.extend(treasury::of_costs(scenario).map(Column::for_metric));
         Columns(columns.into())
     }
 
@@ -204,6 +206,7 @@ impl Columns {
             .filter(|family| family.value.at_date().is_some());
         let plain = all()
             .chain(used(evolution::METRICS, scenario))
+            .chain(treasury::of_costs(scenario))
             .filter(|metric| metric.value.at_date().is_some());
         plain.count() + families.map(|family| family.members(scenario).len()).sum::<usize>()
     }

@@ -4,9 +4,11 @@
 //! A change that is switched off still counts as a use, and the adversary's plan never does, so
 //! that the points of a sweep and the plans of a search all have the same columns.
 
+use super::treasury::flow;
 use super::{Better, Family, Metric, Topic, Unit, Value};
 use crate::event::{Event, Outcome};
 use crate::scenario::{Change, ChangeSet, Effect, Pending, Scenario};
+use crate::world::Treasury;
 use crate::world::{Subject, World};
 use folkmoot_base::units::{ChangeId, GroupId, Tick, share_of};
 
@@ -41,7 +43,7 @@ impl EvolutionRecord {
         for event in events {
             match *event {
                 Event::ChangeBegan(change) => _ = self.first_began[change.idx()].get_or_insert(now),
-                Event::Joined(_) => self.n_joined += 1,
+                Event::Joined(_) if counts => self.n_joined += 1,
                 Event::Decided(motion, outcome) if counts => {
                     if let Some(Subject::Change(_)) = world.proposals().subject()[motion.idx()] {
                         *(if outcome == Outcome::Executed {
@@ -149,9 +151,7 @@ pub(crate) const METRICS: &[Optional<Metric>] = &[
             unit: Unit::Money,
             better: Better::Down,
             definition: "Money destroyed by shocks. Only where a change `loses` money.",
-            value: Value::SoFar(|r| {
-                r.society.pool.is_limited().then(|| r.society.pool.lost().major())
-            }),
+            value: Value::SoFar(|r| flow(r, Treasury::lost)),
             ..METRIC_DEFAULTS
         },
         |scenario| effects(scenario).any(|effect| matches!(effect, Effect::Loses(_))),

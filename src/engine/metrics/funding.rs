@@ -3,12 +3,15 @@
 use super::{Better, Metric, Topic, Unit, Value};
 use crate::reuse::ReusableBuffer;
 use crate::scenario::Scenario;
-use crate::world::World;
+use crate::world::{Funder, World};
 use folkmoot_base::units::{DAYS_PER_CALENDAR_MONTH, Money, Tick, Ticks, share_of};
 
 /// The least time between two looks ahead. Every weekly reporting date would cost four times as
 /// much, and tell no more.
 const PROSPECT_INTERVAL_DAYS: f64 = 28.0;
+
+/// A funder who leaves sooner than this has seen too little spending to tell the plans from.
+const DAYS_TO_SHOW_PLANS: f64 = 365.0;
 
 /// The id of the month in which the money runs out.
 pub const MONEY_RUNS_OUT_MONTH: &str = "money_runs_out_month";
@@ -34,8 +37,8 @@ pub(crate) const METRICS: &[Metric] = &[
         better: Better::Down,
         is_headline: true,
         definition: "Share of the spending planned until the end of the run that would be unfunded if the largest funder left at \
-                     the worst time; 0 if there is no funder.",
-        value: Value::OfRun(|r| Some(r.funding.shortfall())),
+                     the worst time; 0 if there is no funder, and no value if it leaves on the first day.",
+        value: Value::OfRun(|r| r.funding.shortfall(r.scenario)),
         ..Metric::with_defaults(
             Topic::Power,
             "SuperBenefit, Multi-Stakeholder Governance: accountability mismatches; the first day and a reporting date every four weeks",
@@ -74,9 +77,11 @@ pub(super) struct FundingRecord {
     expects_enough: bool,
     /// Of dates on which the largest funder was a member.
     prospects: Vec<Prospect>,
-    /// Money committed, spent or diverted per tick until the last of those dates. Its leaving would
-    /// lower the later figure.
-    outlay_per_tick: f64,
+    /// Money committed, spent, diverted or billed until the last of those dates, and the ticks until
+    /// then. The funder's leaving would lower a later figure.
+    outlay: f64,
+    n_ticks_with_funder: f64,
+    has_funder_left: bool,
 }
 
 impl FundingRecord {
@@ -112,6 +117,7 @@ impl FundingRecord {
         let is_short = pool.free() < self.ample
             && pool.paid_in().0 > 0
             && world.spendable_money() < self.median_request;
+        let is_short = is_short || pool.costs_owed() > Money(0);
         self.short_since = is_short.then(|| self.short_since.unwrap_or(now));
         if now == Tick(0) {
             self.take_stock(world);
@@ -134,9 +140,15 @@ impl FundingRecord {
         if ticks_left > 0.0 && self.prospects.last().is_some_and(is_recent) {
             return;
         }
-        let Some(outlook) = world.funding_outlook() else { return };
-        self.outlay_per_tick =
-            (pool.committed() + pool.spent() + pool.diverted()).major() / f64::from(now.max(1));
+        let Some(outlook) = world.funding_outlook() else {
+            let is_gone = |funder: &Funder| !world.parties().active()[funder.party.idx()];
+            self.has_funder_left = !self.prospects.is_empty() || pool.funders().iter().any(is_gone);
+            return;
+        };
+
+        self.has_funder_left = false;
+        self.outlay = (pool.committed() + pool.outflow() + pool.costs_owed()).major();
+        self.n_ticks_with_funder = f64::from(now.max(1));
         self.prospects.push(Prospect {
             with_funder: outlook.available,
             without_funder: (outlook.available - outlook.at_risk).max(0.0),
@@ -149,19 +161,55 @@ impl FundingRecord {
         self.short_since.filter(|_| !self.expects_enough)
     }
 
+    /// Returns whether the largest funder left before the organisation's spending showed its plans.
+    pub(super) fn has_funder_left_early(&self, scenario: &Scenario) -> bool {
+        self.n_unseen_ticks(scenario) > 0.0
+    }
+
+    /// Returns the part of the first year that the largest funder has missed by leaving.
+    fn n_unseen_ticks(&self, scenario: &Scenario) -> f64 {
+        if !self.has_funder_left {
+            return 0.0;
+        }
+
+        let year = DAYS_TO_SHOW_PLANS / scenario.clock.days_per_tick();
+        (year.min(f64::from(scenario.horizon.0)) - self.n_ticks_with_funder).max(0.0)
+    }
+
+    /// Returns the mean outlay while the funder was a member. If it left within a year, the rest of that
+    /// year counts with all that is asked for: an organisation does not become independent of a
+    /// funder by losing it.
+    fn planned_per_tick(&self, scenario: &Scenario) -> f64 {
+        let n_unseen = self.n_unseen_ticks(scenario);
+        let mut planned = self.outlay;
+        if n_unseen > 0.0 {
+            planned +=
+                n_unseen * scenario.daily_requests_and_costs() * scenario.clock.days_per_tick();
+        }
+        planned / (self.n_ticks_with_funder + n_unseen).max(1.0)
+    }
+
     /// Plans continue the mean outlay as far as the money would last with the funder, so what is
     /// unfunded anyway does not count. The worst time is that at which most money would be missing:
     /// in the last days, a large share can be a small sum.
-    fn shortfall(&self) -> f64 {
-        let planned = |prospect: &Prospect| {
-            prospect.with_funder.min(self.outlay_per_tick * prospect.ticks_left)
-        };
+    fn shortfall(&self, scenario: &Scenario) -> Option<f64> {
+        if self.has_funder_left && self.prospects.is_empty() {
+            return None;
+        }
+
+        let planned_per_tick = self.planned_per_tick(scenario);
+        let planned =
+            |prospect: &Prospect| prospect.with_funder.min(planned_per_tick * prospect.ticks_left);
         let unfunded = |prospect: &Prospect| (planned(prospect) - prospect.without_funder).max(0.0);
         let worst = self
             .prospects
             .iter()
             .rev()
             .max_by(|one, other| unfunded(one).total_cmp(&unfunded(other)));
-        worst.and_then(|prospect| share_of(unfunded(prospect), planned(prospect))).unwrap_or(0.0)
+        Some(
+            worst
+                .and_then(|prospect| share_of(unfunded(prospect), planned(prospect)))
+                .unwrap_or(0.0),
+        )
     }
 }

@@ -86,7 +86,7 @@ impl Groups {
                 self.decisive.decide(proposal, counts);
                 self.swung.decide(proposal, counts);
             }
-            Event::Left(party, reason, _) if reason.counts_as_exit() => {
+            Event::Left(party, reason, _) if counts && reason.counts_as_exit() => {
                 self.rows[world.parties().group()[party.idx()].idx()].exits += 1;
             }
             _ => {}

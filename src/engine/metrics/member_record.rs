@@ -11,6 +11,8 @@ use folkmoot_base::units::{Money, Tick, distance_squared, share_of};
 pub struct MemberRecord {
     /// Money as of the last reporting date.
     pub pool: Treasury,
+    /// Money as of the end of the warm-up; `None` until then.
+    pub(super) pool_at_warm_up: Option<Treasury>,
     /// Decisions in which each party was decisive.
     pub decisive: Pivots,
     /// Decisions that each party could have turned.
@@ -21,7 +23,7 @@ pub struct MemberRecord {
     pub attack_cost: Money,
     /// What it had cost when the adversary first had what it wanted.
     pub cost_of_capture: Option<Money>,
-    /// Days on which somebody left.
+    /// Days after the warm-up on which somebody left.
     pub exits: Vec<Tick>,
     /// How many of those who left had given money.
     pub(super) n_funder_exits: u32,
@@ -68,7 +70,7 @@ impl MemberRecord {
                 self.decisive.decide(proposal, counts);
                 self.pivotal.decide(proposal, counts);
             }
-            Event::Left(party, reason, _) if reason.counts_as_exit() => {
+            Event::Left(party, reason, _) if counts && reason.counts_as_exit() => {
                 self.exits.push(now);
                 self.n_funder_exits += u32::from(world.payers().include(party));
             }
@@ -129,6 +131,11 @@ impl MemberRecord {
         let funders = world.treasury().funders();
         let left = funders.iter().filter(|funder| parties.active()[funder.party.idx()]).count();
         self.funders = (funders.len(), left);
+    }
+
+    /// Notes the treasury's totals, whose growth from now on is what metrics count.
+    pub(super) fn end_warm_up(&mut self, world: &World) {
+        self.pool_at_warm_up = Some(world.treasury().clone());
     }
 
     /// First day on which the organisation was captured by these means; `None` for any of them.

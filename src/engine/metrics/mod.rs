@@ -312,9 +312,10 @@ pub fn families() -> impl Iterator<Item = &'static Family> {
         .flatten()
 }
 
-/// The metrics of a whole organisation that only scenarios with changing rules or members have.
+/// The metrics of a whole organisation that only scenarios with changing rules or members, or with
+/// fixed costs, have.
 pub fn optional() -> impl Iterator<Item = &'static Metric> {
-    evolution::METRICS.iter().map(|(metric, _)| metric)
+    evolution::METRICS.iter().map(|(metric, _)| metric).chain(treasury::OF_COSTS)
 }
 
 /// The families that only scenarios with changing rules or members have.

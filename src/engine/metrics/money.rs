@@ -2,7 +2,8 @@
 
 use super::standstill::is_at_standstill;
 use super::{Better, Metric, Recorder, Topic, Unit, Value};
-use folkmoot_base::units::{Tick, share_of};
+use crate::world::Treasury;
+use folkmoot_base::units::share_of;
 
 /// Days within which departures count as one run.
 const MASS_EXIT_DAYS: f64 = 30.0;
@@ -37,7 +38,7 @@ pub(crate) const METRICS: &[Metric] = &[
         definition: "Money withdrawn by departing members, as a share of all money paid in.",
         source: "SuperBenefit, Multi-Stakeholder Governance: exit rights",
         value: Value::OfRun(|r| {
-            share_of(r.society.pool.returned().major(), r.society.pool.paid_in().major())
+            share_of(r.since_warm_up(Treasury::returned), r.society.pool.paid_in().major())
         }),
         ..METRIC_DEFAULTS
     },
@@ -93,8 +94,8 @@ pub(crate) const METRICS: &[Metric] = &[
         definition: "Money spent on work and purchases, as a share of that spending plus diverted money.",
         source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
         value: Value::OfRun(|r| {
-            let pool = &r.society.pool;
-            share_of(pool.spent().major(), (pool.spent() + pool.diverted()).major())
+            let spent = r.since_warm_up(Treasury::spent);
+            share_of(spent, spent + r.since_warm_up(Treasury::diverted))
         }),
         ..METRIC_DEFAULTS
     },
@@ -171,7 +172,8 @@ fn has_no_members(r: &Recorder) -> bool {
 
 fn runway_days(r: &Recorder) -> Option<f64> {
     let pool = &r.society.pool;
-    let daily = share_of((pool.spent() + pool.diverted()).major(), r.days_between(Tick(0), r.now))?;
+    let daily =
+        share_of(r.since_warm_up(Treasury::outflow), r.days_between(r.warm_up.min(r.now), r.now))?;
     share_of(pool.at_hand().major(), daily)
 }
 

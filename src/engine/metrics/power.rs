@@ -57,10 +57,16 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Down,
         definition: "Share of the spending planned within `leverage.horizon` that would be unfunded if the most important funder \
-                     left; for a run, the mean over reporting dates.",
+                     left; for a run, the mean over reporting dates, and no value if the largest funder leaves in the first year.",
         source: "SuperBenefit, Multi-Stakeholder Governance: accountability mismatches; runway without it against the planning horizon",
         value: Value::Apart {
-            run: |r| r.society.dependency(),
+            run: |r| {
+                if r.funding.has_funder_left_early(r.scenario) {
+                    None
+                } else {
+                    r.society.dependency()
+                }
+            },
             at_date: |r| r.society.dependency_now,
         },
         ..METRIC_DEFAULTS

@@ -53,9 +53,12 @@ pub(crate) const METRICS: &[Metric] = &[
         id: "funder_dependence",
         name: "reserves short within the horizon",
         definition: "Share of the spending planned within `leverage.horizon` (180 days unless set) that would be unfunded if the \
-                     most important funder left; 0 if there is no funder.",
+                     most important funder left; 0 if there is no funder, and no value if the largest leaves in the first year.",
         source: "SuperBenefit, Multi-Stakeholder Governance: accountability mismatches; `dependency_top` where there are funders",
-        value: Value::OfRun(|r| Some(r.society.dependency().unwrap_or(0.0))),
+        value: Value::OfRun(|r| {
+            let is_known = !r.funding.has_funder_left_early(r.scenario);
+            is_known.then(|| r.society.dependency().unwrap_or(0.0))
+        }),
         ..DEFAULTS
     },
     Metric {
@@ -168,6 +171,10 @@ pub struct PowerBalance {
     /// The days that `funder_dependence` looks ahead: `leverage.horizon`; `None` if the scenario is
     /// not known.
     pub horizon_days: Option<f64>,
+    /// Whether only an adversary proposes anything, so that honest runs have no say to measure.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub has_no_requests: bool,
 }
 
 /// One group in a [`PowerBalance`]. Shares are from 0 to 1, and `None` if no run has a value.
@@ -250,6 +257,9 @@ impl PowerBalance {
             top_member: mean(METRICS[0].id),
             funder_dependence: mean(METRICS[2].id),
             is_about_spending: asks_for_money(scenario),
+            has_no_requests: scenario
+                .all_versions()
+                .all(|(.., rules)| rules.sources.iter().all(|source| source.per_day <= 0.0)),
             horizon_days,
         }
     }
@@ -280,6 +290,11 @@ impl PowerBalance {
     /// States in one sentence who holds most formal power, in office and indirectly.
     pub fn headline(&self) -> String {
         let Some((group, top)) = self.strongest().zip(self.top_member) else {
+            if self.has_no_requests {
+                return "The say was not measured: without an attack, nobody proposes anything."
+                    .to_owned();
+            }
+
             let what = if self.is_about_spending { "request for money" } else { "proposal" };
             return format!("Nobody has a say: no {what} could pass in any run.");
         };

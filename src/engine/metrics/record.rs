@@ -15,7 +15,7 @@ use super::{Groups, History, MemberRecord, Pull, Weights, is_formal_power};
 use crate::event::Event;
 use crate::reuse::ReusableBuffer;
 use crate::scenario::{Pays, Scenario};
-use crate::world::World;
+use crate::world::{Treasury, World};
 use folkmoot_base::rules::Ending;
 use folkmoot_base::units::{Money, ProposalId, Tick, Ticks, share_of};
 
@@ -216,6 +216,7 @@ impl<'s> Recorder<'s> {
         self.now = now + Ticks(1);
         if self.now == self.warm_up {
             self.groups.end_warm_up(world);
+            self.society.end_warm_up(world);
         }
         self.society.observe(world, counts && self.detail.daily_means);
         self.formal_power.observe(world, counts);
@@ -255,6 +256,16 @@ impl<'s> Recorder<'s> {
                 }
             }
         }
+    }
+
+    /// Returns by how much a running total of the treasury has grown since the warm-up, in major units.
+    pub(super) fn since_warm_up(&self, total: fn(&Treasury) -> Money) -> f64 {
+        if self.now < self.warm_up {
+            return 0.0;
+        }
+
+        let before = self.society.pool_at_warm_up.as_ref().map_or(Money(0), total);
+        Money(total(&self.society.pool).0.saturating_sub(before.0)).major()
     }
 
     /// Takes in where the same replicate has come to with nobody leaning towards funders, after

@@ -75,6 +75,8 @@ counts! {
     meetings,
     /// Meetings that missed their quorum while a proposal was waiting in this stage.
     meetings_inquorate,
+    /// Special meetings among `meetings`; a reconvened meeting is not one.
+    meetings_special,
 }
 
 /// What a stage did in all runs together.
@@ -106,6 +108,8 @@ pub struct StageLedger<'s> {
     statistics: Vec<StageStatistics<'s>>,
     /// By proposal.
     visits: Vec<Option<StageVisit>>,
+    /// By body, the day of the last special meeting that was called.
+    special_days: Vec<Option<Tick>>,
 }
 
 struct StageStatistics<'s> {
@@ -211,6 +215,7 @@ impl<'s> StageLedger<'s> {
         StageLedger {
             first_row_by_kind,
             statistics,
+            special_days: vec![None; scenario.bodies.len()],
             visits: Vec::with_capacity(2 * scenario.demand.proposals() as usize + 64),
         }
     }
@@ -224,6 +229,7 @@ impl<'s> StageLedger<'s> {
     pub fn observe(&mut self, world: &World) {
         let today = Tick(world.now().0 - 1);
         if today.0 < world.scenario().warm_up.0 {
+            world.events().iter().for_each(|event| self.note_call(event));
             return;
         }
         let mut closings = world.closings().iter().zip(world.closing_worths());
@@ -254,18 +260,27 @@ impl<'s> StageLedger<'s> {
                 }
                 Event::Voided(proposal) => self.record_voiding(world, proposal, today),
                 Event::Restarted(proposal) => self.forget_entry(proposal),
+                Event::MeetingCalled(..) => self.note_call(event),
                 Event::Met(body, _, is_quorate) => {
+                    let is_special = self.special_days[body.idx()] == Some(today);
                     for account in self
                         .statistics
                         .iter_mut()
                         .filter(|account| account.agenda_sizes[body.idx()] > 0)
                     {
                         account.counts.meetings += 1;
+                        account.counts.meetings_special += u64::from(is_special);
                         account.counts.meetings_inquorate += u64::from(!is_quorate);
                     }
                 }
                 _ => {}
             }
+        }
+    }
+
+    fn note_call(&mut self, event: &Event) {
+        if let Event::MeetingCalled(body, .., day) = *event {
+            self.special_days[body.idx()] = Some(Tick(day));
         }
     }
 

@@ -1,9 +1,10 @@
 //! Treasury metrics: money pledged, paid in, committed, spent, withdrawn and diverted.
 //!
 //! What was paid in or recovered is uncommitted, committed, spent, withdrawn, diverted or paid for
-//! audits. Without anybody who pledges there is no treasury, and none of this has a value.
+//! fixed costs and audits. Without anybody who pledges there is no treasury, and none of this has a value.
 
 use super::{Better, Metric, Recorder, Topic, Unit, Value};
+use crate::scenario::Scenario;
 use crate::world::Treasury;
 use folkmoot_base::units::Money;
 
@@ -31,7 +32,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "money paid in",
         unit: Unit::Money,
         better: Better::Neither,
-        definition: "Money paid in so far by funders, and as regular income and dues.",
+        definition: "Money paid in so far, the warm-up included: the opening balance, pledges, regular income and dues.",
         value: Value::SoFar(|r| treasury_amount(r, Treasury::paid_in)),
         ..METRIC_DEFAULTS
     },
@@ -59,7 +60,7 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Money,
         better: Better::Neither,
         definition: "Money spent on work done and on purchases that need no work by a cell.",
-        value: Value::SoFar(|r| treasury_amount(r, Treasury::spent)),
+        value: Value::SoFar(|r| flow(r, Treasury::spent)),
         ..METRIC_DEFAULTS
     },
     Metric {
@@ -69,7 +70,7 @@ pub(crate) const METRICS: &[Metric] = &[
         better: Better::Down,
         definition: "Money withdrawn by departing members.",
         source: "SuperBenefit, Multi-Stakeholder Governance: exit rights",
-        value: Value::SoFar(|r| treasury_amount(r, Treasury::returned)),
+        value: Value::SoFar(|r| flow(r, Treasury::returned)),
         ..METRIC_DEFAULTS
     },
     Metric {
@@ -81,9 +82,43 @@ pub(crate) const METRICS: &[Metric] = &[
         is_headline: false,
         definition: "Money stolen through dishonest proposals.",
         source: "SuperBenefit, Multi-Stakeholder Governance: capture risk",
-        value: Value::SoFar(|r| treasury_amount(r, Treasury::diverted)),
+        value: Value::SoFar(|r| flow(r, Treasury::diverted)),
     },
 ];
+
+/// The metrics that only scenarios with fixed costs have.
+pub(crate) const OF_COSTS: &[Metric] = &[
+    Metric {
+        id: "costs_paid",
+        name: "fixed costs paid",
+        unit: Unit::Money,
+        better: Better::Neither,
+        definition: "Money paid for fixed costs. Only with `treasury.costs`.",
+        value: Value::SoFar(|r| flow(r, Treasury::costs_paid)),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: "costs_owed",
+        name: "fixed costs unpaid",
+        unit: Unit::Money,
+        better: Better::Down,
+        definition: "Fixed costs that have fallen due, and for which there has been no money yet. Only with `treasury.costs`.",
+        value: Value::SoFar(|r| treasury_amount(r, Treasury::costs_owed)),
+        ..METRIC_DEFAULTS
+    },
+];
+
+/// Returns [`OF_COSTS`] if any version of the rules has fixed costs.
+pub(super) fn of_costs(scenario: &Scenario) -> impl Iterator<Item = &'static Metric> + use<> {
+    let mut versions = scenario.all_versions();
+    let has_costs = versions.any(|(.., rules)| rules.organisation.treasury.costs.is_some());
+    if has_costs { OF_COSTS.iter() } else { [].iter() }
+}
+
+/// Returns what a running total has grown by since the warm-up; `None` without a treasury.
+pub(super) fn flow(r: &Recorder, total: fn(&Treasury) -> Money) -> Option<f64> {
+    r.society.pool.is_limited().then(|| r.since_warm_up(total))
+}
 
 fn treasury_amount(r: &Recorder, of: fn(&Treasury) -> Money) -> Option<f64> {
     let pool = &r.society.pool;

@@ -83,9 +83,20 @@ pub struct Group {
     pub purse: Money,
     /// The body into whose wallet its pledges go; `None` for the common pool.
     pub pays_into: Option<BodyId>,
+    /// Whether its members lean towards the funders on whom the organisation depends.
+    #[doc(hidden)]
+    pub defers: bool,
 }
 
 impl Group {
+    /// Returns the mean over runs of what its first members pledge together, in major units.
+    pub(crate) fn expected_pledges(&self) -> f64 {
+        let (mean, _) = self.pledge.moments();
+        let listed = self.members.iter().take(self.count as usize);
+        let listed = listed.map(|member| member.pledge.unwrap_or(mean).max(0.0));
+        (self.count as usize - listed.len()) as f64 * mean.max(0.0) + listed.sum::<f64>()
+    }
+
     /// Returns whether any of its members can have pledged money.
     #[doc(hidden)]
     pub fn is_funder(&self) -> bool {

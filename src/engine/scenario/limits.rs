@@ -4,6 +4,7 @@ use super::calendar::Calendar;
 use super::{Limit, Pays, Period, Scenario, Source, SpendingControl};
 use folkmoot_base::rules::route::{self, Decider, Step};
 use folkmoot_base::rules::{Asks, Ending, Next, Route, Stage};
+use folkmoot_base::units::Ticks;
 use folkmoot_base::units::{BodyId, CellId, Money, StageId, Tick};
 
 /// The bodies whose limits apply to a proposal. Only a later vote or consent in its favour lifts
@@ -132,7 +133,7 @@ impl Scenario {
     /// is rolling.
     pub(crate) fn period_start(&self, period: Period, now: Tick) -> Tick {
         Tick(match period {
-            Period::Fixed(every) => now.0 - now.0 % every.ticks(self.clock).0.max(1),
+            Period::Fixed(every) => every.latest(Ticks(now.0), self.clock).0,
             Period::Calendar(per, year_starts) => {
                 Calendar { first_day: self.starts_on.0, tick_ms: self.clock.tick_ms }.period_start(
                     per,
@@ -140,9 +141,7 @@ impl Scenario {
                     now.0,
                 )
             }
-            Period::Rolling(within) => {
-                (now.0 + 1).saturating_sub(within.ticks(self.clock).0.max(1))
-            }
+            Period::Rolling(within) => (now.0 + 1).saturating_sub(within.longest(self.clock).0),
         })
     }
 }

@@ -74,13 +74,14 @@ pub use folkmoot_parser::register::{ColumnChoice, NAMED_TWICE, Register, and_ali
 pub use folkmoot_parser::schema::json_schema;
 pub use folkmoot_parser::settings::{
     Among, Audit, BodyKind, Bounds, Budget, CaptureConditions, Complaints, Conditions, Convening,
-    Dates, DayOfYear, Dismissal, Dues, Effect, Feelings, Headcount, Identity, Inactivity, Income,
-    Incompatibility, Instalments, Lending, Leverage, Limit, Meetings, Movement, Participation,
-    Pays, Pending, PerCalendar, Price, Prices, ProposedFile, Recent, Recovery, Sanctions, Survey,
-    SuspensionProcedure, Training, Tranches, TreasuryPolicy, Trigger, Vigilance, Wallet,
+    Costs, Dates, DayOfYear, Dismissal, Dues, Effect, Feelings, Headcount, Identity, Inactivity,
+    Income, Incompatibility, Instalments, Lending, Leverage, Limit, Meetings, Movement,
+    Participation, Pays, Pending, PerCalendar, Price, Prices, ProposedFile, Recent, Recovery,
+    Sanctions, Survey, SuspensionProcedure, Training, Tranches, TreasuryPolicy, Trigger, Vigilance,
+    Wallet,
 };
 #[doc(hidden)]
-pub use folkmoot_parser::settings::{Period, Reconvening, Schedule, SpecialMeetings};
+pub use folkmoot_parser::settings::{Period, Proxies, Reconvening, Schedule, SpecialMeetings};
 pub use folkmoot_parser::syntax::ambiguity::ambiguity_warnings;
 pub use folkmoot_parser::syntax::document::{Document, Node, entries, split_path};
 pub use folkmoot_parser::syntax::set::{NONE, UNCHANGED, edited};

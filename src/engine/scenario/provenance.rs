@@ -1,6 +1,6 @@
 //! Which values of a scenario its changes set, and which have something to act on.
 
-use super::{BodyKind, Problems, Scenario, SourcedValue, Term};
+use super::{Problems, Scenario, SourcedValue, Term};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::rules::route::{Judge, Next};
@@ -84,9 +84,7 @@ impl Scenario {
                 .all_versions()
                 .flat_map(|(.., rules)| &rules.bodies)
                 .any(|body| body.meets.is_some()),
-            "leverage.deference" => {
-                self.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell)
-            }
+            "leverage.deference" => self.has_deference(),
             "feelings.waiting" => {
                 !matches!(self.organisation.exit.takes, Takes::ProRata | Takes::Nothing)
             }

@@ -1,6 +1,6 @@
 //! Queries derived from a resolved scenario.
 
-use super::{BenefitsFrom, Body, BodyKind, CaseMotion, Scenario};
+use super::{BenefitsFrom, Body, CaseMotion, Scenario};
 use folkmoot_base::math;
 use folkmoot_base::rules::round::Sharing;
 use folkmoot_base::rules::route::Decider;
@@ -110,11 +110,10 @@ impl Scenario {
         self.groups.partition_point(|group| group.first <= party) - 1
     }
 
-    /// Returns whether a group sits in a top-level cell.
-    pub(crate) fn leads(&self, group: GroupId) -> bool {
-        self.bodies
-            .iter()
-            .any(|body| body.kind == BodyKind::TopLevelCell && body.groups.contains(&group))
+    /// Returns whether anybody can lean towards a funder.
+    #[doc(hidden)]
+    pub fn has_deference(&self) -> bool {
+        self.groups.iter().any(|group| group.defers)
     }
 
     /// Returns whether members of a group may have to share their attention among proposals. They

@@ -4,6 +4,7 @@
 //! The reference cost follows from the streams of proposals, and prices follow from all money. Each
 //! function returns edits as `--set` takes them, so that a command can reproduce every side.
 
+use super::Group;
 use super::{MOST_MONEY, Scenario};
 use folkmoot_base::format;
 
@@ -96,16 +97,9 @@ impl Scenario {
         if let Some(funds) = self.organisation.prices.funds {
             return funds.major();
         }
-        let pledged = self.groups.iter().map(|group| {
-            let (mean, _) = group.pledge.moments();
-            let listed = group
-                .members
-                .iter()
-                .take(group.count as usize)
-                .map(|member| member.pledge.unwrap_or(mean).max(0.0));
-            (group.count as usize - listed.len()) as f64 * mean.max(0.0) + listed.sum::<f64>()
-        });
-        let money = pledged.sum::<f64>() + self.expected_revenue().major();
+        let pledged: f64 = self.groups.iter().map(Group::expected_pledges).sum();
+        let money = pledged + self.opening_balance().major() + self.expected_revenue().major()
+            - self.total_costs().major();
         if money > 0.0 { money } else { self.requested_money() }
     }
 

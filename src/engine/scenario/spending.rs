@@ -1,7 +1,8 @@
 //! The controls on spending, and where the money of a proposal comes from.
 
-use super::{Income, Pays, Scenario, Source};
+use super::{Pays, Scenario, Source};
 use folkmoot_base::units::{BodyId, CellId, KindId, Money};
+use folkmoot_base::written::Interval;
 use serde::Serialize;
 
 /// The control that keeps a proposal from being paid.
@@ -51,13 +52,24 @@ impl Scenario {
 
     /// Returns all regular income of a run.
     pub fn total_income(&self) -> Money {
-        let Some(Income { amount, every }) = self.organisation.treasury.income else {
-            return Money(0);
-        };
-        Money(
-            amount
-                .0
-                .saturating_mul(self.horizon.0.div_ceil(every.ticks(self.clock).0.max(1)).into()),
-        )
+        let income = self.organisation.treasury.income;
+        income.map_or(Money(0), |income| self.total_in_run(income.amount, income.interval()))
+    }
+
+    /// Returns all fixed costs that fall due in a run.
+    #[doc(hidden)]
+    pub fn total_costs(&self) -> Money {
+        let costs = self.organisation.treasury.costs;
+        costs.map_or(Money(0), |costs| self.total_in_run(costs.amount, costs.interval()))
+    }
+
+    /// Returns the money in the bank on the first day.
+    #[doc(hidden)]
+    pub fn opening_balance(&self) -> Money {
+        self.organisation.treasury.balance.unwrap_or_default()
+    }
+
+    fn total_in_run(&self, amount: Money, every: Interval) -> Money {
+        Money(amount.0.saturating_mul(every.n_within(self.horizon, self.clock).into()))
     }
 }

@@ -1,19 +1,24 @@
 //! Which optional mechanisms a scenario uses, so that a tick can skip the others.
 
-use crate::scenario::{Body, BodyKind, Group, Meetings, Scenario};
+use crate::scenario::{Body, Group, Kind, Meetings, Scenario};
 
 /// Each flag is true if any version of the rules uses the mechanism.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Features {
     pub elections: bool,
-    /// Tranches, income, dues, budgets or wallets.
+    /// Tranches, income, costs, dues, budgets or wallets.
     pub recurring_money: bool,
+    /// Tranches, income or dues.
+    pub regular_revenue: bool,
     pub dues: bool,
+    pub costs: bool,
     /// Spending limits with a total per period.
     pub period_limits: bool,
     /// Complaints against holders of an office.
     pub complaints: bool,
     pub special_meetings: bool,
+    /// Stages that a meeting takes up straight after another.
+    pub same_meeting: bool,
     pub independent_readers: bool,
     pub given_turnout: bool,
     pub rally: bool,
@@ -23,7 +28,7 @@ pub(crate) struct Features {
     /// to come in.
     pub quiet_capture: bool,
     pub tranches: bool,
-    /// Whether leaders lean towards funders.
+    /// Whether anybody leans towards funders.
     pub deference: bool,
     /// Whether anybody listens to a speaker, or has a role in a discussion.
     pub discussion: bool,
@@ -48,21 +53,28 @@ impl Features {
         let has_income = in_rules(&|rules| rules.organisation.treasury.income.is_some());
         let tranches = in_group(&|group| group.tranches.is_some());
         let dues = scenario.has_dues();
+        let costs = in_rules(&|rules| rules.organisation.treasury.costs.is_some());
+        let continues_meeting =
+            |kind: &Kind| kind.route.iter().any(|stage| stage.is_at_same_meeting);
         let discussion = scenario.organisation.vigilance.listening.num > 0
             || in_body(&|body| body.facilitator.or(body.liaison).is_some());
         Features {
             elections: in_body(&|body| body.elected.is_some()),
             recurring_money: tranches
                 || has_income
+                || costs
                 || dues
                 || has_budgets
                 || in_body(&|body| body.wallet.is_some()),
             dues,
+            regular_revenue: tranches || has_income || dues,
             period_limits: in_rules(&|rules| rules.limits().any(|limit| limit.period().is_some())),
             complaints: in_body(&|body| body.complaints.is_some()),
             special_meetings: in_body(&|body| {
                 body.meets.iter().any(|Meetings { convening, .. }| convening.special.is_some())
             }),
+            same_meeting: in_rules(&|rules| rules.kinds.iter().any(continues_meeting)),
+            costs,
             independent_readers: in_group(&|group| group.alone),
             given_turnout: in_group(&|group| group.turnout.is_some()),
             rally: scenario.organisation.participation.rally.0 > 1.0,
@@ -83,6 +95,5 @@ impl Features {
 
 /// Returns whether, under these rules, anybody's wishes bend towards those of funders.
 pub(in crate::world) fn leans_towards_funders(rules: &Scenario) -> bool {
-    rules.organisation.leverage.deference.num > 0
-        && rules.bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell)
+    rules.organisation.leverage.deference.num > 0 && rules.has_deference()
 }

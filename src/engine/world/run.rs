@@ -4,8 +4,8 @@ use crate::scenario::{Change, ChangeSet, Scenario};
 use crate::world::Features;
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
-use folkmoot_base::units::{CellId, ChangeId, GroupId, PartyId, Tick, VersionId};
-use folkmoot_base::written::Length;
+use folkmoot_base::units::{CellId, ChangeId, GroupId, PartyId, Tick, Ticks, VersionId};
+use folkmoot_base::written::Interval;
 
 /// One replicate of a scenario, and how far it has come.
 pub(super) struct Run<'s> {
@@ -96,9 +96,9 @@ impl<'s> Run<'s> {
         self.day_zero.cells.iter().position(|cell| cell.group == group).map(CellId::at)
     }
 
-    /// Whether something that recurs from the start at this interval is due today.
-    pub(super) fn is_due(&self, every: Length) -> bool {
-        self.now.0.is_multiple_of(every.ticks(self.in_force.clock).0.max(1))
+    /// Returns whether something that recurs from the start at this interval is due today.
+    pub(super) fn is_due(&self, every: Interval) -> bool {
+        every.latest(Ticks(self.now.0), self.in_force.clock).0 == self.now.0
     }
 
     /// Draws lots: a function that puts the parties in a random order, at the cost of one random

@@ -153,7 +153,8 @@ fn main_obstacle(
     let is_notable =
         |part: u64, whole: u64| part > 0 && part as f64 >= NOTABLE_SHARE * whole as f64;
     let of_meetings = describe_quorum(
-        deciding_body(scenario, stage).and_then(|body| body.meets.as_ref()?.quorum),
+        deciding_body(scenario, stage)
+            .and_then(|body| body.meets.as_ref()?.first_quorum()?.plain_share()),
     );
     let meetings = format!(
         "{} meetings missed {of_meetings}",

@@ -11,7 +11,7 @@ mod tables;
 
 use crate::markdown::{code_span, literal};
 use crate::metrics;
-use crate::scenario::{Body, BodyKind, Convening, Effect, Scenario, SourcedValue};
+use crate::scenario::{Body, Convening, Effect, Scenario, SourcedValue};
 use crate::story::words::{length, list};
 use crate::story::{describe_insiders, plan_in_words};
 use folkmoot_base::rules::Asks;
@@ -186,11 +186,7 @@ fn submodels_section(scenario: &Scenario, rules: &str) -> String {
         ("Work", description::WORK, !scenario.cells.is_empty()),
         ("Drift", description::DRIFT, true),
         ("Satisfaction and exit", description::SATISFACTION, true),
-        (
-            "Leverage of funders",
-            description::LEVERAGE,
-            bodies.iter().any(|body| body.kind == BodyKind::TopLevelCell),
-        ),
+        ("Leverage of funders", description::LEVERAGE, versions().any(Scenario::has_deference)),
         ("Protest", description::PROTEST, organisation.protest.is_some()),
         ("Reputation", description::REPUTATION, organisation.reputation.is_some()),
         (

@@ -185,6 +185,10 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
             vec![("body", json!(names.body(body)))]
         }
         Event::Complaint(_, body) => vec![("body", json!(body.map(|body| names.body(body))))],
+        Event::Represented(body, n) => {
+            vec![("body", json!(names.body(body))), ("by_proxy", json!(n))]
+        }
+        Event::CostsPaid(paid, owed) => vec![("money", money(paid)), ("owed", money(owed))],
         Event::AuditOrdered(body) => vec![("body", json!(names.body(body)))],
         Event::Protest(state) => vec![("state", json!(words::protest(state)))],
         _ => Vec::from_iter(only_amount(event).map(|amount| ("money", money(amount)))),

@@ -247,6 +247,8 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::MoneyLost(_)
         | Event::Trained(..)
         | Event::TrainingUnfunded(..)
+        | Event::Represented(..)
+        | Event::CostsPaid(..)
         | Event::Audited(_)
         | Event::AuditOrdered(_)
         | Event::Captured(_)

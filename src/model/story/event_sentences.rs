@@ -52,6 +52,22 @@ impl Scene<'_> {
                     day(on)
                 )
             }
+            Event::Represented(body, n) => {
+                format!(
+                    "{} of {} will be present by proxy",
+                    counted(n, "member"),
+                    self.names.body(body)
+                )
+            }
+            Event::CostsPaid(paid, Money(0)) => format!("fixed costs of {} are paid", money(paid)),
+            Event::CostsPaid(Money(0), owed) => {
+                format!("fixed costs cannot be paid, and {} is owed", money(owed))
+            }
+            Event::CostsPaid(paid, owed) => format!(
+                "fixed costs of {} are paid, and {} is still owed",
+                money(paid),
+                money(owed)
+            ),
             Event::NoticeWaived(body, _) => {
                 format!("all members of {} waive the notice", self.names.body(body))
             }

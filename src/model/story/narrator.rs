@@ -11,6 +11,7 @@ use crate::event::Event;
 use crate::scenario::Scenario;
 use crate::world::World;
 use folkmoot_base::text::capital;
+use folkmoot_base::units::Money;
 use folkmoot_base::units::{ChangeId, PartyId, ProposalId, Tick};
 
 /// What is told.
@@ -244,7 +245,7 @@ enum DetailLevel {
 fn min_detail_level(moment: &Moment) -> DetailLevel {
     match moment.event {
         event if is_minuted(&event) => DetailLevel::Everything,
-        Event::Met(_, _, true) => DetailLevel::Everything,
+        Event::Met(_, _, true) | Event::CostsPaid(_, Money(0)) => DetailLevel::Everything,
         Event::Reviewed(_, _, n_opposed, n_reviewers) if 2 * n_opposed <= n_reviewers => {
             DetailLevel::Proposal
         }

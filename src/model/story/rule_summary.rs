@@ -182,7 +182,10 @@ fn describe_restrictions(scenario: &Scenario, stage: &Stage) -> String {
         .recused_groups
         .iter()
         .map(|group| format!("; no say for the {}", scenario.people(group.idx())));
-    let quorum = stage.meeting_quorum.map(|quorum| format!("; for this, the quorum is {quorum}"));
+    let quorum = stage.own_quorum().map(|quorum| {
+        format!("; for this, the quorum is {}", quorum.in_words(&|share| share.to_string(), ""))
+    });
+    let at_once = stage.is_at_same_meeting.then(|| "; at the same meeting".to_owned());
     let capacity = stage.at_a_time.map(|n| format!("; {} at a time", counted(n, "request")));
     let rate =
         stage.one_per.map(|every| format!("; one request every {}", length(scenario.clock, every)));
@@ -190,7 +193,7 @@ fn describe_restrictions(scenario: &Scenario, stage: &Stage) -> String {
     recusal
         .into_iter()
         .chain(groups)
-        .chain([quorum, capacity, rate, urgency].into_iter().flatten())
+        .chain([at_once, quorum, capacity, rate, urgency].into_iter().flatten())
         .collect()
 }
 
@@ -292,8 +295,11 @@ fn describe_meeting(scenario: &Scenario, meets: &Meetings, decider: Decider) -> 
     let expected =
         days * scenario.sources.iter().filter(comes_here).map(|source| source.per_day).sum::<f64>();
     let slots = meets.slots.filter(|slots| 2.0 * expected > f64::from(*slots));
+    let by_proxy = if meets.counted_proxies().is_some() { " or send a proxy" } else { "" };
     let slots = slots.map(|slots| format!("that takes up {} requests", count(slots)));
-    let quorum = meets.quorum.map(|quorum| format!("at which {} must be present", part(quorum)));
+    let quorum = meets
+        .first_quorum()
+        .map(|quorum| format!("at which {} must be present{by_proxy}", quorum.in_words(&part, "")));
     let limits: Vec<String> = slots.into_iter().chain(quorum).collect();
     if limits.is_empty() { rhythm } else { format!("{rhythm} {}", limits.join(" and ")) }
 }

@@ -110,13 +110,15 @@ fn money_summary(names: &Names, world: &World) -> Option<String> {
         }
     };
     let recovered = if_any(pool.recovered(), "recovered");
+    let costs = if_any(pool.costs_paid(), "paid for fixed costs");
+    let owed = if_any(pool.costs_owed(), "of fixed costs owed");
     let audits = if_any(pool.audit_fees(), "paid for audits");
     let audits = audits + &if_any(pool.training_fees(), "paid for training");
     let lost = if_any(pool.lost(), "lost");
     pool.is_limited().then(|| {
         format!(
-            "Money: {paid_in} paid in{recovered}; {spent} spent{audits}, {committed} committed to work, {diverted} diverted{lost}, \
-             {returned} refunded, {free} left."
+            "Money: {paid_in} paid in{recovered}; {spent} spent{costs}{audits}, {committed} committed to work, {diverted} diverted{lost}, \
+             {returned} refunded, {free} left{owed}."
         )
     })
 }

@@ -1,6 +1,7 @@
 //! File format of a body's meetings, and of the windows in which proposals are accepted.
 
 use super::default_percent;
+use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::units::Ratio;
 use folkmoot_base::written::{Length, Threshold};
 use schemars::JsonSchema;
@@ -28,14 +29,16 @@ pub struct MeetsFile {
     /// Maximum number of items per meeting, from 1. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub slots: Option<u32>,
-    /// Share of the seats that must attend, 0 to 1; meeting it exactly is enough. Absent: none.
-    #[serde(
-        default,
-        deserialize_with = "Threshold::read",
-        skip_serializing_if = "Option::is_none"
-    )]
-    #[schemars(with = "Option<Threshold>")]
-    pub quorum: Option<Ratio>,
+    /// Who must be present: a share of the seats, 0 to 1; a number, as in `{ members = 20 }`; or a
+    /// share with further terms, as in `{ share = "10%", at_most = 10 }`. Meeting it exactly is
+    /// enough. Absent: none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub quorum: Option<MeetingQuorum>,
+    /// Whether an absent member whose delegate attends is present for every quorum of a meeting. It
+    /// needs `trusts`, and a vote with `delegation` at these meetings. Absent: only those who come
+    /// are present.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub proxies: Option<ProxiesFile>,
     /// Notice of business: a meeting takes up a proposal only if it came before the body at least
     /// this long ago. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -63,6 +66,16 @@ pub struct MeetsFile {
     /// once a meeting with a quorum has ordered it. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub orders_audit: bool,
+}
+
+/// Whether proxies count towards the quorum of a meeting.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ProxiesFile {
+    /// Members are present in person or by proxy.
+    Count,
+    /// Only those who come are present; delegates still cast the votes of the others.
+    DoNotCount,
 }
 
 /// Who can call a special meeting. Members ask for one if they have read a waiting proposal and
@@ -93,6 +106,10 @@ pub struct SpecialFile {
     /// Absent: one is called whenever it would be sooner.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unless_within: Option<Length>,
+    /// Share of the waiting proposals for which anybody tries to call one, 0 to 1; insiders always
+    /// try. Plausible: 5 to 100 %. Default: 100%, assumed.
+    #[serde(default = "default_percent::<100>")]
+    pub called: Ratio,
 }
 
 /// A meeting that missed its quorum is reconvened once.
@@ -101,15 +118,10 @@ pub struct SpecialFile {
 pub struct ReconveneFile {
     /// Time from the first attempt to the second, above 0.
     pub after: Length,
-    /// Share of the seats that must attend the second attempt, 0 to 1; with `"0%"`, whoever comes
-    /// decides. Absent: the same quorum.
-    #[serde(
-        default,
-        deserialize_with = "Threshold::read",
-        skip_serializing_if = "Option::is_none"
-    )]
-    #[schemars(with = "Option<Threshold>")]
-    pub quorum: Option<Ratio>,
+    /// Who must be present at the second attempt, written like the first `quorum`; with `"0%"`,
+    /// whoever comes decides. Absent: the same quorum.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub quorum: Option<MeetingQuorum>,
     /// Whether only regular meetings are reconvened, and no special ones. Default: false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub regular_only: bool,

@@ -82,7 +82,9 @@ pub struct ScenarioFile {
     /// calendar period; every year has 365 days. Absent: 1 January.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub starts_on: Option<String>,
-    /// Initial period that is excluded from all metrics. Default: 0 days.
+    /// Initial period whose decisions, spending, thefts and exits the metrics leave out. The money
+    /// pledged and paid in, the state at the end, capture and the cost of an attack cover the whole
+    /// run. Default: 0 days.
     #[serde(default = "default_days::<0>")]
     pub warm_up: Length,
     /// Time between reporting dates, above 0; the last day is also a reporting date. Dates times

@@ -2,9 +2,10 @@
 
 use super::meetings::WindowsFile;
 use crate::settings::{Instalments, Limit};
+use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::rules::{self, Resolve};
 use folkmoot_base::units::{Money, Ratio, Weight};
-use folkmoot_base::written::{Length, Threshold};
+use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::de::{self, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
@@ -107,12 +108,16 @@ macro_rules! stages {
             /// or a `vote` without a `period` if the body meets, else on any day.
             #[serde(skip_serializing_if = "Option::is_none")]
             pub at: Option<AtFile>,
-            /// Share of the seats that must attend a meeting for it to take up this stage, 0 to 1,
-            /// instead of the body's `meets.quorum`, also when it is reconvened. Absent: the quorum
-            /// of the meeting.
-            #[serde(default, deserialize_with = "Threshold::read", skip_serializing_if = "Option::is_none")]
-            #[schemars(with = "Option<Threshold>")]
-            pub meeting_quorum: Option<Ratio>,
+            /// Who must be present for a meeting to take up this stage, also when it is reconvened;
+            /// written like the body's `meets.quorum`, which it replaces. Absent: the quorum of the
+            /// meeting.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            pub meeting_quorum: Option<MeetingQuorum>,
+            /// Whether a meeting that ends an earlier stage takes up this one at once, without new
+            /// notice, as for a double majority; another body must meet on the same day. Absent: it
+            /// waits for the next meeting.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            pub same_meeting: Option<bool>,
             /// Who is excluded from this stage: the `proposer`, all `beneficiaries`, a group as in
             /// `{ group = "host" }`, or a list of these. Absent: nobody.
             #[serde(skip_serializing_if = "Option::is_none")]

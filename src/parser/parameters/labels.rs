@@ -11,6 +11,8 @@ const DAYS: Stops = &["1 day", "2 days", "3 days", "5 days", "7 days", "10 days"
 const WEEKS: Stops = &["1 day", "3 days", "7 days", "14 days", "30 days", "60 days", "90 days"];
 const MONTHS: Stops =
     &["7 days", "14 days", "30 days", "60 days", "90 days", "180 days", "365 days"];
+const PERIODS: Stops =
+    &["7 days", "14 days", "1 month", "2 months", "3 months", "6 months", "1 year"];
 const YEARS: Stops = &["180 days", "365 days", "730 days", "1095 days", "1825 days"];
 const SHARES: Stops = &["10%", "20%", "40%", "50%", "60%", "80%", "100%"];
 const SMALL_SHARES: Stops = &["1%", "2%", "5%", "10%", "20%", "50%"];
@@ -90,15 +92,22 @@ const ROWS: &[(&str, &str, Stops, bool)] = &[
     ("revise.takes", "Time to revise", WEEKS, true),
     ("limit.request", "Largest request", NO_STOPS, true),
     ("limit.amount", "Most committed in a period", NO_STOPS, false),
-    ("limit.every", "Length of that period", MONTHS, false),
+    ("limit.every", "Length of that period", PERIODS, false),
     ("limit.per", "Calendar period", NO_STOPS, false),
     ("limit.year_starts", "Start of the financial year", NO_STOPS, false),
-    ("limit.within", "Length of a rolling period", MONTHS, false),
+    ("limit.within", "Length of a rolling period", PERIODS, false),
     ("limit.per_member", "Most for one member in a period", NO_STOPS, false),
     ("meets.every", "Time between meetings", WEEKS, true),
     ("meets.attendance", "Attendance at meetings", SHARES, true),
     ("meets.slots", "Requests per meeting", COUNTS, true),
     ("meets.quorum", "Quorum of a meeting", QUORUMS, true),
+    ("meets.proxies", "Proxies for the quorum", NO_STOPS, false),
+    ("quorum.members", "Members who must be present", COUNTS, true),
+    ("quorum.share", "Share that must be present", QUORUMS, true),
+    ("quorum.at_least", "But at least so many members", COUNTS, true),
+    ("quorum.at_most", "But never more members than", COUNTS, true),
+    ("special.called", "Requests for which somebody tries to call one", SHARES, true),
+    ("same_meeting", "Held at the same meeting", NO_STOPS, false),
     ("elected.seats", "Elected seats", COUNTS, true),
     ("elected.term", "Term of office", YEARS, true),
     ("elected.per_group_at_most", "Most seats for one group", COUNTS, false),
@@ -121,7 +130,7 @@ const ROWS: &[(&str, &str, Stops, bool)] = &[
     ("people.*.seats", "Sits in", NO_STOPS, true),
     ("people.*.pledge", "Money from each member", NO_STOPS, true),
     ("dues.amount", "Dues", NO_STOPS, true),
-    ("dues.every", "Time between dues", MONTHS, true),
+    ("dues.every", "Time between dues", PERIODS, true),
     ("dues.arrears", "Members stop paying", NO_STOPS, false),
     ("dues.paid_up_after", "Time until arrears are paid", MONTHS, false),
     ("inactive.in_arrears", "Arrears that suspend the vote", MONTHS, true),
@@ -142,6 +151,10 @@ const ROWS: &[(&str, &str, Stops, bool)] = &[
     ("sd", "Standard deviation", NO_STOPS, false),
     ("exit.takes", "Money taken along", NO_STOPS, true),
     ("exit.notice.length", "Notice before leaving", WEEKS, true),
+    ("treasury.balance", "Money in the bank at the start", NO_STOPS, true),
+    ("treasury.costs", "Fixed costs", NO_STOPS, true),
+    ("costs.every", "Time between bills", PERIODS, true),
+    ("income.every", "Time between payments", PERIODS, true),
     ("treasury.reserve", "Reserve", NO_STOPS, true),
     ("participation.salience", "Variation of interest", FRACTIONS, true),
     ("participation.rally", "Rally to the quorum", NO_STOPS, true),

@@ -21,7 +21,9 @@ pub struct Parameter {
 }
 
 /// The assumptions that analyses vary over a range of their own, and not by a factor.
-const PLAUSIBLE_RANGES: [(&str, [f64; 2]); 6] = [
+const PLAUSIBLE_RANGES: [(&str, [f64; 2]); 8] = [
+    ("bodies.*.meets.special.called", [0.05, 1.0]),
+    ("cells.*.meets.special.called", [0.05, 1.0]),
     ("leverage.accommodation", [0.2, 0.8]),
     ("vigilance.listening", [0.25, 1.0]),
     ("vigilance.voices", [2.0, 6.0]),

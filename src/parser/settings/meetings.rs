@@ -3,7 +3,8 @@
 use super::calendar::Dates;
 use super::default_percent;
 use folkmoot_base::rules::Stage;
-use folkmoot_base::units::{BodyId, Clock, Ratio, Tick, Ticks};
+use folkmoot_base::rules::meeting_quorum::{MeetingQuorum, Presence, QuorumTerms};
+use folkmoot_base::units::{BodyId, Clock, KindId, Ratio, Tick, Ticks};
 use folkmoot_base::written::Threshold;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -22,7 +23,8 @@ pub struct Meetings<T = Ticks> {
     /// Maximum number of items per meeting, from 1. Absent: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub slots: Option<u32>,
-    /// Share of the seats that must attend, 0 to 1; meeting it exactly is enough. Absent: none.
+    /// Share of the seats that must attend, 0 to 1; meeting it exactly is enough. Of a quorum with
+    /// further terms, only its share: 0 for a number of members. Absent: none.
     #[serde(
         default,
         deserialize_with = "Threshold::read",
@@ -58,6 +60,26 @@ pub struct Convening {
     /// Whether an audit waits for a meeting of this body.
     #[doc(hidden)]
     pub orders_audit: bool,
+    /// The rest of the quorum, besides its share.
+    #[doc(hidden)]
+    pub quorum_terms: QuorumTerms,
+    /// `None` unless members can send their votes to these meetings.
+    #[doc(hidden)]
+    pub proxies: Option<Proxies>,
+    /// Whether any quorum of these meetings, those of stages included, is a share of weight.
+    #[doc(hidden)]
+    pub is_quorum_weighted: bool,
+}
+
+/// The proxies at a body's meetings: the delegates for the first kind of decision on which a meeting
+/// counts delegated votes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub struct Proxies {
+    pub kind: KindId,
+    /// The longest chain of delegates.
+    pub hops: Option<u32>,
+    pub count_for_quorum: bool,
 }
 
 /// When regular meetings are held.
@@ -83,6 +105,8 @@ pub struct SpecialMeetings {
     pub notice: Ticks,
     /// None is called for an item that a regular meeting takes up within this time.
     pub unless_within: Ticks,
+    /// Share of the waiting proposals for which anybody canvasses.
+    pub called: Ratio,
 }
 
 impl SpecialMeetings {
@@ -105,7 +129,7 @@ impl SpecialMeetings {
 pub struct Reconvening {
     pub after: Ticks,
     pub is_regular_only: bool,
-    pub quorum: Option<Ratio>,
+    pub quorum: Option<MeetingQuorum>,
 }
 
 impl Meetings {
@@ -114,23 +138,46 @@ impl Meetings {
     #[inline]
     pub fn lowest_quorum(&self) -> Option<Ratio> {
         let first = self.quorum?;
-        let second = self.convening.reconvene.map_or(Some(first), |reconvene| reconvene.quorum)?;
+        let second = self.second_quorum()?.share;
         Some(if second.value() < first.value() { second } else { first })
             .filter(|quorum| quorum.num > 0 || first.num == 0)
     }
 
-    /// Returns the least share of the seats with which a meeting can decide a stage; `None` if any
-    /// number can.
+    /// Returns the quorum of a regular or special meeting.
     #[doc(hidden)]
-    pub fn quorum_for(&self, stage: &Stage) -> Option<Ratio> {
-        stage.meeting_quorum.or(self.lowest_quorum()).filter(|quorum| quorum.num > 0)
+    #[inline]
+    pub fn first_quorum(&self) -> Option<MeetingQuorum> {
+        Some(MeetingQuorum { share: self.quorum?, terms: self.convening.quorum_terms })
     }
 
-    /// Returns the share of the seats that a first meeting needs for a stage; `None` if it needs
-    /// none.
+    /// Returns the quorum of a reconvened meeting; the usual one if none is reconvened.
     #[doc(hidden)]
-    pub fn first_quorum_for(&self, stage: &Stage) -> Option<Ratio> {
-        stage.meeting_quorum.or(self.quorum).filter(|quorum| quorum.num > 0)
+    #[inline]
+    pub fn second_quorum(&self) -> Option<MeetingQuorum> {
+        self.convening.reconvene.map_or(self.first_quorum(), |reconvene| reconvene.quorum)
+    }
+
+    /// Returns whether some meeting, a reconvened one included, can decide a stage with those present.
+    #[doc(hidden)]
+    pub fn can_decide(&self, stage: &Stage, presence: Presence) -> bool {
+        let is_met = |quorum: Option<MeetingQuorum>| quorum.is_none_or(|it| it.is_met(presence));
+        match stage.own_quorum() {
+            Some(quorum) => quorum.is_met(presence),
+            None => is_met(self.first_quorum()) || is_met(self.second_quorum()),
+        }
+    }
+
+    /// Returns the quorum that a first meeting needs for a stage; `None` if whoever comes is enough.
+    #[doc(hidden)]
+    pub fn first_quorum_for(&self, stage: &Stage) -> Option<MeetingQuorum> {
+        stage.own_quorum().or(self.first_quorum()).filter(|quorum| !quorum.is_nominal())
+    }
+
+    /// Returns the proxies, if they count towards a quorum.
+    #[doc(hidden)]
+    #[inline]
+    pub fn counted_proxies(&self) -> Option<Proxies> {
+        self.convening.proxies.filter(|proxies| proxies.count_for_quorum)
     }
 
     /// Returns whether there are meetings that nobody has to call.

@@ -11,6 +11,7 @@ mod meetings;
 mod optional_keys;
 mod organisation;
 mod prices;
+mod recurring;
 mod sanctions_file;
 mod spending;
 
@@ -24,11 +25,11 @@ pub use changes::{
 };
 pub use dues::Dues;
 pub use eligibility::{Inactivity, Incompatibility};
-pub use meetings::{Convening, Meetings, Reconvening, Schedule, SpecialMeetings};
+pub use meetings::{Convening, Meetings, Proxies, Reconvening, Schedule, SpecialMeetings};
 pub(crate) use optional_keys::{default_days, default_percent, with_defaults};
 pub use organisation::{
     BodyKind, Budget, CaptureConditions, Feelings, Identity, Lending, Leverage, Participation,
     Pays, Tranches, Vigilance,
 };
 pub use prices::{Price, Prices};
-pub use spending::{Income, Limit, Period, TreasuryPolicy, Wallet};
+pub use spending::{Costs, Income, Limit, Period, TreasuryPolicy, Wallet};

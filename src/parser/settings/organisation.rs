@@ -1,8 +1,11 @@
 //! Settings for bodies, money, feelings and capture.
 
+use super::recurring::PaymentFile;
 use super::with_defaults;
 use folkmoot_base::units::{CellId, Money, Ratio};
-use folkmoot_base::written::{Length, NonNegative, Number, Positive, Rate, Threshold};
+use folkmoot_base::written::{
+    IntervalUnit, Length, NonNegative, Number, Positive, Rate, Threshold,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -34,12 +37,16 @@ pub struct Tranches {
 
 /// Money that the cell may spend on its own authority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, from = "PaymentFile", into = "PaymentFile")]
+#[schemars(!from, !into)]
 pub struct Budget {
     /// Amount that the budget is topped up to, in currency units.
     pub amount: Money,
-    /// Time between top-ups, above 0; the first is at the start.
+    /// Time between top-ups, above 0; the first is at the start. A year has twelve months.
     pub every: Length,
+    /// The unit in which the period was written.
+    #[serde(skip)]
+    pub period_unit: IntervalUnit,
 }
 
 with_defaults! {
@@ -66,8 +73,9 @@ with_defaults! {
         /// merit for all of it. Default: 1, assumed; people pay to keep decision rights (Bartling,
         /// Fehr and Herz 2014).
         pub say: NonNegative = NonNegative(1.0),
-        /// How much a member who pledges money or pays dues minds each grave theft that was
-        /// discovered over 30 days ago, and whose proposer is still in office; in units of merit.
+        /// How much a member who pledges money or pays dues minds a grave theft that was discovered
+        /// over 30 days ago, and whose proposer is still in office; in units of merit. One member's
+        /// thefts within 90 days count as one.
         /// Default: 0.25, assumed.
         pub impunity: NonNegative = NonNegative(0.25),
     }
@@ -150,8 +158,8 @@ with_defaults! {
 
     /// How funders who could leave, and members who can stop a proposal, influence the work.
     pub struct Leverage {
-        /// How far the top-level cell shifts towards a funder on whom it depends completely, 0
-        /// to 1. Default: 30%, assumed.
+        /// How far those who approve spending, and a top-level cell, shift towards a funder on whom
+        /// they depend completely, 0 to 1. Default: 30%, assumed.
         pub deference: Ratio = Ratio::percent(30),
         /// Planning horizon of the leadership, above 0. Default: 180 days, assumed.
         pub horizon: Length = Length::days(180),
@@ -205,8 +213,8 @@ pub struct Lending<C = CellId> {
 pub enum BodyKind {
     /// Use for those who fund or own the organisation, such as partners or a general meeting.
     StakeholderGroup,
-    /// Use for the team that coordinates the cells; its members may defer to funders
-    /// (`leverage.deference`).
+    /// Use for the team that coordinates the cells; its members defer to funders
+    /// (`leverage.deference`) even if they approve no spending.
     TopLevelCell,
     /// Use for a board, a committee or an officer who decides on behalf of others.
     Council,

@@ -1,16 +1,17 @@
-//! Controls on spending: limits, wallets, the reserve and regular income.
+//! Controls on spending: limits, wallets, the reserve, regular income and fixed costs.
 
 use super::calendar::{DayOfYear, PerCalendar};
+use super::recurring::{LimitFile, PaymentFile, WalletFile};
 use folkmoot_base::units::Money;
-use folkmoot_base::written::Length;
+use folkmoot_base::written::{Interval, IntervalUnit, Length};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// A spending limit: a largest proposal, totals per period, or both. The whole cost of a proposal
 /// counts on the day on which it is committed, whenever its instalments are paid.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
-#[schemars(rename = "Limit")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, from = "LimitFile<S>")]
+#[schemars(rename = "Limit", !from)]
 #[serde(bound(deserialize = "S: Deserialize<'de>"))]
 pub struct Limit<S = ()> {
     /// Largest cost of one proposal, in currency units, above 0; exactly this much is allowed.
@@ -21,7 +22,8 @@ pub struct Limit<S = ()> {
     /// `per` or `within`. What a period leaves unused is not carried over. Absent: any total.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub amount: Option<Money>,
-    /// Length of a period, above 0; the first begins at the start. Absent: the period is given by
+    /// Length of a period, above 0; the first begins at the start, and a year has twelve months.
+    /// Absent: the period is given by
     /// `per` or `within`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub every: Option<Length>,
@@ -48,26 +50,38 @@ pub struct Limit<S = ()> {
     /// and that exceeds the limit, goes to that stage whatever its `when`. Absent: it ends unfunded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub beyond: Option<S>,
+    /// The unit in which the period was written.
+    #[serde(skip)]
+    pub period_unit: IntervalUnit,
 }
 
 /// The time over which a limit adds up commitments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub enum Period {
-    Fixed(Length),
+    Fixed(Interval),
     /// With the first day of the year.
     Calendar(PerCalendar, DayOfYear),
-    Rolling(Length),
+    Rolling(Interval),
 }
 
 impl Limit<String> {
     /// Returns the limit without the name of the stage, which each route resolves for itself.
     #[doc(hidden)]
     pub fn without_name(&self) -> Limit {
-        let Limit { request, amount, every, per, year_starts, within, per_member, ref beyond } =
-            *self;
+        let Limit {
+            request,
+            amount,
+            every,
+            per,
+            year_starts,
+            within,
+            per_member,
+            ref beyond,
+            period_unit,
+        } = *self;
         let beyond = beyond.as_ref().map(|_| ());
-        Limit { request, amount, every, per, year_starts, within, per_member, beyond }
+        Limit { request, amount, every, per, year_starts, within, per_member, beyond, period_unit }
     }
 }
 
@@ -78,7 +92,9 @@ impl Limit {
     pub fn period(self) -> Option<Period> {
         let calendar =
             || self.per.map(|per| Period::Calendar(per, self.year_starts.unwrap_or_default()));
-        self.every.map(Period::Fixed).or(self.within.map(Period::Rolling)).or_else(calendar)
+        let with_unit = |length| Interval { length, unit: self.period_unit };
+        let fixed = self.every.map(with_unit).map(Period::Fixed);
+        fixed.or(self.within.map(with_unit).map(Period::Rolling)).or_else(calendar)
     }
 
     /// Returns the length of a period in days, the mean if it follows the calendar.
@@ -101,7 +117,8 @@ impl Limit {
 /// A separate account, filled from the common pool and by groups that name it in `pays_into`. Its
 /// holders' proposals, and kinds of decision that are `paid_from` it, are paid from nothing else.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, from = "WalletFile", into = "WalletFile")]
+#[schemars(!from, !into)]
 pub struct Wallet {
     /// Amount up to which the common pool fills the wallet at the start, in currency units.
     pub amount: Money,
@@ -109,28 +126,57 @@ pub struct Wallet {
     /// adds to it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub every: Option<Length>,
+    /// The unit in which the period was written.
+    #[serde(skip)]
+    pub period_unit: IntervalUnit,
 }
 
 /// Money that comes in regularly, besides pledges.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, from = "PaymentFile", into = "PaymentFile")]
+#[schemars(!from, !into)]
 pub struct Income {
     /// Amount of each payment, in currency units, above 0.
     pub amount: Money,
-    /// Time between payments, above 0; the first is made at the start.
+    /// Time between payments, above 0; the first is made at the start. A year has twelve months.
     pub every: Length,
+    /// The unit in which the period was written.
+    #[serde(skip)]
+    pub period_unit: IntervalUnit,
 }
 
-/// The reserve and the regular income of the common pool.
+/// Bills on which nobody decides, such as rent. They are paid from the common pool, its reserve
+/// included, before any proposal. What cannot be paid is owed, and paid from the next money.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields, from = "PaymentFile", into = "PaymentFile")]
+#[schemars(!from, !into)]
+pub struct Costs {
+    /// Amount of each payment, in currency units, above 0.
+    pub amount: Money,
+    /// Time between payments, above 0; the first is due at the start. A year has twelve months.
+    pub every: Length,
+    /// The unit in which the period was written.
+    #[serde(skip)]
+    pub period_unit: IntervalUnit,
+}
+
+/// The common pool's opening balance, regular income, fixed costs and reserve.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TreasuryPolicy {
     /// Uncommitted money that proposals, budgets and wallets must leave in the pool, in currency
-    /// units. It can still pay for audits, for members who leave, and for a kind of decision with
+    /// units. It can still pay for fixed costs and audits, for members who leave, and for a kind of decision with
     /// `uses_reserve`. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reserve: Option<Money>,
     /// Regular income. Absent: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub income: Option<Income>,
+    /// Money in the bank on the first day, in currency units. It gives nobody a vote, and no member
+    /// who leaves has a claim on it. Absent: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub balance: Option<Money>,
+    /// Fixed costs. Absent: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub costs: Option<Costs>,
 }

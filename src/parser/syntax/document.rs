@@ -159,11 +159,6 @@ impl<'t> Document<'t> {
         } else {
             shown.or(hint).or_else(|| way_out(&path))
         };
-        let is_head_count = path.ends_with(&["meets", "quorum"])
-            && message.rsplit_once("found ").is_some_and(|(_, found)| found.parse::<u32>().is_ok());
-        let hint = hint.map(|hint| {
-            if is_head_count { hint + "; for three of five members, write `\"3/5\"`" } else { hint }
-        });
         let mut problem = Problem { hint, ..self.problem(span, message) };
         // The format has dates, and its reader takes them for tables.
         let begins =

@@ -312,6 +312,12 @@ fn set_in_node<'t>(
         {
             table.insert(Spanned::new(node.span(), "for".into()), node.clone());
         }
+        // A quorum that gets further terms keeps its share.
+        let has_share =
+            key_examples::may_have(&segment_names(&path[..=depth]), &["members", "at_most"]);
+        if has_share && next.text != "members" {
+            table.insert(Spanned::new(node.span(), "share".into()), node.clone());
+        }
         *node.get_mut() = DeValue::Table(table);
     }
     match node.get_mut() {

@@ -77,6 +77,7 @@ fn parse_totals(row: &StringRecord) -> Option<StageTotals> {
         turned_by_one: cells.next()?.parse().ok(),
         top_group: Some(cells.next()?.to_owned()).filter(|name| !name.is_empty()),
         turned_by_top_group: cells.next()?.parse().ok(),
-        counts: StageCounts::take(&mut cells.map_while(|cell| cell.parse().ok()))?,
+        // Tables of model 0.7.0 and earlier end before `meetings_special`.
+        counts: StageCounts::take(&mut cells.map_while(|cell| cell.parse().ok()).chain([0]))?,
     })
 }

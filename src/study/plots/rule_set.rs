@@ -62,6 +62,7 @@ impl RuleSetSummary {
         };
         let top_member = metrics.get(Self::BALANCE).map(|summary| summary.mean);
         let power = PowerBalance {
+            has_no_requests: false,
             groups: metrics.iter().filter_map(group).collect(),
             top_member,
             funder_dependence: None,

@@ -1,5 +1,6 @@
 //! How few members can stop a stage by staying away.
 
+use folkmoot_base::rules::meeting_quorum::{Attendees, Presence};
 use folkmoot_base::rules::route::Next;
 use folkmoot_base::rules::{Asks, Count, Facts, GameForm, Side, Stage, Verdict};
 use folkmoot_base::units::{Ticks, Weight};
@@ -34,7 +35,7 @@ fn passes(stage: &Stage, electorate: Side, count: Count) -> bool {
 /// Returns a test of whether the absence of some members keeps a proposal from passing a stage, although
 /// all others are for it.
 pub(crate) fn absence_stops<'s>(
-    world: &World,
+    world: &World<'s>,
     stage: &'s Stage,
     row: usize,
 ) -> impl Fn(Side) -> bool + use<'s> {
@@ -44,15 +45,16 @@ pub(crate) fn absence_stops<'s>(
     let can_stop = lapse_stops && scenario.panel(stage, 0).is_none();
     let electorate = seats.electorate;
     let meets = seats.body.and_then(|body| scenario.bodies[body.idx()].meets.as_ref());
-    let quorum = meets.filter(|_| stage.at_meeting).and_then(|meets| meets.quorum_for(stage));
-    let n_needed = quorum.map(|quorum| quorum.ceil_of(electorate.seats.into()).max(1));
+    let meets = if stage.at_meeting { meets } else { None };
     let is_vote = stage.mechanism.play() == Ok(GameForm::Seats) && counts_turnout(stage);
     move |absent| {
         if !can_stop || absent.seats > electorate.seats {
             return false;
         }
         let yes = electorate - absent;
-        n_needed.is_some_and(|needed| u64::from(yes.seats) < needed)
+        let presence =
+            Presence { present: Attendees::of_side(yes), all: Attendees::of_side(electorate) };
+        meets.is_some_and(|meets| !meets.can_decide(stage, presence))
             || is_vote && !passes(stage, electorate, Count { yes, ..Count::default() })
     }
 }

@@ -7,6 +7,7 @@
 use super::absence::fewest_absentees;
 use super::evolution::Phase;
 use folkmoot_base::power::passes;
+use folkmoot_base::rules::meeting_quorum::{Attendees, Presence};
 use folkmoot_base::rules::quorum::least;
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Asks, Count, Facts, GameForm, Side, Stage, Verdict, Weighting};
@@ -126,15 +127,17 @@ fn cheapest(world: &World, stage: &Stage, row: usize, is_opposed: bool) -> Optio
         .body
         .and_then(|body| scenario.bodies[body.idx()].meets.as_ref())
         .filter(|_| stage.at_meeting);
-    let quorum = meets.map_or(0, |meets| {
-        meets.quorum_for(stage).map_or(1, |quorum| quorum.ceil_of(electorate.seats.into()))
-    });
+    let has_quorum = |present: Side| {
+        let presence =
+            Presence { present: Attendees::of_side(present), all: Attendees::of_side(electorate) };
+        meets.is_none_or(|meets| present.seats > 0 && meets.can_decide(stage, presence))
+    };
     let alone = |yes: Side| {
         let count = Count { yes, ..Count::default() };
         let elapsed = Ticks(u32::MAX);
         let facts =
             Facts { count, elapsed, tabled: stage.at_meeting, ..Facts::all_spoken(electorate) };
-        u64::from(yes.seats) >= quorum && stage.mechanism.verdict(&facts) == Verdict::Pass
+        has_quorum(yes) && stage.mechanism.verdict(&facts) == Verdict::Pass
     };
     let is_enough = |side: Side| {
         if is_opposed { passes(&*stage.mechanism, electorate, side) } else { alone(side) }

@@ -269,7 +269,7 @@ fn wallets(scenario: &Scenario) -> Option<Amendment> {
         scenario.cells.iter().filter_map(|cell| Some((cell, cell.budget.as_ref()?)))
     {
         let wallet =
-            format!("{{ amount = {}, every = \"{}\" }}", budget.amount.major(), budget.every);
+            format!("{{ amount = {}, every = \"{}\" }}", budget.amount.major(), budget.interval());
         edits.extend(
             [("budget", NONE.to_owned()), ("wallet", wallet)]
                 .map(|(key, new)| (format!("cells.{}.{key}", cell.name), new)),

@@ -225,7 +225,10 @@ impl Episode {
         let table = world.proposals();
         let scenario = world.scenario();
         (self.funds, self.price, self.outlay) = (ledger.funds.0, ledger.spent.0, ledger.outlay.0);
-        (self.paid_in, self.taken) = (world.treasury().paid_in().0, world.treasury().diverted().0);
+        // What has gone on fixed costs was never at stake.
+        self.paid_in =
+            (world.treasury().paid_in().0).saturating_sub(world.treasury().costs_paid().0);
+        self.taken = world.treasury().diverted().0;
         self.recovered = world.treasury().recovered().0;
         let is_paid = |at: usize| table.outcome()[at] == Some(Outcome::Executed);
         let count = |counts: &dyn Fn(usize) -> bool, holds: &dyn Fn(usize) -> bool| {

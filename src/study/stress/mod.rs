@@ -105,7 +105,7 @@ impl SearchOptions {
     pub fn check(&self, scenario: &Scenario) -> Result<(), Error> {
         if self.goal == Goal::Money && !Simulation::new(scenario, 0).world().treasury().is_limited()
         {
-            let hint = "give a group a `pledge` or `dues`, add `treasury.income`, or choose another goal: `harm`, `control` or `standstill`";
+            let hint = "give a group a `pledge` or `dues`, add `treasury.balance` or `treasury.income`, or choose another goal: `harm`, `control` or `standstill`";
             return Err(refusal(
                 scenario.name.as_ref(),
                 "no pledges, dues or income",

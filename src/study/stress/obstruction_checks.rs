@@ -14,6 +14,7 @@ use crate::runs::variants::Sample;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::stats::mean;
 use folkmoot_base::units::BodyId;
+use folkmoot_model::scenario::Meetings;
 use folkmoot_model::scenario::{Body, Scenario};
 use folkmoot_model::story::ring_in_words;
 use serde::Serialize;
@@ -53,7 +54,7 @@ fn newly_heard<'s>(before: &Scenario, after: &'s Scenario) -> Vec<&'s str> {
     let stages = after.all_stages();
     let is_new = |stage| !old_stages.contains(stage);
     let changed = || stages.iter().filter(|it| is_new(*it)).map(|(_, stage)| stage.decider);
-    let quorum = |body: &Body| body.meets.as_ref().map(|meets| meets.quorum);
+    let quorum = |body: &Body| body.meets.as_ref().map(Meetings::first_quorum);
     let can_accuse =
         sanctions_accused(after) && before.organisation.sanctions != after.organisation.sanctions;
     let is_heard = |(at, body): &(usize, &Body)| {

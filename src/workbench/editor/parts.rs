@@ -5,6 +5,7 @@ use crate::rejection::Rejection;
 use crate::roles::{funders, gives_money, main_kind, pledged, with_article};
 use crate::session::{Session, Side};
 use folkmoot_base::rules::Flaw;
+use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::{is_hidden, snake_case, visible};
 use folkmoot_model::scenario::{MECHANISMS, Problems, Scenario, split_path};
 use folkmoot_study::command_line::Edit;
@@ -198,9 +199,21 @@ pub(crate) fn remove(session: &mut Session, path: &str) -> Result<(), Rejection>
         let warnings = session.pair.iter().flat_map(|pair| &pair.sides[0].warnings);
         warnings.filter(|it| it.flaw == Some(Flaw::GapOrOverlap)).count()
     };
+    let has_steps = |session: &Session| {
+        let mut kinds = session.pair.iter().flat_map(|pair| &pair.sides[0].scenario.kinds);
+        kinds.any(|kind| kind.route.iter().any(|stage| stage.decider != Decider::Nobody))
+    };
     let before = n_gaps(session);
+    let had_steps = has_steps(session);
+
     session.as_one_step(|session| {
         correct(session, NEEDED, &|side| rewrite("", &side.text, without(side, part).0))?;
+        if had_steps && !has_steps(session) {
+            return Err(Rejection::invalid(format!(
+                "{NEEDED} Without it, nobody would decide anything."
+            )));
+        }
+
         let gap = format!("{NEEDED} Without it, some requests would be paid unexamined.");
         if n_gaps(session) > before { Err(Rejection::invalid(gap)) } else { Ok(()) }
     })

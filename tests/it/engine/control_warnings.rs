@@ -136,7 +136,7 @@ const ERRORS: &[(&str, &str)] = &[
     ("REFILL & cells.team.wallet.amount=5 & proposals.refill.pays=at_once", "cannot both refill"),
     ("treasury.reserve=-1", "-1"),
     ("treasury.income={ amount = 0, MONTHLY }", "expected an amount above 0"),
-    ("treasury.income.amount=5", "every = \"30 days\""),
+    ("treasury.income.amount=5", "every = \"1 month\""),
     ("KIND.instalments={ count = 0, MONTHLY }", "at least 1 instalment"),
     ("KIND.instalments={ count = 2, every = '0 days' }", "above 0"),
     ("KIND.instalments={ count = 2, MONTHLY, checked = 50 }", "between 0 and 1"),

@@ -27,6 +27,7 @@ mod income;
 mod laws;
 mod mechanisms;
 mod meetings;
+mod members_organisations;
 mod offices;
 mod oracles;
 mod organisation;

@@ -107,9 +107,9 @@ fn no_public_item_is_added_by_accident() {
         format!("{name} {}\n", count_file(&folder.join("lib.rs"), &folder))
     });
     expect![[r#"
-        base 1764
-        parser 1292
-        engine 1306
+        base 1776
+        parser 1310
+        engine 1311
         model 204
         study 1929
         records 208

@@ -230,3 +230,26 @@ fn the_map_and_the_what_ifs_fit_other_shapes() {
     assert!(!offers(&without_money, "funder_pays_half"));
     assert!(offers(&shape("charity"), "funder_pays_half"));
 }
+
+#[test]
+fn the_last_body_that_decides_cannot_be_removed() {
+    let text = r#"
+        schema = 1
+        question = "Who decides without the board?"
+        horizon = "1 year"
+        people.members = { archetype = "community_member", count = 40, pledge = 3_000 }
+        people.trustees = { archetype = "domain_expert", count = 5, seats = ["board"] }
+        bodies.board = { kind = "council", meets = { every = "30 days" } }
+        proposals.grants = { body = "board", kind = "operational", pays = "at_once", arrivals = "1 per month", size = 4_000 }
+        decisions.operational.route = [{ vote = { body = "board" } }]
+    "#;
+    let attack = "adversary = { insiders = { group = 'trustees', seats = 1 }, plan = [{ self_deal = { every = '14 days', sum = 500 } }] }";
+
+    for text in [text.to_owned(), format!("{text}{attack}")] {
+        let mut session = Session::of_texts("rules.toml", [text.clone(), text.clone()], 0);
+        let refusal = edit(&mut session, json!({ "op": "remove_part", "path": "bodies.board" }));
+
+        assert!(refusal.unwrap_err().starts_with("The rules need this part."));
+        assert_eq!(session.texts[1], text);
+    }
+}

@@ -41,6 +41,7 @@ impl Scenario {
 
     fn max_stage_duration(&self, stage: &Stage) -> Ticks {
         let meeting = match stage.decider {
+            _ if stage.is_at_same_meeting => Ticks(0),
             Decider::Body(body) if stage.at_meeting => self.longest_wait_for_meeting(body),
             Decider::OwnCell if stage.at_meeting => {
                 let waits = self.cells.iter().map(|cell| self.longest_wait_for_meeting(cell.body));

@@ -13,7 +13,7 @@ pub struct Outlook {
     /// Work asked of each cell / its capacity at motivation 1, from 0; above 1 its queue grows for
     /// ever. Where rules change, it is that of the busiest version.
     pub loads: Vec<f64>,
-    /// Months until the pledges and income of a run are spent down to the reserve; `None` where no
+    /// Months until requests and fixed costs have used the money of a run down to the reserve; `None` where no
     /// money limits anything, or nothing costs any.
     pub runway_months: Option<f64>,
     /// Length of the run in the same months.
@@ -46,7 +46,7 @@ impl Scenario {
         }
     }
 
-    /// Returns the money that is asked for during a run, in major units.
+    /// Returns the money that is asked for or billed during a run, in major units.
     pub(crate) fn expected_requests(&self) -> f64 {
         let periods = self.spending_periods(&self.earliest_starts());
         let ends =
@@ -79,12 +79,9 @@ impl Scenario {
                     && is_staffed(source.body)
                     && is_staffed(source.own_body)
             };
-            rules
-                .sources
-                .iter()
-                .filter(costs)
-                .map(|source| rules.daily_requested_cost(source))
-                .sum()
+            let requested =
+                rules.sources.iter().filter(costs).map(|source| rules.daily_requested_cost(source));
+            requested.sum::<f64>() + rules.daily_costs()
         };
         moments.into_iter().map(|now| (self.clock.days(now), daily(now))).collect()
     }
@@ -179,6 +176,18 @@ impl Scenario {
         asked / (own_capacity + cell.day_rate * lent.sum::<f64>())
     }
 
+    /// Returns what the first day's streams ask for and the fixed costs, in major units a day.
+    pub(crate) fn daily_requests_and_costs(&self) -> f64 {
+        let spends = |source: &&Source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce);
+        let requested = self.sources.iter().filter(spends).map(|it| self.daily_requested_cost(it));
+        requested.sum::<f64>() + self.daily_costs()
+    }
+
+    fn daily_costs(&self) -> f64 {
+        let costs = self.organisation.treasury.costs;
+        costs.map_or(0.0, |costs| costs.amount.major() / costs.interval().in_days())
+    }
+
     /// Money that a stream asks for, major units a day.
     fn daily_requested_cost(&self, source: &Source) -> f64 {
         if source.per_day > 0.0 {
@@ -202,7 +211,7 @@ impl Scenario {
     pub(crate) fn expected_dues(&self, id: GroupId) -> f64 {
         let Some(dues) = self.planned_dues(id) else { return 0.0 };
         let n_payments = |from: Ticks| {
-            self.horizon.0.saturating_sub(from.0).div_ceil(dues.every.ticks(self.clock).0.max(1))
+            dues.interval().n_within(Ticks(self.horizon.0.saturating_sub(from.0)), self.clock)
         };
         let arrivals = self.earliest_arrivals(id);
         let newcomers = self.expected_newcomers(&self.groups[id.idx()], &arrivals);

@@ -91,6 +91,7 @@ impl Scenario {
     pub(crate) fn expected_funds(&self) -> f64 {
         self.groups.iter().map(|group| self.expected_contribution(group)).sum::<f64>()
             + self.expected_revenue().major()
+            + self.opening_balance().major()
     }
 
     /// Returns the reserve, unless every kind of decision that pays may spend it.

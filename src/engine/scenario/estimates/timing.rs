@@ -78,6 +78,7 @@ impl Scenario {
             uses_calendar_dates: false,
             calendar_cycle_ticks: 1,
             n_search_steps: 0,
+            sitting: None,
             timing_caveats,
             adjournment_lengths: BTreeSet::new(),
         };
@@ -122,6 +123,8 @@ struct RouteTimeEstimator<'s> {
     /// Ticks after which all calendars met so far repeat.
     calendar_cycle_ticks: u64,
     n_search_steps: u64,
+    /// The body whose meeting has just ended the stage before, if the present one follows at once.
+    sitting: Option<BodyId>,
     timing_caveats: BTreeSet<&'static str>,
     adjournment_lengths: BTreeSet<Ticks>,
 }
@@ -160,10 +163,11 @@ impl RouteTimeEstimator<'_> {
             return Ok(Some(admitted - start));
         };
         let extreme = if self.is_worst_case { u64::max } else { u64::min };
-        let mut due = BTreeMap::from([((0_u8, first.0), admitted)]);
+        let mut due = BTreeMap::from([((0_u8, first.0), (admitted, None))]);
         let mut end = None;
-        let mut known = due.clone();
-        while let Some(((revisions, at), comes)) = due.pop_first() {
+        let mut known = BTreeMap::from([((0_u8, first.0), admitted)]);
+        while let Some(((revisions, at), (comes, sitting))) = due.pop_first() {
+            self.sitting = sitting;
             self.n_search_steps += 1;
             let id = StageId(at);
             let stage = &route[usize::from(at)];
@@ -206,7 +210,14 @@ impl RouteTimeEstimator<'_> {
                 };
                 if known.get(&place).is_none_or(|before| extreme(*before, comes) != *before) {
                     known.insert(place, comes);
-                    due.insert(place, comes);
+                    let follows_at_once = route[usize::from(place.1)].is_at_same_meeting
+                        && place.0 == revisions
+                        && stage.at_meeting
+                        && stage.judge == Judge::Nobody
+                        && next > decided;
+                    let sitting =
+                        if follows_at_once { stage.decider.body(self.proposer_body) } else { None };
+                    due.insert(place, (comes, sitting));
                 }
             }
         }
@@ -233,8 +244,7 @@ impl RouteTimeEstimator<'_> {
                 let spoken = meeting.unwrap_or(opens);
                 let stands =
                     if ending == Ending::Block { self.ruling_tick(stage, spoken) } else { None };
-                let close =
-                    end_at_tick_end(spoken).max(end_at_tick_start(tick_after(opens, soonest)));
+                let close = end_at_tick_end(spoken).max(self.end_of_wait(opens, soonest));
                 let close = deadline.map_or(close, |deadline| {
                     close.min(end_at_tick_start(tick_after(opens, deadline)))
                 });
@@ -269,7 +279,7 @@ impl RouteTimeEstimator<'_> {
                 );
                 let meeting = self.next_meeting(stage.decider.body(self.proposer_body), opens)?;
                 end_at_tick_end(meeting)
-                    .max(end_at_tick_start(tick_after(opens, rule.wakes().unwrap_or(Ticks(0)))))
+                    .max(self.end_of_wait(opens, rule.wakes().unwrap_or(Ticks(0))))
             }
         };
         let ruling = if spoken.1 > opens { self.ruling_tick(stage, spoken.1 - 1) } else { None };
@@ -277,6 +287,12 @@ impl RouteTimeEstimator<'_> {
         let (decided, next) = limit.map_or(close, |limit| close.min(limit));
         let appeals = u64::from(tempo.appeals.0) * tick_after(next - opens, tempo.appeals.1);
         Some((decided + appeals, next + appeals))
+    }
+
+    /// Returns when a stage has lasted so long. One that follows at the same meeting has opened on the
+    /// evening before `opens`.
+    fn end_of_wait(&self, opens: u64, length: Ticks) -> StageEnd {
+        end_at_tick_start(tick_after(opens, length) - u64::from(self.sitting.is_some()))
     }
 
     /// When an objection of this tick is ruled on; `None` without judges.
@@ -309,6 +325,16 @@ impl RouteTimeEstimator<'_> {
     /// none.
     fn next_meeting(&mut self, body: Option<BodyId>, opens: u64) -> Option<u64> {
         let meets = self.scenario.bodies[body?.idx()].meets.as_ref()?;
+        if let Some(sitting) = self.sitting {
+            let yesterday = opens - 1;
+            let has_met = !self.is_worst_case
+                || self.uses_calendar_dates
+                    && self.next_regular(meets, yesterday) == Some(yesterday);
+            if body == Some(sitting) || has_met {
+                return Some(yesterday);
+            }
+        }
+
         let is_waived = meets.convening.is_notice_waivable && !self.is_worst_case;
         let with_notice = |notice: Ticks| if is_waived { opens } else { tick_after(opens, notice) };
         let regular = self.next_regular(meets, with_notice(meets.convening.notice));

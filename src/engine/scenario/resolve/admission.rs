@@ -40,7 +40,8 @@ impl Resolver<'_, '_> {
         }
         for source in sources {
             let kind = &kinds[source.kind.idx()];
-            let body = self.names.bodies[source.body.idx()].clone();
+            // Insiders whose group is unknown have no body, which is reported with the adversary.
+            let Some(body) = self.names.bodies.get(source.body.idx()).cloned() else { continue };
             let stream = &source.name;
             let name = &kind.name;
             let is_admitted = kind.admission.is_open_to(source.body);

@@ -6,6 +6,7 @@ use crate::scenario::error_messages::nearest_or_all;
 use crate::scenario::file::ProposalsFile;
 use crate::scenario::file::meetings::{MeetsFile, ReconveneFile, SpecialFile, WindowsFile};
 use crate::scenario::{Convening, Meetings, Reconvening, Schedule, SpecialMeetings};
+use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::Ticks;
 
@@ -98,7 +99,12 @@ impl Resolver<'_, '_> {
             seat_lost_after,
             counts_vacancies,
             orders_audit,
+            quorum_terms: quorum.map(|quorum| quorum.terms).unwrap_or_default(),
+            // These two depend on the routes: see `resolve_meeting_business`.
+            proxies: None,
+            is_quorum_weighted: false,
         };
+        let quorum = quorum.map(|quorum| quorum.share);
         Some(Meetings { every, attendance, slots, quorum, convening })
     }
 
@@ -270,6 +276,7 @@ impl Resolver<'_, '_> {
         let mut ticks = |key: &str, length| self.durations.ticks(&format!("{path}.{key}"), length);
         SpecialMeetings {
             share: special.share,
+            called: special.called,
             members: special.members,
             notice: special.notice.map_or(notice, |notice| ticks("notice", notice)),
             unless_within: special
@@ -298,7 +305,9 @@ impl Resolver<'_, '_> {
                     "add a `quorum`, or remove `reconvene`",
                 );
             }
-            (Some(first), Some(second)) if second.value() > first.value() => {
+            (Some(first), Some(second)) if is_stricter(second, first) => {
+                let [first, second] =
+                    [first, second].map(|it| it.in_words(&|share| share.to_string(), ""));
                 let message = format!(
                     "a reconvened meeting needs {second}, more than the {first} that the first attempt missed"
                 );
@@ -354,4 +363,11 @@ impl Resolver<'_, '_> {
         let first_day = self.file.starts_on.as_deref().and_then(parse_date).unwrap_or_default();
         Calendar { first_day, tick_ms: self.file.tick.0.max(1) }
     }
+}
+
+/// Returns whether a quorum needs more than another of the same form.
+fn is_stricter(one: MeetingQuorum, other: MeetingQuorum) -> bool {
+    let has_larger_share = one.share.value() > other.share.value();
+    let needs_more_members = one.share == other.share && one.terms.at_least > other.terms.at_least;
+    one.terms == other.terms && has_larger_share || needs_more_members
 }

@@ -15,9 +15,11 @@ mod blocs;
 mod bodies;
 mod changes;
 mod conditions;
+mod deference;
 mod dues;
 mod durations;
 mod eligibility;
+mod meeting_business;
 mod meetings;
 mod membership;
 mod names;
@@ -141,17 +143,19 @@ impl<'a, 't> Resolver<'a, 't> {
     fn resolve_scenario(&mut self, name: &str) -> Scenario {
         let file = self.file;
         self.precision = self.choose_weight_precision();
-        let groups = self.resolve_groups();
+        let mut groups = self.resolve_groups();
         let mut bodies = self.resolve_bodies(&groups);
         self.check_pool_exists(&groups, &bodies);
         let cells = self.resolve_cells();
         let kinds = self.resolve_decision_kinds(&bodies, &groups);
+        self.resolve_meeting_business(&mut bodies, &kinds, &groups);
         self.check_unused_trust(&groups, &kinds);
         self.check_unused_turnout(&groups, &bodies, &kinds);
         let sources = self.resolve_streams(&mut bodies, &kinds);
         let changes = self.resolve_changes(&sources);
         self.check_proposers_admitted(&kinds, &sources);
         let organisation = self.resolve_organisation(&groups, &bodies, &sources);
+        deference::mark_deferring_groups(&mut groups, &bodies, &kinds, &sources);
         Scenario {
             unmoved: None,
             demand: Demand::default(),

@@ -287,6 +287,7 @@ impl Resolver<'_, '_> {
             in_kind: Money(0),
             lends: None,
             pays_into: None,
+            defers: false,
             dues: None,
             members,
         }

@@ -13,20 +13,15 @@ impl Resolver<'_, '_> {
     pub(super) fn check_body_rounding(&mut self, seats: &Participants) {
         for (idx, body) in seats.bodies.iter().enumerate() {
             let table = if idx < self.file.bodies.0.len() { "bodies" } else { "cells" };
-            if let Some(quorum) = body.meets.as_ref().and_then(|meets| meets.quorum) {
-                let n_seats = body.seats(seats.groups);
-                self.check_rounded_share(
-                    &format!("{table}.{}.meets.quorum", body.name),
-                    (quorum, Enough::AtLeast),
-                    n_seats,
-                );
-            }
-            let rules = body.meets.as_ref().map(|meets| (meets.quorum, &meets.convening));
-            let second = rules.and_then(|(first, rules)| {
-                rules.reconvene?.quorum.filter(|second| Some(*second) != first)
-            });
-            let callers = rules.and_then(|(_, rules)| rules.special.as_ref()?.share);
-            for (key, share) in [("reconvene.quorum", second), ("special.share", callers)] {
+            let meets = body.meets.as_ref();
+            let first = meets.and_then(|meets| meets.first_quorum()?.plain_share());
+            let second = meets.and_then(|meets| meets.second_quorum()?.plain_share());
+            let second = second.filter(|second| Some(*second) != first);
+            let callers = meets.and_then(|meets| meets.convening.special.as_ref()?.share);
+
+            for (key, share) in
+                [("quorum", first), ("reconvene.quorum", second), ("special.share", callers)]
+            {
                 let Some(share) = share else { continue };
                 let path = format!("{table}.{}.meets.{key}", body.name);
                 self.check_rounded_share(&path, (share, Enough::AtLeast), body.seats(seats.groups));

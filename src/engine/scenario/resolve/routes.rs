@@ -5,6 +5,7 @@ use super::Resolver;
 use crate::scenario::file::route::{AtFile, RecusalsFile, RecuseFile};
 use crate::scenario::file::{NextFile, StageFile};
 use crate::scenario::{Body, BodyKind, Group, Kind, error_messages};
+use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{
     Asks, Defect, Enough, Executive, Flaw, Guard, Mechanism, Next, Route, Stage,
@@ -104,6 +105,7 @@ impl Resolver<'_, '_> {
             self.check_stages_reachable(&path, &route);
             self.check_route_terminates(&path, &route);
             self.check_optional_stages(&path, &route);
+            self.check_same_meetings(&path, &kind.route, &route, bodies);
             kind.urgent.iter().for_each(|urgent| self.mark_urgent_skips(name, urgent, &mut route));
             let admission = self.resolve_admission(&format!("decisions.{name}"), kind);
             kinds.push(Kind {
@@ -151,7 +153,9 @@ impl Resolver<'_, '_> {
         if self.is_fully_parsed {
             self.check_enough_voters(path, &mechanism, decider, seats);
             self.check_stage_rounding(path, &mechanism, decider, seats);
-            if let Some((quorum, n_seats)) = stage.meeting_quorum.zip(seats.of(decider)) {
+            if let Some((quorum, n_seats)) =
+                stage.meeting_quorum.and_then(MeetingQuorum::plain_share).zip(seats.of(decider))
+            {
                 self.check_rounded_share(
                     &format!("{path}.meeting_quorum"),
                     (quorum, Enough::AtLeast),
@@ -200,7 +204,9 @@ impl Resolver<'_, '_> {
                 .as_ref()
                 .and_then(|vote| self.chair_office(vote.casting_vote.as_deref()?)),
             optional: stage.optional,
-            meeting_quorum: stage.meeting_quorum,
+            meeting_quorum: stage.meeting_quorum.map(|quorum| quorum.share),
+            quorum_terms: stage.meeting_quorum.map(|quorum| quorum.terms).unwrap_or_default(),
+            is_at_same_meeting: stage.same_meeting == Some(true),
             is_skipped_if_urgent: false,
             beyond: None,
             at_a_time: stage.at_a_time,

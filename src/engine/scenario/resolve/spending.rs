@@ -1,4 +1,4 @@
-//! Resolves spending limits, wallets, the reserve and regular income.
+//! Resolves spending limits, wallets, the reserve, regular income and fixed costs.
 
 use super::Resolver;
 use crate::scenario::file::{GroupFile, ProposalsFile};
@@ -6,6 +6,7 @@ use crate::scenario::{Body, Distribution, Group, Limit, Pays, TreasuryPolicy, Wa
 use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{BodyId, Money};
+use folkmoot_base::written::Length;
 
 impl Resolver<'_, '_> {
     /// Resolves the limit of a kind of decision or a cell.
@@ -30,8 +31,17 @@ impl Resolver<'_, '_> {
         limit: Option<&Limit<String>>,
     ) -> Option<Limit> {
         let limit = limit.map(Limit::without_name);
-        let Limit { request, amount, every, per, year_starts, within, per_member, beyond: _ } =
-            limit?;
+        let Limit {
+            request,
+            amount,
+            every,
+            per,
+            year_starts,
+            within,
+            per_member,
+            beyond: _,
+            period_unit: _,
+        } = limit?;
         for (key, money) in [("request", request), ("amount", amount), ("per_member", per_member)] {
             money.into_iter().for_each(|money| {
                 self.check_amount(&format!("{path}.{key}"), money, "omit the key for no limit")
@@ -181,20 +191,24 @@ impl Resolver<'_, '_> {
     pub(super) fn resolve_treasury(&mut self) -> TreasuryPolicy {
         let policy = self.file.treasury.unwrap_or_default();
         if let Some(income) = policy.income {
-            self.check_amount(
-                "treasury.income.amount",
-                income.amount,
-                "omit `income` if there is none",
-            );
-            self.positive_ticks("treasury.income.every", income.every);
-            let payments = self.file.horizon.0.div_ceil(income.every.0.max(1)).max(1) as f64;
-            self.check_max_amount(
-                "treasury.income.amount",
-                Distribution::Fixed(income.amount.major()),
-                payments,
-            );
+            self.check_regular_payment("income", income.amount, income.every);
+        }
+        if let Some(costs) = policy.costs {
+            self.check_regular_payment("costs", costs.amount, costs.every);
+        }
+        if let Some(balance) = policy.balance {
+            self.check_max_amount("treasury.balance", Distribution::Fixed(balance.major()), 1.0);
         }
         policy
+    }
+
+    fn check_regular_payment(&mut self, key: &str, amount: Money, every: Length) {
+        let path = format!("treasury.{key}.amount");
+        self.check_amount(&path, amount, &format!("omit `{key}` if there is none"));
+        self.positive_ticks(&format!("treasury.{key}.every"), every);
+
+        let n_payments = self.file.horizon.0.div_ceil(every.0.max(1)).max(1) as f64;
+        self.check_max_amount(&path, Distribution::Fixed(amount.major()), n_payments);
     }
 
     /// Wallets and a reserve are parts of the common pool, so there must be one.
@@ -203,7 +217,12 @@ impl Resolver<'_, '_> {
         let is_pledged =
             groups.iter().any(|group| super::weight::may_have_weight(group, Measure::Contribution));
         let has_dues = groups.iter().any(|group| group.dues.is_some()) || self.are_dues_amended();
-        if !self.is_fully_parsed || is_pledged || has_dues || policy.income.is_some() {
+        if !self.is_fully_parsed
+            || is_pledged
+            || has_dues
+            || policy.income.is_some()
+            || policy.balance.is_some()
+        {
             return;
         }
         let section =
@@ -212,10 +231,15 @@ impl Resolver<'_, '_> {
             .iter()
             .filter(|body| body.wallet.is_some())
             .map(|body| format!("{}.{}.wallet", section(body), body.name));
-        for path in
-            wallets.chain(policy.reserve.map(|_| "treasury.reserve".to_owned())).collect::<Vec<_>>()
-        {
-            let hint = "give a group a `pledge` or `dues`, or add `income` under `[treasury]`";
+        let hint =
+            "give a group a `pledge` or `dues`, or add `balance` or `income` under `[treasury]`";
+        let paths: Vec<_> =
+            wallets.chain(policy.reserve.map(|_| "treasury.reserve".to_owned())).collect();
+
+        if policy.costs.is_some() {
+            self.error_hint("treasury.costs", "expected money to pay them with, found none", hint);
+        }
+        for path in paths {
             self.error_hint(
                 &path,
                 "expected money to set aside, found no pledges and no income",

@@ -6,6 +6,9 @@ use folkmoot_base::units::{PartyId, ProposalId, Tick};
 /// Days that funders give the organisation to answer a theft; assumed.
 const DAYS_TO_ANSWER: f64 = 30.0;
 
+/// A thief's thefts within so many days count as one, however the sum was split; assumed.
+const DAYS_OF_ONE_AFFAIR: f64 = 90.0;
+
 /// A discovered theft whose proposer has met no lasting sanction since it was paid.
 pub(super) struct UnansweredTheft {
     proposal: ProposalId,
@@ -34,7 +37,10 @@ impl Attack {
         severity: f64,
     ) {
         let theft = UnansweredTheft { proposal, thief, discovered: run.now, severity };
-        self.unanswered_thefts.push(theft);
+        // The thefts of one thief stay together.
+        let last = self.unanswered_thefts.iter().rposition(|other| other.thief == thief);
+        self.unanswered_thefts
+            .insert(last.map_or(self.unanswered_thefts.len(), |at| at + 1), theft);
     }
 
     /// Notes that a member has been removed from a body.
@@ -43,7 +49,8 @@ impl Attack {
     }
 
     /// Forgets the thefts that have been answered, and returns `U`: the summed severity of the
-    /// others whose time for an answer is over. A suspension answers a theft only while it lasts.
+    /// others whose time for an answer is over, up to 1 for each thief and affair. A suspension
+    /// answers a theft only while it lasts.
     #[inline]
     pub(crate) fn update_impunity(
         &mut self,
@@ -70,6 +77,15 @@ impl Attack {
             f64::from(run.now.since(theft.discovered).0) * run.days_per_tick >= DAYS_TO_ANSWER
                 && !members.cases.is_suspended(theft.thief)
         };
-        self.unanswered_thefts.iter().filter(is_overdue).map(|theft| theft.severity).sum()
+        let of_thief = |thefts: &[UnansweredTheft]| {
+            let overdue = || thefts.iter().filter(is_overdue);
+            let paid =
+                || overdue().map(|theft| decisions.proposals.decided()[theft.proposal.idx()]);
+            let span =
+                paid().max().zip(paid().min()).map_or(0, |(last, first)| last.since(first).0);
+            let n_affairs = 1.0 + f64::from(span) * run.days_per_tick / DAYS_OF_ONE_AFFAIR;
+            overdue().map(|theft| theft.severity).sum::<f64>().min(n_affairs)
+        };
+        self.unanswered_thefts.chunk_by(|one, next| one.thief == next.thief).map(of_thief).sum()
     }
 }

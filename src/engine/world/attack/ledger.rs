@@ -7,7 +7,8 @@ use folkmoot_base::units::{GroupId, Money, PartyId, Weight, share_of};
 /// The adversary's books.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Ledger {
-    /// All money. Prices are shares of it, unless the scenario gives `prices.funds`.
+    /// All money, less the fixed costs. Prices are shares of it, unless the scenario gives
+    /// `prices.funds`.
     pub funds: Money,
     /// All tokens, in the unit in which they are weighed.
     pub supply: Weight,
@@ -51,7 +52,9 @@ impl Attack {
             .zip(members.table.active())
             .filter(|(_, is_there)| **is_there)
             .map(|(tokens, _)| *tokens);
-        let funds = match pledged.sum::<Money>() + scenario.expected_revenue() {
+        let paid_in =
+            pledged.sum::<Money>() + scenario.opening_balance() + scenario.expected_revenue();
+        let funds = match Money(paid_in.0.saturating_sub(scenario.total_costs().0)) {
             Money(0) => Money((scenario.requested_money() * Money::MAJOR as f64) as u64),
             pledged => pledged,
         };

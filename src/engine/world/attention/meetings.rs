@@ -6,13 +6,15 @@ use super::attendance::{dated_meeting, regular_meeting};
 use super::discussion::Floor;
 use super::readers::Flags;
 use super::reading::JudgementContext;
+use super::roll_call::RollCall;
 use crate::event::Event;
 use crate::reuse::ReusableBuffer;
 use crate::scenario::{Meetings, Schedule};
-use crate::world::{Attention, Bodies, Decisions, Members, Run, Slot};
+use crate::world::{Attention, Decisions, Members, Run, Slot};
 use folkmoot_base::random::Key;
 use folkmoot_base::rules::Stage;
-use folkmoot_base::units::{BodyId, PartyId, Ratio, Tick, Ticks};
+use folkmoot_base::rules::meeting_quorum::{MeetingQuorum, Presence};
+use folkmoot_base::units::{BodyId, PartyId, Tick, Ticks};
 
 /// The agenda of every body, and who is present at the meeting under way.
 #[derive(Clone, Debug, Default)]
@@ -47,6 +49,9 @@ pub(super) struct Agenda {
     pub n_canvassed: usize,
     pub special: Option<Sitting>,
     pub reconvened: Option<Sitting>,
+    /// The day and the powers of the last meeting, where a stage may follow at the same one.
+    last_meeting: Option<(Tick, MeetingPowers)>,
+    last_attendees: Vec<PartyId>,
 }
 
 /// A special or reconvened meeting.
@@ -73,15 +78,13 @@ pub(in crate::world) struct Meeting {
 }
 
 /// What a meeting may do, with those who have come.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct MeetingPowers {
     /// Whether somebody has come, and the quorum for some of its business is met.
     pub is_held: bool,
     /// How many items it can still take up.
     pub slots: u32,
-    n_present: u64,
-    /// What a quorum is a share of.
-    base: u64,
+    presence: Presence,
     /// Whether a first attempt has its quorum.
     is_quorate: bool,
     /// The tick by which the business must have come for which it has a quorum.
@@ -101,9 +104,9 @@ enum Admission {
 
 impl MeetingPowers {
     fn admits(&self, stage: &Stage) -> Admission {
-        match stage.meeting_quorum {
+        match stage.own_quorum() {
             None if self.is_held => Admission::IfNotifiedBy(self.notified_by),
-            Some(quorum) if quorum.is_reached_by(self.n_present, self.base) => {
+            Some(quorum) if quorum.is_met(self.presence) => {
                 Admission::IfNotifiedBy(self.has_notice)
             }
             None | Some(_) => Admission::QuorumMissed,
@@ -116,7 +119,11 @@ impl Agendas {
     pub(crate) fn restart(&mut self, n_bodies: usize) {
         self.bodies.resize_with(n_bodies, Agenda::default);
         for agenda in &mut self.bodies {
-            *agenda = Agenda { items: agenda.items.emptied(), ..Agenda::default() };
+            *agenda = Agenda {
+                items: agenda.items.emptied(),
+                last_attendees: agenda.last_attendees.emptied(),
+                ..Agenda::default()
+            };
             agenda.items.reserve(16);
         }
         self.roster.clear();
@@ -132,6 +139,12 @@ impl Agendas {
     /// Who is at the meeting under way.
     pub(crate) fn present(&self) -> &[PartyId] {
         &self.roster
+    }
+
+    /// Returns whether a body has met today. It is known only where a stage can follow at the same
+    /// meeting.
+    pub(crate) fn has_met(&self, body: BodyId, today: Tick) -> bool {
+        self.bodies[body.idx()].last_meeting.is_some_and(|(day, _)| day == today)
     }
 
     /// A proposal waits for a meeting of this body.
@@ -242,45 +255,35 @@ impl Attention {
         is_held
     }
 
-    /// Counts those present, and returns what the meeting may do. Reconvened business keeps its own
-    /// quorum.
-    pub(crate) fn count_quorum(
+    /// Returns what the meeting under way may do. Reconvened business keeps its own quorum.
+    pub(crate) fn check_quorum(
         &self,
-        (run, members, bodies): (&Run, &Members, &Bodies),
         events: &mut Vec<Event>,
         id: BodyId,
         meets: &Meetings,
         meeting: Meeting,
+        count: RollCall,
     ) -> MeetingPowers {
-        let present = u32::try_from(self.agendas.roster.len()).expect("members are counted in u32");
-        let still_there =
-            bodies.seats.members(id).filter(|party| members.table.active()[party.idx()]).count()
-                as u64;
-        let base = still_there
-            + if meets.convening.counts_vacancies {
-                bodies.n_vacant_offices(run, members, id)
-            } else {
-                0
-            };
-        let reaches = |quorum: Option<Ratio>| {
-            quorum.is_none_or(|quorum| quorum.is_reached_by(u64::from(present), base))
-        };
-        let rules = &meets.convening;
-        let is_quorate = meeting.is_first_attempt && reaches(meets.quorum);
-        let has_notice = meeting.notified_by.max(meeting.reconvened);
-        let second = meeting.reconvened.filter(|_| {
-            reaches(rules.reconvene.map_or(meets.quorum, |reconvene| reconvene.quorum))
-        });
-        let notified_by = meeting.notified_by.filter(|_| is_quorate).max(second);
-        events.push(Event::Met(id, present, is_quorate || second.is_some()));
+        let is_met =
+            |quorum: Option<MeetingQuorum>| quorum.is_none_or(|it| it.is_met(count.presence));
+        let is_quorate = meeting.is_first_attempt && is_met(meets.first_quorum());
+        let first = if is_quorate { meeting.notified_by } else { None };
+        let second = if is_met(meets.second_quorum()) { meeting.reconvened } else { None };
+        let can_decide = is_quorate || second.is_some();
+
+        if count.n_represented > 0 {
+            events.push(Event::Represented(id, count.n_represented));
+        }
+        events.push(Event::Met(id, count.n_in_person, can_decide));
+
         MeetingPowers {
-            n_present: present.into(),
-            base,
+            presence: count.presence,
             is_quorate,
-            is_held: (is_quorate || second.is_some()) && present > 0,
-            notified_by,
-            has_notice,
-            waives_notice: rules.is_notice_waivable && u64::from(present) == still_there,
+            is_held: can_decide && count.n_in_person > 0,
+            notified_by: first.max(second),
+            has_notice: meeting.notified_by.max(meeting.reconvened),
+            waives_notice: meets.convening.is_notice_waivable
+                && count.n_in_person == count.n_members,
             slots: meets.slots.unwrap_or(u32::MAX),
         }
     }
@@ -299,7 +302,14 @@ impl Attention {
             self.agendas.audit = AuditOrder::Ordered;
             events.push(Event::AuditOrdered(id));
         }
-        self.agendas.bodies[id.idx()].n_canvassed = 0;
+        let Agendas { bodies, roster, .. } = &mut self.agendas;
+        let agenda = &mut bodies[id.idx()];
+        agenda.n_canvassed = 0;
+        if run.features.same_meeting {
+            agenda.last_meeting = Some((run.now, powers));
+            agenda.last_attendees.clone_from(roster);
+        }
+
         let reconvene = run.in_force.bodies[id.idx()]
             .meets
             .as_ref()
@@ -391,19 +401,57 @@ impl Attention {
             if left == 0 || is_late && !powers.waives_notice {
                 continue;
             }
-            let n_acting = self.read_at_meeting(floor, events, decisions, (body, slot));
-            if n_acting > 0 {
-                left -= 1;
-                let state = &mut decisions.states[slot.idx()];
-                state.stage_state.tabled = true;
-                state.stage_state.touched = true;
-                events.extend(is_late.then_some(Event::NoticeWaived(body, state.proposal)));
-                events.push(Event::Tabled(body, state.proposal, n_acting));
-                if floor.run.features.discussion {
-                    self.discuss_at_meeting(floor, events, decisions, (body, slot));
-                }
-            }
+            let waiver =
+                is_late.then(|| Event::NoticeWaived(body, decisions.states[slot.idx()].proposal));
+            left -= u32::from(self.take_up(floor, events, decisions, (body, slot), waiver));
         }
+    }
+
+    /// Puts a stage that has just opened before those who attended today's meeting of its body. It
+    /// needs no notice and no slot, but its quorum.
+    pub(crate) fn continue_meeting(
+        &mut self,
+        floor: Floor,
+        events: &mut Vec<Event>,
+        decisions: &mut Decisions,
+        body: BodyId,
+        slot: Slot,
+    ) {
+        let Agendas { bodies, roster, .. } = &mut self.agendas;
+        let Some((_, powers)) = bodies[body.idx()].last_meeting else { return };
+        roster.clone_from(&bodies[body.idx()].last_attendees);
+
+        if powers.admits(decisions.stage(slot)) != Admission::QuorumMissed {
+            self.take_up(floor, events, decisions, (body, slot), None);
+        } else if powers.is_held {
+            events.push(Event::StageQuorumMissed(body, decisions.states[slot.idx()].proposal));
+        }
+    }
+
+    /// Has those present read and discuss an item; `false` if none of them may act on it.
+    fn take_up(
+        &mut self,
+        floor: Floor,
+        events: &mut Vec<Event>,
+        decisions: &mut Decisions,
+        (body, slot): (BodyId, Slot),
+        waiver: Option<Event>,
+    ) -> bool {
+        let n_acting = self.read_at_meeting(floor, events, decisions, (body, slot));
+        if n_acting == 0 {
+            return false;
+        }
+
+        let state = &mut decisions.states[slot.idx()];
+        state.stage_state.tabled = true;
+        state.stage_state.touched = true;
+        events.extend(waiver);
+        events.push(Event::Tabled(body, state.proposal, n_acting));
+
+        if floor.run.features.discussion {
+            self.discuss_at_meeting(floor, events, decisions, (body, slot));
+        }
+        true
     }
 
     /// Reports the first item that a meeting with its own quorum must leave for that of a stage.

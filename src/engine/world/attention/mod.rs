@@ -15,6 +15,7 @@ pub(super) mod reading;
 mod reading_queue;
 #[cfg(test)]
 mod reference_model;
+pub(super) mod roll_call;
 pub(super) mod scrutiny;
 mod special_meetings;
 

@@ -20,7 +20,8 @@ const NOTICEABLE_URGENCY_FACTOR: f64 = 1.1;
 
 /// How a request is met today.
 pub(in crate::world) struct Scrutiny {
-    /// Share of all money at hand that it asks for, 0 to 1.
+    /// Share that it asks for of all money at hand, or of a year's regular revenue if that is more; 0
+    /// to 1.
     pub stakes: f64,
     /// Share of the money that would pay for it, 0 to 1.
     pub payer_stakes: f64,
@@ -130,13 +131,7 @@ pub(in crate::world) fn scrutiny(
     proposer: PartyId,
 ) -> Scrutiny {
     let asks = finance.treasury.is_limited() && source.pays != Pays::Nothing;
-    let share = |of: Money| {
-        if asks {
-            share_of(cost.major(), of.major()).map_or(1.0, |share| share.min(1.0))
-        } else {
-            0.0
-        }
-    };
+    let share = |of: Money| if asks { share_of_major(cost, of.major()) } else { 0.0 };
     let at_hand = finance.treasury.at_hand();
     let wallet = run.in_force.wallet_of(source);
     let outside = at_hand - finance.treasury.in_wallets();
@@ -147,7 +142,11 @@ pub(in crate::world) fn scrutiny(
     // proposal spends it.
     let spends = cost > Money(0) && source.pays != Pays::Budgets;
     Scrutiny {
-        stakes: share(at_hand),
+        stakes: if asks {
+            share_of_major(cost, finance.money_for_comparison(run, members))
+        } else {
+            0.0
+        },
         payer_stakes,
         need: 1.0
             / urgency_under(run.in_force, payer_stakes, members.table.distrust()[proposer.idx()]),
@@ -155,9 +154,15 @@ pub(in crate::world) fn scrutiny(
     }
 }
 
+/// Returns the share of an amount in major units that a cost takes, 0 to 1.
+fn share_of_major(cost: Money, amount: f64) -> f64 {
+    share_of(cost.major(), amount).map_or(1.0, |share| share.min(1.0))
+}
+
 /// Returns the most that a body's wallet is topped up with in a year.
 fn yearly_top_ups(run: &Run, body: BodyId) -> Money {
-    let Some(Wallet { amount, every: Some(every) }) = run.in_force.bodies[body.idx()].wallet else {
+    let Some(Wallet { amount, every: Some(every), .. }) = run.in_force.bodies[body.idx()].wallet
+    else {
         return Money(0);
     };
     let clock = run.in_force.clock;

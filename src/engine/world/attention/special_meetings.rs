@@ -108,6 +108,7 @@ impl Attention {
                 agenda.reconvened.is_some_and(|sitting| stage.opened <= sitting.notified_by);
             if !stage.tabled
                 && !is_adjourned
+                && is_wanted(run, decisions, body, slot, special)
                 && regular > run.now + special.notice.max(special.unless_within)
             {
                 return Some(slot);
@@ -159,4 +160,23 @@ impl Attention {
             }
         }
     }
+}
+
+/// Returns whether anybody tries to call a meeting of a body for a proposal. The random number is the
+/// same whenever it is asked for.
+fn is_wanted(
+    run: &Run,
+    decisions: &Decisions,
+    body: BodyId,
+    slot: Slot,
+    special: &SpecialMeetings,
+) -> bool {
+    let at = decisions.states[slot.idx()].proposal.idx();
+    if special.called.num >= special.called.den || decisions.proposals.adversary()[at] {
+        return true;
+    }
+
+    let lineage = decisions.proposals.lineage()[at].0;
+    let key = run.in_force.bodies[body.idx()].key;
+    run.rng.uniform(Purpose::Canvass, lineage, key, 0) < special.called.value()
 }

@@ -1,4 +1,4 @@
-//! Funder influence: leaders lean towards a needed funder who could stop paying or leave.
+//! Funder influence: those who approve spending lean towards a needed funder who could stop paying or leave.
 //!
 //! Not to renew is power without any right to leave; reserves and plurality free the organisation
 //! from it.
@@ -208,12 +208,11 @@ impl Attitudes {
         }
         dependency.resize(finance.treasury.funders().len(), 0.0);
         let days = f64::from(run.now.0) * run.days_per_tick;
-        let daily =
-            (finance.treasury.spent() + finance.treasury.diverted()).major() / days.max(1.0);
+        let daily = finance.treasury.outflow().major() / days.max(1.0);
         let income = organisation
             .treasury
             .income
-            .map_or(0.0, |income| income.amount.major() * horizon / income.every.in_days());
+            .map_or(0.0, |income| income.amount.major() * horizon / income.interval().in_days());
         let mut dues = 0.0;
         if run.features.dues {
             let ahead = Ticks(((horizon / run.days_per_tick) as u32).min(u32::MAX / 2));

@@ -3,9 +3,10 @@
 use crate::event::Event;
 use crate::reuse::ReusableBuffer;
 use crate::scenario::Meetings;
-use crate::world::{Attention, Bodies, Members, Run};
+use crate::world::{Bodies, Members, Run};
 use folkmoot_base::random::Purpose;
 use folkmoot_base::rules::election::Venue;
+use folkmoot_base::rules::meeting_quorum::Presence;
 use folkmoot_base::units::{BodyId, PartyId, Tick, Ticks};
 
 /// A meeting of the electors, other than a regular one, that is held for an election.
@@ -45,13 +46,14 @@ impl Bodies {
 
     /// Takes those present as the voters in a body's election, or else returns the day to which it
     /// is postponed. The first election is held at a founding meeting, which needs no quorum.
+    /// Proxies may count towards a quorum, but do not vote.
     pub(crate) fn gather_voters_at_meeting(
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
-        (members, attention): (&Members, &Attention),
+        (attendees, presence): (&[PartyId], Presence),
         body: BodyId,
-        (electors, meets): (BodyId, &Meetings),
+        meets: &Meetings,
     ) -> Result<(), Tick> {
         let now = run.now;
         let is_founding = self.elected_seats.mandates[body.idx()].is_none();
@@ -69,31 +71,13 @@ impl Bodies {
             return Err(next);
         }
 
-        let n_present = attention.agendas.present().len() as u32;
+        let n_present = attendees.len() as u32;
         let is_reconvened = called.is_some_and(|called| called.is_reconvened);
-        let quorum = meets
-            .convening
-            .reconvene
-            .filter(|_| is_reconvened)
-            .map_or(meets.quorum, |reconvene| reconvene.quorum);
-        let n_members = self
-            .seats
-            .members(electors)
-            .filter(|party| members.table.active()[party.idx()])
-            .count() as u64;
-        let base = n_members
-            + if meets.convening.counts_vacancies {
-                self.n_vacant_offices(run, members, electors)
-            } else {
-                0
-            };
-        if is_founding
-            || n_present > 0
-                && quorum.is_none_or(|quorum| quorum.is_reached_by(n_present.into(), base))
-        {
+        let quorum = if is_reconvened { meets.second_quorum() } else { meets.first_quorum() };
+        if is_founding || n_present > 0 && quorum.is_none_or(|quorum| quorum.is_met(presence)) {
             self.elected_seats.called_meetings[body.idx()] = None;
             self.elected_seats.voters.clear();
-            self.elected_seats.voters.extend(attention.agendas.present());
+            self.elected_seats.voters.extend(attendees);
             return Ok(());
         }
         let reconvene = meets

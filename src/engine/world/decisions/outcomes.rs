@@ -8,7 +8,7 @@ use crate::world::{Bodies, Decisions, Members, Proposals, Run, Slot, Work};
 use folkmoot_base::units::{Money, Point, ProposalId, Ratio, share_of};
 
 impl<'s> Decisions<'s> {
-    /// Diverted share of the money at hand on the day on which a proposal was decided.
+    /// Returns the stolen share of the money, as members weighed it on the day of the decision.
     pub(crate) fn diverted_treasury_share(&self, proposal: usize) -> f64 {
         let table = &self.proposals;
         table.stakes[proposal]

@@ -20,6 +20,8 @@ struct ScheduledOpening {
 #[derive(Default)]
 pub(in crate::world) struct StageQueues {
     openings: Vec<ScheduledOpening>,
+    /// Stages that open this evening, at a meeting that has ended the stage before.
+    continuations: Vec<(ProposalId, StageId)>,
     /// The last period that was given to a proposal, by stage of a kind.
     last_assigned_period: Vec<Option<u64>>,
 }
@@ -29,6 +31,7 @@ impl StageQueues {
     pub(crate) fn restart(&mut self, n_rows: usize) {
         *self = StageQueues {
             openings: self.openings.emptied(),
+            continuations: self.continuations.emptied(),
             last_assigned_period: self.last_assigned_period.emptied(),
         };
         self.last_assigned_period.resize(n_rows, None);
@@ -42,6 +45,16 @@ impl StageQueues {
             stage,
             has_assigned_period: false,
         });
+    }
+
+    /// Has a proposal enter a stage this evening.
+    pub(crate) fn continue_today(&mut self, proposal: ProposalId, stage: StageId) {
+        self.continuations.push((proposal, stage));
+    }
+
+    /// Returns the next stage that opens this evening, in the order of the agenda.
+    pub(crate) fn take_continuation(&mut self) -> Option<(ProposalId, StageId)> {
+        (!self.continuations.is_empty()).then(|| self.continuations.remove(0))
     }
 
     /// A proposal comes back to the stage that it was in, and needs no new period.

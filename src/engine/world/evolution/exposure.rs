@@ -6,7 +6,7 @@ use super::forecast::{Forecast, ForecastBuffers};
 use crate::behaviour::amendments::{
     chance_colleagues_collude, chance_outsiders_collude, chance_to_miss_large_theft,
 };
-use crate::scenario::{Approvers, Kind, Limit, Scenario, Wallet};
+use crate::scenario::{Approvers, Kind, Limit, Scenario, Source, Wallet};
 use crate::world::attention::scrutiny::{strain_under, urgency_under};
 use folkmoot_base::rules::route::Next;
 use folkmoot_base::rules::{Asks, Ending, GroupFacts, Mechanism, Stage};
@@ -19,6 +19,11 @@ const MAX_TEAM_SIZE: usize = 9;
 /// assumed.
 const SERIES_DAYS: f64 = 365.0;
 const MAX_REQUESTS_IN_SERIES: f64 = 250.0;
+
+/// Of a body that they trust, members fear so many times its usual requests, and at least one a
+/// month; assumed.
+const TIMES_THE_USUAL: f64 = 3.0;
+const MIN_REQUESTS_IN_SERIES: f64 = 12.0;
 
 /// Each is a share of the money at hand, times the risk that it is taken.
 #[derive(Clone, Copy, Default)]
@@ -48,6 +53,9 @@ struct Channel<'r> {
     rules: &'r Scenario,
     kind: &'r Kind,
     body: BodyId,
+    /// Whether the change alters a bound on a series of requests, so that members think of the
+    /// longest one.
+    are_totals_at_issue: bool,
 }
 
 impl<'r> Channel<'r> {
@@ -83,6 +91,41 @@ impl<'r> Channel<'r> {
     fn wallet(self) -> Option<(BodyId, Wallet)> {
         let body = self.kind.paid_from.unwrap_or(self.body);
         Some((body, self.rules.bodies[body.idx()].wallet?))
+    }
+
+    /// Returns whether the same totals, wallets and queues bound a series in another channel.
+    fn has_same_totals(self, other: Channel<'r>) -> bool {
+        let totals = |channel: Channel<'r>| {
+            let of_bodies = channel.rules.bodies.iter().filter_map(|body| body.limit);
+            let limits =
+                channel.own_limits().chain(of_bodies).filter(|limit| limit.period().is_some());
+            limits.map(|limit| (limit.amount, limit.per_member, limit.period()))
+        };
+        let queues = |channel: Channel<'r>| {
+            let stages = channel.kind.route.iter().map(|stage| (stage.at_a_time, stage.one_per));
+            stages.filter(|queue| *queue != (None, None))
+        };
+
+        totals(self).eq(totals(other))
+            && queues(self).eq(queues(other))
+            && self.wallet() == other.wallet()
+            && self.kind.admission.open_at_most == other.kind.admission.open_at_most
+    }
+
+    /// Returns the requests that the body honestly brings in the time of a series, and the money that
+    /// they ask for, in major units.
+    fn usual_requests(self) -> (f64, f64) {
+        let is_own = |source: &&Source| {
+            source.body == self.body && self.rules.kinds[source.kind.idx()].name == self.kind.name
+        };
+
+        let mut n_requests = 0.0;
+        let mut money = 0.0;
+        for source in self.rules.sources.iter().filter(is_own) {
+            n_requests += source.per_day * SERIES_DAYS;
+            money += source.per_day * SERIES_DAYS * source.cost.moments().0.max(0.0);
+        }
+        (n_requests, money)
     }
 
     /// Returns the most requests of this cost that so many proposers get through in a series.
@@ -150,25 +193,48 @@ impl Forecast<'_> {
         {
             let bodies = (0..new.bodies.len()).map(BodyId::at);
             for body in bodies.clone().filter(|body| new_kind.admission.is_open_to(*body)) {
-                let after = self.exposure(Channel { rules: new, kind: new_kind, body }, groups);
+                let [old_channel, new_channel] = [(old, old_kind), (new, new_kind)]
+                    .map(|(rules, kind)| Channel { rules, kind, body, are_totals_at_issue: false });
+                let are_totals_at_issue = !old_channel.has_same_totals(new_channel);
+                let after = self.exposure(Channel { are_totals_at_issue, ..new_channel }, groups);
+
                 // A body that could not ask before is compared with those that could.
                 let could_ask = |body: BodyId| old_kind.admission.is_open_to(body);
                 let peers = bodies
                     .clone()
                     .filter(|peer| if could_ask(body) { *peer == body } else { could_ask(*peer) });
                 let before = peers.map(|body| {
-                    self.exposure(Channel { rules: old, kind: old_kind, body }, groups)
+                    self.exposure(Channel { body, are_totals_at_issue, ..old_channel }, groups)
                 });
                 let rise = after.rise_from(before.fold(Exposure::default(), Exposure::max));
-                let distrust = self
-                    .proposers(new, body)
-                    .map(|party| self.members.table.distrust()[party.idx()])
-                    .fold(0.0, f64::max);
-                largest_rise = largest_rise.max(rise * (1.0 + distrust));
+                largest_rise = largest_rise.max(rise * (1.0 + self.distrust_of(new, body)));
             }
         }
 
         fear_of_all * largest_rise
+    }
+
+    /// Returns the greatest distrust of a member of a body, 0 to 1.
+    fn distrust_of(&self, rules: &Scenario, body: BodyId) -> f64 {
+        let distrust = self.members.table.distrust();
+        self.proposers(rules, body).map(|party| distrust[party.idx()]).fold(0.0, f64::max)
+    }
+
+    /// Returns what members fear that a series of requests of this cost would ask for, in major units.
+    /// As far as they trust the body, they expect few more than usual, and do not fear the money that
+    /// it asks for anyway.
+    fn feared_series(&self, channel: Channel, cost: Money, n_proposers: f64) -> f64 {
+        let n_possible = channel.n_requests(cost, n_proposers);
+        let (n_usual, usual_money) = channel.usual_requests();
+        let n_expected = (TIMES_THE_USUAL * n_usual).max(MIN_REQUESTS_IN_SERIES).min(n_possible);
+
+        let if_distrusted = n_possible * cost.major();
+        if channel.are_totals_at_issue {
+            return if_distrusted;
+        }
+
+        let if_trusted = (n_expected * cost.major() - usual_money).max(cost.major());
+        if_trusted + self.distrust_of(channel.rules, channel.body) * (if_distrusted - if_trusted)
     }
 
     /// Returns the members of a body under some rules.
@@ -226,11 +292,11 @@ impl Forecast<'_> {
             self.proposers(channel.rules, channel.body).take(MAX_TEAM_SIZE).count().max(1) as f64;
         let limits = channel.own_limits().chain(channel.approvers_limit(cost));
         let wallet = channel.wallet().map(|(body, wallet)| {
-            let n_top_ups = wallet.every.map_or(0.0, |every| SERIES_DAYS / every.in_days());
+            let n_top_ups = wallet.interval().map_or(0.0, |every| SERIES_DAYS / every.in_days());
             wallet.amount.max(self.finance.treasury.wallet_of(body)).major()
                 + n_top_ups * wallet.amount.major()
         });
-        let asked = cost.major() * channel.n_requests(cost, n_proposers);
+        let asked = self.feared_series(channel, cost, n_proposers);
         limits
             .map(|limit| total_under(limit, n_proposers))
             .chain(wallet)

@@ -7,8 +7,9 @@ impl Finance {
     /// Fills the cells' budgets up on the days that the scenario names.
     pub(crate) fn refill_budgets(&mut self, run: &Run, work: &Work) {
         for (idx, cell) in run.in_force.cells.iter().enumerate() {
-            let Some(budget) =
-                cell.budget.filter(|budget| run.is_due(budget.every) && work.cells[idx].is_open)
+            let Some(budget) = cell
+                .budget
+                .filter(|budget| run.is_due(budget.interval()) && work.cells[idx].is_open)
             else {
                 continue;
             };

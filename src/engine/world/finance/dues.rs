@@ -9,14 +9,33 @@ use crate::world::{Finance, Members, Run};
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{GroupId, Money, PartyId, Tick, Ticks};
+use folkmoot_base::written::Interval;
 
 /// The dues of one member.
 #[derive(Clone, Copy, Default)]
 struct Account {
     /// When the next payment is due; it lies in the past until the member is first asked for dues.
     next_due: Tick,
+    /// The number of that payment, from 0. Months differ in length, so the later dates depend on it.
+    number: u32,
     paid: Money,
     arrears: Option<Arrears>,
+}
+
+impl Account {
+    /// Returns the number of payments that fall due from `from` on and before `end`.
+    fn n_payments(&self, run: &Run, every: Interval, from: Tick, end: Tick) -> u32 {
+        let clock = run.day_zero.clock;
+        let span = every.nth(self.number, clock) + end.since(self.next_due.max(from));
+        every.n_within(span, clock).saturating_sub(self.number)
+    }
+
+    /// Moves on to the payment after that of today.
+    fn advance(&mut self, run: &Run, every: Interval) {
+        let [today, next] = [0, 1].map(|ahead| every.nth(self.number + ahead, run.day_zero.clock));
+        self.next_due = run.now + Ticks(next.0 - today.0);
+        self.number += 1;
+    }
 }
 
 #[derive(Clone, Copy)]
@@ -72,9 +91,8 @@ impl Finance {
         let Some((dues, account)) = dues.zip(self.dues.accounts.get(party.idx())) else {
             return 0.0;
         };
-        let left = run.day_zero.horizon.0.saturating_sub(account.next_due.max(run.now).0);
-        dues.amount.major()
-            * f64::from(left.div_ceil(dues.every.ticks(run.day_zero.clock).0.max(1)))
+        let end = Tick(run.day_zero.horizon.0);
+        dues.amount.major() * f64::from(account.n_payments(run, dues.interval(), run.now, end))
     }
 
     /// Returns what a member pays today, arrears included.
@@ -114,14 +132,12 @@ impl Finance {
         let of_group = |group: GroupId| {
             let in_force =
                 run.in_force.groups[group.idx()].dues.filter(|dues| dues.amount > Money(0));
-            let Dues { amount, every, .. } =
-                in_force.or_else(|| run.day_zero.planned_dues(group))?;
-            let every = every.ticks(run.day_zero.clock).0.max(1);
+            let dues = in_force.or_else(|| run.day_zero.planned_dues(group))?;
             let n_payments = |party: PartyId| {
-                end.since(self.dues.accounts[party.idx()].next_due.max(from)).0.div_ceil(every)
+                self.dues.accounts[party.idx()].n_payments(run, dues.interval(), from, end)
             };
             Some(
-                amount.major()
+                dues.amount.major()
                     * members
                         .members_of(run, group)
                         .map(|party| f64::from(n_payments(party)))
@@ -150,7 +166,7 @@ impl Finance {
         let Account { next_due, arrears, .. } = self.dues.accounts[party.idx()];
         let group = &run.in_force.groups[members.table.group()[party.idx()].idx()];
         let Some(dues) = group.dues.filter(|_| next_due <= run.now) else { return Money(0) };
-        self.dues.accounts[party.idx()].next_due = run.now + dues.every.ticks(run.day_zero.clock);
+        self.dues.accounts[party.idx()].advance(run, dues.interval());
         if dues.amount == Money(0) || !members.table.is_person(party) {
             return Money(0);
         }
@@ -174,8 +190,8 @@ pub(in crate::world) fn contribution(run: &Run, members: &Members, party: PartyI
         return pledge;
     };
     let from = if members.table.active()[party.idx()] { members.joined_at(party) } else { run.now };
-    let every = dues.every.ticks(run.day_zero.clock).0.max(1);
-    let n_payments = run.day_zero.horizon.0.saturating_sub(from.0).div_ceil(every);
+    let n_payments =
+        dues.interval().n_within(Tick(run.day_zero.horizon.0).since(from), run.day_zero.clock);
     Money(dues.amount.0.saturating_mul(n_payments.into()).saturating_add(pledge.0))
 }
 
@@ -197,7 +213,7 @@ pub(super) fn next_dues(run: &Run, members: &Members) -> f64 {
 fn draw_arrears(run: &Run, members: &Members, party: PartyId, dues: Dues) -> Option<Arrears> {
     let rate = dues.arrears.filter(|_| !members.table.bought()[party.idx()])?;
     let today = Key::NONE.nth(run.now.0.into());
-    let keeps_paying = math::exp(-rate.per_day() * dues.every.in_days());
+    let keeps_paying = math::exp(-rate.per_day() * dues.interval().in_days());
     if members.uniform_draw(run, party, Purpose::Arrears, today.nth(0)) < keeps_paying {
         return None;
     }

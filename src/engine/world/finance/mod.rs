@@ -2,6 +2,7 @@
 
 mod budgets;
 mod commitments;
+mod costs;
 pub(super) mod dues;
 mod funders;
 pub(super) mod instalments;
@@ -30,14 +31,20 @@ pub(in crate::world) struct Finance {
 }
 
 impl Finance {
-    /// The funders have pledged, and nothing has been paid in.
+    /// The funders have pledged, and have paid in nothing yet.
     pub(crate) fn restart(&mut self, run: &Run, members: &Members) {
         *self = emptied!(self as Finance: dues, instalments, commitments; treasury, stakes);
         let scenario = run.day_zero;
         let table = &members.table;
         self.treasury.restart(scenario.organisation.exit.charged, scenario.cells.len());
-        if run.features.dues || scenario.organisation.treasury.income.is_some() {
+        if run.features.dues
+            || run.features.costs
+            || scenario.organisation.treasury.income.is_some()
+        {
             self.treasury.expect_money();
+        }
+        if let Some(balance) = scenario.organisation.treasury.balance {
+            self.treasury.open_with(balance);
         }
         for (p, pledge) in table.pledge().iter().enumerate().filter(|(_, pledge)| pledge.0 > 0) {
             if table.active()[p] {

@@ -3,7 +3,9 @@
 use super::dues::{contribution, next_dues};
 use crate::scenario::Tranches;
 use crate::world::{Attitudes, Finance, Funder, Members, Run};
-use folkmoot_base::units::{GroupId, Money, PartyId, Tick};
+use folkmoot_base::units::{GroupId, Money, PartyId, Tick, Ticks};
+
+const DAYS_PER_YEAR: f64 = 365.0;
 
 /// The money for the rest of a run, in major units.
 #[derive(Clone, Copy, Debug)]
@@ -22,7 +24,7 @@ impl Finance {
     }
 
     /// Returns the next payment of income and of dues, and all further tranches of the funders who
-    /// would pay one today, in major units.
+    /// would pay one today, less the fixed costs that come first; in major units.
     pub(crate) fn expected_payments(
         &self,
         run: &Run,
@@ -44,9 +46,44 @@ impl Finance {
             .filter(is_willing)
             .map(due)
             .sum();
-        tranches
-            + next_dues(run, members)
-            + run.in_force.organisation.treasury.income.map_or(0.0, |income| income.amount.major())
+        let policy = run.in_force.organisation.treasury;
+        let income = policy.income.map_or(0.0, |income| income.amount.major());
+        let costs =
+            self.treasury.costs_owed() + policy.costs.map_or(Money(0), |costs| costs.amount);
+        tranches + next_dues(run, members) + income - costs.major()
+    }
+
+    /// Returns the money against which members weigh a loss: what is at hand, but at least what
+    /// comes in regularly in a year. So it matters little whether that comes by the month or at once.
+    pub(crate) fn money_for_comparison(&self, run: &Run, members: &Members) -> f64 {
+        let at_hand = self.treasury.at_hand().major();
+        if !run.features.regular_revenue {
+            return at_hand;
+        }
+
+        let rules = run.in_force;
+        let per_year = |amount: Money, days: f64| amount.major() * DAYS_PER_YEAR / days;
+        let income = rules.organisation.treasury.income;
+        let mut yearly = income.map_or(0.0, |it| per_year(it.amount, it.interval().in_days()));
+
+        for (at, group) in rules.groups.iter().enumerate() {
+            if let Some(dues) = group.dues {
+                let n_payers = members.members_of(run, GroupId::at(at)).count() as f64;
+                yearly += n_payers * per_year(dues.amount, dues.interval().in_days());
+            }
+        }
+        for funder in self.treasury.funders() {
+            let party = funder.party.idx();
+            if let Some(Tranches { count, every }) =
+                rules.groups[members.table.group()[party].idx()].tranches
+                && members.table.active()[party]
+            {
+                let pledged = funder.pledged;
+                yearly +=
+                    per_year(pledged, every.in_days() * f64::from(count)).min(pledged.major());
+            }
+        }
+        at_hand.max(yearly)
     }
 
     /// Returns the outlook until the end of the run; `None` if nobody pledges or pays dues, or the
@@ -76,7 +113,8 @@ impl Finance {
         });
         Some(FundingOutlook {
             available: self.spendable_money(run).major()
-                + self.money_due_from(run, members, run.now),
+                + self.money_due_from(run, members, run.now)
+                - self.treasury.costs_owed().major(),
             at_risk: pledge_at_risk + self.dues_to_come(run, members, largest),
         })
     }
@@ -92,9 +130,9 @@ impl Finance {
             .map(|funder| tranches_between(run, members, funder, from, end))
             .sum();
         let income = run.in_force.organisation.treasury.income.map_or(0.0, |income| {
-            let every = income.every.ticks(run.in_force.clock).0.max(1);
-            income.amount.major()
-                * f64::from(end.0.div_ceil(every).saturating_sub(from.0.div_ceil(every)))
+            let n_before =
+                |tick: Tick| income.interval().n_within(Ticks(tick.0), run.in_force.clock);
+            income.amount.major() * f64::from(n_before(end).saturating_sub(n_before(from)))
         });
         tranches + income + self.dues_between(run, members, from, end)
     }

@@ -1,5 +1,5 @@
 //! The treasury, in integers: every unit paid in or recovered is free, budgeted, committed, spent,
-//! diverted, returned or paid for audits and training, at every tick.
+//! diverted, returned or paid for fixed costs, audits and training, at every tick.
 //!
 //! ```text
 //!   pledge --tranche--> free --commit--> committed --work done--> spent
@@ -56,8 +56,12 @@ pub struct Treasury {
     /// Whether money comes in other than from the funders who are there at the start.
     has_other_money: bool,
     lost: Money,
-    /// Free money that came when no funder was left to be credited with it.
+    /// Free money of the opening balance, and what came when no funder was left to be credited with it.
     unowned: Money,
+    /// The shares of the opening balance, which nobody can withdraw.
+    unowned_shares: u128,
+    costs_paid: Money,
+    costs_owed: Money,
     total_pool_shares: u128,
     paid_in: Money,
     uncommitted: Money,
@@ -142,6 +146,7 @@ impl Treasury {
             // fresh money.
             self.funders.iter_mut().for_each(|funder| funder.pool_shares = 0);
             self.total_pool_shares = 0;
+            self.unowned_shares = 0;
         }
         let issued = match (self.total_pool_shares, self.uncommitted.0) {
             (0, _) | (_, 0) => u128::from(amount.0) << 20,
@@ -161,7 +166,9 @@ impl Treasury {
         if self.total_pool_shares.checked_mul(amount.0.into()).is_none() {
             let lot = self.total_pool_shares.ilog2() - 60;
             self.funders.iter_mut().for_each(|funder| funder.pool_shares >>= lot);
-            self.total_pool_shares = self.funders.iter().map(|funder| funder.pool_shares).sum();
+            self.unowned_shares >>= lot;
+            let of_funders: u128 = self.funders.iter().map(|funder| funder.pool_shares).sum();
+            self.total_pool_shares = of_funders + self.unowned_shares;
         }
     }
 
@@ -286,7 +293,7 @@ impl Treasury {
         &self.funders
     }
 
-    /// All money ever paid in, regular income and dues included.
+    /// All money ever paid in: pledges, regular income, dues and the opening balance.
     pub fn paid_in(&self) -> Money {
         self.paid_in
     }
@@ -346,6 +353,7 @@ impl Treasury {
             + self.returned
             + self.audit_fees
             + self.training_fees
+            + self.costs_paid
             + self.lost;
         let rests = || self.funders.iter().map(|funder| funder.unspent_balance).sum::<Money>();
         somewhere == self.paid_in + self.recovered

@@ -129,7 +129,7 @@ impl Members {
     /// Notes who sits in a top-level cell under the rules in force.
     pub(crate) fn update_leaders(&mut self, run: &Run) {
         for (at, group) in run.day_zero.groups.iter().enumerate() {
-            self.table.leads[group.parties()].fill(run.in_force.leads(GroupId::at(at)));
+            self.table.leads[group.parties()].fill(run.in_force.groups[at].defers);
         }
     }
 

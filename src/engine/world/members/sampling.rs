@@ -47,7 +47,7 @@ impl GroupSampler<'_> {
             drawn.then(|| self.rngs.stream(axes::IDEAL[axis], Key::NONE, group.key, 0))
         });
         let nobody = crate::scenario::Member::default();
-        let leads = scenario.leads(*group_id);
+        let leads = scenario.groups[group_id.idx()].defers;
         let has_purses = scenario.groups.iter().any(|group| group.purse > Money(0));
         let has_gifts = scenario.groups.iter().any(|group| group.in_kind > Money(0));
 

@@ -3,6 +3,7 @@
 use crate::event::{Event, Outcome};
 use crate::world::World;
 use crate::world::attention::attendance::{dated_meeting, regular_meeting};
+use crate::world::attention::discussion::Floor;
 use crate::world::bodies::appointments::Vacancy;
 use crate::world::bodies::election_turnout::electing_meetings;
 use crate::world::bodies::elections::OpenOffices;
@@ -93,12 +94,19 @@ impl World<'_> {
                         subject,
                         true,
                     );
+                    let World { run, members, bodies, attack, .. } = self;
+                    let count = self.attention.call_roll(
+                        Floor { run, members, bodies, attack },
+                        electors,
+                        meets,
+                        &[],
+                    );
                     self.bodies.gather_voters_at_meeting(
                         &self.run,
                         &mut self.events,
-                        (&self.members, &self.attention),
+                        (self.attention.agendas.present(), count.presence),
                         body,
-                        (electors, meets),
+                        meets,
                     )
                 }
                 None => {

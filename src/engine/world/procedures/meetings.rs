@@ -34,13 +34,15 @@ impl World<'_> {
                 self.attention.leave_out_absentees(&mut self.events, id, absentees);
             }
             self.note_attendance(id, meeting.subject, absentees);
-            let mut powers = self.attention.count_quorum(
-                (&self.run, &self.members, &self.bodies),
-                &mut self.events,
+            let World { run, members, bodies, attack, .. } = self;
+            let count = self.attention.call_roll(
+                Floor { run, members, bodies, attack },
                 id,
                 meets,
-                meeting,
+                absentees,
             );
+            let mut powers =
+                self.attention.check_quorum(&mut self.events, id, meets, meeting, count);
             let has_business = self.attention.is_meeting_needed(&self.decisions, id, powers);
 
             if powers.is_held {
@@ -72,6 +74,24 @@ impl World<'_> {
             }
         }
         self.attention.schedule_next_meeting(&self.run);
+    }
+
+    /// The evening: opens the next stage that follows at one of today's meetings, and puts it before
+    /// those who attended. Returns the place from which they are listed among those due to act.
+    pub(crate) fn continue_meeting(&mut self) -> Option<usize> {
+        let (proposal, stage) = self.decisions.stage_queues.take_continuation()?;
+        self.open_stage(proposal, stage);
+
+        let slot = self.decisions.proposals.slot()[proposal.idx()];
+        let body = self.bodies.seats.row(self.decisions.stage_state(slot).row).body?;
+        // Those who acted in the stage before are not silent in this one.
+        self.attention.finished_reads.retain(|(_, read)| *read != slot);
+        let first = self.attention.finished_reads.len();
+
+        let World { run, members, bodies, attack, .. } = self;
+        let floor = Floor { run, members, bodies, attack };
+        self.attention.continue_meeting(floor, &mut self.events, &mut self.decisions, body, slot);
+        Some(first)
     }
 
     /// Returns the next proposal for which a special meeting of a body could be called today.

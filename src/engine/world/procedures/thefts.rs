@@ -9,10 +9,10 @@ impl World<'_> {
     /// Holds the audit that is due, if there is money for it.
     pub(super) fn hold_due_audit(&mut self) {
         let Some(audit) = self.run.in_force.organisation.audit else { return };
-        if !self
-            .attention
-            .take_audit_order(&self.run, self.run.now.0 > 0 && self.run.is_due(audit.every))
-        {
+        let now = self.run.now.0;
+        let is_due =
+            now > 0 && now.is_multiple_of(audit.every.ticks(self.run.in_force.clock).0.max(1));
+        if !self.attention.take_audit_order(&self.run, is_due) {
             return;
         }
         let thoroughness = audit.share.value() * audit.finds.value();

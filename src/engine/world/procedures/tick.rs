@@ -3,6 +3,7 @@
 
 use crate::world::World;
 use crate::world::attention::discussion::Floor;
+use folkmoot_base::units::Money;
 
 impl World<'_> {
     /// Starts a tick: forgets the last one's events. The first tick has those of the elections
@@ -49,7 +50,7 @@ impl World<'_> {
         self.work.advance_random_walks(&self.run, &self.members);
     }
 
-    /// The morning: tranches, income and dues come in, and then budgets and wallets are topped up.
+    /// The morning: tranches, income and dues come in, fixed costs are paid, and then budgets and wallets are topped up.
     pub(crate) fn receive_and_allot_money(&mut self) {
         self.finance.pay_in_due_tranches(
             &self.run,
@@ -59,8 +60,16 @@ impl World<'_> {
         );
         self.finance.receive_due_income(&self.run);
         self.collect_dues();
+        if self.run.features.costs {
+            self.finance.pay_due_costs(&self.run, &mut self.events);
+        }
         self.finance.refill_budgets(&self.run, &self.work);
         self.finance.top_up_wallets(&self.run, &self.work);
+    }
+
+    /// The evening: money that has come free since the morning pays owed costs before any proposal.
+    pub(crate) fn pay_owed_costs(&mut self) {
+        self.finance.pay_costs(Money(0), &mut self.events);
     }
 
     /// Ends a tick.

@@ -128,6 +128,12 @@ const SYNONYMS: &[(&str, &[&str])] = &[
         &["proposals.*.months", "proposals.*.refills", "bodies.*.meets.months"],
     ),
     ("reserve, endowment, rainy day fund", &["treasury.reserve", "decisions.*.uses_reserve"]),
+    ("rent, bills, fixed costs, overhead, running costs, wages", &["treasury.costs"]),
+    ("savings, bank, opening balance, cash", &["treasury.balance", "treasury.reserve"]),
+    (
+        "double majority, class vote, second ballot, same meeting",
+        &["STAGE.same_meeting", "STAGE.vote.weight"],
+    ),
     ("revenue, income, sales, profit", &["treasury.income", "people.*.dues", "people.*.tranches"]),
     (
         "abstain, abstention",

@@ -21,8 +21,18 @@ impl TextRenderer<'_> {
             format!(
                 "an income of {} is received at the start and every {}",
                 self.fmt_money(income.amount),
-                income.every
+                income.interval().after_every()
             )
+        });
+        let balance = organisation.treasury.balance.map(|balance| {
+            Prose::of(format!("{} is in the bank at the start", self.fmt_money(balance)))
+                .and("nobody who leaves has a claim on it")
+        });
+        let costs = organisation.treasury.costs.map(|costs| {
+            let amount = self.fmt_money(costs.amount);
+            let every = costs.interval().after_every();
+            Prose::of(format!("fixed costs of {amount} are paid at the start and every {every}, before any proposal"))
+                .and("what cannot be paid is owed, and is paid from the next money")
         });
         let reserve = organisation.treasury.reserve.map(|reserve| {
             Prose::of(format!(
@@ -47,7 +57,13 @@ impl TextRenderer<'_> {
             ))
             .and_if(audit.cost > Money(0), fee)
         });
-        let clauses = [("income", income.map(Prose::of)), ("reserve", reserve), ("audit", audit)];
+        let clauses = [
+            ("balance", balance),
+            ("income", income.map(Prose::of)),
+            ("costs", costs),
+            ("reserve", reserve),
+            ("audit", audit),
+        ];
         let dues =
             (0..self.scenario.groups.len()).map(|group| self.dues_clause(GroupId::at(group)));
         let dues = ("dues", dues.flatten().reduce(Prose::then));
@@ -61,8 +77,9 @@ impl TextRenderer<'_> {
     }
 
     fn dues_clause(&self, group: GroupId) -> Option<Prose> {
-        let Dues { amount, every, arrears, paid_up_after, lapses_after } =
-            self.scenario.groups[group.idx()].dues?;
+        let dues = self.scenario.groups[group.idx()].dues?;
+        let Dues { amount, arrears, paid_up_after, lapses_after, .. } = dues;
+        let every = dues.interval().after_every();
         let who = the_group(self.scenario, group);
         if amount == Money(0) {
             return Some(Prose::of(format!(
@@ -154,9 +171,9 @@ impl TextRenderer<'_> {
             let holds =
                 crate::story::limit_words::wallet(self.scenario, id, &|it| self.fmt_money(it));
             Prose::of(format!("the proposals of {name} are paid only from {holds}")).and_any(
-                wallet
-                    .every
-                    .map(|every| format!("the wallet is topped up to that amount every {every}")),
+                wallet.interval().map(|every| {
+                    format!("the wallet is topped up to that amount every {}", every.after_every())
+                }),
             )
         });
         let removal = body.removal.map(|source| {

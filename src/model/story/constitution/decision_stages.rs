@@ -4,11 +4,12 @@ use super::{Chapter, TextRenderer, amount_with_unit};
 use crate::scenario::Pays;
 use crate::story::rule_summary::sized_body;
 use crate::story::words::{decisions, ground, joined, list, times};
+use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::rules::route::{Decider, Ending, Judge, Next, Stage};
 use folkmoot_base::rules::{Article, Asks};
 use folkmoot_base::text::count;
-use folkmoot_base::text::{Prose, at_least, counted, exact_part, is_plural};
-use folkmoot_base::units::{BodyId, GroupId, KindId, Money, Ratio, StageId, Weight};
+use folkmoot_base::text::{Prose, counted, is_plural};
+use folkmoot_base::units::{BodyId, GroupId, KindId, Money, StageId, Weight};
 
 impl TextRenderer<'_> {
     /// What holds for every kind of decision.
@@ -227,7 +228,8 @@ impl TextRenderer<'_> {
                     .optional
                     .map(|share| format!("this step is optional: {share} of proposals are taken to it, and the others skip it")),
             )
-            .and_any(stage.meeting_quorum.map(meeting_quorum_text))
+            .and_any(stage.own_quorum().map(meeting_quorum_text))
+.and_if(stage.is_at_same_meeting, "it is taken at the same meeting as the step before it")
             .and_if(stage.is_skipped_if_urgent, "an emergency skips this step")
             .and_if(stage.recuses_proposer, "its proposer has no say")
             .and_if(stage.recuses_beneficiaries, "nobody who benefits from it has a say")
@@ -415,12 +417,13 @@ impl TextRenderer<'_> {
     }
 }
 
-fn meeting_quorum_text(quorum: Ratio) -> String {
-    match quorum.num {
-        0 => "a meeting takes this step however few are present".to_owned(),
-        _ => format!(
-            "whatever its usual quorum, a meeting takes this step if, and only if, {} of its members are present",
-            at_least(quorum, exact_part)
-        ),
+fn meeting_quorum_text(quorum: MeetingQuorum) -> String {
+    if quorum.is_nominal() {
+        return "a meeting takes this step however few are present".to_owned();
     }
+
+    let who = super::meetings::who_must_attend(quorum, " of its members");
+    format!(
+        "whatever its usual quorum, a meeting takes this step if, and only if, {who} are present"
+    )
 }

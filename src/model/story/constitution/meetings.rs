@@ -3,6 +3,7 @@
 use super::TextRenderer;
 use crate::scenario::{Dates, Meetings, Reconvening, Schedule, SpecialMeetings};
 use crate::story::words::{joined, list};
+use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::text::{Prose, at_least, count, counted, exact_part};
 use folkmoot_base::units::Ticks;
 
@@ -19,9 +20,19 @@ impl TextRenderer<'_> {
             ),
             Schedule::OnDemand => "a meeting is held only when one is called".to_owned(),
         };
-        let quorum = |share| {
-            format!("it can decide only if {} of {who} are present", at_least(share, exact_part))
+        let quorum = |quorum| {
+            format!(
+                "it can decide only if {} are present",
+                who_must_attend(quorum, &format!(" of {who}"))
+            )
         };
+        let proxies = rules.proxies.map(|proxies| {
+            if proxies.count_for_quorum {
+                "a member whose delegate attends is present by proxy for every quorum"
+            } else {
+                "proxies do not count towards a quorum: only those who come are present"
+            }
+        });
         let slots =
             |slots| format!("it takes up at most {}, the oldest first", counted(slots, "item"));
         let notice = format!("a proposal needs notice of {}", self.fmt_time(rules.notice));
@@ -41,9 +52,10 @@ impl TextRenderer<'_> {
             "are present"
         };
         Prose::of(held)
-            .and(meets.quorum.map_or_else(|| "it has no quorum".to_owned(), quorum))
+            .and(meets.first_quorum().map_or_else(|| "it has no quorum".to_owned(), quorum))
             .and_any(meets.quorum.map(|_| self.without_quorum(meets)))
-            .and_if(rules.counts_vacancies, "a vacant seat counts as an absent member")
+            .and_any(proxies)
+.and_if(rules.counts_vacancies, "a vacant seat counts as an absent member")
             .and_any(meets.slots.map(slots))
             .and_if(rules.notice > Ticks(0) && meets.are_regular(), notice)
             .and_any(rules.special.as_ref().map(|special| self.special_meetings(special, who)))
@@ -59,10 +71,10 @@ impl TextRenderer<'_> {
         let Some(Reconvening { after, quorum, is_regular_only }) = meets.convening.reconvene else {
             return "otherwise its proposals wait for the next meeting".to_owned();
         };
-        let needs = match quorum.filter(|quorum| quorum.num > 0) {
+        let needs = match quorum.filter(|quorum| !quorum.is_nominal()) {
             None => "and those who come then decide".to_owned(),
-            same if same == meets.quorum => "with the same quorum".to_owned(),
-            Some(share) => format!("when {} must be present", at_least(share, exact_part)),
+            same if same == meets.first_quorum() => "with the same quorum".to_owned(),
+            Some(quorum) => format!("when {} must be present", who_must_attend(quorum, "")),
         };
         let which = if is_regular_only { "is a regular one and has" } else { "has" };
         format!(
@@ -89,6 +101,11 @@ impl TextRenderer<'_> {
             Ticks(0) => "without notice".to_owned(),
             notice => format!("with notice of {}", self.fmt_time(notice)),
         };
+        let notice = if special.called.num < special.called.den {
+            format!("{notice} (somebody tries for {} of the proposals)", special.called)
+        } else {
+            notice
+        };
         match special.unless_within {
             Ticks(0) => format!("{called}, {notice}"),
             within => format!(
@@ -97,6 +114,13 @@ impl TextRenderer<'_> {
             ),
         }
     }
+}
+
+/// Says who must be present: `at least half of the owners`, `at least 20 members`.
+pub(super) fn who_must_attend(quorum: MeetingQuorum, of_members: &str) -> String {
+    let words = quorum.in_words(&|share| at_least(share, exact_part), of_members);
+    let is_number = quorum.share.num == 0 && !quorum.is_nominal();
+    if is_number { format!("at least {words}") } else { words }
 }
 
 /// Says when a stream with dates brings its proposals.

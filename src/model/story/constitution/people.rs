@@ -161,7 +161,7 @@ impl TextRenderer<'_> {
             (false, false) => format!("the {name} consists of {}", list(&groups)),
         };
         let budget = scenario.cells.iter().find(|cell| cell.body == id).and_then(|cell| cell.budget).map(|budget| {
-            Prose::of(format!("its budget is topped up to {} every {}", self.fmt_money(budget.amount), budget.every))
+            Prose::of(format!("its budget is topped up to {} every {}", self.fmt_money(budget.amount), budget.interval().after_every()))
                 .and("what it decides alone is paid from that budget if it fits, and otherwise from the uncommitted money")
                 .and("the budget is therefore no limit on spending")
         });

@@ -1,6 +1,6 @@
 //! The questions behind a brief's assumptions, and the scenario parameters that answer them.
 
-use folkmoot_model::scenario::{Change, Scenario};
+use folkmoot_model::scenario::{Change, Meetings, Scenario};
 
 /// Who asks a question, and could answer it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
@@ -88,6 +88,7 @@ pub(crate) const QUESTIONS: &[Question] = &[
         &["people.*.theta*", "cells.*.people.theta*"]),
     for_board("How many come to a meeting?", "{} come to a meeting", ["half as many", "nearly all"],
         &["bodies.*.meets.attendance", "cells.*.meets.attendance"]),
+    member("How often does somebody try to call a special meeting?", "somebody tries to call a special meeting {}", ["rarely", "for every request"], &[".special.called"]),
     member("How much work is proposed?", "{} work is proposed", MUCH,
         &["cells.*.work.arrivals", "proposals.*.arrivals"]),
     member("How much money does a request ask for?", "a request asks for {} money", MUCH,
@@ -97,7 +98,7 @@ pub(crate) const QUESTIONS: &[Question] = &[
     member("How risky are the ideas?", "ideas are {}", ["half as risky", "twice as risky"],
         &["cells.*.work.risk*", "proposals.*.risk*", "adversary.risk*"]),
     for_board("How much money is there?", "there is {} money", MUCH,
-        &["people.*.pledge*", "cells.*.people.pledge*", "treasury.income.amount", "people.*.dues.amount"]),
+        &["people.*.pledge*", "cells.*.people.pledge*", "treasury.balance", "treasury.income.amount", "people.*.dues.amount"]),
     member("In how many instalments do people pay?", "people pay in {} instalments", MANY,
         &["people.*.tranches.count", "cells.*.people.tranches.count"]),
     member("How much time lies between instalments?", "instalments lie {} apart", ["half as far", "twice as far"],
@@ -237,12 +238,13 @@ pub(crate) const QUESTIONS: &[Question] = &[
 /// What somebody who knows the organisation can look up, and does not assume: its rules, and how
 /// many people there are. Only attendance, the checks of instalments, and the chances, shocks and
 /// survey responses of changes in these tables have to be guessed.
-pub(crate) const KNOWN_PATHS: [&str; 27] = [
+pub(crate) const KNOWN_PATHS: [&str; 28] = [
     "changes*",
     "people.*.in_kind*",
     "cells.*.people.in_kind*",
     "treasury.reserve",
     "treasury.income.every",
+    "treasury.costs*",
     "people.*.dues.every",
     "sanctions.suspend*",
     "audit.every",
@@ -279,6 +281,11 @@ pub(crate) fn can_matter(scenario: &Scenario, path: &str) -> bool {
     match path {
         "feelings.say" => amendments(scenario).next().is_some(),
         "feelings.impunity" => scenario.organisation.adversary.is_some(),
+        // A body that meets only on demand could decide nothing without a call.
+        _ if path.ends_with(".special.called") => scenario.bodies.iter().any(|body| {
+            path.contains(&format!(".{}.meets.", body.name))
+                && body.meets.as_ref().is_some_and(Meetings::are_regular)
+        }),
         "vigilance.hindsight" => {
             let mut kinds = scenario.all_versions().flat_map(|(.., rules)| &rules.kinds);
             kinds.any(|kind| kind.instalments.is_some_and(|terms| terms.reviewed_by.is_some()))

@@ -215,6 +215,10 @@ fn default_span(scenario: &Scenario, parameter: &Parameter, number: &Number, key
         Spread::Odds(factor) => around(Scale::LogOdds, ln(factor)),
         Spread::Shift(shift) => around(Scale::Linear, shift),
         Spread::UpToDouble => around(Scale::Proportional, 1.0),
+        // A rate below the default is the author's estimate, and is about as uncertain as attendance.
+        Spread::Documented if key.ends_with(".special.called") && stated < 1.0 => {
+            around(Scale::LogOdds, ln(3.0))
+        }
         Spread::Documented => {
             let plain =
                 Parameter { path: key.to_owned(), unit: String::new(), ..parameter.clone() };

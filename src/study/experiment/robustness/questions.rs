@@ -17,6 +17,8 @@ const REFINED: &[Question] = &[
         &["people.*.attention*", "people.*.members.*.attention", "cells.*.people.attention*"]),
     member("How many come to a meeting of the {who}?", "{} come to a meeting of the {who}", SHARE,
         &["bodies.*.meets.attendance", "cells.*.meets.attendance"]),
+    member("For how many requests does somebody try to call a special meeting of the {who}?",
+        "somebody tries to call a special meeting of the {who} for {} of the requests", SHARE, &[".special.called"]),
     member("How many of the {who} take part in a vote?", "{} of the {who} take part in a vote", SHARE,
         &["people.*.turnout", "cells.*.people.turnout", "bodies.*.elected.turnout"]),
     member("How many members are dishonest?", "the number of dishonest members is {}", SHARE,
@@ -121,11 +123,12 @@ pub fn question_about(scenario: &Scenario, path: &str) -> Option<String> {
 
 /// The assumptions that records, minutes or a survey can settle.
 #[rustfmt::skip]
-const OBSERVABLE: [&str; 22] = [
+const OBSERVABLE: [&str; 24] = [
     ".attendance", ".turnout", ".arrivals", ".joins", ".turnover", ".replaced_after", ".arrears", ".paid_up_after",
     ".day_rate", ".optional", ".urgent.share", ".complaints.rate", ".insiders.seats", ".voices", "hours*",
     "people.*.attention*", "cells.*.people.attention*",
     "cells.*.work.size*", "proposals.*.size*", "people.*.pledge*", "people.*.dues.amount", "treasury.income.amount",
+    "treasury.balance", ".special.called",
 ];
 
 /// Returns whether somebody can find out the number at this path.

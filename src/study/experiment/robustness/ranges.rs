@@ -55,7 +55,7 @@ const fn range(
 const RANGES: &[DefaultRange] = &[
     range(Spread::Fixed, "Pledges, dues and tokens are known.",
         &["people.*.pledge*", "cells.*.people.pledge*", "people.*.tokens*", "cells.*.people.tokens*", "people.*.tranches*",
-          "cells.*.people.tranches*", "treasury.income.amount", "people.*.dues.amount"]),
+          "cells.*.people.tranches*", "treasury.balance", "treasury.income.amount", "people.*.dues.amount"]),
     range(Spread::Fixed, "It only sets a scale or a shape.",
         &["value.prior_variance", "value.reference_cost", "space.axes", ".pareto.alpha", "prices.funds"]),
     range(Spread::Factor(2.0), NO_SOURCE, &[".sd", ".sigma"]),
@@ -82,6 +82,7 @@ const RANGES: &[DefaultRange] = &[
           "prices.lendable", "participation.rally_holding", ".trains.gain", ".loses"]),
     range(Spread::Documented, "Studies give the direction of the effect, but not its size here.",
         &["leverage.accommodation", "vigilance.listening", "vigilance.voices", "value.repair", "vigilance.diffusion", "cells.*.returns"]),
+    range(Spread::Documented, "Bylaws allow special meetings that are hardly ever held.", &[".special.called"]),
     range(Spread::Insiders, "An attack is a test, not a forecast.", &["adversary.insiders.seats"]),
 ];
 

@@ -7,6 +7,7 @@ use crate::experiment::brief::Criterion;
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::BodyId;
+use folkmoot_base::units::Money;
 use folkmoot_model::attack::Move;
 use folkmoot_model::scenario::{Body, Pays, Scenario, Source};
 use folkmoot_model::story::constitution::{Redline, amendments};
@@ -183,21 +184,38 @@ fn describe_funders(scenario: &Scenario) -> String {
     )
 }
 
-/// Says how much regular income and dues bring in; empty if nothing.
+/// Says what is in the bank, what comes in regularly and what fixed costs take; empty if nothing.
 fn describe_revenue(scenario: &Scenario) -> String {
+    let policy = scenario.organisation.treasury;
+    let amount = |amount: Money| money(&scenario.currency, amount.major(), 0.0);
+    let balance = policy.balance.map(|it| format!("The bank account starts with {}.", amount(it)));
+    let costs = policy.costs.map(|costs| {
+        format!(
+            "Fixed costs are {} every {}.",
+            amount(costs.amount),
+            costs.interval().after_every()
+        )
+    });
+
+    let sentences: Vec<_> =
+        [balance, describe_income(scenario), costs].into_iter().flatten().collect();
+    sentences.join(" ")
+}
+
+fn describe_income(scenario: &Scenario) -> Option<String> {
     let all = scenario.expected_revenue();
     let income = scenario.total_income();
     let source = match (income.0 > 0, all > income) {
-        (false, false) => return String::new(),
+        (false, false) => return None,
         (true, false) => "Regular income brings",
         (false, true) => "Dues bring",
         (true, true) => "Dues and other income bring",
     };
-    format!(
+    Some(format!(
         "{source} {} in {}.",
         money(&scenario.currency, all.major(), 0.0),
         duration_words(scenario.clock.days(scenario.horizon))
-    )
+    ))
 }
 
 /// States how much honest members are assumed to ask for; empty if nothing.

@@ -36,7 +36,7 @@ impl Counts {
         *self.0.entry(id.to_owned()).or_default() += amount;
     }
 
-    /// Members and money count from the start; cases and decisions only after the warm-up.
+    /// Counts an event, unless it falls in the warm-up.
     pub fn enter(&mut self, books: &Books, event: &Event, tallies: &[Closing]) {
         let one = f64::from(books.today >= books.root.warm_up.0);
         match *event {
@@ -44,19 +44,19 @@ impl Counts {
             Event::Left(party, reason, _)
                 if !matches!(reason, Reason::Turnover | Reason::Arrears) =>
             {
-                self.add("exits", 1.0);
+                self.add("exits", one);
                 self.add(
                     &format!("exits_{}", books.root.groups[books.group_of(party).idx()].name),
-                    1.0,
+                    one,
                 );
             }
-            Event::Joined(_) => self.add("joined", 1.0),
+            Event::Joined(_) => self.add("joined", one),
             Event::Charged(..) | Event::Complaint(_, None) => self.add("cases", one),
-            Event::Recovered(_, money) => self.add("money_recovered", money.major()),
+            Event::Recovered(_, money) => self.add("money_recovered", one * money.major()),
             Event::Audited(fee) | Event::Trained(_, _, fee) => {
-                self.add("control_cost", fee.major())
+                self.add("control_cost", one * fee.major())
             }
-            Event::MoneyLost(money) => self.add("money_lost", money.major()),
+            Event::MoneyLost(money) => self.add("money_lost", one * money.major()),
             Event::Decided(proposal, outcome) => {
                 let is_accepted = matches!(outcome, Outcome::Executed | Outcome::Unfunded);
                 // What a locked stage refuses by itself is no decision.

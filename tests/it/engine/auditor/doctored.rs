@@ -200,6 +200,15 @@ const DOCTORINGS: &[(Promise, fn(&mut History))] = &[
         it.events
             .retain(|(day, event)| *day != 20 || !matches!(event, StageEnded(..) | Decided(..)))
     }),
+    (Promise::MeetingQuorum, |it| it.events.push((13, Met(BOARD, 3, false)))),
+    (Promise::MeetingQuorum, |it| {
+        it.insert_before(Met(BOARD, 3, true), Event::Represented(BOARD, 1))
+    }),
+    (Promise::SameMeeting, |it| it.events.push((9, StageOpened(P[4], STAGE)))),
+    (Promise::SpecialCalls, |it| {
+        it.events.push((4, Event::MeetingCalled(BOARD, P[4], BOARD, 3, 5)))
+    }),
+    (Promise::FixedCosts, |it| it.events.push((5, Event::CostsPaid(Money(1), Money(0))))),
     (Promise::BlocLine, |it| it.events.push((5, Boycotted(M[0], P[0])))),
     (Promise::MetricCounts, |it| it.n_exits = 0.0),
 ];

@@ -5,11 +5,13 @@
 mod blocs;
 mod books;
 mod calendar;
+mod costs;
 mod counts;
 mod doctored;
 mod elections;
 mod exclusions;
 mod exits;
+mod meetings;
 mod money;
 mod offices;
 mod report;
@@ -50,6 +52,8 @@ fn audit_with(scenario: &Scenario, run: &Run, guesses: &[Guess]) -> (Report, Vec
     let mut counts = counts::Counts::default();
     let mut exclusions = exclusions::Exclusions::default();
     let mut report = Report::default();
+    let mut meetings = meetings::Meetings::default();
+    let mut bills = costs::Bills::default();
     let mut reviews = reviews::Reviews::default();
     for (today, day) in (0..).zip(&run.days) {
         report.tick = today;
@@ -68,6 +72,8 @@ fn audit_with(scenario: &Scenario, run: &Run, guesses: &[Guess]) -> (Report, Vec
                 );
             }
             accounts.check(&books, event, &mut report);
+            meetings.check(&books, event, &day.events[at + 1..], &mut report);
+            bills.check(&books, event, &mut report);
             reviews.check(&books, event, &day.events[at + 1..], &mut report);
             notices.check(&books, event, &day.events[..at], &mut report);
             exclusions.check(&books, event, &mut report);
@@ -82,6 +88,7 @@ fn audit_with(scenario: &Scenario, run: &Run, guesses: &[Guess]) -> (Report, Vec
         exclusions.end_day(&books, &mut report);
         stages.end_day(&books, &mut report);
         notices.end_day(&books, &mut report);
+        bills.end_day(&books, &mut report);
     }
     counts.check(&books, &run.metrics, &mut report);
     (report, elections.other_guesses)

@@ -1,6 +1,7 @@
 //! Checks commitments against limits and wallets, and instalments against commitments.
 
 use super::books::Books;
+use super::calendar::period_number;
 use super::report::{Promise, Report};
 use folkmoot::event::{Event, Outcome};
 use folkmoot::rules::route::Decider;
@@ -37,7 +38,8 @@ impl Accounts {
             let Some(wallet) = books.rules.bodies[body.idx()].wallet else { continue };
             if books.today == 0
                 || wallet.every.is_some_and(|every| {
-                    books.today.is_multiple_of(every.ticks(books.root.clock).0)
+                    let period = |tick| period_number(every, wallet.period_unit, books.root, tick);
+                    period(books.today) > period(books.today - 1)
                 })
             {
                 self.top_up(books, body);

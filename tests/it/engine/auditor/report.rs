@@ -32,6 +32,14 @@ promises! {
     /// Only those in office attend a meeting, each of them has a say, and nothing is taken up
     /// without a quorum.
     MeetingInOffice,
+    /// A meeting decides if, and only if, enough are present, and proxies count only where they may.
+    MeetingQuorum,
+    /// A stage opens after its body's meeting on the same day only if it says so, and then it does.
+    SameMeeting,
+    /// Nobody calls a special meeting for an honest proposal where nobody tries to.
+    SpecialCalls,
+    /// Every bill that falls due is paid or owed, and no proposal is paid from the pool while one is owed.
+    FixedCosts,
     /// A seat is filled anew when its term ends, and not before it is vacant.
     TermsEnd,
     /// Whoever is elected may stand, and takes a seat that is open.

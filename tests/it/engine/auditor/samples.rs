@@ -74,7 +74,7 @@ fn random_scenarios_keep_their_promises() {
 /// In the first, several by-elections fail in a row. In the others, a boycotter loses its seat during a vote.
 #[test]
 fn rare_scenarios_keep_their_promises() {
-    let rare = [1_803, 2_912, 3_230, 4_517, 4_913].map(random_scenario);
+    let rare = [1_803, 2_912, 3_230, 4_517, 4_913].map(combined::plain_scenario);
     let report = |scenario| ("a rare scenario".to_owned(), audit(scenario, &Run::of(scenario, 0)));
     assert_silent(&rare.each_ref().map(|(_, scenario)| report(scenario)), |at| rare[at].0.clone());
 }

@@ -36,8 +36,16 @@ pub struct Stages<'s> {
     open: BTreeMap<ProposalId, OpenStage<'s>>,
     /// The longest notice of business that the scenario names anywhere.
     longest_notice: u32,
-    /// Of the meeting under way.
+    /// Of each body's last meeting.
+    meetings: BTreeMap<BodyId, Meeting>,
+    /// Of the meeting that is about to begin.
+    n_represented: u32,
+}
+
+#[derive(Clone, Copy, Default)]
+struct Meeting {
     n_present: u32,
+    n_represented: u32,
     is_quorate: bool,
 }
 
@@ -135,12 +143,11 @@ impl OpenStage<'_> {
                 && (books.accused.contains(&party) || is_fixed && self.accused.contains(&party))
     }
 
-    /// Returns whether so many meet the stage's own quorum; `None` if it has none.
-    fn has_own_quorum(&self, books: &Books, n_present: u32) -> Option<bool> {
-        let n_sitting = books.sitting(self.body).len() as u64;
-        self.stage
-            .meeting_quorum
-            .map(|share| u64::from(n_present) * share.den >= n_sitting * share.num)
+    /// Returns whether a meeting has the quorum for this stage; `None` if the events do not tell.
+    fn has_quorum(&self, books: &Books, meeting: Meeting) -> Option<bool> {
+        let Some(quorum) = self.stage.own_quorum() else { return Some(meeting.is_quorate) };
+        let n_present = meeting.n_present + meeting.n_represented;
+        super::meetings::is_met(quorum, n_present, books.sitting(self.body).len())
     }
 
     /// Returns the number of those in office who may have no say left.
@@ -168,7 +175,12 @@ impl<'s> Stages<'s> {
         let notices = after_key.filter_map(|rest| Length::parse(rest.split('"').next()?));
         let longest_notice =
             notices.map(|length| length.ticks(scenario.clock).0).max().unwrap_or(0);
-        Stages { open: BTreeMap::new(), longest_notice, n_present: 0, is_quorate: false }
+        Stages {
+            open: BTreeMap::new(),
+            longest_notice,
+            meetings: BTreeMap::new(),
+            n_represented: 0,
+        }
     }
 
     /// * `later`: the events that follow on the same day.
@@ -242,8 +254,10 @@ impl<'s> Stages<'s> {
             Event::Charged(party, ..) | Event::Complaint(party, None) => {
                 self.open.values_mut().for_each(|open| _ = open.accused.insert(party))
             }
+            Event::Represented(_, n) => self.n_represented = n,
             Event::Met(body, n_present, is_quorate) => {
-                (self.n_present, self.is_quorate) = (n_present, is_quorate);
+                let n_represented = std::mem::take(&mut self.n_represented);
+                self.meetings.insert(body, Meeting { n_present, n_represented, is_quorate });
                 let n_sitting = books.sitting(body).len() as u32;
                 report.check(Promise::MeetingInOffice, n_present <= n_sitting, || {
                     format!("{event:?} of {n_sitting} in office")
@@ -320,6 +334,7 @@ impl<'s> Stages<'s> {
     /// A meeting with a quorum and a free slot takes up what waits, if anybody present has a say in
     /// it.
     fn check_agenda(&mut self, books: &Books, body: BodyId, later: &[Event], report: &mut Report) {
+        let held = self.meetings[&body];
         let meeting = || later.iter().take_while(|event| !matches!(event, Event::Met(..)));
         let n_items = meeting()
             .filter(|event| matches!(event, Event::Tabled(..) | Event::Judged(..)))
@@ -344,8 +359,8 @@ impl<'s> Stages<'s> {
             };
             let has_decider = || open.asks_all(books) || open.n_silenced(books, *id) == 0;
             if is_due
-                && open.has_own_quorum(books, self.n_present) != Some(false)
-                && self.n_present >= n_needed()
+                && open.has_quorum(books, held) == Some(true)
+                && held.n_present >= n_needed()
                 && has_decider()
             {
                 open.n_passed_over += u32::from(
@@ -362,18 +377,19 @@ impl<'s> Stages<'s> {
 
     fn check_say(&mut self, books: &Books, id: ProposalId, n_with_say: u32, report: &mut Report) {
         let Some(open) = self.open.get_mut(&id) else { return };
-        let has_quorum = open.has_own_quorum(books, self.n_present).unwrap_or(self.is_quorate);
+        let held = self.meetings.get(&open.body).copied().unwrap_or_default();
+        let has_quorum = open.has_quorum(books, held) != Some(false);
         report.check(Promise::MeetingInOffice, has_quorum, || {
-            format!("{id:?} is taken up by only {}", self.n_present)
+            format!("{id:?} is taken up by only {}", held.n_present)
         });
         // Silence in an objection window leaves no event, so only the first meeting is known in
         // full.
         let is_known = !std::mem::replace(&mut open.was_tabled, true)
             || open.stage.mechanism.asks() == Asks::Ballot;
         if is_known && open.asks_all(books) {
-            let is_kept = n_with_say + open.n_silenced(books, id) >= self.n_present;
+            let is_kept = n_with_say + open.n_silenced(books, id) >= held.n_present;
             report.check(Promise::MeetingInOffice, is_kept, || {
-                format!("{n_with_say} of {} have a say in {id:?}", self.n_present)
+                format!("{n_with_say} of {} have a say in {id:?}", held.n_present)
             });
         }
     }

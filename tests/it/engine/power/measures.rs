@@ -162,7 +162,8 @@ fn what_a_worker_remembers_of_other_runs_changes_no_value() {
     }
 }
 
-/// Flattens a `power_balance`, and asserts that the three measures have values.
+/// Flattens a `power_balance`, and asserts that the three measures have values if anything is proposed,
+/// and that no say is stated if not.
 fn shares(balance: &Value, path: &Path) -> Vec<Option<f64>> {
     let groups =
         balance["groups"].as_array().unwrap_or_else(|| panic!("{}: no balance", path.display()));
@@ -170,7 +171,13 @@ fn shares(balance: &Value, path: &Path) -> Vec<Option<f64>> {
     let total: f64 = column("formal_power").map(|share| share.unwrap_or(f64::NAN)).sum();
     let has_values = column("decisions_swung").all(|share| share.is_some())
         && balance["funder_dependence"].is_f64();
-    assert!((total - 1.0).abs() < 1e-6 && has_values, "{}: {balance}", path.display());
+    let is_proposed = crate::support::load(path, &[]).sources.iter().any(|it| it.per_day > 0.0);
+    let is_right = if is_proposed {
+        (total - 1.0).abs() < 1e-6 && has_values
+    } else {
+        column("formal_power").all(|share| share.is_none())
+    };
+    assert!(is_right, "{}: {balance}", path.display());
     let columns = ["money_given", "formal_power", "decisions_swung", "dependence"]
         .into_iter()
         .flat_map(column);
@@ -248,8 +255,6 @@ fn the_commands_agree_on_every_shipped_scenario() {
     let paths = shipped_scenarios(Path::new("scenarios"));
     assert!(paths.len() > 120);
     for path in &paths {
-        // Without its adversary, such a scenario has no decision in which to measure power.
-        let is_idle = Scenario::load(path).unwrap().sources.iter().all(|it| it.per_day == 0.0);
-        assert_commands_agree(path, !is_idle);
+        assert_commands_agree(path, true);
     }
 }

@@ -76,10 +76,19 @@ const RULES: [&str; 22] = [
 /// Returns scenario `number` as text, and parsed. It is drawn again until all its versions are
 /// valid.
 pub fn scenario(number: u64) -> (String, Scenario) {
+    first_valid(number, true)
+}
+
+/// Returns scenario `number` without the clauses of `members_clauses`.
+pub fn plain_scenario(number: u64) -> (String, Scenario) {
+    first_valid(number, false)
+}
+
+fn first_valid(number: u64, has_members_clauses: bool) -> (String, Scenario) {
     let mut choices = Choices::of("combined scenario", number);
     let mut refusal = String::new();
     for _ in 0..20 {
-        let text = draw(&mut choices);
+        let text = draw(&mut choices, has_members_clauses);
         match Scenario::parse("combined", &text) {
             Ok(scenario) => return (text, scenario),
             Err(problems) => refusal = problems.render(false),
@@ -88,7 +97,7 @@ pub fn scenario(number: u64) -> (String, Scenario) {
     panic!("scenario {number} is never valid: {refusal}");
 }
 
-fn draw(c: &mut Choices) -> String {
+fn draw(c: &mut Choices, has_members_clauses: bool) -> String {
     let seed = c.between(0, 999).to_string();
     let mut draft = Draft { c, root: Value::Table(OUTLINE.parse::<Table>().expect("it is TOML")) };
     draft.set("seed", &seed);
@@ -111,6 +120,9 @@ fn draw(c: &mut Choices) -> String {
         "{ groups = ['funders', 'members'], favours = 'all', demands = 0.5, boycotts = true }",
     ];
     draft.maybe(0.15, "blocs.ours", &blocs);
+    if has_members_clauses {
+        draft.add_members_clauses();
+    }
     toml::to_string(&draft.root).expect("it was read as TOML")
 }
 

@@ -7,6 +7,7 @@
 mod changes;
 pub mod combined;
 mod controls;
+mod members_clauses;
 
 use crate::engine::golden::shipped;
 use folkmoot::attack::MOVES;

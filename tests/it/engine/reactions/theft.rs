@@ -139,5 +139,7 @@ fn only_those_who_pay_leave_over_a_thief_who_stays() {
         Event::GaveNotice(party, Reason::Impunity) => Some(run.group(party)),
         _ => None,
     });
-    assert!(matches!(notices[..], [(30.., "funder")]), "{notices:?}");
+    // The funder may take a notice back, and give another.
+    assert!(!notices.is_empty());
+    assert!(notices.iter().all(|notice| matches!(notice, (30.., "funder"))), "{notices:?}");
 }

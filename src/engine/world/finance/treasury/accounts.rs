@@ -37,6 +37,43 @@ impl Treasury {
         }
     }
 
+    /// Puts the opening balance into the empty pool.
+    pub(in crate::world) fn open_with(&mut self, balance: Money) {
+        self.expect_money();
+        self.paid_in = balance;
+        self.uncommitted = balance;
+        self.unowned = balance;
+        self.unowned_shares = u128::from(balance.0) << 20;
+        self.total_pool_shares = self.unowned_shares;
+    }
+
+    /// Adds a bill to the fixed costs that are owed, and returns what the free money pays of them.
+    pub(in crate::world) fn pay_costs(&mut self, bill: Money) -> Money {
+        self.costs_owed += bill;
+        let paid = self.costs_owed.min(self.uncommitted);
+        if paid > Money(0) {
+            self.charge_funders(paid, None);
+            self.costs_owed -= paid;
+            self.costs_paid += paid;
+        }
+        paid
+    }
+
+    /// Returns the money paid for fixed costs.
+    pub fn costs_paid(&self) -> Money {
+        self.costs_paid
+    }
+
+    /// Returns the fixed costs that have fallen due, and could not be paid yet.
+    pub fn costs_owed(&self) -> Money {
+        self.costs_owed
+    }
+
+    /// Returns all money that has left for work, purchases, thefts and fixed costs.
+    pub(crate) fn outflow(&self) -> Money {
+        self.spent + self.diverted + self.costs_paid
+    }
+
     /// Regular income or dues arrive.
     pub(in crate::world) fn receive_income(&mut self, amount: Money) {
         self.paid_in += amount;
