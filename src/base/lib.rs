@@ -31,3 +31,5 @@ pub mod rules;
 #[deprecated(note = "renamed to `random`")]
 #[doc(hidden)]
 pub use random as dice;
+
+mod written_quorum;

@@ -121,8 +121,7 @@ impl<'s> Simulation<'s> {
         self.run_if(self.world.has_passed_proposals(), |sim| {
             sim.collect_and_apply(agents::speak_up)
         });
-        self.run_if(self.world.features().costs, |sim| sim.world.pay_owed_costs());
-        self.run_if(self.world.has_outcomes_to_settle(), |sim| sim.world.execute_accepted());
+        self.world.settle_outcomes();
         self.world.advance_cell_work();
         self.run_exit_phase();
         self.run_if(self.world.features().inactivity, |sim| sim.world.review_activity());

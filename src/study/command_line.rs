@@ -72,7 +72,9 @@ pub fn honest_edits() -> [Edit; 2] {
 /// Returns a scenario with nobody dishonest; `None` if its rules mean nothing then.
 #[doc(hidden)]
 pub fn without_attack(scenario: &Scenario) -> Option<Scenario> {
-    Some(Scenario::parse_with(&scenario.name, &scenario.resolved, &honest_edits()).ok()?.0)
+    let (honest, _) =
+        Scenario::parse_with(&scenario.name, &scenario.resolved, &honest_edits()).ok()?;
+    Some(Scenario { scope: scenario.scope.clone(), ..honest })
 }
 
 /// Appends the seed to the edits, as a string if it exceeds TOML's integers.

@@ -12,6 +12,9 @@ pub mod folder;
 
 pub mod tables;
 
+#[doc(hidden)]
+pub mod authority;
+
 mod plots;
 
 mod final_tables;

@@ -393,6 +393,10 @@ impl Rule for Choice {
         "others are chosen"
     }
 
+    fn in_few_words(&self, article: &Article) -> String {
+        format!("a choice of {} every {}", count(self.winners), (article.time)(self.every))
+    }
+
     fn provisions(&self, article: &Article) -> Prose {
         let Article { what, who, meeting, time, .. } = article;
         let most = match self.winners {

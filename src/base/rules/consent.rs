@@ -177,6 +177,14 @@ impl Rule for Consent {
         }
     }
 
+    fn in_few_words(&self, article: &Article) -> String {
+        match self.blocked_by {
+            0 | 1 if article.seats == 1 => "decides alone".to_owned(),
+            0 | 1 => "all agree".to_owned(),
+            n => format!("{} can block", count(n)),
+        }
+    }
+
     fn provisions(&self, article: &Article) -> Prose {
         let Article { what, who, meeting, .. } = article;
         let among = if meeting.is_empty() { "them" } else { "those present" };

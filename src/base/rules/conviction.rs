@@ -115,6 +115,10 @@ impl Rule for Conviction {
         format!("support among {} must last, the longer the more is asked for", article.who)
     }
 
+    fn in_few_words(&self, _article: &Article) -> String {
+        "support builds up".to_owned()
+    }
+
     fn provisions(&self, article: &Article) -> Prose {
         let reach = exact_part(self.reach);
         let scale = exact_part(self.scale);

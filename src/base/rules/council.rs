@@ -288,6 +288,7 @@ impl Rule for Council {
                 counted(committees, "group")
             ),
             (None, 0) => format!("{who} need not approve"),
+            (None, n) if n > 1 && n == article.seats => format!("{who} must all approve"),
             (None, _) => format!("{approvals} of {who} must approve"),
         };
         let vetoes = match self.vetoes {
@@ -311,6 +312,23 @@ impl Rule for Council {
 
     fn tells_who_turned_it(&self) -> bool {
         self.not_before.is_some()
+    }
+
+    fn in_few_words(&self, article: &Article) -> String {
+        let approvals = count(self.approvals);
+        let signatures = match (self.committees, self.approvals) {
+            (Some(n), _) => format!("{approvals} in each of {} sign", counted(n, "group")),
+            (None, 0) => "nobody need sign".to_owned(),
+            (None, 1) if article.seats == 1 => "signs".to_owned(),
+            (None, 1) => "one signs".to_owned(),
+            (None, 2) if article.seats == 2 => "both sign".to_owned(),
+            (None, n) if article.seats == n => format!("all {approvals} sign"),
+            (None, _) => format!("{approvals} sign"),
+        };
+        match self.vetoes {
+            Some(vetoes) => format!("{signatures}, and {} can object", count(vetoes.max(1))),
+            None => signatures,
+        }
     }
 
     fn provisions(&self, article: &Article) -> Prose {

@@ -55,6 +55,10 @@ impl Rule for Executive {
         format!("{one}{} decides alone", article.who)
     }
 
+    fn in_few_words(&self, article: &Article) -> String {
+        if article.seats == 1 { "decides alone" } else { "the first seat decides alone" }.to_owned()
+    }
+
     fn provisions(&self, article: &Article) -> Prose {
         let Article { what, who, meeting, .. } = article;
         let first = if article.seats == 1 { "" } else { "whoever holds the first seat among " };

@@ -64,6 +64,10 @@ impl Rule for Hat {
         format!("{} must prefer it to what is in force", article.who)
     }
 
+    fn in_few_words(&self, _article: &Article) -> String {
+        "more support than what is in force".to_owned()
+    }
+
     fn provisions(&self, article: &Article) -> Prose {
         Prose::of(format!("{} goes to {}{}", article.what, article.who, article.meeting))
             .and("it passes as soon as it has more votes than the decision in force, and takes its place")

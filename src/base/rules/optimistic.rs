@@ -316,6 +316,17 @@ impl Rule for Optimistic {
         format!("{} have {} to object{bond}", article.who, (article.time)(self.window))
     }
 
+    fn in_few_words(&self, article: &Article) -> String {
+        let enough = match &self.objections {
+            Objections::Seats(seats) => count(*seats),
+            Objections::Weight(share) => format!("{} of the votes", part(*share)),
+            Objections::WeightAbove(share) => format!("more than {} of the votes", part(*share)),
+            Objections::Votes(weight) => (article.votes)(*weight),
+            Objections::Groups(_) => "groups".to_owned(),
+        };
+        format!("{enough} can object within {}", (article.time)(self.window))
+    }
+
     fn provisions(&self, article: &Article) -> Prose {
         let Article { what, who, meeting, time, votes, .. } = article;
         let tier = |tier: &GroupTier| {

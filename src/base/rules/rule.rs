@@ -291,7 +291,13 @@ pub trait Rule {
     /// `the six stakeholders have 3 days to object`.
     fn article(&self, article: &Article) -> String;
 
-    /// The same in full, for those who adopt it: where a request goes, when it passes, when it
+    /// Words its cell in the table of who decides what, after the name of its body: `two sign`.
+    #[doc(hidden)]
+    fn in_few_words(&self, article: &Article) -> String {
+        self.article(article)
+    }
+
+    /// The [article](Rule::article) in full, for those who adopt it: where a request goes, when it passes, when it
     /// lapses. Every setting shows, but for those that are told alike of all rules:
     /// [`Rule::weighting`], [`Rule::grounds`], [`Rule::tests`], [`Rule::bond`] and the judges.
     fn provisions(&self, article: &Article) -> Prose;

@@ -126,6 +126,10 @@ impl Rule for Timelock {
         format!("it waits {}{protest}{retains}", (article.time)(self.delay))
     }
 
+    fn in_few_words(&self, article: &Article) -> String {
+        format!("waits {}", (article.time)(self.delay))
+    }
+
     fn provisions(&self, article: &Article) -> Prose {
         let Article { what, who, time, .. } = article;
         let retains = |retains: &Retains| {

@@ -4,7 +4,7 @@
 //! There are two games. In office, the holders of seats and the delegates play. In the indirect
 //! game, electors play in place of those whom they elect, and every holder has its own votes.
 
-use super::flows::{Flow, weighted};
+use super::flows::{Flow, flows, flows_in_scope, weighted};
 use super::known_games::KnownGames;
 use super::proposal_case::ProposalCase;
 use super::request::{Representation, Request};
@@ -26,6 +26,49 @@ pub(crate) struct FormalPower {
     pub top_member: f64,
     /// Whether it depends on no random number.
     pub is_exact: bool,
+    /// `None` without a scope, or if none of its requests can pass.
+    pub in_scope: Option<ScopedPower>,
+}
+
+/// Formal power over the requests that a report is about.
+#[derive(Clone, Debug)]
+pub(crate) struct ScopedPower {
+    /// The share of the most powerful member, in either game.
+    pub top_member: f64,
+    /// In office, by member, until they are summed into `parts`.
+    pub shares: Vec<f64>,
+    pub vetoes: Vec<f64>,
+    /// By seat and part.
+    pub parts: Vec<Vec<PartValues>>,
+}
+
+/// The members, the share of the money, the say and the veto of a part of a seat.
+pub(crate) type PartValues = [f64; 4];
+
+/// The flows under one version of the rules.
+#[derive(Clone, Debug)]
+pub(crate) struct Flows {
+    pub all: Vec<Flow>,
+    /// `None` unless the scenario has a scope that leaves rows out.
+    in_scope: Option<Vec<Flow>>,
+}
+
+impl Flows {
+    pub(crate) fn of(world: &World) -> Flows {
+        let partial = world.scenario().scope.as_deref().filter(|scope| !scope.is_whole());
+        Flows {
+            all: flows(world.rules()),
+            in_scope: partial.map(|scope| flows_in_scope(world.rules(), scope)),
+        }
+    }
+}
+
+impl ScopedPower {
+    fn of(mut games: Vec<MemberPower>) -> ScopedPower {
+        let top_member = games.iter().map(|game| game.top_share).fold(0.0, f64::max);
+        let MemberPower { shares, vetoes, .. } = games.swap_remove(0);
+        ScopedPower { top_member, shares, vetoes, parts: Vec::new() }
+    }
 }
 
 /// Power in one game, by member.
@@ -82,27 +125,33 @@ pub(crate) fn inputs(world: &World, flows: &[Flow]) -> Vec<u64> {
 }
 
 /// Measures formal power under the rules and seats of this moment; `None` if no request can pass.
-pub(crate) fn measure(
-    world: &World,
-    flows: &[Flow],
-    known: &mut KnownGames,
-) -> Option<FormalPower> {
-    let games = both_games(world, flows, known)?;
+pub(crate) fn measure(world: &World, flows: &Flows, known: &mut KnownGames) -> Option<FormalPower> {
+    let games = both_games(world, &flows.all, known)?;
     let in_office = &games[0];
     let indirect = &games[games.len() - 1];
+
     let mut veto_by_group = vec![0.0_f64; world.scenario().groups.len()];
     for (share, group) in
         games.iter().flat_map(|game| game.vetoes.iter().zip(world.parties().group()))
     {
         veto_by_group[group.idx()] = share.max(veto_by_group[group.idx()]);
     }
-    Some(FormalPower {
+    let mut power = FormalPower {
         by_group: in_office.by_group(world),
         indirect_by_group: indirect.by_group(world),
         veto_by_group,
         top_member: in_office.top_share.max(indirect.top_share),
         is_exact: in_office.is_exact && indirect.is_exact,
-    })
+        in_scope: None,
+    };
+
+    if world.scenario().scope.is_some() {
+        let games =
+            flows.in_scope.as_ref().map_or(Some(games), |own| both_games(world, own, known));
+        power.is_exact &= games.iter().flatten().all(|game| game.is_exact);
+        power.in_scope = games.map(ScopedPower::of);
+    }
+    Some(power)
 }
 
 /// Returns power in office, followed by indirect power if elections or delegation can make a

@@ -25,6 +25,7 @@ pub mod scope;
 mod stand_ins;
 mod vetoes;
 
+pub use crate::scenario::cost_band::CostBand;
 pub use vetoes::veto_holders;
 
 use crate::engine::Simulation;
@@ -37,7 +38,6 @@ use folkmoot_base::rules::{Route, Stage};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, PartyId, SourceId, StageId, Weight};
 use proposal_case::ProposalCase;
-use serde::Serialize;
 
 /// Why costs above the largest payment make no game.
 pub const ABOVE_LIMIT: &str =
@@ -49,27 +49,6 @@ pub const NO_MEMBERS: &str = "nobody can decide it yet, because a body on its wa
 /// How every reason begins for which a game that exists is not analysed.
 #[doc(hidden)]
 pub const NOT_COMPUTED: &str = "this is not computed";
-
-/// Costs that go through the same stages.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct CostBand {
-    /// They are above this; `None` from nothing on.
-    pub above: Option<Money>,
-    /// They are at most this; `None` for no limit.
-    pub at_most: Option<Money>,
-}
-
-impl CostBand {
-    /// One of them.
-    pub fn cost(&self) -> Money {
-        self.at_most.unwrap_or(Money(self.above.map_or(1, |above| above.0.saturating_add(1))))
-    }
-
-    /// Whether this is one of them.
-    pub fn contains(&self, cost: Money) -> bool {
-        self.above.is_none_or(|above| cost > above) && self.at_most.is_none_or(|most| cost <= most)
-    }
-}
 
 /// The way of one kind and size of decision.
 #[derive(Clone, Debug)]

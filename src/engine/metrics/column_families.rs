@@ -7,6 +7,7 @@
 //! Which columns there are depends on the scenario's names and keys alone, so that every table of a
 //! result folder has the same.
 
+use super::report_scope::ScopeMetric;
 use super::treasury;
 use super::{Better, Metric, Recorder, Topic, Unit, all, evolution, families};
 use crate::scenario::Scenario;
@@ -92,6 +93,7 @@ pub struct Column {
 enum ColumnSource {
     Metric(&'static Metric),
     Member(&'static Family, usize),
+    Scope(ScopeMetric),
 }
 
 impl Column {
@@ -115,6 +117,26 @@ impl Column {
         )
     }
 
+    fn for_scope(metric: ScopeMetric) -> Column {
+        let topic = match metric {
+            ScopeMetric::Wait | ScopeMetric::Row(..) => Topic::Speed,
+            ScopeMetric::TopSay | ScopeMetric::Part(..) => Topic::Power,
+            ScopeMetric::Refused | ScopeMetric::WeakPassed | ScopeMetric::GoodRefused => {
+                Topic::Errors
+            }
+        };
+        Column {
+            id: metric.id(),
+            unit: metric.unit(),
+            better: metric.better(),
+            topic,
+            is_headline: false,
+            definition: "Measured on the requests that the rule sets treat differently.".to_owned(),
+            source: "the table of who decides what",
+            value_source: ColumnSource::Scope(metric),
+        }
+    }
+
     fn from_parts<F>(
         metric: &Metric<F>,
         id: String,
@@ -130,6 +152,7 @@ impl Column {
         match self.value_source {
             ColumnSource::Metric(metric) => metric.value.of_run()(record),
             ColumnSource::Member(family, row) => family.value.of_run()(record, row),
+            ColumnSource::Scope(metric) => metric.value(record),
         }
         .map(without_negative_zero)
     }
@@ -139,6 +162,7 @@ impl Column {
         match self.value_source {
             ColumnSource::Metric(metric) => metric.value.at_date()?(record),
             ColumnSource::Member(family, row) => family.value.at_date()?(record, row),
+            ColumnSource::Scope(_) => None,
         }
         .map(without_negative_zero)
     }
@@ -148,13 +172,14 @@ impl Column {
         match self.value_source {
             ColumnSource::Metric(metric) => metric.value.at_date().is_some(),
             ColumnSource::Member(family, _) => family.value.at_date().is_some(),
+            ColumnSource::Scope(_) => false,
         }
     }
 
     /// Id of its family; `None` for a metric of the whole organisation.
     pub fn family(&self) -> Option<&'static str> {
         match self.value_source {
-            ColumnSource::Metric(_) => None,
+            ColumnSource::Metric(_) | ColumnSource::Scope(_) => None,
             ColumnSource::Member(family, _) => Some(family.id),
         }
     }
@@ -197,6 +222,21 @@ impl Columns {
     pub fn with_late_value(self) -> Columns {
         let late = Column::for_metric(&super::throughput::LATE_VALUE);
         Columns(self.all().cloned().chain([late]).collect())
+    }
+
+    /// Appends the findings of a scenario's scope, and its details if these ids ask for them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_scope(self, scenario: &Scenario, ids: &[String]) -> Columns {
+        let Some(scope) = &scenario.scope else { return self };
+
+        let mut metrics = ScopeMetric::FINDINGS.to_vec();
+        // Most workers are made for the findings alone, and the details are many.
+        let details = scope.details();
+        if details.first().is_some_and(|first| ids.contains(&first.id())) {
+            metrics.extend(details);
+        }
+        Columns(self.all().cloned().chain(metrics.into_iter().map(Column::for_scope)).collect())
     }
 
     /// How many have a series, without making any.

@@ -4,8 +4,9 @@
 //! if seats have changed. In a large body, they must have changed by 1 %.
 
 use super::roll::{Roll, is_large};
-use crate::control::flows::{Flow, flows};
-use crate::control::formal_power::{self, FormalPower};
+use super::say_by_seat::sum_by_seat;
+use crate::control::flows::Flow;
+use crate::control::formal_power::{self, Flows, FormalPower, ScopedPower};
 use crate::control::known_games::KnownGames;
 use crate::scenario::{ChangeSet, Kind};
 use crate::world::World;
@@ -23,7 +24,7 @@ const MAX_KNOWN_MEMBERS: usize = 200;
 #[derive(Clone, Debug, Default)]
 pub(super) struct FormalPowerRecord {
     pub is_skipped: bool,
-    flows_by_version: BTreeMap<VersionId, Vec<Flow>>,
+    flows_by_version: BTreeMap<VersionId, Flows>,
     known: BTreeMap<Vec<u64>, FormalPower>,
     games: KnownGames,
     run: Run,
@@ -88,12 +89,15 @@ impl FormalPowerRecord {
         };
         if self.run.measured_under.is_none_or(is_due) {
             let version = world.version();
-            let flows =
-                self.flows_by_version.entry(version).or_insert_with(|| flows(world.rules()));
-            if !self.run.still_holds(world, flows) {
+            let flows = self.flows_by_version.entry(version).or_insert_with(|| Flows::of(world));
+            if !self.run.still_holds(world, &flows.all) {
                 self.run.rolls.clear();
-                let measured = self.measure(world);
-                self.run.begin_period(world, &self.flows_by_version[&version], measured);
+                let mut measured = self.measure(world);
+                let in_scope = measured.as_mut().and_then(|power| power.in_scope.as_mut());
+                if let Some((power, scope)) = in_scope.zip(world.scenario().scope.as_deref()) {
+                    sum_by_seat(world, scope, power);
+                }
+                self.run.begin_period(world, &self.flows_by_version[&version].all, measured);
             }
             (self.run.measured_under, self.run.next_measurement) =
                 (Some(state), now + world.scenario().horizon.0 / N_MEASUREMENTS);
@@ -104,7 +108,7 @@ impl FormalPowerRecord {
     fn measure(&mut self, world: &World) -> Option<FormalPower> {
         let flows = &self.flows_by_version[&world.version()];
         let inputs = (world.parties().active().len() <= MAX_KNOWN_MEMBERS)
-            .then(|| formal_power::inputs(world, flows));
+            .then(|| formal_power::inputs(world, &flows.all));
         if let Some(known) = inputs.as_ref().and_then(|inputs| self.known.get(inputs)) {
             return Some(known.clone());
         }
@@ -122,11 +126,26 @@ impl FormalPowerRecord {
 
     /// Returns the mean of a share over the days after the warm-up on which a proposal could pass.
     pub(crate) fn mean(&self, share: impl Fn(&FormalPower) -> f64) -> Option<f64> {
+        self.mean_where(&|power| Some(share(power)))
+    }
+
+    /// Returns the mean of a value over those days on which a request of the scope could pass.
+    pub(crate) fn mean_in_scope(&self, value: impl Fn(&ScopedPower) -> f64) -> Option<f64> {
+        self.mean_where(&|power| power.in_scope.as_ref().map(&value))
+    }
+
+    /// Returns the first measurement at which a request of the scope could pass.
+    pub(crate) fn first_in_scope(&self) -> Option<&ScopedPower> {
+        let earlier = self.run.earlier.iter().map(|(power, _)| power);
+        earlier.chain(&self.run.current).find_map(|power| power.in_scope.as_ref())
+    }
+
+    fn mean_where(&self, value: &dyn Fn(&FormalPower) -> Option<f64>) -> Option<f64> {
         let current = self.run.current.iter().map(|power| (power, self.run.n_ticks));
         let periods = self.run.earlier.iter().map(|(power, ticks)| (power, *ticks)).chain(current);
-        let (sum, ticks) = periods.fold((0.0, 0.0), |(sum, all), (power, ticks)| {
-            (sum + share(power) * ticks, all + ticks)
-        });
+        let values = periods.filter_map(|(power, ticks)| Some((value(power)?, ticks)));
+        let (sum, ticks) = values
+            .fold((0.0, 0.0), |(sum, all), (value, ticks)| (sum + value * ticks, all + ticks));
         share_of(sum, ticks).map(rounded)
     }
 }

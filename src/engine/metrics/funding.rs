@@ -46,6 +46,24 @@ pub(crate) const METRICS: &[Metric] = &[
     },
 ];
 
+/// The id of the share of days on which requests wait for the next payment.
+pub const MONEY_GAP_SHARE: &str = "money_gap_share";
+
+/// The metrics that follow all others of the whole organisation.
+pub(crate) const GAPS: &[Metric] = &[Metric {
+    id: MONEY_GAP_SHARE,
+    name: "days without money between payments",
+    unit: Unit::Share,
+    better: Better::Down,
+    definition: "Share of the days on which a request of median cost could not be paid; 0 unless a later payment into \
+                 the pool ended such a time at least once.",
+    value: Value::OfRun(|r| share_of(r.funding.n_gap_ticks(), f64::from(r.now.0))),
+    ..Metric::with_defaults(
+        Topic::Health,
+        "SuperBenefit, Multi-Stakeholder Governance: resource flow",
+    )
+}];
+
 /// Returns the number of the last month of a run, counted as in `money_runs_out_month`.
 #[doc(hidden)]
 pub fn last_month(scenario: &Scenario) -> f64 {
@@ -73,6 +91,11 @@ pub(super) struct FundingRecord {
     ample: Money,
     /// The first tick of the present spell in which a median request cannot be paid.
     short_since: Option<Tick>,
+    /// The ticks of all such spells, and whether a payment has ended one.
+    n_short_ticks: u32,
+    has_been_refilled: bool,
+    /// All that was paid in until the last of those ticks.
+    paid_in_when_short: Money,
     /// Whether the money that was still to come at the last reporting date would end that spell.
     expects_enough: bool,
     /// Of dates on which the largest funder was a member.
@@ -118,6 +141,12 @@ impl FundingRecord {
             && pool.paid_in().0 > 0
             && world.spendable_money() < self.median_request;
         let is_short = is_short || pool.costs_owed() > Money(0);
+        if is_short {
+            self.n_short_ticks += 1;
+            self.paid_in_when_short = pool.paid_in();
+        } else if self.short_since.is_some() {
+            self.has_been_refilled |= pool.paid_in() > self.paid_in_when_short;
+        }
         self.short_since = is_short.then(|| self.short_since.unwrap_or(now));
         if now == Tick(0) {
             self.take_stock(world);
@@ -159,6 +188,10 @@ impl FundingRecord {
     /// Returns the tick from which on the organisation has been out of money; `None` if it is not.
     pub(crate) fn ran_out(&self) -> Option<Tick> {
         self.short_since.filter(|_| !self.expects_enough)
+    }
+
+    fn n_gap_ticks(&self) -> f64 {
+        if self.has_been_refilled { f64::from(self.n_short_ticks) } else { 0.0 }
     }
 
     /// Returns whether the largest funder left before the organisation's spending showed its plans.

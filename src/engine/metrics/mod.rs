@@ -29,8 +29,11 @@ mod proposal_history;
 mod quality;
 mod quorum;
 mod record;
+#[doc(hidden)]
+pub mod report_scope;
 mod role_counts;
 mod roll;
+mod say_by_seat;
 mod stages;
 mod standstill;
 mod throughput;
@@ -43,6 +46,8 @@ pub use by_kind::{WAIT_OF_KIND, waits_by_kind};
 pub use column_families::{Column, Columns, Family, FamilyAxis, clash};
 pub use controls_in_use::{NET_LOSS, control_metrics};
 pub use funder_influence::Pull;
+#[doc(hidden)]
+pub use funding::MONEY_GAP_SHARE;
 pub use funding::{MONEY_RUNS_OUT_MONTH, last_month};
 pub use group_record::{Groups, imbalance};
 pub use member_record::MemberRecord;
@@ -300,6 +305,7 @@ pub fn all() -> impl Iterator<Item = &'static Metric> {
         quorum::METRICS,
         accountability::WRONGFUL_SANCTIONS,
         by_money::METRICS,
+        funding::GAPS,
     ]
     .into_iter()
     .flatten()

@@ -1,7 +1,7 @@
 //! The record of one proposal: when it opened and closed, and its worth.
 
 use crate::event::Outcome;
-use folkmoot_base::units::{KindId, Tick};
+use folkmoot_base::units::{KindId, Money, Tick};
 
 /// One proposal through all its revisions.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -42,6 +42,9 @@ pub struct History {
     pub asked: f64,
     /// The share of its cost that a review has cancelled, 0 to 1.
     pub withheld_share: f64,
+    /// Its cost when it was submitted, whether or not that is paid.
+    #[doc(hidden)]
+    pub cost: Money,
 }
 
 impl History {

@@ -285,6 +285,7 @@ impl<'s> Recorder<'s> {
                 let pays = rules.sources[table.source()[at].idx()].pays != Pays::Nothing;
                 self.histories.push(History {
                     asked: if pays { table.cost()[at].major() } else { 0.0 },
+                    cost: table.cost()[at],
                     kind: world.kind_of(proposal),
                     submitted: now,
                     decided: None,

@@ -6,6 +6,7 @@
 
 mod bloc;
 mod changes;
+pub(crate) mod cost_band;
 mod dues;
 mod eligibility;
 mod estimates;
@@ -19,6 +20,8 @@ mod preset;
 #[cfg(feature = "files")]
 mod provenance;
 mod queries;
+#[doc(hidden)]
+pub mod report_scope;
 mod resolve;
 pub(crate) mod result_tables;
 mod shared_defaults;
@@ -191,6 +194,11 @@ pub struct Scenario {
     pub has_default_reference_cost: bool,
     /// The date of the first day.
     pub starts_on: DayOfYear,
+    /// The author's description of the rule set; may be empty.
+    pub summary: String,
+    /// What a report on it is about. Only observers read it.
+    #[doc(hidden)]
+    pub scope: Option<std::sync::Arc<report_scope::ReportScope>>,
 }
 
 /// A body that decides.

@@ -36,8 +36,10 @@ With --interactive, brief.html is the meeting view of the workbench, to try with
 first rule set is the present rules, and the second the proposal. One rule set without that option
 gives the same page without controls. Their --json is {headline, figures, say, method, ...}.
 
-The page recommends a rule set, and states its drawbacks and the assumptions behind the choice.
-Gains and drawbacks are measured against the first rule set, so put the present rules first.
+The page shows who decides what, who has the say over the requests that the rule sets treat
+differently, and the largest gains and prices. These are measured against the first rule set, so put
+the present rules first. It says `Choose` only with --priority, or if one rule set is better in every
+finding that counts. --json and --for researchers always have the choice by the priorities.
 A rule set that does not work is out, whatever the priorities: its meetings hardly ever reach their
 quorum, it ends in a standstill clearly more often than another, or it delivers less than half of
 the best positive value. Among the rest, the first difference that is significant, larger than its
@@ -51,19 +53,20 @@ running out of money, earns no credit. Thresholds are 5 percentage points unless
              audits (1 % of all money); funders who leave
   speed      the wait by the money asked for, then that for the amended kind (1 day)
 A lead holds if it is kept in nine of ten plausible sets of assumptions, as in `folkmoot compare`.
-Only such a lead gets a tick, enters the title or puts a rule set out. The page may end with the
-assumption to find out first. --for researchers and --json also halve and double each assumption.
+Only such a lead puts a rule set out. The page may end with the assumption to find out first.
+--for researchers and --json also halve and double each assumption.
 
 With --json: {rule_sets, recommendation: {rule_set, runner_up, tied, unworkable, priority,
 decided_by, is_sure, loses_on, compared_with}, priority, other_orders: [{priority, rule_set}], rows:
 [{id, label, note, priority, more_is_better, threshold, is_shown, values: [{value, interval, text,
 tick, robustness}]}], power_balance, sensitivity: {n_varied, reversals}, robustness: {n_assumptions,
-n_sets, warning, n_choosing, find_out_first}, page, results}. The page is written too.
+n_sets, warning, n_choosing, find_out_first}, page, results,
+authority}. The page is written too.
 
-`title = \"Partners can object\"`, `currency = \"€\"` and a `[names]` table in a scenario set labels;
+`title`, `summary`, `currency` and a `[names]` table in a scenario set labels;
 `names.organisation` heads the page, beside the date, which SOURCE_DATE_EPOCH fixes.
-The result folder contains brief.html, which is self-contained, and also brief.pdf and brief.png if
-Chrome, Chromium or Edge is installed. FOLKMOOT_BROWSER names the browser to use, or `none`;
+The result folder contains brief.html, which is self-contained, authority.csv and say.csv, and also
+brief.pdf and brief.png if Chrome, Chromium or Edge is installed. FOLKMOOT_BROWSER names the browser to use, or `none`;
 FOLKMOOT_BROWSER_TIMEOUT is the time limit for each browser call, in seconds [default: 30].";
 
 /// Write a one-page summary that helps funders choose between rule sets
@@ -142,6 +145,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         changes: variants.iter().map(|variant| variant.describe_changes(&variants[0])).collect(),
         for_researchers: args.readers.is_some(),
         heading: heading(&variants)?,
+        has_priorities: args.priority.is_some(),
         command: reproducing_command(args, priority, trials, variants[0].scenario.seed),
     };
     let compute = |request: &BriefRequest, progress: &mut dyn FnMut(usize)| {
@@ -157,10 +161,12 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         compute,
     )?;
     let page = &report.page;
-    let lead = format!("{} {}", page.price, page.condition);
-    let scope = page.power.as_ref().map_or("", |power| &power.scope);
+    let has_choice = options.has_priorities || options.for_researchers;
+    let decide =
+        if has_choice { format!("{} {}", page.decide, page.condition) } else { String::new() };
     let first = prefixed("Find out first: ", &page.find_out_first);
-    let summary = [page.finding.as_str(), lead.trim(), scope, &page.decide, &page.sure, &first];
+    let summary =
+        [page.finding.as_str(), &page.price, &page.choice, decide.trim(), &page.sure, &first];
     let text = || {
         summary
             .iter()
@@ -172,12 +178,15 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     // An empty file removes the table of an earlier page.
     let output = output
         .file("trials.csv", if options.for_researchers { report.trials_csv() } else { Vec::new() });
+    let names: Vec<&str> = options.names.iter().map(String::as_str).collect();
+    let tables = report.authority.files(&names).into_iter();
+    let output = tables.fold(output, |output, (name, content)| output.file(name, content));
     let file = args.out.join("brief.html");
     let output =
         printing::PRINTED_FILES.iter().fold(output, |output, name| output.file(name, Vec::new()));
     output.deliver(&args.out, &file)?;
     // Tables for researchers take as many sheets as they need.
-    let n_sheets = 1 + usize::from(page.attempt.is_some() || !page.timeline.is_empty());
+    let n_sheets = 1 + usize::from(!page.timeline.is_empty());
     printing::print(&browsers, &file, if options.for_researchers { usize::MAX } else { n_sheets })?;
     if args.quick {
         messages::say(
@@ -203,7 +212,7 @@ fn write_meeting_view(args: &Args) -> Result<ExitCode, Failure> {
     let [title, lead, rest] = &summary.headline;
     let text = || format!("{}\n", format!("{title}. {lead} {rest}").trim_end());
     let output = Output::new(args.json, text, || &summary).file("brief.html", html.into_bytes());
-    let stale = printing::PRINTED_FILES.iter().chain(&["trials.csv"]);
+    let stale = printing::PRINTED_FILES.iter().chain(&["authority.csv", "say.csv", "trials.csv"]);
     let file = args.out.join("brief.html");
     stale.fold(output, |output, name| output.file(name, Vec::new())).deliver(&args.out, &file)?;
     if !args.interactive {
@@ -309,8 +318,7 @@ fn reproducing_command(args: &Args, priority: Priorities, trials: u64, seed: u64
         .iter()
         .map(|path| bare(path).unwrap_or_else(|| path.clone()).display().to_string());
     let line = Line::new("brief").words(names).option("--with", &args.files.with).sets(&args.sets);
-    let line =
-        line.option("--priority", (priority != Priorities::default()).then(|| priority.join(",")));
+    let line = line.option("--priority", args.priority.as_ref().map(|_| priority.join(",")));
     let line =
         line.option("--for", args.readers.map(|_| "researchers")).flag("--quick", args.quick);
     line.option("--seed", [seed]).option("--replicates", [trials]).0

@@ -1,8 +1,10 @@
 //! What the Python package needs of the command line. It is no part of the library's interface.
 
+use super::reports::authority_text::render_rows;
 use super::shipped::{self, FILES, Kind};
 use crate::metrics::PowerBalance;
 use crate::scenario::Scenario;
+use folkmoot_study::experiment::authority::Authority;
 use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -56,10 +58,20 @@ pub fn shipped_experiment(name: &str) -> Vec<(String, String)> {
     experiment.into_iter().chain(scenarios).map(|file| (file.file_name(), file.text())).collect()
 }
 
-/// Returns the first sentences of `run` on runs with these means, which include any attack.
+/// Returns the first sentences of `run` on runs with these means, which include any attack, and the
+/// table of who decides what. The runs have no say by seat, so that is the first day's.
 pub fn opening_of_run(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) -> String {
-    let power = mean("formal_power_top").map(|_| PowerBalance::new(scenario, mean).headline());
-    super::run_summary::opening(scenario, mean, scenario.organisation.adversary.is_none(), power)
+    let authority = Authority::of_first_day(scenario);
+    let by_group = || PowerBalance::new(scenario, mean).headline();
+    let power = mean("formal_power_top").map(|_| {
+        authority
+            .describe_strongest()
+            .map_or_else(by_group, |it| format!("{it}, on the first day."))
+    });
+
+    let is_honest = scenario.organisation.adversary.is_none();
+    let opening = super::run_summary::opening(scenario, mean, is_honest, power);
+    format!("{opening}\n{}", render_rows(&authority.shown(Authority::MAX_ROWS)))
 }
 
 /// Returns the text of a shipped scenario, as `folkmoot new` writes it.

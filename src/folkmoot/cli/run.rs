@@ -28,9 +28,9 @@ meaning of every column), the scenario with all defaults written out, plots and 
 scenario, seed and number of runs always give the same bytes, regardless of threads, interruptions
 and the order of execution.
 
-The summary fits one screen: who has the say and what gets done if everybody is honest, then what
-the scenario's attack costs (without_attack.csv). The other tables and the plots include the
-attack. --all adds every metric and what each stage did; stages.csv has the totals over all runs.
+The summary fits one screen: who decides what (authority.csv) and who has the say (say.csv) if
+everybody is honest, then what the scenario's attack costs (without_attack.csv). The plots show the
+same honest runs, and the money under attack too. The other tables include the attack. --all adds every metric and what each stage did; stages.csv has the totals over all runs.
 A member or group is decisive in a stage if the outcome would have been different without them.
 
 If the scenario names the rule that its question is about, as in
@@ -40,7 +40,7 @@ differences by metric. With an adversary, the effect with nobody dishonest comes
 without_honest.csv. If `without` names only changes, as in `without = \"changes.need_shifts\"`,
 recovery.csv and --all also give the time to recover from them.
 
-With --json: {scenario, seed, replicates, model_version, runs_failed, stands_out, power_notes,
+With --json: {scenario, seed, replicates, model_version, runs_failed, stands_out, power_notes, authority,
   power_balance: {groups: [{group, money_given, formal_power, indirect_power, veto_share,
     decisions_swung, dependence}], ...},
   stages: [{the columns of stages.csv}],

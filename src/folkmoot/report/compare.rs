@@ -7,7 +7,7 @@ use crate::experiment::compare::{Change, Comparison, Contrast, Pair};
 use crate::metrics::{Column, Columns, Unit, waits_by_kind};
 use crate::runs::MODEL_VERSION;
 use crate::story::outcome_word;
-use folkmoot_study::experiment::finding::{Finding, benefit_metrics, headline_metrics};
+use folkmoot_study::experiment::finding::{benefit_metrics, headline_metrics, scope_metrics};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
@@ -62,7 +62,10 @@ pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Ve
             .filter(|it| !it.is_plain() && headlines.contains(&it.id))
             .filter(is_shared);
         return Ok(distinct(
-            plain.chain(waits.into_iter().map(|(_, id)| id)).chain(others.map(|it| it.id.clone())),
+            plain
+                .chain(waits.into_iter().map(|(_, id)| id))
+                .chain(others.map(|it| it.id.clone()))
+                .chain(scope_metrics(&scenarios)),
         ));
     }
     for id in named {
@@ -150,7 +153,7 @@ impl CompareReport<'_> {
         let changes = &pair.changes;
         let view = self.view(pair.of);
         let findings: Value =
-            view.shown(usize::MAX).into_iter().flatten().map(finding_json).collect();
+            view.shown(usize::MAX).into_iter().flatten().map(|it| json!(it)).collect();
         let fates = json!({
             "submitted_a": changes.submitted[0],
             "submitted_b": changes.submitted[1],
@@ -205,18 +208,11 @@ impl Serialize for CompareReport<'_> {
             "robustness": self.comparison.coverage,
             "scenarios": scenarios.collect::<Value>(),
             "metrics": metrics.collect::<Value>(),
-            "pairs": pairs.iter().map(|pair| self.pair_json(pair)).collect::<Value>(),
+            "authority": self.authority(),
+        "pairs": pairs.iter().map(|pair| self.pair_json(pair)).collect::<Value>(),
         });
         object.serialize(serializer)
     }
-}
-
-fn finding_json(finding: &Finding) -> Value {
-    let Finding { quantity, paired, attack, .. } = finding;
-    json!({
-        "id": quantity.id, "metric": quantity.metric_id(), "label": quantity.label, "a": paired.a, "b": paired.b,
-        "levels": finding.levels(), "remark": finding.remark(), "attack": attack,
-    })
 }
 
 fn contrast_json(&Contrast { paired, p_holm, no_credit, ref robustness, .. }: &Contrast) -> Value {

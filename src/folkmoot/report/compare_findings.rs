@@ -6,12 +6,13 @@ use crate::experiment::robustness::FirstQuestion;
 use crate::export::brief::alerts::describe_alerts_of;
 use crate::scenario::Scenario;
 use crate::text::capital;
+use folkmoot_study::experiment::authority::Authority;
 use folkmoot_study::experiment::finding::{
     Finding, Findings, Role, Theme, attack_clause, loss_metric, quoted,
 };
 
 /// What a table shows even if it does not differ.
-const ALWAYS_SHOWN: [&str; 2] = ["wait_by_money_days", USEFUL_WORK];
+const ALWAYS_SHOWN: [&str; 3] = ["scope_wait_days", "wait_by_money_days", USEFUL_WORK];
 const USEFUL_WORK: &str = "delivered_value_per_month";
 /// Of a limited table, so many rows may be about power, and at least so many about the attack.
 const MAX_POWER_ROWS: usize = 3;
@@ -34,6 +35,9 @@ pub(crate) struct View {
     /// Who gains and who loses in the first block; `None` if no group clearly does.
     pub who_gains: Option<String>,
     has_chosen_metrics: bool,
+    /// Which requests are concerned, and where the say moves; `None` unless the pair begins with the
+    /// first rule set and has a scope.
+    opening: Option<(String, Option<String>)>,
 }
 
 impl CompareReport<'_> {
@@ -53,7 +57,21 @@ impl CompareReport<'_> {
         }
         let names = pair.map(|which| quoted(&self.variants[which].title()));
         let who_gains = blocks[0].findings.describe_beneficiaries(&self.variants[pair[0]].scenario);
-        View { names, blocks, who_gains, has_chosen_metrics: self.has_chosen_metrics }
+        let has_scope = pair[0] == 0 && self.variants[0].scenario.scope.is_some();
+        let opening = has_scope.then(|| {
+            let authority = self.authority();
+            (authority.describe_scope(), authority.describe_shift(pair[1]))
+        });
+        View { names, blocks, who_gains, has_chosen_metrics: self.has_chosen_metrics, opening }
+    }
+
+    /// Returns who decides what under all rule sets, with nobody dishonest if there are such runs.
+    pub(crate) fn authority(&self) -> Authority {
+        let comparison = self.honest.as_ref().unwrap_or(&self.comparison);
+        let scenarios: Vec<&Scenario> = self.variants.iter().map(|it| &it.scenario).collect();
+        let n_runs: Vec<u64> = comparison.failed.iter().map(|n| self.replicates - n).collect();
+        let mean = |set: usize, id: &str| Some(comparison.summaries.get(set)?.get(id)?.mean);
+        Authority::new(&scenarios, &n_runs, &mean)
     }
 
     /// Returns the findings of one of the two comparisons.
@@ -67,34 +85,53 @@ impl CompareReport<'_> {
         let attack = attack_clause(&scenarios).filter(|_| includes_attack);
         let mean =
             |side: usize, id: &str| Some(comparison.summaries.get(pair[side])?.get(id)?.mean);
-        let paid_in = (0..2).filter_map(|side| mean(side, "money_paid_in")).fold(0.0, f64::max);
-        let finding = |contrast: &Contrast| {
-            let id = &comparison.standings[contrast.metric].metric.id;
-            let mut finding = Finding {
-                is_significant: contrast.p_holm.is_some_and(|p| p <= 1.0 - LEVEL),
-                no_credit: contrast.no_credit,
-                is_checked: comparison.coverage.is_some(),
-                robustness: contrast.robustness.clone(),
-                attack: attack.clone(),
-                ..Finding::new(id, &scenarios, contrast.paired?, paid_in)
-            }
-            .for_readers(scenarios[0]);
-            if self.has_chosen_metrics {
-                finding.quantity.role = Role::Headline;
-            } else if finding.quantity.is_theft() && id != loss_metric(&scenarios) {
-                finding.quantity.role = Role::Other;
-            }
-            Some(finding)
-        };
-        let contrasts =
-            comparison.pairs.iter().filter(|it| it.of == pair).flat_map(|it| &it.contrasts);
         let names = pair.map(|which| quoted(&self.variants[which].title()));
         Block {
-            findings: contrasts.filter_map(finding).collect(),
+            findings: findings_of(
+                comparison,
+                pair,
+                scenarios,
+                attack.as_ref(),
+                self.has_chosen_metrics,
+            ),
             alerts: describe_alerts_of(&scenarios, &names, false, &mean),
             attack,
         }
     }
+}
+
+/// Returns the findings of a comparison on a pair of its rule sets, whose scenarios these are.
+pub(super) fn findings_of(
+    comparison: &Comparison,
+    pair: [usize; 2],
+    scenarios: [&Scenario; 2],
+    attack: Option<&String>,
+    has_chosen_metrics: bool,
+) -> Findings {
+    let mean = |side: usize, id: &str| Some(comparison.summaries.get(pair[side])?.get(id)?.mean);
+    let paid_in = (0..2).filter_map(|side| mean(side, "money_paid_in")).fold(0.0, f64::max);
+
+    let finding = |contrast: &Contrast| {
+        let id = &comparison.standings[contrast.metric].metric.id;
+        let mut finding = Finding {
+            is_significant: contrast.p_holm.is_some_and(|p| p <= 1.0 - LEVEL),
+            no_credit: contrast.no_credit,
+            is_checked: comparison.coverage.is_some(),
+            robustness: contrast.robustness.clone(),
+            attack: attack.cloned(),
+            ..Finding::new(id, &scenarios, contrast.paired?, paid_in)
+        }
+        .for_readers(scenarios[0])
+        .within_scope(scenarios, &mean);
+        if has_chosen_metrics {
+            finding.quantity.role = Role::Headline;
+        } else if finding.quantity.is_theft() && id != loss_metric(&scenarios) {
+            finding.quantity.role = Role::Other;
+        }
+        Some(finding)
+    };
+    let contrasts = comparison.pairs.iter().filter(|it| it.of == pair).flat_map(|it| &it.contrasts);
+    contrasts.filter_map(finding).collect()
 }
 
 impl Block {
@@ -109,8 +146,10 @@ impl Block {
 }
 
 impl View {
-    /// Returns the answer: the main findings, whether they hold, their price, and what changes under
-    /// attack. To fit so many characters it leaves out a gain under attack, then the second finding, and
+    /// Returns the answer: the lead of a brief, and what changes under attack.
+    ///
+    /// Without a scope it is the main findings, whether they hold, and their price. To fit so many
+    /// characters it then leaves out a gain under attack, then the second finding, and
     /// then what goes the other way in honest runs.
     pub(crate) fn sentences(&self, max_length: usize) -> Vec<String> {
         let main = &self.blocks[0];
@@ -122,6 +161,15 @@ impl View {
         });
         let is_price = risk.is_some_and(|it| it.is_gain() == Some(false));
         let risk = risk.map(|it| format!("{}.", capital(&it.clause_with_attack())));
+
+        if let Some((scope, shift)) = &self.opening {
+            let trade = main.findings.describe_trade(shift.as_ref().map(|_| Theme::Power));
+            return [Some(scope.clone()), shift.clone(), Some(trade), risk]
+                .into_iter()
+                .flatten()
+                .collect();
+        }
+
         let with = |(is_long, has_counterpart, has_risk): (bool, bool, bool)| {
             let answer = main.findings.answer(is_long);
             let title = main

@@ -3,6 +3,7 @@
 
 use crate::scenario::{Problems, Scenario, SourcedValue};
 use crate::story::constitution::{self, Chapter, Flowchart, Prospect, Redline, Shift};
+use folkmoot_study::experiment::authority::Authority;
 use serde::Serialize;
 use std::path::Path;
 
@@ -21,6 +22,9 @@ pub struct ExplainReport {
     /// there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub consequences: Vec<Consequences>,
+    /// Who decides what.
+    #[doc(hidden)]
+    pub authority: Authority,
 }
 
 /// The effects of one change, compared with the rules and members that its prerequisites bring.
@@ -66,6 +70,7 @@ impl ExplainReport {
             prospects,
             annex,
             consequences: consequences(scenario),
+            authority: Authority::of_rules(&[scenario]),
         })
     }
 }
@@ -112,6 +117,9 @@ pub struct RuleDiffReport {
     pub changes: Vec<Redline>,
     /// The effects on decision times and voting power.
     pub shifts: Vec<Shift>,
+    /// Who decides what under both.
+    #[doc(hidden)]
+    pub authority: Authority,
 }
 
 impl RuleDiffReport {
@@ -123,6 +131,7 @@ impl RuleDiffReport {
             after,
             changes: constitution::redlines(scenarios),
             shifts: constitution::shifts(scenarios),
+            authority: Authority::of_rules(&scenarios),
         }
     }
 }

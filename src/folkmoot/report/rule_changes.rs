@@ -111,23 +111,14 @@ fn recommendation(request: &ReformRequest, found: &Reforms) -> String {
             found.screening.len()
         );
     };
-    let [gains, costs] = [true, false].map(|is_gain| {
-        let describe = |(metric, effect): (&Column, RuleEffect)| {
-            format!("{} ({})", name(&metric.id), describe_shift(metric.unit, effect))
-        };
-        metric_effects(request, best)
-            .filter(|(_, effect)| effect.is_gain == Some(is_gain))
-            .map(describe)
-            .collect::<Vec<String>>()
-    });
-    let no_cost = "is not significantly worse on any measured metric";
-    let costs =
-        if costs.is_empty() { no_cost.to_owned() } else { format!("worse on {}", list(&costs)) };
-    let mut text = format!(
-        "{scope}Change this first ({}): it does better on {}, and {costs}.",
-        best.change.words,
-        list(&gains)
-    );
+    let shift = best.effects[0]
+        .map_or_else(String::new, |effect| describe_shift(request.metrics[0].unit, effect));
+    let mut text =
+        format!("{scope}Change this first ({}): {goal} goes {shift}.", best.change.words);
+    if let Some(price) = describe_price(best) {
+        text += &format!(" {price}");
+    }
+
     let reach = |reform: &Reform| reform.effects[0].and_then(|effect| effect.interval);
     let overlaps = |other: &Reform| {
         reach(best).zip(reach(other)).is_some_and(|(a, b)| a[0] <= b[1] && b[0] <= a[1])
@@ -153,17 +144,6 @@ fn recommendation(request: &ReformRequest, found: &Reforms) -> String {
     text
 }
 
-pub(crate) fn metric_effects<'a>(
-    request: &ReformRequest<'a>,
-    reform: &'a Reform,
-) -> impl Iterator<Item = (&'a Column, RuleEffect)> {
-    request
-        .metrics
-        .iter()
-        .zip(&reform.effects)
-        .filter_map(|(metric, effect)| Some((metric, (*effect)?)))
-}
-
 pub(crate) fn describe_shift(unit: Unit, effect: RuleEffect) -> String {
     format!(
         "from {} to {}{}",
@@ -176,4 +156,10 @@ pub(crate) fn describe_shift(unit: Unit, effect: RuleEffect) -> String {
 /// A score moves in its third digit.
 pub(crate) fn format_value(unit: Unit, number: f64) -> String {
     if unit == Unit::Score { format::fixed(number, 3) } else { value(unit, number) }
+}
+
+/// Says what a change trades for what; `None` unless it has been priced.
+pub(crate) fn describe_price(reform: &Reform) -> Option<String> {
+    let findings = reform.findings.as_ref().filter(|it| it.iter().next().is_some())?;
+    Some(format!("If everybody is honest: {}", findings.describe_trade(None)))
 }

@@ -7,6 +7,7 @@ use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
 use crate::stats::Summary;
 use crate::story::power_notes;
+use folkmoot_study::experiment::authority::Authority;
 use serde::Serialize;
 
 /// The results of one scenario over many runs.
@@ -44,6 +45,9 @@ pub struct RunReport<'a> {
     pub results: &'a RunResults,
     /// What formal power leaves out, as sentences: see [`power_notes`].
     pub power_notes: Vec<String>,
+    /// Who decides what, with nobody dishonest.
+    #[doc(hidden)]
+    pub authority: &'a Authority,
 }
 
 impl<'a> RunReport<'a> {
@@ -72,6 +76,7 @@ impl<'a> RunReport<'a> {
             power_balance: PowerBalance::new(scenario, |id| Some(summary(id)?.mean)),
             results,
             power_notes: power_notes(scenario),
+            authority: &results.authority,
         }
     }
 }

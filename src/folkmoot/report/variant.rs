@@ -11,7 +11,8 @@ use std::path::PathBuf;
 use toml::{Table, Value};
 
 /// Top-level keys that do not describe the organisation.
-const DESCRIPTIVE_KEYS: [&str; 6] = ["title", "question", "currency", "names", "seed", "ranges"];
+const DESCRIPTIVE_KEYS: [&str; 7] =
+    ["title", "summary", "question", "currency", "names", "seed", "ranges"];
 
 /// Keys that a comparison sets to keep its rule sets alike.
 const SHARED_KEYS: [&str; 2] = ["value.unit", "prices.funds"];

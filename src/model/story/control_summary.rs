@@ -101,7 +101,7 @@ fn time(scenario: &Scenario, period: Length) -> String {
 }
 
 /// `€5 000 a request and €20 000 every 90 days`.
-fn limit_text(scenario: &Scenario, limit: Limit) -> String {
+pub(super) fn limit_text(scenario: &Scenario, limit: Limit) -> String {
     let each = limit.request.map(|largest| format!("{} a request", money(scenario, largest)));
     let total = match limit.amount.zip(limit.every).filter(|_| limit.per_member.is_none()) {
         Some((most, every)) => {

@@ -9,6 +9,7 @@ use super::change_conditions::the_group;
 use super::change_sentences::describe_reading;
 use super::control_sentences::describe_charge;
 use super::event_grouping::Moment;
+use super::meeting_sentences::{describe_agenda_item, describe_meeting, describe_ruling};
 use super::scene::Scene;
 use super::stage_outcome;
 use super::stage_tally::Tally;
@@ -459,34 +460,4 @@ impl Scene<'_> {
     fn group_name(&self, group: GroupId) -> String {
         format!("all of {}", self.names.group(group))
     }
-}
-
-fn describe_meeting(body: &str, present: u32, is_quorate: bool) -> String {
-    format!(
-        "{body} meets, {} present{}",
-        words::people(present),
-        if is_quorate { "" } else { ": too few for the quorum" }
-    )
-}
-
-fn describe_agenda_item(body: &str, n_with_a_say: u32) -> String {
-    let some = if n_with_a_say == 0 { "none".to_owned() } else { count(n_with_a_say) };
-    format!("{body} considers it, {some} of those present may take part")
-}
-
-/// What became of objections.
-fn describe_ruling(
-    who: &str,
-    objections: usize,
-    upheld: bool,
-    (judges, struck): (u32, &str),
-) -> String {
-    let (noun, are) = if objections == 1 { ("objection", "is") } else { ("objections", "are") };
-    let ruling = if upheld { "upheld" } else { "dismissed" };
-    let by = match (judges, upheld) {
-        (0, true) => String::new(),
-        (0, false) => format!(": {struck}"),
-        (n, _) => format!(" by {}", counted(n, "judge")),
-    };
-    format!("the {noun} of {who} {are} {ruling}{by}")
 }

@@ -14,6 +14,8 @@
 //! line only prints. Both `trace` and the comparison of rule sets narrate, so neither can own it.
 
 mod attack_plan;
+#[doc(hidden)]
+pub mod authority;
 mod ballot_weight;
 #[doc(hidden)]
 pub mod blocs;
@@ -28,6 +30,7 @@ mod event_fields;
 mod event_grouping;
 mod event_sentences;
 mod limit_words;
+mod meeting_sentences;
 mod member_actions;
 mod minutes;
 mod names;

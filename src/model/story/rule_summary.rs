@@ -1,7 +1,7 @@
 //! Summarises how most of the money is decided, for somebody who votes on a rule set.
 
 use super::words::{count, counted, length, list, weight};
-use crate::scenario::{Meetings, Pays, Scenario, Source};
+use crate::scenario::{Meetings, Pays, Scenario, Schedule, Source};
 use folkmoot_base::format;
 use folkmoot_base::rules::route::{Decider, Next, Stage};
 use folkmoot_base::rules::weight::Basis;
@@ -227,6 +227,18 @@ pub(super) fn rule_and_blocking_text(
     who: &str,
     on: &str,
 ) -> (String, Option<String>) {
+    with_article(scenario, stage, [who, on], &|article| {
+        (stage.mechanism.article(article), stage.mechanism.blocked_if(article))
+    })
+}
+
+/// Lets a stage's rule word something, given who decides and on what.
+pub(super) fn with_article<T>(
+    scenario: &Scenario,
+    stage: &Stage,
+    [who, on]: [&str; 2],
+    word: &dyn Fn(&Article) -> T,
+) -> T {
     let body = if let Decider::Body(body) = stage.decider { Some(body) } else { None };
     let meets = body
         .and_then(|body| scenario.bodies[body.idx()].meets.as_ref())
@@ -246,7 +258,7 @@ pub(super) fn rule_and_blocking_text(
         time: &|ticks| length(scenario.clock, ticks),
         money: &|amount| format::money(&scenario.currency, amount),
     };
-    (stage.mechanism.article(&article), stage.mechanism.blocked_if(&article))
+    word(&article)
 }
 
 /// Says so where some have more votes than others.
@@ -280,12 +292,16 @@ fn describe_meeting(scenario: &Scenario, meets: &Meetings, decider: Decider) -> 
     let days = scenario.clock.days(meets.every);
     let rhythm = match days.round() as u32 {
         _ if !meets.are_regular() => "a meeting called for the purpose".to_owned(),
+
         1 => "a daily meeting".to_owned(),
         7 => "a weekly meeting".to_owned(),
         28..=31 => "a monthly meeting".to_owned(),
         89..=92 => "a quarterly meeting".to_owned(),
         360..=366 => "a yearly meeting".to_owned(),
-        _ => format!("a meeting every {}", length(scenario.clock, meets.every)),
+        _ => match &meets.convening.schedule {
+            Schedule::Calendar(dates) => format!("a meeting in {}", list(&dates.month_names())),
+            _ => format!("a meeting every {}", length(scenario.clock, meets.every)),
+        },
     };
     let has_both = meets.are_regular() && meets.convening.special.is_some();
     let rhythm = if has_both { format!("{rhythm} or a special one") } else { rhythm };

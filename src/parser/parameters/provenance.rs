@@ -45,7 +45,7 @@ pub enum Basis {
 }
 
 /// What says how things are called and asked, and nothing of the organisation.
-const LABEL_KEYS: [&str; 5] = ["question", "title", "currency", "without", "names"];
+const LABEL_KEYS: [&str; 6] = ["question", "title", "summary", "currency", "without", "names"];
 
 impl Term {
     /// Returns the basis of the default of this key.

@@ -2,40 +2,47 @@
 //! figures show, and readers first want to know what the rules do on an ordinary day.
 
 use super::compare::{Comparison, compare_columns, differences_table, read_differences};
-use super::counterfactual::{BESIDE, wait_metrics_of_rule};
-use super::execution::{Progress, RunContext, RunRequest};
+use super::counterfactual::wait_metrics_of_rule;
+use super::execution::{RunContext, RunRequest};
+use crate::authority::honest_runs::HonestRuns;
 use crate::command_line::without_attack;
 use crate::error::Error;
 use crate::folder::{Folder, Rows, WITHOUT_ATTACK, WITHOUT_HONEST};
+use crate::plots::Plots;
 use crate::quantity::headline_metrics;
 use crate::runs::variants::Halt;
-use crate::runs::{Worker, in_order};
+
 use folkmoot_base::stats::Paired;
 use folkmoot_model::metrics::{
-    Column, Columns, MONEY_RUNS_OUT_MONTH, PowerBalance, WAIT_OF_KIND, control_metrics,
+    BEGAN_DAY_OF, Column, Columns, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, PowerBalance,
+    WAIT_OF_KIND, control_metrics,
 };
 use folkmoot_model::scenario::Scenario;
 
 /// What is measured, besides the headline metrics and the costs of controls. Fewer metrics make the
 /// runs cheaper.
-const FURTHER_METRICS: [&str; 5] = [
+const FURTHER_METRICS: [&str; 6] = [
     "delay_median_days",
     "good_blocked_share",
     "decisions_per_month",
     "ended_locked",
     MONEY_RUNS_OUT_MONTH,
+    MONEY_GAP_SHARE,
 ];
 
 /// Simulates the scenario without its adversary, and writes how the runs in `rows` differ. If `other`
-/// lacks a rule, also writes what that rule does with nobody dishonest.
+/// lacks a rule, also writes what that rule does with nobody dishonest. Returns the honest runs.
 pub(super) fn measure(
     request: &RunRequest,
     other: Option<&Scenario>,
     (folder, rows, columns): (&Folder, &Rows, &[Column]),
     context: &mut RunContext,
-) -> Result<(), Halt> {
-    let attacked = Some(request.scenario).filter(|it| it.organisation.adversary.is_some());
-    let Some(with) = attacked.and_then(without_attack) else { return Ok(()) };
+) -> Result<Option<HonestRuns>, Halt> {
+    if request.scenario.organisation.adversary.is_none() {
+        return Ok(None);
+    }
+    let Some(with) = without_attack(request.scenario) else { return Ok(None) };
+
     let mut ids = headline_metrics(&[&with]);
     let controls = control_metrics([&with]);
     ids.extend(FURTHER_METRICS.map(str::to_owned).into_iter().chain(PowerBalance::ids(&with)));
@@ -44,10 +51,16 @@ pub(super) fn measure(
     let known = Columns::of(&with);
     let measured: Vec<_> =
         known.all().filter(|it| ids.contains(&it.id) || is_control(&it.id)).collect();
-    let values = simulate(request, &with, &measured, context)?;
+    let [plotted, dated] =
+        if request.how.plots == Plots::None { Default::default() } else { plotted(&with) };
+    let further = known
+        .all()
+        .filter(|it| plotted.contains(&it.id) && measured.iter().all(|own| own.id != it.id));
+    let metrics = measured.iter().copied().chain(further).cloned().collect();
+    let runs = HonestRuns::simulate(request, with, (metrics, dated), context)?;
 
     let mut scored = Vec::new();
-    for (metric, honest) in measured.iter().zip(&values) {
+    for (metric, honest) in measured.iter().zip(&runs.values) {
         let Some(place) = columns.iter().position(|column| column.id == metric.id) else {
             continue;
         };
@@ -61,46 +74,44 @@ pub(super) fn measure(
     )?;
 
     let other = other.filter(|_| request.scenario.studies_rule_under_attack());
-    let Some(without) = other.and_then(without_attack) else { return Ok(()) };
-    let waits = wait_metrics_of_rule(&with, &without);
+    let Some(without) = other.and_then(without_attack) else { return Ok(Some(runs)) };
+    let waits = wait_metrics_of_rule(&runs.scenario, &without);
     let is_compared = |it: &Column| {
         if it.id.starts_with(WAIT_OF_KIND) { waits.contains(&it.id) } else { it.is_plain() }
     };
     let (compared, values): (Vec<_>, Vec<_>) =
-        measured.into_iter().zip(values).filter(|(it, _)| is_compared(it)).unzip();
-    let others = simulate(request, &without, &compared, context)?;
+        measured.into_iter().zip(&runs.values).filter(|(it, _)| is_compared(it)).unzip();
+    let metrics = compared.iter().copied().cloned().collect();
+    let without = Scenario { scope: None, ..without };
+    let others = HonestRuns::simulate(request, without, (metrics, Vec::new()), context)?.values;
     let scored =
-        (0..compared.len()).map(|at| compare_columns(compared[at], [&others[at], &values[at]]));
-    Ok(folder.write(
+        (0..compared.len()).map(|at| compare_columns(compared[at], [&others[at], values[at]]));
+    folder.write(
         WITHOUT_HONEST,
         &differences_table(&Comparison::of_one_pair(scored.collect()), &["without", "with"]),
-    )?)
+    )?;
+    Ok(Some(runs))
 }
 
-/// Returns the values of each metric by replicate; NaN stands for no value.
-fn simulate(
-    request: &RunRequest,
-    scenario: &Scenario,
-    metrics: &[&Column],
-    context: &mut RunContext,
-) -> Result<Vec<Vec<f64>>, Halt> {
-    let ids: Vec<_> = metrics.iter().map(|column| column.id.clone()).collect();
-    let stop = context.stop;
-    let replicates = request.replicates.min(BESIDE);
-    let workers = || {
-        let mut worker = Worker::for_metrics(scenario, &ids, stop).with_limit(request.how.limit);
-        move |replicate| Some(worker.run(replicate)?.metrics)
+/// Returns the metrics that the plots show, and those of them that they show over time.
+fn plotted(scenario: &Scenario) -> [Vec<String>; 2] {
+    let starts_with = |id: &str, starts: &[&str]| starts.iter().any(|start| id.starts_with(start));
+    let columns = Columns::of(scenario);
+    let ids = |is_wanted: &dyn Fn(&Column) -> bool| {
+        columns.all().filter(|it| is_wanted(it)).map(|it| it.id.clone()).collect()
     };
-    let mut columns = vec![Vec::new(); ids.len()];
-    let n_done = in_order(0..replicates, context.pool, workers, |run| {
-        (context.report)(Progress::Without);
-        columns
-            .iter_mut()
-            .zip(run)
-            .for_each(|(column, value)| column.push(value.unwrap_or(f64::NAN)));
-        Ok::<(), Error>(())
-    })?;
-    if n_done < replicates { Err(Halt::Interruption) } else { Ok(columns) }
+    [
+        ids(&|it| {
+            starts_with(&it.id, &["exits", "members_", "joined", BEGAN_DAY_OF, WAIT_OF_KIND])
+        }),
+        ids(&|it| {
+            it.has_series()
+                && starts_with(
+                    &it.id,
+                    &["money_", "formal_power_", "backlog", "control_cost", "decisions_per_month"],
+                )
+        }),
+    ]
 }
 
 /// Reads one of the two tables of a finished folder; no differences if it lacks that.

@@ -6,6 +6,8 @@
 //!
 //! Nothing here changes a run, and no byte of a result depends on threads, order or interruptions.
 
+#[doc(hidden)]
+pub mod authority;
 pub mod brief;
 pub mod compare;
 mod counterfactual;
@@ -17,6 +19,7 @@ pub mod finding;
 #[doc(hidden)]
 pub mod front;
 mod honest_effect;
+mod honest_runs;
 pub mod origin;
 mod power_balance;
 mod recovery;

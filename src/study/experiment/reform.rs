@@ -10,6 +10,7 @@
 //! from runs not used in screening, and the intervals hold for all finalists simultaneously
 //! (Bonferroni), whichever ranks first.
 
+use super::finding::Findings;
 use super::tornado::LEVEL;
 use crate::error::Error;
 use crate::runs::variants::{Evaluator, Halt, Sample, unless_interrupted};
@@ -67,6 +68,11 @@ pub struct Reform {
     pub change: Amendment,
     /// One for each metric; `None` where no pair of runs has values.
     pub effects: Vec<Option<RuleEffect>>,
+    /// Its gains and prices with nobody dishonest, as `compare` finds them; `None` until the command
+    /// has priced it.
+    #[doc(hidden)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub findings: Option<Findings>,
 }
 
 /// What a change does to a metric, in its unit.
@@ -143,7 +149,7 @@ fn rank_changes(
                     .collect();
                 let open = samples[0].difference(variant, BACKLOG_RISE_LIMIT.0, Kind::Share, LEVEL);
                 (
-                    Reform { change: changes[*at].0.clone(), effects },
+                    Reform { change: changes[*at].0.clone(), effects, findings: None },
                     open.is_some_and(|open| open.difference > BACKLOG_RISE_LIMIT.1),
                 )
             };

@@ -1,6 +1,7 @@
 //! Runs a scenario into a result folder: claims it, simulates missing runs, writes in plan order,
 //! finishes.
 
+use super::authority::Authority;
 use super::compare::differences;
 use super::counterfactual::{counterfactual, run_counterfactual};
 use super::execution::{
@@ -10,7 +11,7 @@ use super::honest_effect;
 use super::recovery::{self, Recovery};
 use super::stored;
 use crate::error::Error;
-use crate::final_tables::{finish, sweep};
+use crate::final_tables::{finish_with, sweep};
 use crate::folder::columns::run_columns_csv;
 use crate::folder::{
     Axes, Claim, Counts, ExistingRows, Finding, Folder, Manifest, Rows, add_parquet, forms,
@@ -23,6 +24,7 @@ use crate::runs::{Identity, Pool, Run, Stopwatch};
 use folkmoot_base::stats::Paired;
 use folkmoot_model::metrics::StageTotals;
 use folkmoot_model::scenario::Scenario;
+use folkmoot_model::story::authority::AuthorityTable;
 use std::sync::atomic::AtomicBool;
 
 /// The result of [`run_scenario`]: a summary of each metric over the replicates.
@@ -46,6 +48,9 @@ pub struct RunResults {
     pub honest_differences: Vec<(String, Paired)>,
     /// The main differences that the adversary makes; empty where there is none.
     pub attack_differences: Vec<(String, Paired)>,
+    /// Who decides what, with nobody dishonest.
+    #[doc(hidden)]
+    pub authority: Authority,
 }
 
 /// Runs the replicates of one scenario and writes a result folder, as `folkmoot run` does.
@@ -60,9 +65,13 @@ pub fn run_scenario(
     stop: &AtomicBool,
     watch: &mut dyn FnMut(Progress),
 ) -> Result<Completion<RunResults>, Error> {
+    let mut scenario = request.scenario.clone();
+    AuthorityTable::set_scope(vec![&mut scenario]);
+    let other = counterfactual(request.scenario)?;
+    let request = &RunRequest { scenario: &scenario, ..*request };
+
     let how = request.how;
     refuse_format(how.format)?;
-    let other = counterfactual(request.scenario)?;
     let clock = Stopwatch::start();
     let bytes = request.scenario.demand.bytes();
     let pool = Pool::start(how.threads, request.replicates, bytes, stop)?.ordered(how.order);
@@ -82,6 +91,7 @@ pub fn run_scenario(
             undrawn,
             recovery,
             honest_differences,
+            authority: Authority::read(folder, request.scenario)?,
             attack_differences: honest_effect::read(folder, WITHOUT_ATTACK, request.scenario)?,
         })
     };
@@ -156,7 +166,8 @@ fn write_results(
         run_counterfactual(request, other, (folder, rows, &schedule.plan().columns), watch)?;
         recovery::measure(request, other, folder, watch)?;
     }
-    honest_effect::measure(request, other, (folder, rows, &schedule.plan().columns), watch)?;
+    let honest =
+        honest_effect::measure(request, other, (folder, rows, &schedule.plan().columns), watch)?;
     let plan = schedule.plan();
     let threads = watch.pool.threads();
     let ending = sweep::FinishedSweep {
@@ -167,7 +178,7 @@ fn write_results(
         raw: how.raw,
         plots: how.plots,
     };
-    let findings = finish(&ending, rows, schedule.order())?;
+    let findings = finish_with(&ending, rows, schedule.order(), honest.as_ref())?;
     write_parquet(folder, how.format, &Axes::new())?;
     Ok(findings)
 }

@@ -6,3 +6,4 @@ mod scenario;
 pub mod sweep;
 
 pub use scenario::finish;
+pub(crate) use scenario::finish_with;

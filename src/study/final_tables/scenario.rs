@@ -1,8 +1,12 @@
 //! Builds the final tables and plots from the runs of one scenario.
 
 use super::sweep::{FinishedSweep, finish_raw, summarise_points};
+use crate::authority::Authority;
+use crate::authority::honest_runs::{HonestRuns, authority_of, mean_of_known};
 use crate::error::Error;
 use crate::folder::{Finding, Rows, STAGES, series, stages, summary};
+use folkmoot_model::metrics::StageLedger;
+use folkmoot_model::scenario::Scenario;
 
 /// Writes `summary.csv`, `stages.csv`, `series.csv`, the course of every run if it is wanted, and
 /// the pictures of a finished experiment, whose plan has one point; `order` holds the point of each
@@ -16,6 +20,17 @@ pub fn finish(
     rows: &Rows,
     order: &[u32],
 ) -> Result<(Vec<Finding>, Option<Error>), Error> {
+    finish_with(ending, rows, order, None)
+}
+
+/// Writes the final tables and the plots. The table of who decides what and the plots show the
+/// `honest` runs, if there are any.
+pub(crate) fn finish_with(
+    ending: &FinishedSweep,
+    rows: &Rows,
+    order: &[u32],
+    honest: Option<&HonestRuns>,
+) -> Result<(Vec<Finding>, Option<Error>), Error> {
     let FinishedSweep { folder, plan, command, threads, plots, .. } = *ending;
     let told = summarise_points(plan, rows, order, threads)?;
     let answers = || plan.columns.iter().zip(&told.points[0]);
@@ -24,6 +39,15 @@ pub fn finish(
     folder.write(STAGES, &stages::to_csv(&plan.base, rows)?)?;
     let spreads = series::series(rows, threads)?;
     folder.write("series.csv", &series::to_csv(&spreads))?;
+
+    let authority = match honest {
+        Some(runs) => runs.authority(),
+        None => authority_of_rows(&plan.base, rows)?,
+    };
+    for (name, content) in authority.files(&[&plan.base.name]) {
+        folder.write(name, &content)?;
+    }
+
     #[cfg(feature = "plots")]
     let undrawn = {
         let mut kept = crate::plots::draw::RunValues::default();
@@ -41,7 +65,13 @@ pub fn finish(
             (&findings, &spreads),
         );
         let story = story.with_stages(stages::read(folder)?);
-        crate::plots::draw::write_all(folder, &story, threads, plots).err()
+        let honest_values = honest.map(crate::plots::draw::RunValues::of_honest);
+        let story = match honest.zip(honest_values.as_ref()) {
+            Some((runs, values)) => story.behind(runs, values),
+            None => story,
+        };
+        crate::plots::draw::write_all(folder, &story.with_authority(&authority), threads, plots)
+            .err()
     };
     #[cfg(not(feature = "plots"))]
     let undrawn = {
@@ -50,4 +80,15 @@ pub fn finish(
     };
     finish_raw(ending, rows, order)?;
     Ok((findings, undrawn))
+}
+
+fn authority_of_rows(scenario: &Scenario, rows: &Rows) -> Result<Authority, Error> {
+    let n_values = rows.layout().n_values();
+    let first = rows.layout().series().end + StageLedger::n_values(scenario);
+
+    let mut means = Vec::new();
+    rows.each_column(first.min(n_values)..n_values, |group| {
+        means.extend(group.iter().map(|values| mean_of_known(values)))
+    })?;
+    Ok(authority_of(scenario, rows.counts().ok, &means))
 }

@@ -18,7 +18,8 @@ use super::manifest::{Manifest, State};
 use super::owned_files::{self, BOOKKEEPING_FILES, DERIVED_FILES, Hashes};
 use super::writer::{Existing, Writer};
 use super::{
-    CHECKPOINT, RECOVERY, STAGES, SUMMARY, WITHOUT, WITHOUT_ATTACK, WITHOUT_HONEST, atomic_write,
+    AUTHORITY, CHECKPOINT, RECOVERY, SAY, STAGES, SUMMARY, WITHOUT, WITHOUT_ATTACK, WITHOUT_HONEST,
+    atomic_write,
 };
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, identity};
@@ -92,7 +93,17 @@ impl Folder {
                 !manifest
                     .changed(
                         path,
-                        &[RECOVERY, RUNS, STAGES, SUMMARY, WITHOUT, WITHOUT_ATTACK, WITHOUT_HONEST],
+                        &[
+                            AUTHORITY,
+                            RECOVERY,
+                            RUNS,
+                            SAY,
+                            STAGES,
+                            SUMMARY,
+                            WITHOUT,
+                            WITHOUT_ATTACK,
+                            WITHOUT_HONEST,
+                        ],
                     )?
                     .is_empty(),
             )?;

@@ -46,6 +46,10 @@ pub(crate) const WITHOUT_ATTACK: &str = "without_attack.csv";
 /// The table of how long it takes to recover from a change.
 pub(crate) const RECOVERY: &str = "recovery.csv";
 
+/// The table of who decides what.
+pub(crate) const AUTHORITY: &str = "authority.csv";
+/// The table of the say by seat.
+pub(crate) const SAY: &str = "say.csv";
 /// The table of what each stage did.
 pub const STAGES: &str = "stages.csv";
 

@@ -6,8 +6,8 @@
 //! names decide.
 
 use super::file_names::{
-    BLOCKS, COLUMNS, EARLIER, MANIFEST, OF_ONE_SCENARIO, RECOVERY, SIDECAR, TABLES, TIMING,
-    WITHOUT_ATTACK, WITHOUT_HONEST,
+    AUTHORITY, BLOCKS, COLUMNS, EARLIER, MANIFEST, OF_ONE_SCENARIO, RECOVERY, SAY, SIDECAR, TABLES,
+    TIMING, WITHOUT_ATTACK, WITHOUT_HONEST,
 };
 use super::{CHECKPOINT, CONTRASTS, Kind, SENSITIVITY, SETTINGS, atomic_write};
 use crate::error::{Error, refusal};
@@ -26,9 +26,17 @@ const RESULT_PLOTS: [&str; 6] =
 
 /// Files that results consist of, by name; the hash covers those that exist.
 static RESULT_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
-    let alone =
-        [COLUMNS, RECOVERY, WITHOUT_ATTACK, WITHOUT_HONEST, "experiment.toml", "scenario.toml"]
-            .map(str::to_owned);
+    let alone = [
+        AUTHORITY,
+        COLUMNS,
+        RECOVERY,
+        SAY,
+        WITHOUT_ATTACK,
+        WITHOUT_HONEST,
+        "experiment.toml",
+        "scenario.toml",
+    ]
+    .map(str::to_owned);
     let tables =
         TABLES.into_iter().flat_map(|stem| ["csv", "parquet"].map(|form| format!("{stem}.{form}")));
     sorted_file_names(alone.into_iter().chain(tables), RESULT_PLOTS)
@@ -76,7 +84,7 @@ pub(crate) fn result_files(of_sweep: bool) -> impl Iterator<Item = &'static str>
         let is_of_sweep = SWEEP_FILE_STEMS.contains(&stem);
         let is_of_one_scenario = name.starts_with("plots/")
             || OF_ONE_SCENARIO.contains(&stem)
-            || [RECOVERY, WITHOUT_ATTACK, WITHOUT_HONEST].contains(name);
+            || [AUTHORITY, RECOVERY, SAY, WITHOUT_ATTACK, WITHOUT_HONEST].contains(name);
         if of_sweep { is_of_sweep || !is_of_one_scenario } else { !is_of_sweep }
     })
 }

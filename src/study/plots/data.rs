@@ -83,6 +83,41 @@ pub enum Chart<'s> {
     /// Metrics over time.
     #[doc(hidden)]
     Courses(Vec<Course>),
+    /// Findings from their old level to their new one.
+    #[doc(hidden)]
+    Arrows(Vec<Arrow>),
+    /// Who pays and who decides.
+    #[doc(hidden)]
+    Say(crate::authority::Authority),
+}
+
+/// A quantity under two rule sets.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq)]
+pub struct Arrow {
+    pub name: String,
+    pub values: [f64; 2],
+    /// Both values as readers know them.
+    pub levels: [String; 2],
+    /// The verdict; may be empty.
+    pub remark: String,
+    /// Whether the second is better; `None` if neither is.
+    pub is_better: Option<bool>,
+    /// Whether the difference counts.
+    pub counts: bool,
+}
+
+impl From<&Effect> for Arrow {
+    fn from(effect: &Effect) -> Arrow {
+        Arrow {
+            name: effect.name.clone(),
+            values: [0.0, effect.difference],
+            levels: Default::default(),
+            remark: effect.words.clone(),
+            is_better: effect.better,
+            counts: effect.sure,
+        }
+    }
 }
 
 /// A metric at each reporting date.

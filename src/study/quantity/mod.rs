@@ -2,10 +2,12 @@
 
 mod words;
 
+pub(crate) use words::rounded;
 pub use words::{attack_clause, attack_notice, duration_words, quoted};
 
 use folkmoot_base::text::snake_case;
 use folkmoot_model::control::flows::asks_for_money;
+use folkmoot_model::metrics::report_scope::ScopeMetric;
 use folkmoot_model::metrics::{self, Columns, NET_LOSS, Unit, WAIT_OF_KIND, waits_by_kind};
 use folkmoot_model::scenario::{Pays, Scenario, Source};
 use folkmoot_model::story::words::decisions;
@@ -47,6 +49,8 @@ pub enum Scale {
     /// Useful work, whose own unit no reader knows.
     Index,
     Number,
+    /// A share of requests, as a count of 100.
+    OfHundred,
 }
 
 /// A metric as readers know it.
@@ -125,6 +129,14 @@ pub fn headline_metrics(scenarios: &[&Scenario]) -> Vec<String> {
     plain.map(str::to_owned).chain(says).chain(waits).collect()
 }
 
+/// Returns the ids of the findings on the scope; none unless all of these scenarios have one.
+pub fn scope_metrics(scenarios: &[&Scenario]) -> Vec<String> {
+    if scenarios.iter().any(|scenario| scenario.scope.is_none()) {
+        return Vec::new();
+    }
+    ScopeMetric::FINDINGS.map(ScopeMetric::id).to_vec()
+}
+
 /// Returns the id of the metric of theft: net of recovery if any of these scenarios recovers money.
 pub fn loss_metric(scenarios: &[&Scenario]) -> &'static str {
     let mut sanctions = scenarios.iter().filter_map(|it| it.organisation.sanctions.as_ref());
@@ -145,6 +157,10 @@ pub(crate) fn moves_money(scenario: &Scenario, kind: usize) -> Option<bool> {
 impl Quantity {
     /// Returns the metric with this id, in the names and the currency of a scenario.
     pub fn of(id: &str, scenario: &Scenario) -> Quantity {
+        if let Some(metric) = ScopeMetric::finding(id) {
+            return Quantity::of_scope(metric, scenario);
+        }
+
         let plain = metrics::all().find(|metric| metric.id == id).map(|it| (it.unit, it.better));
         let own =
             || Columns::of(scenario).all().find(|it| it.id == id).map(|it| (it.unit, it.better));
@@ -178,6 +194,56 @@ impl Quantity {
             weight: 1.0,
         };
         quantity.of_group(scenario).of_kind(scenario)
+    }
+
+    fn of_scope(metric: ScopeMetric, scenario: &Scenario) -> Quantity {
+        let is_whole = scenario.scope.as_ref().is_none_or(|scope| scope.is_whole());
+        let wait = if is_whole { "wait for a decision" } else { "wait for these requests" };
+        let is_by_money = scenario.scope.as_ref().is_some_and(|scope| scope.weighs_by_money());
+        let wait = if is_by_money { format!("{wait} (by money)") } else { wait.to_owned() };
+        let (article, label, scale, theme) = match metric {
+            ScopeMetric::TopSay => (THE, "say of the top member", Scale::Share, Theme::Power),
+            ScopeMetric::Wait => (THE, wait.as_str(), Scale::Time("day"), Theme::Speed),
+            ScopeMetric::WeakPassed => {
+                (NUMBER_OF, "weak requests that pass", Scale::OfHundred, Theme::Delivery)
+            }
+            ScopeMetric::GoodRefused => {
+                (NUMBER_OF, "good requests refused", Scale::OfHundred, Theme::Delivery)
+            }
+            ScopeMetric::Refused | ScopeMetric::Row(..) | ScopeMetric::Part(..) => {
+                (SHARE_OF, "requests refused", Scale::Share, Theme::Delivery)
+            }
+        };
+        Quantity {
+            id: metric.id(),
+            label: label.to_owned(),
+            note: if is_whole {
+                "of all requests"
+            } else {
+                "of the requests that the change concerns"
+            },
+            scale,
+            is_more_better: metric.better().more(),
+            theme,
+            role: if metric == ScopeMetric::Refused { Role::Detail } else { Role::Headline },
+            group: None,
+            article,
+            unit: metric.unit(),
+            weight: 1.0,
+        }
+    }
+
+    /// Returns whether a finding on the scope, a row's figure or the say by seat takes its place.
+    pub(crate) fn is_replaced_by_scope(&self) -> bool {
+        const OF_ALL_REQUESTS: [&str; 4] = [
+            "formal_power_top",
+            POOLED_WAIT,
+            "good_blocked_by_money_share",
+            "harm_passed_share_honest",
+        ];
+        OF_ALL_REQUESTS.contains(&self.id.as_str())
+            || self.group.is_some()
+            || self.id.starts_with("delay_median_days")
     }
 
     /// Returns the id of the metric behind it.

@@ -37,7 +37,7 @@ pub fn attack_notice(scenarios: &[&Scenario]) -> String {
 }
 
 /// Formats a number with two significant digits and so many more; a whole number keeps its units.
-fn rounded(number: f64, further: i32) -> String {
+pub(crate) fn rounded(number: f64, further: i32) -> String {
     format::trimmed(number, format::places(number.abs(), &[9.95, 0.095]) + further as usize)
 }
 
@@ -56,6 +56,9 @@ impl Quantity {
                 format::whole_percent(value)
             }
             (Scale::Share, _) => format!("{} %", rounded(100.0 * value, further)),
+            (Scale::OfHundred, _) => {
+                format!("{} of 100", format::fixed(100.0 * value, further as usize))
+            }
             (Scale::Time(unit), _) => format::with_noun(rounded(value, further), unit),
             (Scale::Money(currency), _) => {
                 let mut steps = std::iter::successors(Some(1.0), |step| Some(10.0 * step));

@@ -61,6 +61,7 @@ impl Variant {
         if !shared.is_empty() {
             (scenario, _) = parse(&[edits, &shared].concat())?;
         }
+        scenario.scope.clone_from(&original.scope);
         Ok(Variant { scenario, n_warnings: warnings.len() })
     }
 

@@ -95,6 +95,7 @@ fn brief(session: &Session, shell: &Shell, date: &str) -> Result<Value, Rejectio
     let scenarios = &scenarios.collect::<Result<Vec<_>, _>>()?;
     let organisation = scenarios[0].names.get("organisation").map(|name| format!("{name} \u{b7} "));
     let options = PageOptions {
+        has_priorities: false,
         names: scenarios.iter().map(Scenario::display_name).collect(),
         changes: vec![String::new(); scenarios.len()],
         for_researchers: false,

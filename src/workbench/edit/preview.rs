@@ -78,6 +78,7 @@ impl Preview {
 fn prose(line: &str) -> Option<(&'static str, &str)> {
     match line.split_once('=').map(|(key, _)| key.trim()) {
         Some("title") => Some(("the title", line)),
+        Some("summary") => Some(("the summary", line)),
         Some("question") => Some(("the question", line)),
         _ => line.split_once('#').map(|(_, comment)| ("the comment", comment)),
     }

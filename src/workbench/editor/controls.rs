@@ -31,7 +31,7 @@ const CHOSEN_KEYS: [&str; 11] = [
     "earmark",
 ];
 
-const GENERAL_KEYS: [&str; 5] = ["title", "question", "currency", "horizon", "seed"];
+const GENERAL_KEYS: [&str; 6] = ["title", "summary", "question", "currency", "horizon", "seed"];
 
 /// Keys of a group, and texts of which a resolved scenario must have one for the key to matter.
 const IDLE_WITHOUT: [(&str, &[&str]); 8] = [
@@ -249,8 +249,9 @@ impl<'p> Form<'p> {
         if has_short_form(term) && !matches!(value, Some(Tree::Table(_))) {
             (control.widget, control.choices) = self.widget(term, path, false);
             controls.push(control);
-            let optional =
-                term.settings.iter().filter(|setting| value.is_some() && !setting.required);
+            // A key can be added to a time, which stands for a table, but not to a share.
+            let can_add = value.is_some() && form(term) == "TIME";
+            let optional = term.settings.iter().filter(|setting| can_add && !setting.required);
             return optional.for_each(|setting| {
                 self.add(setting, &join(path, &setting.name), &below, controls)
             });

@@ -26,9 +26,9 @@ pub(crate) fn form(term: &Term) -> &str {
 }
 
 /// Returns whether a table can be written as a length of time alone, which stands for its one
-/// required key.
+/// required key, or as a share alone.
 pub(crate) fn has_short_form(term: &Term) -> bool {
-    !term.settings.is_empty() && form(term) == "TIME"
+    !term.settings.is_empty() && ["TIME", "SHARE"].contains(&form(term))
 }
 
 /// Returns whether a number is money. The parameters of a distribution have the unit of the key

@@ -1,5 +1,5 @@
-//! Keeps the trials of recent rule sets, so that an edit runs only the draft and an undo runs
-//! nothing.
+//! Keeps the trials of recent rule sets, so that an undo runs nothing, and an edit of the same
+//! rows only the draft.
 
 use super::Halt;
 use super::course::{Course, N_CHARTED_RUNS, N_DATES, run_trials};
@@ -17,7 +17,7 @@ const MAX_BATCH: usize = 200;
 
 #[derive(Default)]
 struct Entry {
-    /// The hash of the resolved scenario.
+    /// The hash of the resolved scenario and its scope.
     key: String,
     trials: Trials,
     courses: Vec<Arc<Course>>,
@@ -47,7 +47,7 @@ impl Cache {
     }
 
     fn entry(&mut self, scenario: &Scenario) -> &mut Entry {
-        let key = sha256(scenario.resolved.as_bytes());
+        let key = sha256(format!("{}{:?}", scenario.resolved, scenario.scope).as_bytes());
         let known = self
             .entries
             .iter()

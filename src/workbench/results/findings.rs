@@ -6,6 +6,7 @@
 //! given a finding is at most 5 %, as far as Student's p values hold.
 
 use folkmoot_base::stats::holm;
+
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::experiment::brief::{Criterion, Trials};
 use folkmoot_study::experiment::finding::{Finding, Findings};
@@ -30,9 +31,16 @@ pub(crate) fn findings_of(trials: &Trials, scenarios: [&Scenario; 2]) -> Finding
     judged.map(|(finding, is_significant)| Finding { is_significant, ..finding }).collect()
 }
 
-/// Returns the criterion of a finding; `None` for the wait for one kind of decision.
+/// Returns the finding on a criterion: that on the scope, if one takes its place.
+pub(crate) fn finding_on(findings: &Findings, row: Criterion) -> Option<&Finding> {
+    row.in_scope().and_then(|metric| findings.get(&metric.id())).or_else(|| findings.get(row.id()))
+}
+
+/// Returns the criterion of a finding, or the one whose place it takes; `None` for any other.
 pub(crate) fn row_of(finding: &Finding) -> Option<Criterion> {
-    Criterion::EVERY.iter().copied().find(|row| row.id() == finding.quantity.id)
+    let id = &finding.quantity.id;
+    let is_it = |row: &Criterion| row.id() == id || row.in_scope().is_some_and(|it| it.id() == *id);
+    Criterion::EVERY.iter().copied().find(is_it)
 }
 
 /// Formats the level of a criterion on one side, as the sentences give it.

@@ -1,6 +1,7 @@
 //! The panel "Does it hold?": the main difference across the plausible sets of assumptions.
 
 use super::findings::{findings_of, row_of};
+use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::experiment::brief::{Criterion, Trials};
@@ -11,7 +12,7 @@ pub(crate) const SIDES: [usize; 2] = [0, 1];
 
 /// Returns the criteria that may get a tipping point, the most important first.
 pub(crate) fn ranked_rows(trials: &Trials, scenarios: [&Scenario; 2]) -> Vec<Criterion> {
-    findings_of(trials, scenarios).iter().filter_map(row_of).collect()
+    distinct(findings_of(trials, scenarios).iter().filter_map(row_of))
 }
 
 /// Returns in how many sets each side leads in the main difference, a tipping point, and what to

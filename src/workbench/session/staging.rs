@@ -6,6 +6,7 @@ use super::{Pair, Session, Settings, Side, what_ifs};
 use crate::edit::{Tree, apply, transfer};
 use crate::rejection::Rejection;
 use folkmoot_model::scenario::Problems;
+use folkmoot_model::story::authority::AuthorityTable;
 use folkmoot_study::command_line::honest_edits;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -47,6 +48,13 @@ impl Staged {
         let is_new = |reference: &Arc<Side>| plan(reference) != plan(&self.pair.sides[0]);
         self.events.len() == 1 && self.reference.as_ref().is_some_and(is_new)
     }
+}
+
+/// Returns the baseline and the draft with the scope of their comparison.
+fn with_scope(sides: &[Arc<Side>; 2]) -> [Arc<Side>; 2] {
+    let mut sides = sides.each_ref().map(|side| Side::clone(side));
+    AuthorityTable::set_scope(sides.iter_mut().map(|side| &mut side.scenario).collect());
+    sides.map(Arc::new)
 }
 
 impl Session {
@@ -115,7 +123,7 @@ impl Session {
                 .and_then(|it| describe_exit_terms(&pair.sides[0].scenario, it)),
             events: self.events.iter().filter_map(clause).collect(),
             named: self.named.iter().filter_map(named).collect(),
-            pair: Pair { sides: sides.unwrap_or_else(|_| pair.sides.clone()), ..pair },
+            pair: Pair { sides: with_scope(&sides.unwrap_or_else(|_| pair.sides.clone())), ..pair },
         });
     }
 

@@ -51,8 +51,11 @@ fn brief(place: &Place, variables: &[(&str, &str)]) -> Output {
     done
 }
 
+/// Returns the files beside those that every brief has.
 fn files(place: &Place) -> Vec<String> {
-    place.results(OUT).into_keys().filter(|name| name != ".written").collect()
+    let is_usual =
+        |name: &String| [".written", "authority.csv", "say.csv"].contains(&name.as_str());
+    place.results(OUT).into_keys().filter(|name| !is_usual(name)).collect()
 }
 
 fn printed_by(place: &Place) -> [String; 2] {

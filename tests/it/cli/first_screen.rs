@@ -17,8 +17,8 @@ fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order(
     let text = summary(&place, &["small.toml"]);
     let parts = [
         "of the say over spending",
+        "Who decides what",
         "one member can stop",
-        "What gets done?",
         "What changes with ‘review’?",
         "If three of the core team overcharge",
         "Without ‘review’, ",
@@ -80,7 +80,10 @@ fn many_groups_and_a_long_question_still_fit() {
         .chain(["small.toml", "--replicates", "3"])
         .collect();
     let text = summary(&place, &args);
-    assert!(text.contains("  core team (4) ") && text.contains(" more groups"), "{text}");
+    assert!(
+        text.contains("  core team (4) ") && text.contains("other stakeholders (24)"),
+        "{text}"
+    );
 }
 
 #[test]

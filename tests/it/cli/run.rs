@@ -30,7 +30,7 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
     let text = stdout(&done);
     for part in [
         "24 runs of three months",
-        "Who has the say?",
+        "Who has the say",
         "To reproduce: folkmoot run small.toml --seed 7 --replicates 24",
     ] {
         assert!(text.contains(part), "`{part}` in\n{text}");
@@ -38,6 +38,7 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
     let mut expected = vec![
         "columns.csv",
         "runs.csv",
+        "say.csv",
         "scenario.toml",
         "series.csv",
         "stages.csv",
@@ -60,6 +61,7 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
         ];
         expected.splice(1..1, pictures);
     }
+    expected.insert(0, "authority.csv");
     assert_eq!(place.results("output/small").keys().collect::<Vec<_>>(), expected);
     let manifest = place.manifest("output/small");
     assert_eq!(manifest["status"], "complete");
@@ -482,6 +484,7 @@ fn json_has_the_shape_that_the_help_promises() {
     assert_eq!(
         keys(&object),
         shape(&[
+            "authority",
             "metrics",
             "model_version",
             "power_balance",

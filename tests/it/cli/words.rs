@@ -43,7 +43,12 @@ const GUESSES: &[(&str, &str, &str, &str)] = &[
     (r#""half""#, r#""2/3""#, "unknown word `2/3`", r#"majority = { at_least = "2/3" }"#),
     (r#""2 per month""#, r#""monthly""#, "expected a rate, found `monthly`", "2 per month"),
     (r#"["board"]"#, r#""board""#, "expected an array, found `board`", r#"seats = ["board"]"#),
-    (r#"quorum = "50%""#, "quorum = 50", "expected a share between 0 and 1, found 50", "`0.5`"),
+    (
+        r#"quorum = "50%""#,
+        "quorum = 50",
+        "expected a share between 0 and 1, found 50",
+        "`{ members = 50 }`",
+    ),
     (r#""72 hours""#, "3", "expected a length of time, found 3", "\"3 days\""),
     (
         r#""72 hours""#,

@@ -379,10 +379,7 @@ fn a_brief_names_the_dues_and_no_funders_or_teams() {
     let done = crate::support::shell(line, &place.path(""));
     let page = std::fs::read_to_string(place.path("page/brief.html"))
         .unwrap_or_else(|_| panic!("{}", stderr(&done)));
-    assert!(
-        page.contains("Dues bring") && page.contains("voted off the members or the treasurer"),
-        "{page}"
-    );
+    assert!(page.contains("Dues bring") && page.contains("Treasurer, proposed"), "{page}");
     assert!(
         ["largest funder", "Funders who leave", "teams take alone", "NaN"]
             .iter()

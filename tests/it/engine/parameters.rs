@@ -22,6 +22,11 @@ const STILL: &[(&str, &str, &str)] = &[
     ("ScenarioFile.replicates", "400", "how many runs are made is no run's business"),
     ("ScenarioFile.schema", "2", "the format has one version"),
     (
+        "QuorumTable.weight",
+        "\"tokens\"",
+        "it is a word with no other to try; the tests of members' meetings hold what it does",
+    ),
+    (
         "GroupFile.decimals",
         "6",
         "it says in which unit a register tells tokens; tests of registers hold what it does",

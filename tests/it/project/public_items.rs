@@ -108,10 +108,10 @@ fn no_public_item_is_added_by_accident() {
     });
     expect![[r#"
         base 1776
-        parser 1310
-        engine 1311
+        parser 1311
+        engine 1314
         model 204
-        study 1929
+        study 1944
         records 208
         validate 59
         folkmoot 432

@@ -84,37 +84,42 @@ fn between<'p>(page: &'p str, start: &str, end: &str) -> &'p str {
         .0
 }
 
-const TICK: &str = "class=\"tick\"";
+const GAIN: &str = "a gain";
 
 #[test]
-fn the_recommendation_follows_the_priority_and_the_page_names_the_order_that_changes_it() {
-    let (said, _) = written(&[&PATRON, &QUICK]);
-    assert!(
-        said.starts_with(
-            "Choose ‘Equal votes’ over ‘Patron’: with ‘Patron’, the say of the top member rises"
-        ),
-        "{said}"
-    );
-    assert!(
-        said.contains("What that gives up: with ‘Patron’, ") && said.contains("decision falls"),
-        "{said}"
-    );
-    assert!(said.contains("The priorities, in order: power, delivery, safety, speed."), "{said}");
+fn the_page_says_what_is_traded_and_chooses_only_by_a_given_priority() {
+    let (said, page) = written(&[&PATRON, &QUICK]);
+    assert!(said.starts_with("‘Equal votes’ or ‘Patron’?\n"), "{said}");
+    for part in [
+        "to the patron (20 % to 100 %)",
+        "but the wait for a decision falls from 13 days to 2",
+        "Theft was not tested",
+    ] {
+        assert!(said.contains(part), "`{part}` in {said}");
+    }
+    assert!(!page.contains("Choose"));
+
+    let (said, _) = written(&[&PATRON, &QUICK, &["--priority", "power"]]);
+    assert!(said.contains("Choose ‘Equal votes’, by your priorities."), "{said}");
     assert!(said.contains("speed comes first, choose ‘Patron’."), "{said}");
-    let (said, page) = written(&[&PATRON, &QUICK, &["--priority", "speed"]]);
-    assert!(
-        said.starts_with("Choose ‘Patron’ over ‘Equal votes’: the wait for a decision falls"),
-        "{said}"
-    );
-    assert!(
-        said.contains("The price: the say of the top member rises")
-            && said.contains("the patron can stop most spending"),
-        "{said}"
-    );
+
+    let (said, _) = written(&[&PATRON, &QUICK, &["--priority", "speed"]]);
+    assert!(said.contains("Choose ‘Patron’, by your priorities."), "{said}");
     assert!(said.contains("The priorities, in order: speed, power, delivery, safety."), "{said}");
+}
+
+#[test]
+fn a_rule_set_that_is_better_in_every_finding_is_chosen_without_priorities() {
+    let more_ideas = ["--with", "Busy:cells.workshop.work.arrivals=\"5 per month\""];
+    let (json, _) = report(&[&more_ideas, &["--quick", "--replicates", "200"]]);
+    assert_eq!(json["page"]["choice"], "Choose ‘Busy’: it is better in every finding that counts.");
+}
+
+#[test]
+fn the_authors_summary_stands_above_the_table() {
+    let (_, page) = written(&[&["--with", "Twin:summary=\"Nothing changes.\""], &QUICK]);
     assert!(
-        between(&page, "id=\"slide\"", "</table>").contains("Wait for a decision"),
-        "the slide shows what its title claims"
+        between(&page, "Who decides what", "<table").contains("Nothing changes. The same rules.")
     );
 }
 
@@ -173,7 +178,7 @@ fn an_assumption_that_reverses_the_recommendation_gets_all_trials() {
 }
 
 #[test]
-fn the_json_has_the_numbers_and_ticks_of_the_page() {
+fn the_json_has_the_recommendation_and_the_numbers_of_the_page() {
     let (json, page) = report(&[&PATRON, &QUICK]);
     assert_eq!(json["recommendation"]["rule_set"], "Equal votes");
     assert_eq!(json["recommendation"]["decided_by"], "formal_power_top");
@@ -186,21 +191,14 @@ fn the_json_has_the_numbers_and_ticks_of_the_page() {
     );
     let shown: Vec<&Value> =
         items(&json["rows"]).iter().filter(|row| row["is_shown"] == true).collect();
-    let rows: Vec<&str> = between(&page, "class=\"compared\"", "</table>")
-        .split("role=\"rowheader\"")
-        .skip(1)
-        .take_while(|row| !row.contains("<b>Costs"))
-        .collect();
-    assert_eq!(shown.len(), rows.len());
-    for (row, markup) in shown.iter().zip(rows) {
-        assert!(markup.contains(text(&row["label"])), "{row}");
-        for (value, cell) in items(&row["values"]).iter().zip(markup.split("<td").skip(1)) {
-            assert_eq!(
-                (between(cell, "</svg>", "<"), cell.contains(TICK)),
-                (text(&value["text"]), value["tick"] == true)
-            );
-        }
+    let markup = between(&page, "class=\"plain findings\"", "</table>");
+    let findings = items(&json["page"]["overview"]["findings"]);
+    assert_eq!(findings.len(), markup.matches("scope=\"row\"").count());
+    for (finding, row) in findings.iter().zip(markup.split("scope=\"row\"").skip(1)) {
+        let parts = [&finding["label"], &finding["now"], &finding["others"][0][0]];
+        assert!(parts.iter().all(|part| row.contains(text(part))), "{finding}");
     }
+
     // Five equal votes, and a member with 90 of 98 votes.
     let top = items(&json["power_balance"])
         .iter()
@@ -235,10 +233,10 @@ fn a_significant_difference_that_is_too_small_to_count_gets_no_tick() {
 }
 
 #[test]
-fn rules_that_are_the_same_make_no_difference_and_get_no_tick() {
+fn rules_that_are_the_same_make_no_difference() {
     let (said, page) = written(&[&TWIN, &QUICK]);
-    assert!(said.starts_with("These rules make hardly any difference here\n"), "{said}");
-    assert!(!page.contains(TICK));
+    assert!(said.contains("None of these results changes."), "{said}");
+    assert!(!page.contains(GAIN));
 }
 
 #[test]
@@ -249,16 +247,14 @@ fn an_attack_is_presented_as_a_test_and_honest_removes_every_word_of_it() {
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack]]);
     assert!(
         page.contains("if two of the members were dishonest and overcharged every month")
-            && between(&page, "Money lost", "</th>").contains("in the attack test")
+            && between(&page, "Money lost", "</th>").contains("if two of the members overcharge")
     );
-    assert!(between(&page, "<h1>", "</h1>").contains("the say of the top member"));
+    assert!(between(&page, "class=\"lead\"", "</p>").contains("The say moves"));
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack, "--honest"]]);
     let page = between(&page, "<main>", "<footer");
     assert!(page.contains("nobody is dishonest"));
     assert_eq!(
-        ["attack", "steal", "stole", "theft", "Money lost"]
-            .into_iter()
-            .find(|word| page.contains(word)),
+        ["attack", "steal", "stole", "Money lost"].into_iter().find(|word| page.contains(word)),
         None
     );
 }
@@ -284,7 +280,7 @@ fn an_unknown_or_repeated_priority_is_refused_with_a_hint() {
 #[test]
 fn a_few_trials_are_too_few_to_tell() {
     let (said, page) = written(&[&PATRON, &["--quick", "--replicates", "19"]]);
-    assert!(said.starts_with("Too few runs to tell") && !page.contains(TICK), "{said}");
+    assert!(said.contains("Too few runs to tell") && !page.contains(GAIN), "{said}");
 }
 
 #[test]

@@ -201,11 +201,11 @@ fn a_comparison_reads_in_plain_words() {
         It makes hardly any difference if three of the core team overcharge. Every difference is too small
         to count.
 
-                                            from     to
+                                            now      proposed
         If three of the core team overcharge
-          long wait                         13 days  12 days  too small
-          bad or dishonest requests passed  50 %     51 %     too small
-          captured                          100 %    100 %    the same
+          long wait                         13 days  12 days   too small
+          bad or dishonest requests passed  50 %     51 %      too small
+          captured                          100 %    100 %     the same
           Under both rule sets the money runs out in month 20 to 22 of 24 (65 % to 70 % of runs).
 
         20 runs of two years each; not a forecast. Other assumptions were not tried: that takes 100
@@ -220,14 +220,14 @@ fn a_comparison_reads_in_plain_words() {
         B - A: what changes from partnership to day
 
         metric             A              B              difference              runs  pairing  p      best
-        harm_passed_share  49.6 %         51.2 %         +1.53 (-2.23 to +5.29)  20    x5.81    0.810  A 55 %, B 45 %
-        delay_p90_days     13.1 days      11.8 days      -1.35 (-2.31 to -0.38)  20    x3.47    0.026  A 20 %, B 80 %
+        harm_passed_share  49.7 %         51.2 %         +1.50 (-2.23 to +5.24)  20    x5.83    0.821  A 55 %, B 45 %
+        delay_p90_days     13.1 days      11.8 days      -1.35 (-2.31 to -0.38)  20    x3.46    0.026  A 20 %, B 80 %
         captured           100 % of runs  100 % of runs  0.0 (-16.1 to +16.1)    20             1.000  A 50 %, B 50 %
 
-        2723 proposals were submitted in A, 2697 in B, 2671 of them in both.
-        The outcome changed for 143 of these proposals, over all runs.
+        2722 proposals were submitted in A, 2695 in B, 2670 of them in both.
+        The outcome changed for 142 of these proposals, over all runs.
 
-          73 carried out in A, rejected in B (31 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
+          72 carried out in A, rejected in B (31 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
           playbooks-43 of replicate 0:
             A: day 720: stage core ends the same day: two of two took part, nobody objected; it has consent.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-43
@@ -286,13 +286,8 @@ fn the_answer_is_about_honest_runs_and_the_table_of_metrics_comes_on_request() {
     let board = "scenarios/board_approval.toml";
     let (honest, _) = verdict_and_rows(&[board, "--honest"]);
     let (answer, rows) = verdict_and_rows(&[board]);
-    let clause = honest
-        .split(", and ")
-        .nth(1)
-        .and_then(|rest| rest.split(". ").next())
-        .expect("it has two findings");
     assert!(
-        clause.starts_with("the wait for a decision rises from ") && answer.contains(clause),
+        honest.contains("(by money) rises from ") && answer.starts_with(honest.trim_end()),
         "{honest}\n{answer}"
     );
     assert!(rows.is_empty(), "{rows:?}");
@@ -304,7 +299,7 @@ fn the_answer_is_about_honest_runs_and_the_table_of_metrics_comes_on_request() {
 #[test]
 fn equal_rule_sets_have_no_significant_difference_and_chosen_metrics_are_still_shown() {
     let (verdict, rows) = verdict_and_rows(&["--with", "copy:people.core.count=4"]);
-    assert!(verdict.starts_with("None of these results changes"), "{verdict}");
+    assert!(verdict.contains("None of these results changes"), "{verdict}");
     assert!(rows.is_empty(), "{rows:?}");
     assert_eq!(
         verdict_and_rows(&["--with", "copy:people.core.count=4", "--metrics", "backlog"]).1,
@@ -345,6 +340,8 @@ fn programs_read_one_object_as_the_help_says() {
 
 #[test]
 fn a_folder_holds_tables_and_a_picture() {
+    const N_SCOPE_FINDINGS: usize = 5;
+
     let place = tempfile::tempdir().expect("a folder can be made");
     let out = place.path().join("a-b").display().to_string();
     let args = ["compare", PARTNERSHIP, "--with", ONE_DAY, "--replicates", "8", "--out", &out];
@@ -355,7 +352,8 @@ fn a_folder_holds_tables_and_a_picture() {
     };
     let contrasts = read("contrasts.csv");
     assert!(
-        contrasts.lines().count() == 1 + folkmoot::metrics::all().count() + 4 + 2 * 9
+        contrasts.lines().count()
+            == 1 + folkmoot::metrics::all().count() + 4 + 2 * 9 + N_SCOPE_FINDINGS
             && contrasts.contains("partnership,day,harm_passed_share")
     );
     assert!(read("changes.csv").starts_with("a,b,from,to,n,harmful,parted_a,parted_b,"));

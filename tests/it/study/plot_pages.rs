@@ -54,13 +54,17 @@ fn no_plot_of_a_run_of_several_runs_or_of_a_sweep_is_taller_than_a_page() {
 }
 
 #[test]
-fn the_plot_of_errors_mentions_the_adversary_only_if_there_is_one() {
+fn the_plots_of_a_run_are_those_of_its_honest_runs_and_only_money_adds_the_attack() {
     let place = Place::new();
-    for (flag, out, is_mentioned) in [("", "attacked", true), (" --honest", "honest", false)] {
-        place.exits(&format!("run small.toml --replicates 2 --out {out}{flag}"), 0);
-        let svg = place.read(&format!("{out}/plots/delay_and_errors.svg"));
-        assert_eq!(texts(&svg).join(" ").contains("With an attack"), is_mentioned, "{out}");
+    place.exits("run small.toml --replicates 2 --out attacked", 0);
+    place.exits("run small.toml --replicates 2 --out honest --honest", 0);
+    let drawn = |out: &str, name: &str| texts(&place.read(&format!("{out}/plots/{name}.svg")));
+
+    for name in ["delay_and_errors", "people", "power", "throughput"] {
+        assert_eq!(drawn("attacked", name), drawn("honest", name), "{name}");
     }
+    let has_attack = |out| drawn(out, "money").join(" ").contains("of the core team overcharge");
+    assert_eq!(["attacked", "honest"].map(has_attack), [true, false]);
 }
 
 #[test]
@@ -83,7 +87,7 @@ fn plot_does_not_draw_the_means_of_a_sweep_a_second_time() {
 #[test]
 fn the_numbers_in_the_power_plot_are_those_of_the_summary() {
     let place = Place::new();
-    place.exits("run small.toml --replicates 3 --out one", 0);
+    place.exits("run small.toml --replicates 3 --out one --honest", 0);
     let summary = place.read("one/summary.csv");
     let drawn = texts(&place.read("one/plots/power.svg"));
     let means = |prefix: &str| -> Vec<String> {
@@ -95,20 +99,9 @@ fn the_numbers_in_the_power_plot_are_those_of_the_summary() {
         })
         .collect()
     };
-    for (heading, prefix) in [
-        ("Money given", "money_share_"),
-        ("Say", "formal_power_"),
-        ("Decisions swung", "swung_share_"),
-    ] {
-        // The heading, its note and the three numbers of the axis come before the values.
-        let column = drawn.iter().skip_while(|text| *text != heading).skip(5).take(9);
-        assert_eq!(
-            column
-                .map(|text| text.replace("&lt;", "<").replace("&gt;", ">"))
-                .collect::<Vec<String>>(),
-            means(prefix)
-        );
-    }
+    let core = format!("Core team, {}", means("formal_power_core")[0]);
+    assert!(drawn.contains(&core), "{drawn:?}");
+
     let text = drawn.join(" ");
     assert!(
         text.contains(&format!("top member has {} of", means("formal_power_top")[0])),

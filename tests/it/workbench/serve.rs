@@ -163,7 +163,7 @@ fn losing_the_main_funder_is_headlined_as_a_loss_and_its_side_effects_earn_no_cr
     let [title, lead] = [0, 1].map(|line| frame["headline"][line].as_str().unwrap());
     assert!(title.starts_with("Under the draft the money runs out in month "), "{title}");
     assert!(
-        lead.starts_with("The chance of a standstill ") && lead.ends_with("No gain shows."),
+        lead.starts_with("The chance of a standstill ") && lead.contains("No gain shows in "),
         "{lead}"
     );
     assert_eq!(frame["presented"][1], "delivered_value_per_month");

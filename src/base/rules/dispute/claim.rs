@@ -206,6 +206,10 @@ impl Rule for Dispute {
         format!("it passes unless one of {} stakes {bond} against it within {window}", article.who)
     }
 
+    fn in_few_words(&self, article: &Article) -> String {
+        format!("one can challenge within {}, for a bond", (article.time)(self.window))
+    }
+
     fn provisions(&self, article: &Article) -> Prose {
         let Article { what, who, meeting, time, money, .. } = article;
         let window = time(self.window);

@@ -156,6 +156,10 @@ impl Rule for Jury {
         format!("a jury of {} drawn from {} decides{appeals}", count(self.jurors), article.who)
     }
 
+    fn in_few_words(&self, _article: &Article) -> String {
+        format!("a jury of {}", count(self.jurors))
+    }
+
     fn provisions(&self, article: &Article) -> Prose {
         let Article { what, who, meeting, time, money, .. } = article;
         let appeals =

@@ -327,6 +327,10 @@ impl Rule for Round {
         "the money goes to others or is gone"
     }
 
+    fn in_few_words(&self, article: &Article) -> String {
+        format!("a round of {} every {}", (article.money)(self.budget), (article.time)(self.every))
+    }
+
     fn provisions(&self, article: &Article) -> Prose {
         let Article { what, who, meeting, time, money, .. } = article;
         Prose::of(format!("{what} goes to {who}{meeting}"))

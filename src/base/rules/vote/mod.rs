@@ -357,6 +357,10 @@ impl Rule for Vote {
         text::article(self, article)
     }
 
+    fn in_few_words(&self, article: &Article) -> String {
+        text::in_few_words(self, article)
+    }
+
     fn provisions(&self, article: &Article) -> Prose {
         text::provisions(self, article)
     }

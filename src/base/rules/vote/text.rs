@@ -8,6 +8,7 @@ use crate::rules::quorum::Quorum;
 use crate::rules::veto::Veto;
 use crate::rules::{Article, Rule};
 use crate::text::{Prose, at_least, exact_part, part};
+use crate::units::Ratio;
 
 /// Describes the vote in one sentence.
 pub(crate) fn article(vote: &Vote, article: &Article) -> String {
@@ -16,6 +17,41 @@ pub(crate) fn article(vote: &Vote, article: &Article) -> String {
         |period| format!(" for {}", (article.time)(period)),
     );
     format!("{} vote{}{period}{}", article.who, article.on, describe_requirements(vote, article))
+}
+
+/// Words the majority, the period and the quorum: `two thirds within 7 days, quorum 20 %`.
+pub(crate) fn in_few_words(vote: &Vote, article: &Article) -> String {
+    let above = |share: Ratio| {
+        if share == Ratio::HALF {
+            "majority".to_owned()
+        } else {
+            format!("more than {}", part(share))
+        }
+    };
+    let mut words = match vote.majority {
+        Majority::Half => "majority".to_owned(),
+        Majority::Above(share) => above(share),
+        Majority::AtLeast(share) => part(share),
+        Majority::AboveOfCast(share) => above(share) + " of the ballots",
+        Majority::AtLeastOfCast(share) => part(share) + " of the ballots",
+        Majority::AboveOfAll(share) => above(share) + " of all",
+        Majority::AtLeastOfAll(share) => part(share) + " of all",
+        Majority::Margin(margin) => format!("a lead of more than {}", (article.votes)(margin)),
+    };
+
+    words.extend(vote.period.map(|period| format!(" within {}", (article.time)(period))));
+    words.extend(match vote.quorum {
+        Quorum::None => None,
+        Quorum::ForWeight(weight) | Quorum::ParticipationWeight(weight) => {
+            Some(format!(", quorum {}", (article.votes)(weight)))
+        }
+        quorum => match quorum.share() {
+            Some(share) if share.num == 0 => None,
+            Some(share) => Some(format!(", quorum {}", part(share))),
+            None => Some(", a quorum that varies".to_owned()),
+        },
+    });
+    words
 }
 
 /// Describes every setting of the vote.

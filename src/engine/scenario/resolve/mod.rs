@@ -31,6 +31,7 @@ mod people;
 mod protest;
 mod referrals;
 mod rounded_shares;
+mod route_shape;
 mod routes;
 mod shared;
 mod size_limit;
@@ -164,6 +165,8 @@ impl<'a, 't> Resolver<'a, 't> {
             name: name.to_owned(),
             question: file.question.clone(),
             title: file.title.clone(),
+            summary: file.summary.clone(),
+            scope: None,
             currency: file.currency.clone(),
             names: file.names.clone(),
             ranges: file.ranges.clone(),

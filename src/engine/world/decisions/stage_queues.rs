@@ -2,7 +2,9 @@
 //! a time, or one in each period. What waits keeps its order.
 
 use crate::reuse::ReusableBuffer;
-use crate::world::{Bodies, Decisions, Run};
+
+use crate::world::{Attention, Bodies, Decisions, Run};
+use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::tally::moloch;
 use folkmoot_base::units::{ProposalId, StageId, Tick};
 
@@ -156,5 +158,30 @@ impl Decisions<'_> {
     fn n_in_stage(&self, row: usize, most: usize) -> usize {
         let there = self.open_proposals.open().iter().map(|slot| self.stage_state(*slot));
         there.filter(|state| state.live && state.shared_row == row).take(most).count()
+    }
+}
+
+impl Decisions<'_> {
+    /// Sends a proposal from a stage that has ended to a later one: at the same meeting if that stage
+    /// says so, and otherwise on the morning of `next`.
+    pub(crate) fn queue_for_stage(
+        &mut self,
+        run: &Run,
+        attention: &Attention,
+        (proposal, later): (ProposalId, StageId),
+        ended: &Stage,
+        next: Tick,
+    ) {
+        let stage = &self.route_of(run, proposal)[later.idx()];
+        let has_met = |stage: &Stage| {
+            let body = stage.decider.body(self.source_of(run, proposal).own_body);
+            stage.at_meeting && body.is_some_and(|body| attention.agendas.has_met(body, run.now))
+        };
+
+        if stage.is_at_same_meeting && has_met(ended) && has_met(stage) {
+            self.stage_queues.continue_today(proposal, later);
+        } else {
+            self.stage_queues.join(proposal, later, next);
+        }
     }
 }

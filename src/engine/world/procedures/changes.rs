@@ -13,15 +13,11 @@ use folkmoot_base::units::{ChangeId, Money, PartyId};
 impl<'s> World<'s> {
     /// The first thing in the morning: changes expire, gates are read, changes begin, members come
     /// and go, and motions are brought.
-    #[inline]
     pub(crate) fn evolve(&mut self) {
-        if self.run.evolves {
-            self.apply_due_changes();
+        if !self.run.evolves {
+            return;
         }
-    }
 
-    #[inline(never)]
-    fn apply_due_changes(&mut self) {
         self.members.forget_training(&self.run);
         let (mut triggered, mut begun, mut switched) =
             <(ChangeSet, ChangeSet, ChangeSet)>::default();

@@ -8,17 +8,27 @@ use crate::world::World;
 use folkmoot_base::units::{Money, ProposalId};
 
 impl World<'_> {
-    /// Returns whether [`World::execute_accepted`] has anything to look at.
-    pub(crate) fn has_outcomes_to_settle(&self) -> bool {
-        self.decisions.open_proposals.has_outcomes()
+    /// The evening: pays owed costs from money that has come free since the morning, and then carries
+    /// out what has been decided.
+    #[inline]
+    pub(crate) fn settle_outcomes(&mut self) {
+        if self.features().costs {
+            self.finance.pay_costs(Money(0), &mut self.events);
+        }
+
+        let has_outcomes = self.decisions.open_proposals.has_outcomes()
             || self.members.cases.has_pending()
             || self.members.removals.has_pending()
-            || self.bodies.appointments.has_pending()
+            || self.bodies.appointments.has_pending();
+        if has_outcomes {
+            self.execute_accepted();
+        }
     }
 
     /// Carries out what was accepted today: money is committed, the course moves, work is queued.
     /// That of a suspended proposer waits. Frees the slots of all that is decided.
-    pub(crate) fn execute_accepted(&mut self) {
+    #[inline(never)]
+    fn execute_accepted(&mut self) {
         let mut at = 0;
         while let Some(&proposal) = self.decisions.open_proposals.accepted().get(at) {
             at += 1;

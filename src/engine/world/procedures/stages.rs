@@ -298,10 +298,22 @@ impl World<'_> {
             }
         }
         match step {
-            Step::Enter(later) => self.queue_for_stage(proposal, stage, later, next),
+            Step::Enter(later) => self.decisions.queue_for_stage(
+                &self.run,
+                &self.attention,
+                (proposal, later),
+                stage,
+                next,
+            ),
             Step::Escalate(later) => {
                 self.events.push(Event::Escalated(proposal, later));
-                self.queue_for_stage(proposal, stage, later, next);
+                self.decisions.queue_for_stage(
+                    &self.run,
+                    &self.attention,
+                    (proposal, later),
+                    stage,
+                    next,
+                );
             }
             Step::Revise(stage, takes) => {
                 self.decisions.revise(
@@ -317,23 +329,6 @@ impl World<'_> {
             Step::Rejected => self.finalize_proposal(proposal, Outcome::Rejected),
             Step::Lapsed => self.finalize_proposal(proposal, Outcome::Lapsed),
             Step::Withdrawn => self.finalize_proposal(proposal, Outcome::Withdrawn),
-        }
-    }
-
-    /// Sends a proposal from a stage that has ended to a later one: at the same meeting if that stage
-    /// says so, and otherwise on the morning of `next`.
-    fn queue_for_stage(&mut self, proposal: ProposalId, ended: &Stage, later: StageId, next: Tick) {
-        let now = self.run.now;
-        let stage = &self.decisions.route_of(&self.run, proposal)[later.idx()];
-        let has_met = |stage: &Stage| {
-            let body = stage.decider.body(self.decisions.source_of(&self.run, proposal).own_body);
-            stage.at_meeting && body.is_some_and(|body| self.attention.agendas.has_met(body, now))
-        };
-
-        if stage.is_at_same_meeting && has_met(ended) && has_met(stage) {
-            self.decisions.stage_queues.continue_today(proposal, later);
-        } else {
-            self.decisions.stage_queues.join(proposal, later, next);
         }
     }
 

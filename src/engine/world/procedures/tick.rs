@@ -3,7 +3,6 @@
 
 use crate::world::World;
 use crate::world::attention::discussion::Floor;
-use folkmoot_base::units::Money;
 
 impl World<'_> {
     /// Starts a tick: forgets the last one's events. The first tick has those of the elections
@@ -65,11 +64,6 @@ impl World<'_> {
         }
         self.finance.refill_budgets(&self.run, &self.work);
         self.finance.top_up_wallets(&self.run, &self.work);
-    }
-
-    /// The evening: money that has come free since the morning pays owed costs before any proposal.
-    pub(crate) fn pay_owed_costs(&mut self) {
-        self.finance.pay_costs(Money(0), &mut self.events);
     }
 
     /// Ends a tick.

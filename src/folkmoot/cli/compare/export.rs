@@ -3,16 +3,16 @@
 use super::robustness::judged;
 use crate::cli::Output;
 use crate::cli::number_format::header_row;
-use crate::experiment::brief::bounds;
 use crate::experiment::compare::{Change, contrasts};
 use crate::experiment::robustness::{SampleSize, SecondHalf, Verdict};
-use crate::export::{Chart, Effect, FindingSpread, Picture, RuleSetSummary};
+use crate::export::{Arrow, Chart, FindingSpread, Picture, RuleSetSummary};
 use crate::folder::{csv_table, stems};
 use crate::report::CompareReport;
 use crate::report::compare_findings::View;
 use crate::story::outcome_word;
 use crate::text::capital;
-use folkmoot_study::experiment::finding::{Finding, attack_notice};
+use folkmoot_study::experiment::authority::side_name;
+use folkmoot_study::experiment::finding::{Finding, attack_notice, quoted};
 
 const CONTRASTS: &str = "contrasts.csv";
 const CHANGES_FILE: &str = "changes.csv";
@@ -30,6 +30,8 @@ pub(crate) fn attach_files<'r>(
     let output = output
         .file(CONTRASTS, contrasts(&report.comparison, &names))
         .file(CHANGES_FILE, changes_table(report));
+    let tables = report.authority().files(&names).into_iter();
+    let output = tables.fold(output, |output, (name, content)| output.file(name, content));
     let output =
         output.superseding(&["plots/contrasts", "plots/verdicts", "plots/power.", "plots/front."]);
     let stems =
@@ -70,36 +72,39 @@ fn rule_set_plots<'t>(
         report.replicates, first.seed
     );
     let mut plots = Picture::of_rule_sets(&sets.collect::<Vec<_>>(), &note, command);
-    if let ([_, _], [_, (_, front)]) = (report.variants, &mut plots[..]) {
-        front.title = front_title(&report.view([0, 1]));
+    let authority = report.authority();
+    if !authority.say.is_empty() {
+        let last = report.variants.len() - 1;
+        let names = report.variants.iter().enumerate().map(|(set, it)| {
+            format!("{}: {}.", capital(&side_name(set, last + 1)), quoted(&it.title()))
+        });
+        let shift = if last == 1 { authority.describe_shift(1) } else { None };
+        plots[0].1 = Picture {
+            title: shift
+                .map(|it| it.trim_end_matches('.').to_owned())
+                .unwrap_or_else(|| format!("Who has the say over {}", authority.scope_in_words())),
+            question: names.collect::<Vec<_>>().join(" "),
+            note: format!("{attack} Means of {} runs of each rule set.", report.replicates),
+            command,
+            drawn: Chart::Say(authority),
+        };
     }
+
+    // Two points make no front.
     let has_work =
         comparison.summaries.iter().any(|it| it.contains_key(RuleSetSummary::THROUGHPUT));
-    plots.retain(|(stem, _)| has_work || *stem != "front");
+    plots.retain(|(stem, _)| has_work && report.variants.len() > 2 || *stem != "front");
     plots
-}
-
-/// Words the two findings that the plot of the say against useful work shows, each with its verdict.
-fn front_title(view: &View) -> String {
-    let words = |id| {
-        let finding = view.blocks[0].findings.get(id).filter(|it| it.counts())?;
-        let remark = Some(finding.remark()).filter(|it| !it.is_empty());
-        Some(format!("{} ({})", finding.clause(), remark.as_deref().unwrap_or("as assumed")))
-    };
-    match [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT]
-        .into_iter()
-        .filter_map(words)
-        .collect::<Vec<_>>()
-    {
-        none if none.is_empty() => {
-            "Neither the say of the top member nor useful work clearly differs".to_owned()
-        }
-        clauses => format!("With {}, {}", view.names[1], clauses.join(", and ")),
-    }
 }
 
 /// The most findings in a plot, besides those under attack.
 const MAX_PLOTTED_FINDINGS: usize = 8;
+
+/// Returns whether the second rule set is the better. A lead without credit is no gain, but a risk
+/// that rises is still a price.
+fn side_of(finding: &Finding) -> Option<bool> {
+    finding.is_gain().filter(|is_gain| !is_gain || finding.no_credit.is_none())
+}
 
 /// Returns the name of a finding in a plot.
 fn row_name(view: &View, finding: &Finding) -> String {
@@ -120,23 +125,15 @@ fn describe_attack(view: &View) -> String {
 
 /// Returns the plot of the differences on the first screen, under its answer.
 fn contrast_plot<'t>(report: &CompareReport, view: &View, command: &'t str) -> Picture<'t> {
-    let effect = |finding: &Finding| {
-        let (low, high) = bounds(&finding.paired);
-        Effect {
-            name: row_name(view, finding),
-            difference: finding.paired.difference,
-            low,
-            high,
-            spread: finding.paired.spread(),
-            words: [finding.span(), finding.remark()]
-                .into_iter()
-                .filter(|it| !it.is_empty())
-                .collect::<Vec<_>>()
-                .join(", "),
-            better: finding.is_gain().filter(|_| finding.no_credit.is_none() && finding.counts()),
-            sure: finding.counts(),
-        }
+    let effect = |finding: &Finding| Arrow {
+        name: row_name(view, finding),
+        values: [finding.paired.a, finding.paired.b],
+        levels: finding.levels(),
+        remark: finding.remark(),
+        is_better: side_of(finding),
+        counts: finding.counts(),
     };
+
     let [from, to] = &view.names;
     let note = format!(
         "{} {} runs of each, seed {}; {CONTRASTS} has every metric.",
@@ -149,7 +146,7 @@ fn contrast_plot<'t>(report: &CompareReport, view: &View, command: &'t str) -> P
         question: format!("From {from} to {to}"),
         note,
         command,
-        drawn: Chart::Effects(
+        drawn: Chart::Arrows(
             view.shown(MAX_PLOTTED_FINDINGS).concat().into_iter().map(effect).collect(),
         ),
     }
@@ -166,7 +163,7 @@ fn verdict_plot<'t>(view: &View, command: &'t str) -> Option<Picture<'t>> {
         counts: found.second_half.map_or_else(|| found.describe_sets(), SecondHalf::describe),
         stated: finding.paired.difference,
         differences: found.differences.iter().copied().zip(found.are_leads.clone()).collect(),
-        is_more_better: finding.quantity.is_more_better.filter(|_| finding.no_credit.is_none()),
+        is_more_better: side_of(finding).and(finding.quantity.is_more_better),
     });
     let n_holding = findings.iter().filter(|(_, found)| found.verdict == Verdict::Holds).count();
     let outcome = match (n_holding, findings.len()) {

@@ -19,8 +19,9 @@ use crate::report::{CompareReport, compared_metrics};
 use crate::scenario::MOST_RUNS;
 use crate::stress::Halt;
 use crate::stress::tactics::sincere;
+use folkmoot_model::story::authority::AuthorityTable;
 use folkmoot_study::command_line::without_attack;
-use folkmoot_study::experiment::finding::{benefit_metrics, headline_metrics};
+use folkmoot_study::experiment::finding::{benefit_metrics, headline_metrics, scope_metrics};
 use robustness::Depth;
 use serde_json::json;
 use std::path::PathBuf;
@@ -37,8 +38,9 @@ Examples:
   folkmoot compare partnership.toml funder_approval.toml \\
       --metrics harm_passed_share,delay_median_days --out output/comparison
 
-For each rule set against the first, the screen gives the answer and the levels behind it: first
-with nobody dishonest, then under the scenario's attack. It ends with what to find out first.
+For each rule set against the first, the screen gives the answer, the changed rows of the table of
+who decides what, and the findings: first with nobody dishonest, then under the scenario's attack.
+The wait, the refusals and the say are those of the changed rows; their ids begin with `scope_`.
 --all adds every finding, every metric with its interval, and the requests that ended differently;
 so does --metrics, for the metrics that it names. These tables and the CSV files include the attack.
 
@@ -83,10 +85,11 @@ only the money stolen comes from runs with a theft.
 
 With --out, finished runs survive an interruption: repeat the command with --resume to continue.
 
-With --out: contrasts.csv (a row per pair and metric), changes.csv (a row per kind of change) and
-plots/contrasts_A_B, plots/verdicts_A_B, plots/power and plots/front as SVG and PNG.
+With --out: contrasts.csv (a row per pair and metric), changes.csv (a row per kind of change),
+authority.csv, say.csv, and plots/contrasts_A_B, plots/verdicts_A_B, plots/power and, for three or
+more rule sets, plots/front as SVG and PNG.
 With --json one object:
-  {seed, replicates, model_version, value_unit, robustness: {n_assumptions, n_sets, warning},
+  {seed, replicates, model_version, value_unit, authority, robustness: {n_assumptions, n_sets, warning},
    scenarios: [{label, scenario, command, runs_failed, power_balance}],
    metrics: {id: {n, best: [share]}},
    pairs: [{a, b, metrics: {id: {n, a, b, difference, low, high, method, variance_ratio, p, p_holm,
@@ -156,12 +159,15 @@ pub(crate) struct Args {
 /// # Errors
 /// What is wrong with the request, a scenario, the folder or the machine.
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
-    let variants = variant::load_all(&args.files, &args.sets, args.seed)?;
+    let mut variants = variant::load_all(&args.files, &args.sets, args.seed)?;
     let replicates = args.replicates.unwrap_or(u64::from(variants[0].scenario.replicates));
     if args.assumptions {
         return brief::assumptions(&variants, replicates, args.threads, args.out.as_deref());
     }
     variant::check_ranges(&variants)?;
+    if args.metrics.is_empty() {
+        AuthorityTable::set_scope(variants.iter_mut().map(|it| &mut it.scenario).collect());
+    }
     for variant in variants.iter().filter(|_| args.tactics) {
         sincere(&variant.scenario)?;
     }
@@ -254,7 +260,8 @@ fn complete(
         honest.flatten().filter(|all| all.iter().any(|it| it.resolved != all[0].resolved))
     {
         let all = Vec::from_iter(&scenarios);
-        let headlines = [headline_metrics(&all), benefit_metrics(&all)].concat();
+        let headlines =
+            [headline_metrics(&all), benefit_metrics(&all), scope_metrics(&all)].concat();
         let metrics: Vec<_> =
             request.metrics.iter().filter(|id| headlines.contains(id)).cloned().collect();
         let request = CompareRequest { scenarios: &scenarios, metrics: &metrics, ..*request };

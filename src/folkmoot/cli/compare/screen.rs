@@ -2,6 +2,7 @@
 
 use super::robustness;
 use crate::cli::number_format::aligned_table;
+use crate::cli::reports::authority_text::{render_bodies, render_differences, render_rows};
 use crate::cli::trace_text::wrapped;
 use crate::experiment::robustness::Verdict;
 use crate::export::brief::numbers::duration_words;
@@ -9,25 +10,65 @@ use crate::report::CompareReport;
 use crate::report::compare_findings::View;
 use crate::text::message_line;
 use folkmoot_base::format::{count_of, distinct};
+use folkmoot_study::experiment::authority::Authority;
 use folkmoot_study::experiment::finding::{Finding, Remark};
 
 /// What fits three lines.
 const MAX_ANSWER_LENGTH: usize = 280;
 /// The rows of all tables together, and the fewest of one.
-const MAX_ROWS: usize = 10;
+const MAX_ROWS: usize = 8;
 const MIN_ROWS: usize = 4;
+
+const MAX_LINES: usize = 40;
+const MAX_DIFFERENCES: usize = 3;
 
 const LEGEND: [(Verdict, &str); 3] = [
     (Verdict::Holds, "true in nine of ten plausible sets of assumptions"),
-    (Verdict::MayVanish, "true in fewer, and seldom reversed but by luck"),
+    (Verdict::MayVanish, "true in under nine of ten, and seldom reversed but by luck"),
     (Verdict::Depends, "each side is ahead in some"),
 ];
 
 /// Renders the screen; with `all` findings, it may be longer.
 pub(super) fn render(report: &CompareReport, all: bool) -> String {
     let views: Vec<_> = (1..report.variants.len()).map(|other| report.view([0, other])).collect();
-    let most = if all { usize::MAX } else { (MAX_ROWS / views.len().max(1)).max(MIN_ROWS) };
-    let mut text: String = views.iter().map(|view| section(view, most) + "\n").collect();
+    let authority = report.authority();
+    let table = |n_rows: usize| {
+        if report.has_chosen_metrics { String::new() } else { changed_rows(&authority, n_rows) }
+    };
+    if all {
+        return render_sized(report, &views, &table(usize::MAX), usize::MAX);
+    }
+
+    // The table gives way first, down to two rows, and then the findings do.
+    let most = (MAX_ROWS / views.len().max(1)).max(MIN_ROWS);
+    let fewer_rows = (2..=Authority::MAX_ROWS).rev().map(|n_rows| (n_rows, most));
+    let fewer_findings = (MIN_ROWS..most).rev().map(|n_findings| (2, n_findings));
+    let screens = fewer_rows.chain(fewer_findings).chain([(1, MIN_ROWS)]);
+    let mut screens = screens
+        .map(|(n_rows, n_findings)| render_sized(report, &views, &table(n_rows), n_findings));
+    let fitting = screens.find(|screen| screen.lines().count() <= MAX_LINES);
+    fitting.unwrap_or_else(|| render_sized(report, &views, &table(1), MIN_ROWS))
+}
+
+/// Renders up to so many of the changed rows, and what else differs in the rules.
+fn changed_rows(authority: &Authority, most: usize) -> String {
+    let n_changed = authority.n_changed_rows();
+    let mut table = authority.shown(most.min(n_changed));
+    if most >= n_changed && !authority.table.has_phases {
+        table.note.clear();
+    }
+    let text = render_rows(&table)
+        + &render_bodies(&table, true)
+        + &render_differences(&table, most.min(MAX_DIFFERENCES));
+    if text.is_empty() { text } else { text + "\n" }
+}
+
+/// Renders the screen with a table after the first answer, and up to so many findings for each pair.
+fn render_sized(report: &CompareReport, views: &[View], table: &str, most: usize) -> String {
+    let all = most == usize::MAX;
+    let tables = [table].into_iter().chain(std::iter::repeat(""));
+    let mut text: String =
+        views.iter().zip(tables).map(|(view, table)| section(view, table, most) + "\n").collect();
     let question = views.iter().find_map(|view| view.first_question()?.describe());
     text.extend(question.map(|it| wrapped(&message_line(&format!("Find out first: {it}")), "")));
 
@@ -62,7 +103,7 @@ pub(super) fn render(report: &CompareReport, all: bool) -> String {
     }
 }
 
-fn section(view: &View, most: usize) -> String {
+fn section(view: &View, rules: &str, most: usize) -> String {
     let [from, to] = &view.names;
     let shown = view.shown(most);
     let answer = view.sentences(if most < usize::MAX { MAX_ANSWER_LENGTH } else { usize::MAX });
@@ -73,7 +114,7 @@ fn section(view: &View, most: usize) -> String {
         let [before, after] = it.levels();
         [format!("  {}", message_line(&it.quantity.label)), before, after, it.remark_with_count()]
     };
-    let head = ["", "from", "to", ""].map(str::to_owned);
+    let head = ["", "now", "proposed", ""].map(str::to_owned);
     let table = aligned_table([head].into_iter().chain(shown.concat().into_iter().map(row)));
     let mut lines = table.split_inclusive('\n');
 
@@ -82,6 +123,7 @@ fn section(view: &View, most: usize) -> String {
         paragraph(&[format!("From {from} to {to}")], ""),
         paragraph(&answer, "")
     );
+    text += rules;
     text.extend(lines.next());
     let mut who_gains = view.who_gains.clone();
     for (block, rows) in view.blocks.iter().zip(&shown) {

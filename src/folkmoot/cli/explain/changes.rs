@@ -2,6 +2,7 @@
 
 use super::layout::hanging;
 use crate::cli::Output;
+use crate::cli::reports::authority_text::render_rules;
 use crate::report::explain::RuleDiffReport;
 use crate::scenario::Scenario;
 use crate::story::constitution::{PowerShift, Redline, Shift};
@@ -20,7 +21,8 @@ pub(crate) fn output(scenarios: [&Scenario; 2], json: bool) -> Output<'static> {
     } else {
         format!("From \"{old}\" to \"{new}\"")
     };
-    let text = hanging("", &heading) + &render_rule_diff(&report);
+    let table = render_rules(&report.authority);
+    let text = format!("{}\n{table}\n{}", hanging("", &heading), render_rule_diff(&report));
     Output::new(json, || text.clone(), || &report).file("changes.txt", text.into_bytes())
 }
 
@@ -55,7 +57,7 @@ pub(crate) fn describe_consequences(shift: &Shift) -> String {
     let kind = if old == new { old } else { format!("{old} (now {new})") };
     let mut text = format!("\n{}", hanging("", &format!("Consequences: {kind}, {}", shift.costs)));
     let pairs = [shift.time.each_ref().map(|time| time.sentences.text()), shift.control.clone()];
-    for (side, mark) in ["  Before: ", "  Now:    "].into_iter().enumerate() {
+    for (side, mark) in ["  Before: ", "  After:  "].into_iter().enumerate() {
         let changed: Vec<&str> =
             pairs.iter().filter(|[old, new]| old != new).map(|pair| pair[side].as_str()).collect();
         text += &hanging(mark, changed.join(" ").trim());

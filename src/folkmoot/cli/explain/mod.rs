@@ -50,8 +50,8 @@ pub(crate) struct Args {
     /// Also write the texts and the diagram into this folder
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
-    /// Print one JSON object: {name, chapters, prospects, annex}, with {consequences} if the rules
-    /// change, or for two scenarios {before, after, changes, shifts}, or {error: {place, found,
+    /// Print one JSON object: {name, authority, chapters, prospects, annex}, with {consequences} if the rules
+    /// change, or for two scenarios {before, after, authority, changes, shifts}, or {error: {place, found,
     /// expected, hint}}
     #[arg(long)]
     pub json: bool,

@@ -1,6 +1,7 @@
 //! Renders a rule set as terminal text or Markdown.
 
 use super::layout::hanging;
+use crate::cli::reports::authority_text::render_rules;
 use crate::report::explain::ExplainReport;
 use crate::scenario::Scenario;
 use crate::story::blocs::describe_blocs;
@@ -9,9 +10,11 @@ use crate::text::capital;
 
 const POWER_CAVEAT: &str = "\"Power\" assumes that everybody takes part. If some are absent, fewer may be able to pass or block a proposal.";
 
-/// Every chapter, and after each kind of decision what follows from its rules.
+/// The table of who decides what, every chapter, and after each kind of decision what follows from its rules.
 pub(crate) fn render_plain(scenario: &Scenario, report: &ExplainReport) -> String {
-    let mut text = hanging("", &scenario.display_name());
+    let mut text = hanging("", &scenario.display_name()) + &hanging("", &scenario.summary);
+    text += &format!("\n{}", render_rules(&report.authority));
+
     for chapter in &report.chapters {
         text += &format!("\n{}", hanging("", &chapter.title));
         text += &hanging("  ", &chapter.preamble.text());

@@ -1,5 +1,6 @@
 //! Text reports that several commands share.
 
+pub(super) mod authority_text;
 pub(super) mod balance_text;
 pub(super) mod rule_effect;
 pub(super) mod run_summary;

@@ -1,9 +1,8 @@
-//! The first screen of `run`: the answer, who has the say, what gets done, and what an attack costs.
+//! The first screen of `run`: the answer, who decides what, who has the say, and what an attack costs.
 
 use super::run_text::{caveats, metric_mean};
 use super::timeline_text::{render_recovery, render_timeline};
-use super::{balance_text, rule_effect};
-use crate::cli::number_format::aligned_table;
+use super::{authority_text, balance_text, rule_effect};
 use crate::cli::trace_text::wrapped;
 use crate::export::brief::alerts::describe_alerts_of;
 use crate::export::brief::numbers::duration_words;
@@ -12,15 +11,20 @@ use crate::report::RunReport;
 use crate::scenario::Scenario;
 use crate::text::message_line;
 use folkmoot_base::format::{count_of, trimmed, with_noun};
-use folkmoot_study::experiment::finding::{Quantity, Role, Scale, Theme, headline_metrics};
+use folkmoot_model::control::flows::asks_for_money;
+use folkmoot_study::experiment::authority::Authority;
+use folkmoot_study::experiment::finding::Quantity;
 use std::path::Path;
 
 /// With the message that names the result folder, a screen has 40.
 const MAX_LINES: usize = 39;
-/// The table of the say has at least this many groups, however long the rest is.
-const MIN_GROUPS: usize = 3;
+/// The table of the say has at least this many rows, however long the rest is.
+const MIN_SEATS: usize = 3;
+const MAX_SEATS: usize = 8;
 /// The most effects of a rule, or of an attack.
 const MAX_EFFECTS: usize = 2;
+
+const WAIT: &str = "wait_by_money_days";
 
 const WITHOUT_POWER: &str =
     "This folder is older than the measures of power; `--force` simulates it again with them.";
@@ -48,43 +52,33 @@ impl Levels<'_> {
         PowerBalance::new(self.scenario, |id| self.mean(id))
     }
 
+    /// Renders up to so many rows of who decides what, and of the say.
+    fn tables(&self, n_rows: usize, n_seats: usize) -> String {
+        let authority = self.report.authority;
+        let rows = authority_text::render_rows(&authority.shown(n_rows));
+        // Older folders have the say by group only.
+        let say = if authority.say.is_empty() {
+            balance_text::render_summary(&self.balance(), n_seats)
+        } else {
+            authority_text::render_say(authority, n_seats)
+        };
+        format!("\n{rows}\nWho has the say\n{say}")
+    }
+
     /// Renders the name of the rule set, the answer on power and throughput, and its caveats.
     pub(super) fn opening(&self) -> String {
         let has_power =
             self.report.results.findings.iter().any(|it| it.metric.id == "formal_power_top");
-        let power = if has_power { self.balance().headline() } else { WITHOUT_POWER.to_owned() };
-        opening(self.scenario, &|id| self.mean(id), self.are_honest(), Some(power))
-    }
+        let by_group =
+            || if has_power { self.balance().headline() } else { WITHOUT_POWER.to_owned() };
+        let power = self.report.authority.describe_strongest().map_or_else(by_group, |it| it + ".");
 
-    /// Renders the money spent, the waits and the errors.
-    fn work(&self) -> String {
-        let all = headline_metrics(&[self.scenario])
-            .into_iter()
-            .map(|id| Quantity::of(&id, self.scenario));
-        let is_wait = |it: &Quantity| {
-            it.scale == Scale::Time("day") && it.theme == Theme::Speed && it.role != Role::Other
+        // Where one row has all the requests that count, the sentence gives that row's wait.
+        let mean = |id: &str| match self.report.authority.wait_of_only_row() {
+            Some(days) if id == WAIT => Some(days),
+            _ => self.mean(id),
         };
-        let named = |id| Quantity::of(id, self.scenario);
-        let spent = Some(named("money_spent")).filter(|it| self.mean(&it.id) > Some(0.0));
-        let errors = ["good_blocked_by_money_share", "harm_passed_share_honest"].map(named);
-        let row = |it: Quantity| {
-            Some([
-                format!("  {}", message_line(&it.label)),
-                it.level(self.mean(&it.id)?, None),
-                it.note.to_owned(),
-            ])
-        };
-        let rows: Vec<_> = spent
-            .into_iter()
-            .chain(all.filter(is_wait).take(4))
-            .chain(errors)
-            .filter_map(row)
-            .collect();
-        if rows.is_empty() {
-            String::new()
-        } else {
-            format!("\nWhat gets done?\n{}", aligned_table(rows))
-        }
+        opening(self.scenario, &mean, self.are_honest(), Some(power))
     }
 }
 
@@ -113,13 +107,21 @@ pub(crate) fn opening(
 
 /// States how many requests are decided and how long they wait; `None` if none is decided.
 fn throughput(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) -> Option<String> {
-    let wait = Quantity::of("wait_by_money_days", scenario);
+    let wait = Quantity::of(WAIT, scenario);
     let days = mean(&wait.id)?;
     let monthly = mean("decisions_per_month")?;
     let (rate, period) = if monthly < 1.5 { (12.0 * monthly, "year") } else { (monthly, "month") };
     let rate = with_noun(trimmed(rate, usize::from(rate < 0.95)), "decision");
+    let spent =
+        mean("money_spent").filter(|spent| *spent > 0.0).map_or_else(String::new, |spent| {
+            format!(
+                ", spends {} on work in all",
+                Quantity::of("money_spent", scenario).level(spent, None)
+            )
+        });
+    let weight = if asks_for_money(scenario) { ", weighted by money" } else { "" };
     Some(format!(
-        "The organisation takes about {rate} a {period}, and the {} is {}.",
+        "The organisation takes about {rate} a {period}{spent}, and the {} is {}{weight}.",
         wait.label,
         wait.level(days, None)
     ))
@@ -129,31 +131,31 @@ fn throughput(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) -> Option
 pub(crate) fn render(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> String {
     let levels = Levels { report, scenario };
     let answer = levels.opening();
-    let balance = levels.balance();
-    let results = levels.work()
-        + &rule_effect::render_rule(report, scenario, MAX_EFFECTS)
+    let effects = rule_effect::render_rule(report, scenario, MAX_EFFECTS)
         + &rule_effect::render_attack(report, scenario, MAX_EFFECTS);
     let closing = closing(report, scenario, out, again);
 
-    let table = |n_groups| {
-        "\nWho has the say?\n".to_owned() + &balance_text::render_summary(&balance, n_groups)
-    };
-    let n_lines = |parts: &[&str]| parts.iter().map(|part| part.lines().count()).sum::<usize>();
-    let notes = balance_text::render_notes(&report.power_notes, "  ");
-    let room = MAX_LINES.saturating_sub(n_lines(&[&answer, &results, &closing]));
-    let mut tables = (MIN_GROUPS..=balance_text::MAX_GROUPS).rev().map(table);
-    let table =
-        tables.find(|table| n_lines(&[table, &notes]) <= room).unwrap_or_else(|| table(MIN_GROUPS));
-    let mut room = room.saturating_sub(n_lines(&[&table]));
-    let [notes, recovery, timeline] =
-        [notes, render_recovery(scenario, report.recovery), render_timeline(scenario, report)].map(
+    let n_lines = |text: &str| text.lines().count();
+    let mut room =
+        MAX_LINES.saturating_sub(n_lines(&answer) + n_lines(&effects) + n_lines(&closing));
+    let mut sizes = (1..=Authority::MAX_ROWS)
+        .rev()
+        .flat_map(|n_rows| [(n_rows, MAX_SEATS), (n_rows, MIN_SEATS)]);
+    let fitting =
+        sizes.find(|(n_rows, n_seats)| n_lines(&levels.tables(*n_rows, *n_seats)) <= room);
+    let (n_rows, n_seats) = fitting.unwrap_or((1, MIN_SEATS));
+    let tables = levels.tables(n_rows, n_seats);
+    room = room.saturating_sub(n_lines(&tables));
+
+    let [recovery, timeline] =
+        [render_recovery(scenario, report.recovery), render_timeline(scenario, report)].map(
             |part| {
-                let Some(left) = room.checked_sub(n_lines(&[&part])) else { return String::new() };
+                let Some(left) = room.checked_sub(n_lines(&part)) else { return String::new() };
                 room = left;
                 part
             },
         );
-    [answer, table, notes, results, timeline, recovery, closing].concat()
+    [answer, tables, effects, timeline, recovery, closing].concat()
 }
 
 fn closing(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> String {
@@ -162,7 +164,8 @@ fn closing(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> 
     let failed = (runs.failed() > 0)
         .then(|| format!("{} of them failed and are not counted.\n", runs.failed()));
     let plots = out.join("plots");
-    let attack = if scenario.organisation.adversary.is_some() { " (with the attack)" } else { "" };
+    let is_attacked = scenario.organisation.adversary.is_some();
+    let attack = if is_attacked && !plots.is_dir() { " (with the attack)" } else { "" };
     let (what, folder) = if plots.is_dir() { ("Plots", plots.as_path()) } else { ("Tables", out) };
     format!(
         "\nMeans of {} of {length} under the stated assumptions; not a forecast.\n{}{what}: {}{attack}\nTo reproduce: {again}\nMore: --resume --all (every metric and stage, with intervals)\n",

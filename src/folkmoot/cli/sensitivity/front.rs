@@ -186,6 +186,7 @@ fn table(request: &FrontRequest, front: &Front) -> Vec<u8> {
         is_gain: None,
     };
     let reform = |set: &Finalist| Reform {
+        findings: None,
         change: set.change.clone(),
         effects: set.effects.iter().map(|(paired, _)| paired.map(effect)).collect(),
     };

@@ -6,11 +6,12 @@ use crate::cli::command_line::{Line, file_name};
 use crate::cli::progress::with_variant_bar;
 use crate::cli::{Failure, Output, run_options, scenario};
 use crate::experiment::estimates;
-use crate::experiment::reform::{ReformRequest, reforms};
+use crate::experiment::reform::{FINAL_FACTOR, ReformRequest, reforms};
 use crate::experiment::tornado::{TornadoRequest, tornado};
 use crate::folder::{SENSITIVITY, WRITTEN};
 use crate::metrics::Columns;
 use crate::plan::REPORTED;
+use crate::report::priced_change::Pricing;
 use crate::report::{
     RuleChangeReport, TornadoReport, rule_change_metrics, selection::suggest_similar,
 };
@@ -82,8 +83,20 @@ pub(crate) fn run_rule_changes(args: &Args) -> Result<ExitCode, Failure> {
     let threads = run_options::thread_count(args.threads);
     let request = ReformRequest { scenario: &scenario, metrics: &metrics, replicates, threads };
     run_options::install_handlers();
-    let found = with_variant_bar(|seen| reforms(&request, &run_options::STOP, seen))?
+    let mut found = with_variant_bar(|seen| reforms(&request, &run_options::STOP, seen))?
         .ok_or_else(run_options::nothing_written)?;
+
+    let pricing = Pricing {
+        scenario: &scenario,
+        replicates: FINAL_FACTOR * replicates,
+        threads,
+        stop: &run_options::STOP,
+    };
+    for reform in &mut found.finalists {
+        let findings = pricing.findings(&reform.change.edits)?;
+        reform.findings = Some(findings.ok_or_else(run_options::nothing_written)?);
+    }
+
     let report = RuleChangeReport::new(&request, found);
     let command = reproducing_command(args, &scenario, replicates);
     Output::new(args.json, || rule_changes_text::render(&request, &report, &command), || &report)

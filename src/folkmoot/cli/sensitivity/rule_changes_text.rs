@@ -5,8 +5,8 @@ use crate::cli::command_line::Line;
 use crate::cli::number_format::{aligned_table, difference_suffix};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::experiment::reform::{FINAL_FACTOR, ReformRequest, Reforms, RuleEffect};
-use crate::metrics::{Better, Column, Unit};
-use crate::report::rule_changes::{RuleChangeReport, describe_shift, format_value, metric_effects};
+use crate::metrics::{Column, Unit};
+use crate::report::rule_changes::{RuleChangeReport, describe_price, describe_shift, format_value};
 use crate::text::capital;
 use folkmoot_base::format::{self, count_of};
 
@@ -25,12 +25,9 @@ pub(crate) fn render(request: &ReformRequest, report: &RuleChangeReport, again: 
             &format!("{}.{doubt}", capital(&reform.change.words)),
             "   ",
         );
-        let is_listed = |(metric, effect): &(&Column, RuleEffect)| {
-            effect.is_gain.is_some()
-                || metric.id == request.metrics[0].id
-                || metric.better == Better::Neither
-        };
-        text += &aligned_table(metric_effects(request, reform).filter(is_listed).map(effect_row));
+        let goal = reform.effects[0].map(|effect| goal_row(&request.metrics[0], effect));
+        text += &aligned_table(goal);
+        text.extend(describe_price(reform).map(|price| wrapped(&price, "   ")));
         text += &format!("  {}\n", Line(String::new()).sets(&reform.change.edits).0);
     }
     let method = wrapped(&describe_method(request, &report.found), "");
@@ -49,8 +46,8 @@ fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
     );
     let finals = format!(
         "The numbers above come from {} new runs of each of the most promising changes. In brackets: 95 % intervals \
-             of the difference, simultaneous over these changes for each metric. Metrics that are not listed show no \
-             significant difference.",
+             of the difference, simultaneous over these changes. Gains and prices are those of \
+         `folkmoot compare --honest` with as many runs, which also gives their verdicts.",
         FINAL_FACTOR * replicates
     );
     let turnout = "Where `turnout` is set, the length of the window does not affect turnout.";
@@ -75,14 +72,14 @@ fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
     text
 }
 
-fn effect_row((metric, effect): (&Column, RuleEffect)) -> [String; 4] {
+fn goal_row(metric: &Column, effect: RuleEffect) -> [String; 4] {
     let signed = |number: f64| format::signed(&format_value(metric.unit, number));
     let interval = effect.interval.map(|[low, high]| {
         format!("({} to {}{})", signed(low), signed(high), difference_suffix(metric.unit))
     });
-    let side = effect.is_gain.map_or("", |is_gain| if is_gain { "gain" } else { "cost" });
+
     [
-        format!("   {side:4}"),
+        "   goal".to_owned(),
         crate::metrics::name(&metric.id),
         describe_shift(metric.unit, effect),
         interval.unwrap_or_default(),

@@ -85,7 +85,7 @@ impl TextRenderer<'_> {
             let (last, _) = &alike[alike.len() - 1];
             let other = |(body, may_only_object): &(BodyId, bool)| {
                 if *may_only_object {
-                    format!("can be vetoed by {}", self.the_body(*body))
+                    format!("is open to objections from {}", self.the_body(*body))
                 } else {
                     format!("needs the approval of {}", self.the_body(*body))
                 }

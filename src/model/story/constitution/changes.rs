@@ -72,13 +72,39 @@ pub fn redlines(scenarios: [&Scenario; 2]) -> Vec<Redline> {
     compare_chapters(scenarios[1], scenarios.map(chapters))
 }
 
-/// As [`redlines`], without the chapter on the teams, which only repeats the others.
-#[doc(hidden)]
-pub fn amendments(scenarios: [&Scenario; 2]) -> Vec<Redline> {
-    compare_chapters(
-        scenarios[1],
-        scenarios.map(|scenario| TextRenderer { scenario }.own_chapters()),
-    )
+/// Returns the paragraphs that differ, apart from the stages and these bodies, and the kinds of
+/// decision whose own terms are among them.
+pub(in crate::story) fn redlines_beside_ways(
+    scenarios: [&Scenario; 2],
+    bodies: &[String],
+) -> (Vec<Redline>, Vec<String>) {
+    let is_shared =
+        |kind: &String| scenarios.iter().all(|it| it.kinds.iter().any(|own| own.name == *kind));
+    let text = |scenario| {
+        let renderer = TextRenderer { scenario };
+        let of_bodies = renderer.bodies_chapter().title;
+        // The general rules only explain the stages that there are.
+        let general = renderer.general_rules_chapter().title;
+
+        let mut chapters = renderer.own_chapters();
+        chapters.retain(|it| it.kind.as_ref().map_or(it.title != general, is_shared));
+        for chapter in &mut chapters {
+            if chapter.kind.is_some() {
+                chapter.clauses.clear();
+            } else if chapter.title == of_bodies {
+                chapter.clauses.retain(|clause| !bodies.contains(&clause.subject));
+            }
+        }
+        chapters
+    };
+    let texts = scenarios.map(text);
+
+    let differs = |old: &&Chapter| {
+        texts[1].iter().any(|new| new.kind == old.kind && new.preamble != old.preamble)
+    };
+    let kinds =
+        texts[0].iter().filter(differs).filter_map(|chapter| chapter.kind.clone()).collect();
+    (compare_chapters(scenarios[1], texts), kinds)
 }
 
 /// Paragraphs that differ between two texts, with subjects named as in the `later` rule set.

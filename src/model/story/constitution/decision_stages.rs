@@ -162,7 +162,7 @@ impl TextRenderer<'_> {
             .then(self.payment_clause(id))
     }
 
-    fn stage_clause(&self, kind: KindId, at: usize) -> Prose {
+    pub(super) fn stage_clause(&self, kind: KindId, at: usize) -> Prose {
         let route = &self.scenario.kinds[kind.idx()].route;
         let stage = &route[at];
         let rule = &route[at].mechanism;
@@ -229,7 +229,7 @@ impl TextRenderer<'_> {
                     .map(|share| format!("this step is optional: {share} of proposals are taken to it, and the others skip it")),
             )
             .and_any(stage.own_quorum().map(meeting_quorum_text))
-.and_if(stage.is_at_same_meeting, "it is taken at the same meeting as the step before it")
+.and_if(stage.is_at_same_meeting, same_meeting_text(route, at))
             .and_if(stage.is_skipped_if_urgent, "an emergency skips this step")
             .and_if(stage.recuses_proposer, "its proposer has no say")
             .and_if(stage.recuses_beneficiaries, "nobody who benefits from it has a say")
@@ -426,4 +426,13 @@ fn meeting_quorum_text(quorum: MeetingQuorum) -> String {
     format!(
         "whatever its usual quorum, a meeting takes this step if, and only if, {who} are present"
     )
+}
+
+/// Two bodies share a meeting only on a day on which both meet.
+fn same_meeting_text(route: &[Stage], at: usize) -> &'static str {
+    if route[..at].iter().any(|earlier| earlier.decider == route[at].decider) {
+        "it is taken at the same meeting as the step before it"
+    } else {
+        "it is taken on the same day as the step before it, if its body meets then"
+    }
 }

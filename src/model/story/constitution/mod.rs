@@ -21,8 +21,7 @@ pub(super) use amendments::alterations;
 pub use amendments::change_title;
 #[doc(hidden)]
 pub use articles::render_markdown;
-#[doc(hidden)]
-pub use changes::amendments;
+pub(super) use changes::redlines_beside_ways;
 pub use changes::{PowerShift, Redline, Shift, redlines, shifts};
 pub use flowchart::{Arrow, Destination, Flowchart, Station, flowcharts, mermaid};
 pub use proposal_outlook::{LeadTime, Prospect, prospects};
@@ -62,6 +61,21 @@ pub struct Clause {
 pub fn chapters(scenario: &Scenario) -> Vec<Chapter> {
     let renderer = TextRenderer { scenario };
     renderer.own_chapters().into_iter().chain(renderer.cells_chapter()).collect()
+}
+
+/// Returns what people call a body.
+pub(super) fn body_name(scenario: &Scenario, body: BodyId) -> String {
+    TextRenderer { scenario }.body_name(body)
+}
+
+/// Returns all that the text says of a body.
+pub(super) fn body_sentences(scenario: &Scenario, body: BodyId) -> Vec<String> {
+    TextRenderer { scenario }.body_clause(body).0
+}
+
+/// Returns all that the text says of a stage.
+pub(super) fn stage_sentences(scenario: &Scenario, kind: KindId, stage: usize) -> Vec<String> {
+    TextRenderer { scenario }.stage_clause(kind, stage).0
 }
 
 impl Chapter {

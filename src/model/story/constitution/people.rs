@@ -128,7 +128,7 @@ impl TextRenderer<'_> {
             }))
     }
 
-    fn body_clause(&self, id: BodyId) -> Prose {
+    pub(super) fn body_clause(&self, id: BodyId) -> Prose {
         let scenario = self.scenario;
         let name = self.body_name(id);
         let body = &scenario.bodies[id.idx()];

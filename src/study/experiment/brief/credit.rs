@@ -192,7 +192,11 @@ impl Evidence<'_> {
 /// Returns the criterion whose rules of credit apply to a metric: its own, or one that doing less
 /// improves in the same way.
 pub(crate) fn criterion_like(metric: &str) -> Option<Criterion> {
-    const BY_PREFIX: [(&str, Criterion); 14] = [
+    const BY_PREFIX: [(&str, Criterion); 18] = [
+        ("scope_say_top", Criterion::Power),
+        ("scope_wait_days", Criterion::WaitByMoney),
+        ("scope_weak_passed_share", Criterion::Harmful),
+        ("scope_good_refused_share", Criterion::StoppedByMoney),
         ("delay_", Criterion::Wait),
         ("delivery_delay_", Criterion::Wait),
         ("backlog", Criterion::Wait),

@@ -1,5 +1,7 @@
 //! The criteria on which a brief compares rule sets.
 
+use folkmoot_model::metrics::report_scope::ScopeMetric;
+
 /// A criterion. Less is better, except of [`Criterion::Value`] and [`Criterion::Autonomy`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Criterion {
@@ -91,6 +93,18 @@ impl Criterion {
             Criterion::Taken => "money_lost",
             Criterion::Failed => "standstill_share",
             _ => self.metric_id(),
+        }
+    }
+
+    /// Returns the metric that takes its place where rule sets have a scope.
+    #[doc(hidden)]
+    pub fn in_scope(self) -> Option<ScopeMetric> {
+        match self {
+            Criterion::Power => Some(ScopeMetric::TopSay),
+            Criterion::WaitByMoney => Some(ScopeMetric::Wait),
+            Criterion::Harmful => Some(ScopeMetric::WeakPassed),
+            Criterion::StoppedByMoney => Some(ScopeMetric::GoodRefused),
+            _ => None,
         }
     }
 

@@ -1,5 +1,6 @@
 //! The differences between trials, as findings.
 
+use super::credit::criterion_like;
 use super::{Criterion, LEVEL, Trials};
 use crate::experiment::finding::{Finding, Findings, benefit_metrics};
 use crate::quantity::{Quantity, Role};
@@ -61,7 +62,30 @@ impl Trials {
             .waits_by_kind()
             .filter(|id| !is_a_row(id))
             .filter_map(|id| self.finding_in(id, pair, scenarios));
-        rows.filter_map(|row| self.finding(*row, pair, scenarios)).chain(waits).collect()
+        let of_scope = self.scope_ids().filter_map(|id| self.finding_on_scope(id, pair, scenarios));
+
+        let all =
+            rows.filter_map(|row| self.finding(*row, pair, scenarios)).chain(waits).chain(of_scope);
+        let mean = |side: usize, id: &str| self.mean_of_metric(pair[side], id);
+        all.map(|finding| finding.within_scope(pair.map(|set| scenarios[set]), &mean)).collect()
+    }
+
+    fn finding_on_scope(
+        &self,
+        id: &str,
+        pair @ [a, b]: [usize; 2],
+        scenarios: &[&Scenario],
+    ) -> Option<Finding> {
+        let finding = self.finding_in(id, pair, scenarios)?;
+        let leader = if finding.is_gain() == Some(true) { [b, a] } else { pair };
+        let no_credit = criterion_like(id).and_then(|row| self.no_credit(row, leader));
+        Some(Finding { no_credit, ..finding })
+    }
+
+    /// Returns the ids of the findings on the scope, if every rule set has them.
+    pub(super) fn scope_ids(&self) -> impl Iterator<Item = &str> {
+        let is_shared = |id: &&String| self.samples.iter().all(|it| it.metrics.contains(id));
+        self.measures.of_scope.iter().filter(is_shared).map(String::as_str)
     }
 
     /// Says who gains and who loses from the first of two rule sets to the second.

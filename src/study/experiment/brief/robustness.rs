@@ -8,7 +8,8 @@ use crate::experiment::robustness::{
 };
 use crate::quantity::HOURS;
 use crate::runs::variants::{Halt, unless_interrupted};
-use folkmoot_model::metrics::Unit;
+use folkmoot_model::metrics::report_scope::ScopeMetric;
+use folkmoot_model::metrics::{Unit, is_formal_power};
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
@@ -53,8 +54,13 @@ impl RangeRunner<'_> {
         rows: &[Criterion],
     ) -> Result<Option<()>, Error> {
         let with_verdict = |row: &Criterion| {
-            let finding = trials.difference(row.metric_id(), in_order(pair))?;
-            Some((finding, trials.robustness(*row, pair)?.clone()))
+            // Pages speak of the scope, where there is one.
+            let scoped = row
+                .in_scope()
+                .map(ScopeMetric::id)
+                .filter(|id| trials.scope_ids().any(|own| own == id));
+            let id = scoped.as_deref().unwrap_or(row.metric_id());
+            Some((trials.difference(id, in_order(pair))?, trials.robustness_of(id, pair)?.clone()))
         };
         let mut all: Vec<_> = rows.iter().filter_map(with_verdict).collect();
         let mut searched: Vec<_> =
@@ -76,9 +82,8 @@ impl RangeRunner<'_> {
     ) -> Result<Option<T>, Error> {
         let RangeRunner { scenarios, threads, stop } = *self;
         let measure = |batch: &Batch| {
-            let needs_power = batch
-                .metrics
-                .is_none_or(|ids| ids.iter().any(|id| id == Criterion::Power.metric_id()));
+            let needs_power =
+                batch.metrics.is_none_or(|ids| ids.iter().any(|id| is_formal_power(id)));
             let power = if needs_power { PowerDetail::TopMember } else { PowerDetail::Omitted };
             let scenarios = batch.scenarios.iter().map(|(_, scenario)| scenario);
             Ok(trials
@@ -120,7 +125,8 @@ impl Trials {
             .map(|row| row.metric_id())
             .chain(COST_THRESHOLDS.map(|(id, _)| id))
             .chain([HOURS])
-            .chain(self.waits_by_kind());
+            .chain(self.waits_by_kind())
+            .chain(self.scope_ids());
         let pairs = || (0..self.sets()).flat_map(|b| (0..b).map(move |a| [a, b]));
         ids.flat_map(|id| pairs().filter_map(move |pair| self.difference(id, pair))).collect()
     }
@@ -129,7 +135,12 @@ impl Trials {
         let threshold = match Criterion::EVERY.iter().find(|row| row.metric_id() == id) {
             Some(Criterion::Value) => Threshold::Relative,
             Some(row) => Threshold::Absolute(self.matters(*row)),
-            None => Threshold::of(id, if id == HOURS { Unit::Hours } else { Unit::Days }, 0.0),
+            None if id == HOURS => Threshold::of(id, Unit::Hours, 0.0),
+            None => Threshold::of(
+                id,
+                ScopeMetric::finding(id).map_or(Unit::Days, ScopeMetric::unit),
+                0.0,
+            ),
         };
         let kind = folkmoot_base::stats::Kind::Mean;
         let paired = self.samples[a].difference(&self.samples[b], id, kind, LEVEL)?;

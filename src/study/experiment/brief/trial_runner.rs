@@ -5,15 +5,17 @@ use super::criterion::{Criterion, EVERY_CRITERION};
 use super::priority::Priorities;
 use super::trials::{CONTROL_METRICS, PAID_IN_METRIC, PowerDetail, Trials};
 use crate::command_line::without_attack;
+use crate::experiment::authority::Authority;
 use crate::experiment::finding::benefit_metrics;
-use crate::quantity::{Quantity, Role, moves_money};
+use crate::quantity::{Quantity, Role, moves_money, scope_metrics};
 use crate::runs::Status;
 use crate::runs::variants::{Evaluator, Halt, Sample};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::snake_case;
 use folkmoot_model::attack;
+use folkmoot_model::metrics::is_formal_power;
 use folkmoot_model::metrics::{
-    BEGAN_DAY_OF, LATE_VALUE_ID, MONEY_RUNS_OUT_MONTH, PowerBalance, waits_by_kind,
+    BEGAN_DAY_OF, LATE_VALUE_ID, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, PowerBalance, waits_by_kind,
 };
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeSet;
@@ -38,6 +40,8 @@ const THEFT_METRICS: [&str; 9] = [
 pub(super) struct Measures {
     /// The ids of the waits by kind of decision.
     waits: Vec<String>,
+    /// The ids of the findings on the scope.
+    pub of_scope: Vec<String>,
     /// Whether [`Criterion::Wait`] is about one of several kinds, which the rule sets decide differently.
     pub is_wait_named: bool,
     /// Whether the wait over all kinds has a meaning: they move money, or there is only one.
@@ -87,6 +91,7 @@ impl<'a> TrialRunner<'a> {
                 .into_iter()
                 .map(|(_, id)| id)
                 .collect(),
+            of_scope: scope_metrics(&rule_sets.iter().collect::<Vec<_>>()),
             is_wait_named,
             pools_waits: role(Criterion::WaitByMoney.id()) == Role::Headline || !is_wait_named,
             keeps_thefts_apart: false,
@@ -161,10 +166,10 @@ impl<'a> TrialRunner<'a> {
         let common = EVERY_CRITERION
             .map(Criterion::metric_id)
             .into_iter()
-            .chain([PAID_IN_METRIC, MONEY_RUNS_OUT_MONTH, LATE_VALUE_ID])
+            .chain([PAID_IN_METRIC, MONEY_RUNS_OUT_MONTH, MONEY_GAP_SHARE, LATE_VALUE_ID])
             .chain(CONTROL_METRICS);
         let mut metrics: Vec<String> = common
-            .chain(self.measures.waits.iter().map(String::as_str))
+            .chain(self.measures.waits.iter().chain(&self.measures.of_scope).map(String::as_str))
             .map(str::to_owned)
             .collect();
         if power == PowerDetail::ByGroup {
@@ -178,6 +183,7 @@ impl<'a> TrialRunner<'a> {
                     .into_iter()
                     .chain(first_days)
                     .chain(balance)
+                    .chain(scenarios.iter().flat_map(|it| Authority::metric_ids(it)))
                     .chain(scenarios.iter().flat_map(|it| benefit_metrics(&[it])))
                     .collect::<BTreeSet<String>>(),
             );
@@ -186,7 +192,7 @@ impl<'a> TrialRunner<'a> {
         // power line up.
         let mut requested = metrics.clone();
         if power == PowerDetail::Omitted {
-            requested[Criterion::Power as usize].clear();
+            requested.iter_mut().filter(|id| is_formal_power(id)).for_each(String::clear);
         }
         let known: Vec<Option<Sample>> = scenarios
             .iter()

@@ -6,12 +6,15 @@ use super::priority::Priorities;
 use super::robustness::Verdicts;
 use super::trial_runner::{Measures, TrialRunner};
 use crate::error::Error;
+use crate::experiment::authority::Authority;
 use crate::quantity::HOURS;
 use crate::runs::Run;
 use crate::runs::variants::{Halt, Sample, unless_interrupted};
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{Kind, Paired, mean, quantile};
-use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, Milestone, PowerBalance, timeline};
+use folkmoot_model::metrics::{
+    MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, Milestone, PowerBalance, timeline,
+};
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
@@ -158,10 +161,26 @@ impl Trials {
     }
 
     /// Returns the mean under a rule set of the criterion with this [`Criterion::id`], or of
-    /// `money_runs_out_month`; `None` for any other id, and if no trial has a value.
+    /// `money_runs_out_month` or `money_gap_share`; `None` for any other id, and if no trial has a
+    /// value.
     pub fn mean_of(&self, set: usize, id: &str) -> Option<f64> {
         let metric = Criterion::EVERY.iter().find(|row| row.id() == id).map(|row| row.metric_id());
-        mean(&self.samples[set].values(metric.or((id == MONEY_RUNS_OUT_MONTH).then_some(id))?))
+        let is_of_money = [MONEY_RUNS_OUT_MONTH, MONEY_GAP_SHARE].contains(&id);
+        self.mean_of_metric(set, metric.or(is_of_money.then_some(id))?)
+    }
+
+    /// Returns the mean of any metric that was measured.
+    pub(super) fn mean_of_metric(&self, set: usize, id: &str) -> Option<f64> {
+        let sample = &self.samples[set];
+        sample.metrics.iter().find(|own| *own == id).and_then(|id| mean(&sample.values(id)))
+    }
+
+    /// Returns the table of who decides what under the rule sets, whose scenarios these are.
+    #[doc(hidden)]
+    pub fn authority(&self, scenarios: &[&Scenario]) -> Authority {
+        let n_runs: Vec<u64> =
+            (0..self.sets()).map(|set| self.n() as u64 - self.n_failed(set)).collect();
+        Authority::new(scenarios, &n_runs, &|set, id| self.mean_of_metric(set, id))
     }
 
     /// Returns the number of trials of a rule set that failed, and so have no values.

@@ -5,13 +5,17 @@ use crate::experiment::brief::credit::{Evidence, Funding, criterion_like};
 use crate::experiment::brief::{Criterion, significant_increase};
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::{Kind, mean};
-use folkmoot_model::metrics::{Column, MONEY_RUNS_OUT_MONTH};
+use folkmoot_model::metrics::{Column, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH};
 use folkmoot_model::scenario::Scenario;
 
 /// Returns the metrics that decide what earns credit, and the month in which the money runs out.
 /// Every comparison measures them.
 pub(super) fn evidence_metrics() -> impl Iterator<Item = String> {
-    Evidence::ROWS.into_iter().map(Criterion::id).chain([MONEY_RUNS_OUT_MONTH]).map(str::to_owned)
+    Evidence::ROWS
+        .into_iter()
+        .map(Criterion::id)
+        .chain([MONEY_RUNS_OUT_MONTH, MONEY_GAP_SHARE])
+        .map(str::to_owned)
 }
 
 /// Sets `no_credit` in each contrast of the pairs.

@@ -24,6 +24,7 @@ pub use proposal_history::{Fates, ProposalOutcome, StageResult};
 #[doc(hidden)]
 pub use robustness::RangeCheck;
 
+use super::authority::Authority;
 use super::brief::NoCredit;
 use super::power_balance::balance_of;
 use super::robustness::{Coverage, FirstQuestion, Robustness};
@@ -60,6 +61,7 @@ impl CompareRequest<'_> {
             self.scenarios.iter().filter(|_| self.compares_power()).flat_map(PowerBalance::ids);
         let further: BTreeSet<String> = balances
             .chain(credit::evidence_metrics())
+            .chain(Authority::metric_ids(&self.scenarios[0]))
             .filter(|id| !self.metrics.contains(id))
             .collect();
         self.metrics.iter().cloned().chain(further).collect()
@@ -238,7 +240,7 @@ fn run_and_compare<W: FnMut(u64) -> Option<PairedReplicate>>(
     if from + done < contest.replicates {
         return Err(Halt::Interruption);
     }
-    let columns = Columns::of(&contest.scenarios[0]);
+    let columns = Columns::of(&contest.scenarios[0]).with_scope(&contest.scenarios[0], &[]);
     let column = |id: &String| columns.all().find(|column| column.id == *id).cloned();
     let metrics: Vec<Column> = contest.metrics.iter().filter_map(column).collect();
     for Pair { of: [a, b], contrasts, .. } in &mut pairs {
@@ -285,6 +287,7 @@ fn summarise(scenario: &Scenario, sample: &Sample) -> BTreeMap<String, Summary> 
         ))
     };
     Columns::of(scenario)
+        .with_scope(scenario, &sample.metrics)
         .all()
         .filter(|column| sample.metrics.contains(&column.id))
         .filter_map(summary)

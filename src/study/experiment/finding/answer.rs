@@ -8,6 +8,9 @@ use folkmoot_base::text::capital;
 /// A loss of so many thresholds of useful work, which is a fifth of it, comes before any gain.
 const COLLAPSE_OF_WORK: f64 = 4.0;
 
+/// What is compared, for a sentence that finds no gain or no price.
+const LOOKED_AT: &str = "useful work, wrong decisions or the money";
+
 /// The findings on two rule sets, the most important first.
 #[derive(Clone, Debug, Default)]
 pub struct Findings(Vec<Finding>);
@@ -126,8 +129,52 @@ impl Findings {
                 None if side.is_some() && self.iter().any(is_small_counterpart) => {
                     format!("No {noun} is large enough to count.")
                 }
-                None => side.map_or_else(String::new, |_| format!("No {noun} shows.")),
+                None => {
+                    side.map_or_else(String::new, |_| format!("No {noun} shows in {LOOKED_AT}."))
+                }
             },
+        }
+    }
+
+    /// Says in one sentence what is traded for what. Findings of a theme that `is_told` elsewhere come last.
+    pub fn describe_trade(&self, is_told: Option<Theme>) -> String {
+        let largest = |is_gain: bool| {
+            let mut all = self.quotable().filter(|it| it.is_gain() == Some(is_gain));
+            // Missed quorums are told through the wait that they cause.
+            let is_new = |it: &&Finding| {
+                Some(it.quantity.theme) != is_told && it.quantity.id != "missed_quorum_share"
+            };
+            all.find(is_new).or_else(|| self.largest(is_gain))
+        };
+        let lack = |is_gain: bool| {
+            let noun = if is_gain { "gain" } else { "price" };
+            let leans = |it: &Finding| {
+                it.quantity.role == Role::Headline
+                    && (it.is_nearly_counted() || it.counts())
+                    && it.is_gain() == Some(is_gain)
+            };
+            if self.iter().any(leans) {
+                format!("no {noun} counts")
+            } else {
+                format!("no {noun} shows in {LOOKED_AT}")
+            }
+        };
+
+        let rank = |is_gain| {
+            largest(is_gain).and_then(|own| self.iter().position(|it| std::ptr::eq(it, own)))
+        };
+        match [true, false].map(|is_gain| largest(is_gain).map(Finding::clause_with_attack)) {
+            [Some(gain), Some(price)] if rank(false) < rank(true) => {
+                format!("{}, but {gain}.", capital(&price))
+            }
+            [Some(gain), Some(price)] => format!("{}, but {price}.", capital(&gain)),
+            [Some(gain), None] => format!("{}; {}.", capital(&gain), lack(false)),
+            [None, Some(price)] => format!("{}; {}.", capital(&price), lack(true)),
+            [None, None] if is_told.is_some() => "No other difference counts.".to_owned(),
+            [None, None] => {
+                let Answer { title, assurance, .. } = self.answer(false);
+                format!("{title}. {assurance}")
+            }
         }
     }
 

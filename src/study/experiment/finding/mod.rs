@@ -11,14 +11,19 @@ mod beneficiaries;
 mod remark;
 mod words;
 
+use crate::experiment::authority::MeanOf;
 use crate::quantity::STANDSTILL;
 pub use crate::quantity::{
     Quantity, Role, Scale, Theme, attack_clause, attack_notice, headline_metrics, loss_metric,
-    quoted,
+    quoted, scope_metrics,
 };
 pub use answer::{Answer, Findings};
 pub use beneficiaries::benefit_metrics;
+use folkmoot_base::units::share_of;
+use folkmoot_model::metrics::report_scope::{RowSum, ScopeMetric};
 pub use remark::Remark;
+use serde::{Serialize, Serializer};
+use serde_json::json;
 
 use crate::experiment::brief::{LEVEL, NoCredit, bounds};
 use crate::experiment::robustness::{Robustness, Threshold, Verdict};
@@ -81,6 +86,34 @@ impl Finding {
         }
     }
 
+    /// Fits a finding to the scope of its rule sets, if they have one. Findings on the scope replace
+    /// those on all requests, and those on a single row get the levels that the table shows.
+    ///
+    /// * `mean`: the mean of a metric on each side.
+    #[must_use]
+    pub fn within_scope(mut self, scenarios: [&Scenario; 2], mean: MeanOf) -> Finding {
+        let [Some(scope), Some(_)] = scenarios.map(|it| it.scope.as_deref()) else { return self };
+        if self.quantity.is_replaced_by_scope() {
+            self.quantity.role = Role::Other;
+        }
+
+        let sum = match ScopeMetric::finding(&self.quantity.id) {
+            Some(ScopeMetric::Wait) => RowSum::DaysWaited,
+            Some(ScopeMetric::Refused) => RowSum::Refused,
+            _ => return self,
+        };
+        let [(row, _)] = scope.counted_rows()[..] else { return self };
+        let level = |side: usize| {
+            let [sum, n] =
+                [sum, RowSum::Requests].map(|sum| mean(side, &ScopeMetric::Row(row, sum).id()));
+            share_of(sum?, n?)
+        };
+        if let (Some(a), Some(b)) = (level(0), level(1)) {
+            self.paired = Paired { a, b, ..self.paired };
+        }
+        self
+    }
+
     fn negated(mut self, [a, b]: [f64; 2]) -> Finding {
         let interval =
             self.paired.interval.map(|it| Interval { low: -it.high, high: -it.low, ..it });
@@ -140,5 +173,24 @@ impl Finding {
         let level = self.paired.a.abs().max(self.paired.b.abs());
         let unit = self.threshold.max(level / 20.0).max(f64::MIN_POSITIVE);
         self.quantity.weight * self.paired.difference.abs() / unit
+    }
+}
+
+impl Serialize for Finding {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Finding { quantity, paired, attack, .. } = self;
+        let object = json!({
+        "id": quantity.id, "metric": quantity.metric_id(), "label": quantity.label, "a": paired.a, "b": paired.b,
+                    "levels": self.levels(), "remark": self.remark(), "attack": attack,
+        });
+        object.serialize(serializer)
+    }
+}
+
+/// Only those that count are serialised.
+impl Serialize for Findings {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer
+            .collect_seq(self.iter().filter(|it| it.counts() && it.quantity.role != Role::Other))
     }
 }

@@ -22,6 +22,10 @@ impl Finding {
     /// Returns the short form: `29 days to 4`.
     pub fn span(&self) -> String {
         let [from, to] = self.levels();
+        if self.quantity.scale == Scale::OfHundred {
+            return format!("{} to {to}", from.split(' ').next().unwrap_or_default());
+        }
+
         let unit = matches!(self.quantity.scale, Scale::Time(_)).then(|| to.rsplit_once(' '));
         format!("{from} to {}", unit.flatten().map_or(to.as_str(), |(number, _)| number))
     }
@@ -67,7 +71,7 @@ impl Finding {
         let factor = match (&self.quantity.scale, self.base) {
             (Scale::Money(_), _) => return self.quantity.level(difference, None),
             (Scale::Index, Some(base)) => 100.0 / base,
-            (Scale::Share, _) => 100.0,
+            (Scale::Share | Scale::OfHundred, _) => 100.0,
             (Scale::Index | Scale::Time(_) | Scale::Number, _) => 1.0,
         };
         let (low, high) = bounds(&self.paired);
@@ -83,7 +87,9 @@ impl Finding {
         match (&self.quantity.scale, self.base) {
             (Scale::Index, Some(_)) => format!("{number} % {}", way("less", "more")),
             (Scale::Time(unit), _) => format!("{number} {unit}s {}", way("shorter", "longer")),
-            (Scale::Share, _) => format!("{number} points {}", way("lower", "higher")),
+            (Scale::Share | Scale::OfHundred, _) => {
+                format!("{number} points {}", way("lower", "higher"))
+            }
             _ => format!("{number} {}", way("less", "more")),
         }
     }

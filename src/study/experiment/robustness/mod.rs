@@ -82,6 +82,9 @@ impl Threshold {
             (Some(row), ..) => row.threshold(paid_in),
             (_, "drained_share" | "net_loss_share", _) => Criterion::Taken.threshold(1.0),
             (_, id, _) if id.starts_with("delay_median") => Criterion::Wait.threshold(0.0),
+            (_, "scope_wait_days", _) => Criterion::Wait.threshold(0.0),
+            // These are shares of all requests, and not of the weak or the good ones alone.
+            (_, "scope_weak_passed_share" | "scope_good_refused_share", _) => 0.02,
             (.., Unit::Share | Unit::YesNo) => 0.05,
             _ => return Threshold::Relative,
         })

@@ -7,7 +7,7 @@
 use crate::experiment::brief::{Criterion, hardly_ever_has_quorum};
 use folkmoot_base::format::{distinct, fixed, whole_percent};
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, last_month};
+use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, last_month};
 use folkmoot_model::scenario::{Body, Scenario};
 use folkmoot_model::story::blocs::describe_blocs;
 use folkmoot_model::story::words::list;
@@ -19,6 +19,9 @@ const USUAL_SHARE: f64 = 0.5;
 /// a grant may be meant to be spent.
 const POSSIBLE_SHARE: f64 = 0.2;
 const LASTING_SHARE: f64 = 0.9;
+
+/// Shorter times without money, in months a year, are not mentioned.
+const MIN_GAP_MONTHS: f64 = 2.0;
 
 /// Returns the mean over runs of a metric, by the index of the rule set and the metric's id.
 pub type MeanOf<'a> = &'a dyn Fn(usize, &str) -> Option<f64>;
@@ -35,8 +38,9 @@ pub fn describe_alerts_of(
     include_attack: bool,
     mean: MeanOf,
 ) -> Vec<String> {
+    let lacks = [describe_missing_slates(scenarios), describe_missing_competence(scenarios)];
     let suppositions =
-        describe_blocs_of(scenarios, names).into_iter().chain(describe_missing_slates(scenarios));
+        describe_blocs_of(scenarios, names).into_iter().chain(lacks.into_iter().flatten());
     describe_failures(scenarios, names, include_attack, mean)
         .into_iter()
         .chain(suppositions)
@@ -51,7 +55,8 @@ pub fn describe_failures(
     include_attack: bool,
     mean: MeanOf,
 ) -> Vec<String> {
-    let money = describe_money_running_out(scenarios, names, include_attack, mean);
+    let money = describe_money_gaps(scenarios.len(), names, mean)
+        .or_else(|| describe_money_running_out(scenarios, names, include_attack, mean));
     money.into_iter().chain(describe_missed_quorums(scenarios.len(), names, mean)).collect()
 }
 
@@ -76,6 +81,29 @@ fn describe_missing_slates(scenarios: &[&Scenario]) -> Option<String> {
     (is_about_elections && scenarios.iter().all(|it| it.organisation.blocs.is_empty())).then(|| {
 "Slates are left out: everybody stands and votes alone, which favours a minority. `[blocs]` lets a camp vote as one.".to_owned()
 })
+}
+
+/// Warns where one rule set elects a body that another fills in some other way.
+fn describe_missing_competence(scenarios: &[&Scenario]) -> Option<String> {
+    let differs = |one: &Body, other: &Body| {
+        one.name == other.name && one.elected.is_some() != other.elected.is_some()
+    };
+    let mut bodies = scenarios.iter().skip(1).flat_map(|it| &it.bodies);
+    let is_about_electing =
+        bodies.any(|body| scenarios[0].bodies.iter().any(|it| differs(it, body)));
+    is_about_electing.then(|| "In this model, electors do not see a candidate\u{2019}s competence, so an election picks no abler people.".to_owned())
+}
+
+/// Says for how much of a year requests wait for the next payment; `None` if that is short under
+/// every rule set.
+fn describe_money_gaps(n_sets: usize, names: &[String], mean: MeanOf) -> Option<String> {
+    let months = |set: usize| mean(set, MONEY_GAP_SHARE).map(|share| 12.0 * share);
+    let sets: Vec<_> = (0..n_sets).filter(|set| months(*set) >= Some(MIN_GAP_MONTHS)).collect();
+    let months = range(sets.iter().filter_map(|set| months(*set)), |months| fixed(months, 0))?;
+    Some(capital(&format!(
+        "{}the money runs out between payments: for about {months} months a year, a typical request cannot be paid.",
+        under(&sets, names)
+    )))
 }
 
 /// Returns `Under A the money runs out in month 19 of 24 (88 % of runs).`; `None` if that is rare

@@ -23,7 +23,7 @@ fn labels_in(context: &Context, row: Criterion) -> [String; 3] {
         _ => row.metric_id(),
     };
     let unit = match context.quantity(row).scale {
-        Scale::Share => "%",
+        Scale::Share | Scale::OfHundred => "%",
         Scale::Time(_) => "days",
         Scale::Money(_) => "money",
         Scale::Index => "score a month",

@@ -4,6 +4,7 @@
 use super::alerts::describe_alerts_of;
 use super::numbers::money;
 use super::verdict::Verdict;
+use crate::experiment::authority::Authority;
 use crate::experiment::brief::{Brief, Criterion, Trials};
 use crate::experiment::finding::{Finding, Findings};
 use crate::quantity::{Quantity, quoted};
@@ -29,6 +30,7 @@ pub(crate) struct Context<'a> {
     pub controls: Vec<&'static str>,
     /// By rule set, who gives the money and who holds power.
     pub balances: Vec<PowerBalance>,
+    pub authority: Authority,
 }
 
 impl<'a> Context<'a> {
@@ -54,6 +56,7 @@ impl<'a> Context<'a> {
             verdict: Verdict::new(brief),
             controls,
             balances,
+            authority: trials.authority(&scenarios.iter().collect::<Vec<_>>()),
         }
     }
 
@@ -115,11 +118,5 @@ impl<'a> Context<'a> {
 
     pub(crate) fn findings(&self, pair: [usize; 2]) -> Findings {
         self.trials.findings(pair, &Vec::from_iter(self.scenarios)).into_iter().collect()
-    }
-
-    /// Words the difference in a criterion. An attack is named where only it shows the difference.
-    pub(crate) fn clause(&self, row: Criterion, pair: [usize; 2]) -> Option<String> {
-        let finding = self.finding(row, pair)?;
-        Some(if row == Criterion::Taken { finding.clause_with_attack() } else { finding.clause() })
     }
 }

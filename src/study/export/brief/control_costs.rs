@@ -36,11 +36,10 @@ pub(crate) fn rows(context: &Context) -> Vec<Aspect> {
     costs(context).filter_map(|id| row(context, id)).collect()
 }
 
-/// Words the costs in which the recommended rule set is clearly worse than its reference.
-pub(crate) fn prices(context: &Context) -> Vec<String> {
-    let worse =
-        costs(context).filter_map(|id| excess(context, id, [context.best, context.reference]));
-    worse.map(|finding| finding.clause_with_attack()).collect()
+/// Returns the findings on the costs, from the first of two rule sets to the second.
+pub(crate) fn findings(context: &Context, pair: [usize; 2]) -> Vec<Finding> {
+    let scenarios: Vec<_> = context.scenarios.iter().collect();
+    costs(context).filter_map(|id| context.trials.finding_in(id, pair, &scenarios)).collect()
 }
 
 /// Warns that the reference may stand still only because the seats of dismissed members stay empty.

@@ -1,30 +1,27 @@
-//! The brief's headline: which rule set to choose, what it gains and where it loses, and what other
-//! priorities would choose.
+//! The brief's title and lead, which rule set to choose, and what other priorities would choose.
 
 use super::context::Context;
-use crate::experiment::finding::Finding;
-use std::cell::Cell;
+use crate::experiment::finding::{Finding, Role, Theme};
 
+use super::control_costs;
 use super::verdict::Verdict;
-use super::{control_costs, power, robustness};
 use crate::experiment::brief::{Criterion, Priorities, Trials};
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::story::words::{joined, list};
 
-/// The most gains that the title names.
+/// The most gains that count as leading.
 const MAX_TITLE_GAINS: usize = 2;
 
-/// The most drawbacks that are named; the table shows all.
-const MAX_DRAWBACKS: usize = 3;
+const UNTESTED_CHECK: &str =
+    "Theft was not tested, so this does not show what a check on spending prevents.";
 
-/// Returns the criteria that the title names.
+/// Returns the criteria of the leading gains.
 pub(crate) fn title_rows(context: &Context) -> Vec<Criterion> {
     gains(context).into_iter().take(MAX_TITLE_GAINS).collect()
 }
 
-/// Returns the criteria on which the title and the lead say that the recommendation beats its
-/// reference.
+/// Returns the criteria on which the recommendation beats its reference.
 pub(crate) fn gains(context: &Context) -> Vec<Criterion> {
     let mut gains = context.trials.leads([context.best, context.reference]);
     // The title names the criterion that decides, if that is a gain.
@@ -60,150 +57,97 @@ pub(crate) fn drawbacks(context: &Context) -> Vec<(Criterion, usize)> {
     losses(context).into_iter().filter(|(_, rival)| context.best == 0 || *rival == 0).collect()
 }
 
-/// Returns the page's title, and the sentences that follow it.
-pub(crate) fn headline(context: &Context) -> (String, String) {
-    let (title, sentences) = match context.verdict {
-        Verdict::NoQuorum => (
-            "No option can be recommended".to_owned(),
-            vec!["Lower the quorum or raise attendance, and compare again.".to_owned()],
-        ),
-        Verdict::Equivalent => (
-            "These rules make hardly any difference here".to_owned(),
-            vec!["No difference is large enough to count.".to_owned()],
-        ),
-        Verdict::Inconclusive => describe_open_choice(context),
-        Verdict::Better(_) if context.best == 0 && context.sets().len() > 2 => {
-            describe_keeping(context)
-        }
-        Verdict::Better(row) => describe_choice(context, row),
-    };
-    let of_power = [power::describe_majority_group(context), power::describe_veto(context)];
-    let lead = context.alerts().into_iter().chain(sentences).chain(of_power.into_iter().flatten());
-    (title, lead.collect::<Vec<_>>().join(" "))
-}
-
-/// Words a recommendation that this criterion decides.
-fn describe_choice(context: &Context, deciding: Criterion) -> (String, Vec<String>) {
-    let [chosen, other] = [context.best, context.reference].map(|set| context.name(set));
-    let mut gains: Vec<_> =
-        gains(context).iter().filter_map(|row| context.clause(*row, context.pair())).collect();
-    let more = gains.split_off(gains.len().min(MAX_TITLE_GAINS));
-    let (link, also) = if context.best == 0 {
-        (format!(": with {other},"), format!("With {other}"))
-    } else {
-        (":".to_owned(), "Besides".to_owned())
-    };
-    // Among three or more, the first rule set can be eliminated by one that is eliminated in turn.
-    let title = if gains.is_empty() {
-        format!("Choose {chosen}, although it has no clear gain over {other}")
-    } else {
-        format!("Choose {chosen} over {other}{link} {}", gains.join(", and "))
-    };
-    let sentences = [
-        (!more.is_empty()).then(|| format!("{also}, {}.", list(&more))),
-        control_costs::describe_vacancies(context).filter(|_| deciding == Criterion::Failed),
-        Some(describe_price(context)),
-        context.trials.describe_beneficiaries(
-            [context.reference, context.best],
-            &Vec::from_iter(context.scenarios),
-        ),
-        describe_shared_gains(context).filter(|_| context.best > 0),
-    ];
-    (title, sentences.into_iter().flatten().collect())
-}
-
-/// Words a recommendation of the first of three or more rule sets: where each of the others loses.
-fn describe_keeping(context: &Context) -> (String, Vec<String>) {
-    let loss = |set: usize| {
-        let row = context
-            .trials
-            .deciding_rows()
-            .find(|row| context.trials.clearly_worse(*row, [set, 0]).is_some())?;
-        Some(format!("Under {}, {}.", context.name(set), context.clause(row, [0, set])?))
-    };
-    let losses = context.sets().skip(1).filter_map(loss);
-    (
-        format!("Choose {} over the other options", context.name(0)),
-        losses.chain([describe_price(context)]).collect(),
-    )
-}
-
-/// Words what each option that is left would change, where none is surely best.
-fn describe_open_choice(context: &Context) -> (String, Vec<String>) {
-    let trials = context.trials;
-    if trials.n() < Trials::FEWEST {
-        let why = format!(
-            "It takes at least {} runs of each, not {}.",
-            Trials::FEWEST,
-            format::count(trials.n())
-        );
-        return ("Too few runs to tell".to_owned(), vec![why]);
+/// Returns the question if separate files all ask the same, and otherwise the names.
+pub(crate) fn title(context: &Context) -> String {
+    let all = context.scenarios;
+    let are_files = distinct(all.iter().map(|it| &it.name)).len() == all.len();
+    if are_files
+        && !all[0].question.is_empty()
+        && all.iter().all(|it| it.question == all[0].question)
+    {
+        return all[0].question.clone();
     }
-    let left = trials.shortlist(trials.priorities()).sets;
-    let changes = |set: usize| {
-        let findings = context.findings([0, set]);
-        let largest = [true, false].into_iter().filter_map(|is_gain| findings.largest(is_gain));
-        let clauses: Vec<_> = largest.map(Finding::clause_with_attack).collect();
-        (!clauses.is_empty())
-            .then(|| format!("With {}, {}.", context.name(set), clauses.join(", but ")))
-    };
-    let favourite = robustness::favourite(context)
-        .map(|set| format!("; {} is the choice most often", context.name(set)));
-    let sentences = left.iter().filter(|set| **set > 0).filter_map(|set| changes(*set));
-    (
-        format!("No option is surely best{}", favourite.unwrap_or_default()),
-        sentences.chain(describe_eliminated(context)).collect(),
-    )
+    let names: Vec<String> = context.sets().map(|set| context.name(set)).collect();
+    format!("{}?", joined(&names, "or"))
 }
 
-/// Names another rule set that brings at least half of each gain in the title, so that the title
-/// credits no rule wrongly.
-fn describe_shared_gains(context: &Context) -> Option<String> {
-    let Context { trials, best, reference, .. } = *context;
-    let rows = title_rows(context);
-    let gain = |set: usize, row: Criterion| {
-        let pair = [reference, set];
-        trials.clearly_worse(row, pair).filter(|_| trials.may_claim(row.metric_id(), pair))
-    };
-    let brings_half = |set: usize, row: Criterion| {
-        gain(set, row).zip(gain(best, row)).is_some_and(|(own, all)| 2.0 * own >= all)
-    };
-    let mut others =
-        context.sets().filter(|set| ![best, reference].contains(set) && !rows.is_empty());
-    let other = others.find(|set| rows.iter().all(|row| brings_half(*set, *row)))?;
-    Some(format!("Much of the gain comes with {} too.", context.name(other)))
-}
-
-/// Says where the recommendation loses. If it is the first rule set, that is what another would gain.
-fn describe_price(context: &Context) -> String {
-    let Context { best, reference, .. } = *context;
-    let last_named = Cell::new(0);
-    let price = |rival: usize, clause: String| {
-        if best == 0 && last_named.replace(rival) != rival {
-            format!("with {}, {clause}", context.name(rival))
-        } else {
-            clause
-        }
-    };
-    let losses = drawbacks(context)
-        .into_iter()
-        .filter_map(|(row, rival)| Some(price(rival, context.clause(row, [0, best.max(rival)])?)));
-    let costs = control_costs::prices(context).into_iter().map(|clause| price(reference, clause));
-    match losses.take(MAX_DRAWBACKS).chain(costs).collect::<Vec<_>>().join("; ") {
-        none if none.is_empty() => "No price shows in these runs.".to_owned(),
-        prices if best == 0 => format!("What that gives up: {prices}."),
-        prices => format!("The price: {prices}."),
+/// Returns the lead: which requests are concerned, and what is traded for what.
+pub(crate) fn lead(context: &Context) -> String {
+    let authority = &context.authority;
+    if context.sets().len() == 2 {
+        return authority.lead(1, &context.findings([0, 1])).join(" ");
     }
+
+    let of_option = |set: usize| {
+        let shift = authority.describe_shift(set);
+        let trade = context.findings([0, set]).describe_trade(shift.as_ref().map(|_| Theme::Power));
+        let sentences: Vec<String> = shift.into_iter().chain([trade]).collect();
+        format!("{}: {}", context.name(set), sentences.join(" "))
+    };
+    let options = context.sets().skip(1).map(of_option);
+    [authority.describe_scope()].into_iter().chain(options).collect::<Vec<_>>().join(" ")
 }
 
-/// Names the rule sets that are out although the best ones tie.
-fn describe_eliminated(context: &Context) -> Option<String> {
-    let left = context.trials.shortlist(context.trials.priorities()).sets;
-    let out: Vec<String> =
-        context.sets().filter(|set| !left.contains(set)).map(|set| context.name(set)).collect();
-    (!out.is_empty()).then(|| {
-        format!("{} {} behind.", list(&out), if out.len() == 1 { "falls" } else { "fall" })
-    })
+/// Warns where the rule sets differ in a check on spending, and no attack was run.
+pub(crate) fn describe_untested_check(context: &Context) -> Option<String> {
+    has_untested_check(context).then(|| UNTESTED_CHECK.to_owned())
+}
+
+fn has_untested_check(context: &Context) -> bool {
+    !context.has_attack() && context.authority.differs_in_a_check(context.scenarios)
+}
+
+/// Returns whether the recommended rule set is better than each other in every finding that counts.
+fn is_dominant(context: &Context) -> bool {
+    let best = context.best;
+    let beats = |other: usize| {
+        let pair = [best.min(other), best.max(other)];
+        let findings = context.findings(pair);
+        let costs = control_costs::findings(context, pair);
+        let counting = findings
+            .iter()
+            .chain(&costs)
+            .filter(|it| it.counts() && it.quantity.role != Role::Other);
+        let sides: Vec<bool> = counting.filter_map(Finding::is_gain).collect();
+        !sides.is_empty() && sides.iter().all(|is_gain| *is_gain == (best > other))
+    };
+
+    // A shift of the say is neither better nor worse.
+    let shifts = context.sets().skip(1).any(|set| context.authority.describe_shift(set).is_some());
+    !shifts && !has_untested_check(context) && context.sets().filter(|set| *set != best).all(beats)
+}
+
+/// Says which rule set to choose, if priorities are given or one is better in everything, and which
+/// do not work.
+pub(crate) fn describe_choice(context: &Context, has_priorities: bool) -> String {
+    let n_runs = context.trials.n();
+    let chosen = context.name(context.best);
+    let advice = match context.verdict {
+        Verdict::NoQuorum => {
+            return "No option can be recommended. Lower the quorum or raise attendance, and compare again.".to_owned();
+        }
+        _ if n_runs < Trials::FEWEST => {
+            format!(
+                "Too few runs to tell: it takes at least {} of each, not {}.",
+                Trials::FEWEST,
+                format::count(n_runs)
+            )
+        }
+        Verdict::Better(_) if has_priorities => format!("Choose {chosen}, by your priorities."),
+        Verdict::Better(_) if is_dominant(context) => {
+            format!("Choose {chosen}: it is better in every finding that counts.")
+        }
+        Verdict::Inconclusive if has_priorities => {
+            "By your priorities, no option is surely best.".to_owned()
+        }
+        _ => String::new(),
+    };
+
+    let mut text = describe_unworkable(context) + &advice;
+    if context.verdict == Verdict::Better(Criterion::Failed) {
+        text.extend(control_costs::describe_vacancies(context).map(|it| format!(" {it}")));
+    }
+    text.trim().to_owned()
 }
 
 /// Returns each other order of the priorities, and the rule set that wins under it; `None` for a
@@ -238,11 +182,10 @@ pub(crate) fn describe_priorities(context: &Context) -> String {
         (true, true) => "No other order changes the answer.".to_owned(),
         (true, false) => "With some other orders, no option is surely best.".to_owned(),
     };
-    format!(
-        "{}The priorities, in order: {}. {outcome}",
-        describe_unworkable(context),
-        own.join(", ")
-    )
+    let choice = context.recommended().map_or("no option is surely best".to_owned(), |set| {
+        format!("the choice is {}", context.name(set))
+    });
+    format!("The priorities, in order: {}. By them, {choice}. {outcome}", own.join(", "))
 }
 
 /// Names the rule sets that are out before any priority applies; empty if none is.

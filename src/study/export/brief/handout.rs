@@ -19,9 +19,9 @@ pub struct Appendix {
 /// The whole page.
 #[derive(Serialize)]
 pub struct Handout {
-    /// The finding, which is the title.
+    /// The title: the question, or the names of the rule sets.
     pub finding: String,
-    /// Its price.
+    /// The lead: which requests are concerned, the largest gain and the largest price.
     pub price: String,
     /// The condition on which it holds; empty for none.
     pub condition: String,
@@ -29,7 +29,7 @@ pub struct Handout {
     pub common: String,
     /// The rule sets.
     pub sets: Vec<RuleSet>,
-    /// What is compared.
+    /// What is compared over all requests. The page does not show it.
     pub lines: Vec<Aspect>,
     /// How to read bars and ticks.
     pub legend: String,
@@ -43,7 +43,7 @@ pub struct Handout {
     pub decide: String,
     /// A change of a rule that helps; empty for none.
     pub change: String,
-    /// The chart of money and power by group.
+    /// Money and power by group. The page shows the say by seat instead.
     pub power: Option<Power>,
     /// What stands behind it, for researchers; empty for others.
     pub tables: Vec<Appendix>,
@@ -58,6 +58,11 @@ pub struct Handout {
     pub find_out_first: String,
     /// What stands above the title; may be empty.
     pub heading: String,
+    /// Which rule set to choose, where the page may say so, and which do not work; may be empty.
+    pub choice: String,
+    /// Who decides what, the say by seat, and the gains and prices.
+    #[doc(hidden)]
+    pub overview: super::Overview,
 }
 
 /// A change in the timeline.

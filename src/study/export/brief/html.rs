@@ -4,12 +4,12 @@
 //! sentences arrive finished; this module only presents them, through the templates in `templates`,
 //! the folder that askama reads.
 
-use super::handout::{Alternative, Aspect, Handout, Power, Tick};
+use super::handout::{Alternative, Handout};
 use askama::Template;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use folkmoot_base::format::{whole_percent, with_unbroken_numbers};
-use folkmoot_base::sort::StableSort;
+
 use folkmoot_base::text::{count, visible_lines};
 
 /// The embedded TrueType fonts, by weight.
@@ -18,8 +18,9 @@ pub const FONTS: [(u32, &[u8]); 2] = [
     (700, include_bytes!("../../plots/font/OpenSans-Bold.ttf")),
 ];
 
-/// The most rows that fit on the slide.
-const MAX_SLIDE_ROWS: usize = 5;
+/// A segment of a bar holds its share from the first width on, and its name if each letter has the second.
+const MIN_LABELLED_SHARE: f64 = 0.075;
+const SHARE_PER_LETTER: f64 = 0.0135;
 
 #[derive(Template)]
 #[template(path = "brief.html")]
@@ -27,8 +28,6 @@ struct PageTemplate<'a> {
     page: &'a Handout,
     /// The number of rule sets as a word.
     set_count: String,
-    rows: Vec<&'a Aspect>,
-    slide_rows: Vec<&'a Aspect>,
 }
 
 /// Makes control characters visible and the spaces within numbers non-breaking. The template
@@ -42,78 +41,66 @@ fn group_by_choice(answers: &[Alternative]) -> impl Iterator<Item = &[Alternativ
     answers.chunk_by(|a, b| a.best == b.best)
 }
 
-/// Groups adjacent rows that have the same heading.
-fn group_by_heading<'r>(rows: &'r [&'r Aspect]) -> impl Iterator<Item = &'r [&'r Aspect]> {
-    rows.chunk_by(|a, b| a.heading == b.heading)
-}
-
-/// Returns each group of the chart with its shares under each rule set.
-fn chart_rows(power: &Power) -> Vec<(&str, Vec<&[Option<f64>]>)> {
-    let shares = |at: usize| {
-        power
-            .sets
-            .iter()
-            .map(|groups| groups.get(at).map_or(&[][..], |(_, shares)| shares))
-            .collect()
-    };
-    power
-        .sets
-        .iter()
-        .take(1)
-        .flatten()
-        .enumerate()
-        .map(|(at, (group, _))| (group.as_str(), shares(at)))
-        .collect()
-}
-
 fn percent(share: &f64) -> String {
     typeset(&whole_percent(*share))
 }
 
-/// Chooses the slide's rows: those that the title names, the drawbacks, then the first lead of each
-/// section before any other row.
-fn slide_rows<'a>(rows: &[&'a Aspect]) -> Vec<&'a Aspect> {
-    let has_lead = |row: &Aspect| row.cells.iter().any(|cell| cell.tick == Tick::Best);
-    let rank = |at: &usize| {
-        let row = rows[*at];
-        let repeats = rows[..*at]
-            .iter()
-            .any(|earlier| earlier.heading == row.heading && has_lead(earlier) == has_lead(row));
-        (!row.leads, !row.is_drawback, !has_lead(row), repeats)
-    };
-    let mut chosen: Vec<usize> = (0..rows.len()).collect();
-    chosen.stable_sort_by_key(rank);
-    chosen.truncate(MAX_SLIDE_ROWS);
-    chosen.sort_unstable();
-    chosen.into_iter().map(|at| rows[at]).collect()
+/// Returns as much of a segment's name and share as fits into it.
+fn segment_label(name: &str, share: &f64) -> String {
+    let whole = format!("{name}, {}", whole_percent(*share));
+    if *share >= SHARE_PER_LETTER * (whole.chars().count() + 1) as f64 {
+        typeset(&whole)
+    } else if *share >= MIN_LABELLED_SHARE {
+        percent(share)
+    } else {
+        String::new()
+    }
 }
 
 /// Renders the page as HTML. All text is escaped, and control characters are made visible.
 pub fn html(page: &Handout) -> String {
-    let rows: Vec<&Aspect> = page.lines.iter().collect();
-    PageTemplate {
-        page,
-        set_count: count(page.sets.len() as u32),
-        slide_rows: slide_rows(&rows),
-        rows,
-    }
-    .to_string()
+    PageTemplate { page, set_count: count(page.sets.len() as u32) }.to_string()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Appendix, Cell, Doubt, Episode, RuleSet, TimelineRow};
+    use super::super::{Appendix, Doubt, Episode, ListedFinding, Overview, RuleSet, TimelineRow};
     use super::*;
+    use crate::experiment::authority::{Bar, ShownBody, ShownRow, ShownTable, WayLine};
+    use folkmoot_model::story::authority::Cell;
 
     #[test]
     fn nothing_that_somebody_wrote_becomes_markup() {
         let evil = || "</p><img src=x onerror='alert(1)'>\"&\u{1b}[2J".to_owned();
-        let cell = || Cell {
-            text: evil(),
-            bar: 0.5,
-            range: Some((0.1, 0.9)),
-            tick: Tick::Best,
-            note: evil(),
+        let cells = || vec![Cell { text: evil(), is_changed: true }];
+        let overview = |n: usize| Overview {
+            sides: vec![[evil(), evil()]; n],
+            table: ShownTable {
+                headings: vec!["a year"],
+                rows: vec![ShownRow {
+                    name: evil(),
+                    costs: evil(),
+                    is_changed: true,
+                    lines: vec![WayLine {
+                        side: "now".to_owned(),
+                        cells: cells(),
+                        figures: vec![evil()],
+                    }],
+                }],
+                bodies: vec![ShownBody { name: evil(), parts: cells(), is_changed: true }],
+                differences: vec![evil()],
+                note: evil(),
+            },
+            say_heading: evil(),
+            seats: vec![evil()],
+            bars: vec![Bar { label: "Who pays".to_owned(), shares: vec![1.0] }],
+            say_note: evil(),
+            findings: vec![ListedFinding {
+                label: evil(),
+                note: evil(),
+                now: evil(),
+                others: vec![[evil(), evil()]; n - 1],
+            }],
         };
         let set = || RuleSet { name: evil(), rules: evil(), own: evil() };
         let answer =
@@ -128,14 +115,9 @@ mod tests {
                 condition: evil(),
                 common: evil(),
                 sets: (0..n).map(|_| set()).collect(),
-                lines: vec![Aspect {
-                    label: evil(),
-                    unit: evil(),
-                    leads: true,
-                    cells: (0..n).map(|_| cell()).collect(),
-                    heading: evil(),
-                    is_drawback: true,
-                }],
+                lines: Vec::new(),
+                choice: evil(),
+                overview: overview(n),
                 legend: evil(),
                 attempt: Some(Episode {
                     told: evil(),
@@ -146,14 +128,7 @@ mod tests {
                 decide: evil(),
                 change: evil(),
                 timeline: vec![TimelineRow { change: evil(), cells: vec![(evil(), evil()); n] }],
-                power: Some(Power {
-                    vetoes: String::new(),
-                    scope: String::new(),
-                    finding: evil(),
-                    columns: vec![evil()],
-                    sets: vec![vec![(evil(), vec![Some(0.5), None])]; n],
-                    note: evil(),
-                }),
+                power: None,
                 tables: vec![Appendix {
                     title: evil(),
                     head: vec![evil(); 2],

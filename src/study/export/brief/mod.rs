@@ -14,6 +14,7 @@ mod figures;
 mod finding;
 mod handout;
 mod html;
+mod overview;
 mod page;
 mod power;
 mod robustness;
@@ -35,6 +36,8 @@ pub use handout::{
     TimelineRow,
 };
 pub use html::{FONTS, html};
+#[doc(hidden)]
+pub use overview::{ListedFinding, Overview};
 
 #[deprecated(note = "renamed to `RuleSet`")]
 #[doc(hidden)]

@@ -4,10 +4,10 @@ use super::comparison_table::comparison_rows;
 use super::context::Context;
 use super::numbers::{duration_words, format_wait};
 use super::sensitivity::{self, nearest_reversing_condition};
-use super::verdict::Verdict;
+
 use super::{Episode, Handout};
-use super::{appendix, finding, power, robustness, rule_sets, timeline};
-use crate::experiment::brief::{Attempt, Criterion, End, Remedy};
+use super::{appendix, finding, overview, power, robustness, rule_sets, timeline};
+use crate::experiment::brief::{Attempt, End, Priorities, Remedy};
 use folkmoot_base::format;
 use folkmoot_base::text::capital;
 
@@ -36,11 +36,14 @@ pub struct PageOptions {
     pub command: String,
     /// What stands above the title, such as the organisation's name and the date.
     pub heading: String,
+    /// Whether the reader has named priorities, so that the page says which rule set they choose.
+    pub has_priorities: bool,
 }
 
 /// Builds the page.
 pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
-    let (finding, drawbacks) = finding::headline(context);
+    let has_priorities =
+        options.has_priorities || context.trials.priorities() != Priorities::default();
     let (common, is_same_attack, sets) = rule_sets::describe_rule_sets(context, &options.changes);
     let Context { brief, scenarios, .. } = *context;
     let days = scenarios[0].clock.days(scenarios[0].horizon);
@@ -48,47 +51,52 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
         .attempt
         .as_ref()
         .filter(|it| it.often >= MIN_EXAMPLE_SHARE.max(MIN_EXAMPLE_RATIO * it.other_way));
-    // The example explains a difference in the money lost, so it is left out where something else
-    // decides.
-    let example = example.filter(|_| {
-        is_same_attack
-            && (options.for_researchers || context.verdict == Verdict::Better(Criterion::Taken))
-    });
+    let example = if is_same_attack && options.for_researchers { example } else { None };
     // Halving and doubling is about the choice under the stated assumptions.
     let shows_halving =
         options.for_researchers && context.recommended() == Some(brief.stated_choice.best);
     let switch = sensitivity::charted_switch(brief).filter(|_| shows_halving);
-    let ticks = match brief.trials.coverage() {
-        Some(_) => "Ticks mark leads that hold under other plausible assumptions.",
-        None => "Ticks mark leads large enough to count, under the stated assumptions only.",
-    };
-    let (lines, unit) = if options.for_researchers {
-        (" Thin lines cover nine in ten runs.", scenarios[0].describe_value_unit())
-    } else {
-        ("", String::new())
-    };
+    let unit =
+        if options.for_researchers { scenarios[0].describe_value_unit() } else { String::new() };
+
+    let who_gains = context
+        .trials
+        .describe_beneficiaries(context.pair(), &scenarios.iter().collect::<Vec<_>>());
+    let mut lead = context.alerts();
+    lead.push(finding::lead(context));
+    lead.extend(finding::describe_untested_check(context));
+    if !is_same_attack {
+        lead.push(DIFFERENT_ATTACKS_NOTE.to_owned());
+    }
+
     Handout {
         heading: options.heading.clone(),
-        finding,
-        price: if is_same_attack {
-            drawbacks
-        } else {
-            format!("{drawbacks} {DIFFERENT_ATTACKS_NOTE}").trim_start().to_owned()
-        },
+        finding: finding::title(context),
+        price: lead.join(" "),
+        choice: finding::describe_choice(context, has_priorities),
+        overview: overview::overview(context),
         condition: switch
             .map_or_else(String::new, |it| sensitivity::describe_condition(it, context)),
         common,
         sets,
         lines: comparison_rows(context),
         legend: format!(
-            "{ticks} Averages of {} runs of {}.{lines}",
+            "Averages of {} runs of {}.",
             format::count(brief.trials.n()),
             duration_words(days)
         ),
         attempt: example.map(|attempt| describe_theft_attempt(attempt, context)),
-        sure: robustness::describe_certainty(context),
+        sure: if has_priorities || options.for_researchers {
+            robustness::describe_certainty(context)
+        } else {
+            robustness::describe_check(context)
+        },
         questions: Vec::from_iter(switch.map(|it| sensitivity::assumption_chart(it, context))),
-        decide: finding::describe_priorities(context),
+        decide: [Some(finding::describe_priorities(context)), who_gains]
+            .into_iter()
+            .flatten()
+            .collect::<Vec<_>>()
+            .join(" "),
         change: brief
             .change
             .as_ref()

@@ -1,18 +1,17 @@
-//! The brief's account of power: the chart by group, and who holds a majority or can stop most
-//! spending.
+//! The brief's account of power by group, for its JSON.
 
 use super::Power;
 use super::context::Context;
 use folkmoot_base::format::distinct;
 use folkmoot_base::format::{self, whole_percent};
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::text::{capital, verb_ending_after};
-use folkmoot_model::control::veto_holders;
+use folkmoot_base::text::capital;
+
 use folkmoot_model::metrics::{GroupBalance, PowerBalance};
-use folkmoot_model::scenario::Scenario;
+
 use folkmoot_model::story::indirect_leader;
 use folkmoot_model::story::power_notes;
-use folkmoot_model::story::words::{count, joined, list};
+use folkmoot_model::story::words::{count, list};
 
 /// The most rows of the chart. If there are more groups, the last row holds the rest.
 const MAX_CHART_ROWS: usize = 7;
@@ -179,68 +178,4 @@ pub(crate) fn describe_strongest(context: &Context, set: usize) -> String {
             _ => format!("{how}the {} together: {}", group.name, whole_percent(share)),
         }
     })
-}
-
-/// Warns if several members together hold most formal power under the recommendation, which the top
-/// member's share hides.
-pub(crate) fn describe_majority_group(context: &Context) -> Option<String> {
-    let set = context.recommended()?;
-    // Where it has the same majority anyway, the chart says enough.
-    let own = |set| strongest(context, set).map(|(group, share)| (&group.name, share > 0.5));
-    if own(set) == own(context.reference) {
-        return None;
-    }
-    if let Some((group, share)) =
-        indirect_leader(&context.balances[set]).filter(|(_, share)| *share > 0.5)
-    {
-        let s = verb_ending_after(&group.name);
-        return Some(format!(
-            "Indirectly, the {} hold{s} {} of the say.",
-            group.name,
-            whole_percent(share)
-        ));
-    }
-    let (group, share) =
-        strongest(context, set).filter(|(group, share)| group.members > 1 && *share > 0.5)?;
-    let holds =
-        format!("hold{} {} of the say", verb_ending_after(&group.name), whole_percent(share));
-    // A body of everybody is no concentration of power.
-    let n_members: u32 = context.balances[set].groups.iter().map(|group| group.members).sum();
-    (2 * group.members < n_members).then(|| format!("Together, the {} {holds}.", group.name))
-}
-
-/// Says who can stop most of the spending alone under the recommendation, and who no longer can.
-pub(crate) fn describe_veto(context: &Context) -> Option<String> {
-    let set = context.recommended()?;
-    let [own, before] =
-        [set, context.reference].map(|set| name_veto_holders(&context.scenarios[set]));
-    let lost: Vec<_> =
-        before.iter().filter(|who| context.reference == 0 && !own.contains(who)).cloned().collect();
-    let lost = (1..=MAX_VETO_GROUPS)
-        .contains(&lost.len())
-        .then(|| format!("{} can no longer stop most spending.", capital(&list(&lost))));
-    let under = if own.iter().all(|who| before.contains(who)) {
-        "both".to_owned()
-    } else {
-        context.name(set)
-    };
-    let who = if own.len() > MAX_VETO_GROUPS {
-        format!("members of {} groups", count(own.len() as u32))
-    } else {
-        joined(&own, "or")
-    };
-    let kept = (!own.is_empty() && own != before)
-        .then(|| format!("Under {under}, {who} can stop most spending."));
-    lost.into_iter().chain(kept).reduce(|lost, kept| format!("{lost} {kept}"))
-}
-
-/// Names, group by group, those who can each stop more than half of the money.
-fn name_veto_holders(scenario: &Scenario) -> Vec<String> {
-    let name = |(group, n): (usize, u32)| match (n, scenario.groups[group].count) {
-        (_, 1) => format!("the {}", scenario.people(group)),
-        (n, all) if n == all => format!("any one of the {}", scenario.people(group)),
-        (1, _) => format!("one of the {}", scenario.people(group)),
-        (n, _) => format!("any of {} among the {}", count(n), scenario.people(group)),
-    };
-    veto_holders(scenario).into_iter().enumerate().filter(|(_, n)| *n > 0).map(name).collect()
 }

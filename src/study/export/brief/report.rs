@@ -11,9 +11,11 @@ use super::context::Context;
 use super::{Handout, MOST_SETS};
 use super::{appendix, figures, page, sensitivity};
 use crate::error::{Error, refusal};
+use crate::experiment::authority::Authority;
 use crate::experiment::brief::{self as experiment, Brief, BriefRequest, Priorities};
 use crate::runs::variants::unless_interrupted;
 use folkmoot_model::metrics::PowerBalance;
+use folkmoot_model::story::authority::AuthorityTable;
 use serde::Serialize;
 use std::sync::atomic::AtomicBool;
 
@@ -43,6 +45,9 @@ pub struct BriefReport {
     pub results: Brief,
     /// What the plausible sets of assumptions showed; `None` if they were not checked.
     pub robustness: Option<RobustnessFindings>,
+    /// Who decides what.
+    #[doc(hidden)]
+    pub authority: Authority,
 }
 
 impl BriefReport {
@@ -104,6 +109,10 @@ impl BriefReport {
         progress: &mut dyn FnMut(usize),
     ) -> Result<Option<BriefReport>, Error> {
         check_names(&options.names)?;
+        let mut scenarios = request.scenarios.to_vec();
+        AuthorityTable::set_scope(scenarios.iter_mut().collect());
+        let request = &BriefRequest { scenarios: &scenarios, ..*request };
+
         let results =
             experiment::analyse_rule_sets(request, priority, checks_ranges, stop, progress);
         let Some(results) = unless_interrupted(results)? else { return Ok(None) };
@@ -118,6 +127,7 @@ impl BriefReport {
             page: page::build_page(&context, options),
             robustness: figures::robustness_findings(&context),
             power_balance: context.balances,
+            authority: context.authority,
             results,
         }))
     }

@@ -38,10 +38,16 @@ fn choices(context: &Context) -> Vec<(usize, usize)> {
     all
 }
 
-/// Returns the rule set that is the choice in more sets of assumptions than any other.
-pub(crate) fn favourite(context: &Context) -> Option<usize> {
-    let all = choices(context);
-    (all[0].1 > all[1].1).then_some(all[0].0)
+/// Says how the findings were checked.
+pub(crate) fn describe_check(context: &Context) -> String {
+    let Some(coverage) = context.trials.coverage() else {
+        return "We did not test other assumptions.".to_owned();
+    };
+    let warning = coverage.warning.as_ref().map_or_else(String::new, |it| format!(" {it}."));
+    format!(
+        "Each finding was tried under {} plausible sets of assumptions. It holds if it is true in nine of ten, may vanish if in fewer, and depends if each side is ahead in some.{warning}",
+        coverage.n_sets
+    )
 }
 
 /// Says how far the recommendation depends on simulation noise and on assumptions.

@@ -4,17 +4,14 @@ use super::RuleSet;
 use super::context::Context;
 use super::numbers::{duration_words, money};
 use crate::experiment::brief::Criterion;
-use folkmoot_base::format::{self, distinct};
+
 use folkmoot_base::text::capital;
 use folkmoot_base::units::BodyId;
 use folkmoot_base::units::Money;
 use folkmoot_model::attack::Move;
-use folkmoot_model::scenario::{Body, Pays, Scenario, Source};
-use folkmoot_model::story::constitution::{Redline, amendments};
-use folkmoot_model::story::{admission, members, rules, words};
+use folkmoot_model::scenario::{Body, Scenario};
 
-/// An option is given in the words of the rules if that takes no more than these.
-const MAX_QUOTED_WORDS: usize = 80;
+use folkmoot_model::story::{members, words};
 
 /// Returns the facts common to all rule sets, whether all face the same attack, and a description
 /// of each rule set.
@@ -23,123 +20,43 @@ pub(crate) fn describe_rule_sets(
     changes: &[String],
 ) -> (String, bool, Vec<RuleSet>) {
     let Context { scenarios, names, .. } = *context;
+    let is_in_all_figures = context.trials.includes_attack(Criterion::Value.id());
     let facts = |scenario: &Scenario| {
-        [
-            format!(
-                "{} {} {}",
-                describe_funders(scenario),
-                describe_revenue(scenario),
-                describe_requests(scenario)
-            )
-            .replace("  ", " ")
-            .trim()
-            .to_owned(),
-            describe_attack(scenario, context.trials.includes_attack(Criterion::Value.id())),
-        ]
+        let money = format!("{} {}", describe_funders(scenario), describe_revenue(scenario));
+        [money.trim().to_owned(), describe_attack(scenario, is_in_all_figures)]
     };
     let facts: Vec<[String; 2]> = scenarios.iter().map(facts).collect();
+
     let is_common = |fact: usize| facts.iter().all(|texts| texts[fact] == facts[0][fact]);
     let sentences = |set: usize, common: bool| {
-        let sentences =
-            (0..2).filter(|&fact| is_common(fact) == common).map(|fact| facts[set][fact].as_str());
-        sentences.collect::<Vec<&str>>().join(" ").trim_start().to_owned()
+        let chosen = (0..2).filter(|&fact| is_common(fact) == common);
+        chosen
+            .map(|fact| facts[set][fact].as_str())
+            .collect::<Vec<&str>>()
+            .join(" ")
+            .trim()
+            .to_owned()
     };
-    // Admission rules are described only if they differ between the rule sets.
-    let differ = scenarios.iter().any(|scenario| admission(scenario) != admission(&scenarios[0]));
-    let rules = |scenario: &Scenario| {
-        let who = differ.then(|| {
-            admission(scenario).unwrap_or_else(|| "Anybody may ask at any time.".to_owned())
-        });
-        rules(scenario).into_iter().chain(who).collect::<Vec<String>>()
-    };
-    let first = rules(&scenarios[0]);
-    let set = |(at, scenario): (usize, &Scenario)| {
-        let quoted = if at > 0 { amendments([&scenarios[0], scenario]) } else { Vec::new() };
-        let quoted: Vec<_> = quoted.iter().map(quote_amendment).collect();
-        let summary = rules(scenario);
-        let is_short =
-            quoted.iter().map(|text| format::words(text).len()).sum::<usize>() <= MAX_QUOTED_WORDS;
-        let (rules, other_kinds) = match at {
-            0 => (first.join(" "), describe_other_kinds(scenario)),
-            _ if !quoted.is_empty() && (is_short || summary == first) => {
-                (list_amendments(&quoted), String::new())
-            }
-            _ => (describe_changes(&first, &summary, &changes[at]), describe_other_kinds(scenario)),
+
+    let table = &context.authority.table;
+    let describe = |set: usize| {
+        let rows = table.rows.iter().filter(|row| set == 0 || row.is_changed[set]);
+        let ways = rows.map(|row| format!("{}: {}.", row.label(), row.way_in_words(set)));
+        let rules: Vec<String> = ways.chain(table.differences[set].iter().cloned()).collect();
+
+        // Where no rule differs, the page can only quote the settings that do.
+        let settings = match changes[set].as_str() {
+            _ if set == 0 || table.differs(set) => String::new(),
+            "" => "The same rules.".to_owned(),
+            change => format!("The same rules, but {change}."),
         };
         RuleSet {
-            name: names[at].clone(),
-            rules,
-            own: format!("{other_kinds} {}", sentences(at, false)).trim().to_owned(),
+            name: names[set].clone(),
+            rules: if rules.is_empty() { settings.clone() } else { rules.join(" ") },
+            own: format!("{settings} {}", sentences(set, false)).trim().to_owned(),
         }
     };
-    let mut common = sentences(0, true).trim().to_owned();
-    if scenarios
-        .iter()
-        .flat_map(|scenario| &scenario.changes)
-        .any(|change| !change.never && !change.edits.is_empty())
-    {
-        common = format!("{common} The rules are those of the first day.").trim_start().to_owned();
-    }
-    (common, is_common(1), scenarios.iter().enumerate().map(set).collect())
-}
-
-/// Quotes what a paragraph of the rules would say, and what it says now.
-fn quote_amendment(redline: &Redline) -> String {
-    let [now, then] = [&redline.removed, &redline.added].map(|prose| prose.0.join(" "));
-    let text = match (now.is_empty(), then.is_empty()) {
-        (true, _) => then,
-        (_, true) => format!("This no longer applies: \u{201c}{now}\u{201d}"),
-        _ => format!("{then} (Now: {now})"),
-    };
-    let is_of_body = !redline.subject.is_empty() && !redline.chapter.ends_with("decisions");
-    format!("{}: {text}", if is_of_body { capital(&redline.subject) } else { redline.place() })
-}
-
-/// Lists the first amendment and those that still fit, and counts the rest.
-fn list_amendments(quoted: &[String]) -> String {
-    let fits = |n: &usize| format::words(&quoted[..*n].join(" ")).len() <= MAX_QUOTED_WORDS;
-    let n = (2..=quoted.len()).take_while(fits).last().unwrap_or(1);
-    let rest = (n < quoted.len()).then(|| {
-        format!(
-            " It also changes {}.",
-            words::counted((quoted.len() - n) as u32, "other paragraph")
-        )
-    });
-    format!("The same but for this. {}{}", quoted[..n].join(" "), rest.unwrap_or_default())
-}
-
-/// Describes a rule set by its differences from the first, or in full if they share too little.
-/// `change` is used if the sentences of both are identical.
-fn describe_changes(first: &[String], other: &[String], change: &str) -> String {
-    let changed: Vec<&str> = first
-        .iter()
-        .zip(other)
-        .filter(|(first, other)| first != other)
-        .map(|(_, other)| other.as_str())
-        .collect();
-    match changed.as_slice() {
-        _ if first.len() != other.len() || changed.len() == first.len() => other.join(" "),
-        // A rule that replaces an unrelated one would read as an addition.
-        _ if !first.iter().zip(other).all(|(first, other)| are_similar(first, other)) => {
-            other.join(" ")
-        }
-        [] if change.is_empty() => "The same rules.".to_owned(),
-        [] => format!("The same, but {change}."),
-        changed => {
-            let changed = changed.join(" ");
-            let (first, rest) = changed.split_at(changed.chars().next().map_or(0, char::len_utf8));
-            format!("The same, but {}{rest}", first.to_lowercase())
-        }
-    }
-}
-
-/// Returns whether the common prefix and suffix of two sentences cover at least half of their
-/// words.
-fn are_similar(one: &str, other: &str) -> bool {
-    let [a, b] = [one, other].map(format::words);
-    let prefix = a.iter().zip(&b).take_while(|(a, b)| a == b).count();
-    let suffix = a.iter().rev().zip(b.iter().rev()).take_while(|(a, b)| a == b).count();
-    2 * (prefix + suffix) >= a.len().max(b.len())
+    (sentences(0, true), is_common(1), context.sets().map(describe).collect())
 }
 
 /// Returns a group's expected total pledge, in currency units.
@@ -218,21 +135,6 @@ fn describe_income(scenario: &Scenario) -> Option<String> {
     ))
 }
 
-/// States how much honest members are assumed to ask for; empty if nothing.
-fn describe_requests(scenario: &Scenario) -> String {
-    let streams = scenario.sources.iter().filter(|it| !it.is_attack() && it.pays != Pays::Nothing);
-    let yearly = streams.map(|it| (365.0 * it.per_day, it.cost.moments().0));
-    let (n, sum) = yearly.fold((0.0, 0.0), |(n, sum), (rate, cost)| (n + rate, sum + rate * cost));
-    if sum <= 0.0 {
-        return String::new();
-    }
-    format!(
-        "We assume about {} a year, which would cost {} a year.",
-        format::with_noun(format::fixed(n.max(1.0), 0), "possible request"),
-        money(&scenario.currency, sum, sum / 50.0)
-    )
-}
-
 /// States the attack as the assumption of a test, or that there is none.
 fn describe_attack(scenario: &Scenario, is_in_all_figures: bool) -> String {
     let Some(adversary) = &scenario.organisation.adversary else {
@@ -274,59 +176,4 @@ fn describe_overcharging(plan: &[Move]) -> Option<String> {
         days => format!("{days} days"),
     };
     (deal.diverted.num < deal.diverted.den).then(|| format!("every {period}"))
-}
-
-/// Names the kinds of decision whose route differs from the one that the page describes; empty if
-/// there are none.
-fn describe_other_kinds(scenario: &Scenario) -> String {
-    let money = |source: &Source| source.per_day * source.cost.moments().0;
-    let paying = scenario
-        .sources
-        .iter()
-        .rev()
-        .filter(|source| source.pays != Pays::Nothing && money(source) > 0.0);
-    let largest = paying.max_by(|one, other| money(one).total_cmp(&money(other)));
-    let Some(largest) =
-        largest.or_else(|| Some(&scenario.sources[scenario.dearest_source()?.idx()]))
-    else {
-        return String::new();
-    };
-    let shown = &scenario.kinds[largest.kind.idx()];
-    let kinds = distinct(scenario.sources.iter().map(|source| source.kind))
-        .into_iter()
-        .map(|kind| &scenario.kinds[kind.idx()]);
-    let names: Vec<String> = kinds
-        .filter(|kind| kind.route != shown.route)
-        .map(|kind| scenario.called(&kind.name))
-        .collect();
-    if names.is_empty() {
-        String::new()
-    } else {
-        format!(
-            "That is for {}; {} decisions have other rules.",
-            words::decisions(&scenario.called(&shown.name)),
-            words::list(&names)
-        )
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_what_is_different_is_said_twice() {
-        let texts = |days: u32| {
-            vec![
-                "Above €2 000 all must agree.".to_owned(),
-                format!("Above €10 000 all have {days} days to object."),
-            ]
-        };
-        assert_eq!(
-            describe_changes(&texts(3), &texts(7), ""),
-            "The same, but above €10 000 all have 7 days to object."
-        );
-        assert_eq!(describe_changes(&texts(3), &texts(3), ""), "The same rules.");
-        assert_eq!(describe_changes(&texts(3), &["All vote.".to_owned()], ""), "All vote.");
-    }
 }

@@ -36,7 +36,9 @@ pub fn layout(plan: &Plan) -> Layout {
     let axes: Vec<String> = plan.axes.iter().map(|axis| axis.path.clone()).collect();
     let header = layout::header(&plan.columns, &comma_prefixed_cells(&axes));
     let dated = plan.dated.iter().map(|&column| plan.columns[column].id.clone()).collect();
-    let n_stage_values = if plan.counts_stages { StageLedger::n_values(&plan.base) } else { 0 };
+    let n_details = plan.base.scope.as_ref().map_or(0, |scope| scope.details().len());
+    let n_stage_values =
+        if plan.counts_stages { StageLedger::n_values(&plan.base) + n_details } else { 0 };
     let layout =
         Layout::new(plan.points.iter().map(stem).collect(), plan.columns.len(), dated, header);
     Layout { n_stage_values, model_version: plan.model_version.clone(), ..layout }

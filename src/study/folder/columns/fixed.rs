@@ -188,6 +188,64 @@ pub(crate) const OF_STAGES: &[Definition] = &[
     ),
 ];
 
+const RULE_SET_COLUMN: Definition =
+    key_column("rule_set", TEXT_UNIT_RANGE, "Name of the rule set.");
+const MONEY: [&str; 2] = ["money", "0 and up"];
+const SHARE: [&str; 2] = ["share", "0 to 1"];
+
+/// Who decides what. The figures are ratios of sums over the honest runs; motions have none.
+pub(crate) const OF_AUTHORITY: &[Definition] = &[
+    RULE_SET_COLUMN,
+    key_column("kind", TEXT_UNIT_RANGE, "Kind of decision."),
+    key_column(
+        "cost_above",
+        MONEY,
+        "The row's requests cost more than this; empty for no lower limit.",
+    ),
+    key_column("cost_at_most", MONEY, "They cost at most this; empty for no upper limit."),
+    note_column("way", "Their stages in order, in words."),
+    statistic(
+        "is_changed",
+        ["0 or 1", "0 or 1"],
+        "Whether the row differs from that of the first rule set.",
+    ),
+    statistic(
+        "n_requests",
+        COUNT,
+        "Honest requests after the warm-up, in all runs with nobody dishonest.",
+    ),
+    statistic("requests_per_year", ["per year", "0 and up"], "Their number in a year of one run."),
+    statistic("money_per_year", MONEY, "The money that they ask for in a year."),
+    statistic(
+        "wait_days",
+        DAYS_UNIT_RANGE,
+        "Their mean time to a decision; an open request counts with its time so far.",
+    ),
+    statistic("refused_share", SHARE, "Share of them that was rejected, lapsed or was withdrawn."),
+];
+
+/// The say by seat, as means over the honest runs.
+pub(crate) const OF_SAY: &[Definition] = &[
+    RULE_SET_COLUMN,
+    key_column(
+        "seat",
+        TEXT_UNIT_RANGE,
+        "A body, or a part of it. Each member counts with the smallest body in which it sits.",
+    ),
+    statistic("members", ["count", "0 and up"], "Mean number of those members."),
+    statistic("money_share", SHARE, "Their share of all pledges and dues."),
+    statistic(
+        "say",
+        SHARE,
+        "Their formal power in office over the changed rows, or over all if none is changed.",
+    ),
+    statistic(
+        "veto_share",
+        SHARE,
+        "Largest share of those requests that one of them can stop alone; empty below the top rank.",
+    ),
+];
+
 /// What a setting may come to, whatever the world.
 pub(crate) const OF_WORST: &[Definition] = &[
     statistic("worst", METRIC, "Mean in the setting's worst world."),

@@ -4,12 +4,15 @@
 pub(super) mod fixed;
 
 pub(crate) use fixed::OF_RECOVERY;
-pub use fixed::{OF_BOXES, OF_PEELING, column_names};
 pub(crate) use fixed::{
-    OF_CONTRASTS, OF_RUNS, OF_SERIES, OF_STAGES, OF_SUMMARY, OF_WITHOUT, OF_WORST,
+    OF_AUTHORITY, OF_CONTRASTS, OF_RUNS, OF_SAY, OF_SERIES, OF_STAGES, OF_SUMMARY, OF_WITHOUT,
+    OF_WORST,
 };
+pub use fixed::{OF_BOXES, OF_PEELING, column_names};
 
-use super::file_names::{RAW, RECOVERY, RUNS, SERIES, TIMING, WITHOUT_ATTACK, WITHOUT_HONEST};
+use super::file_names::{
+    AUTHORITY, RAW, RECOVERY, RUNS, SAY, SERIES, TIMING, WITHOUT_ATTACK, WITHOUT_HONEST,
+};
 use super::{CONTRASTS, POINTS, SEED, SETTINGS, STAGES, SUMMARY, WITHOUT, table};
 use crate::plan::{AxisHead, Plan, Role};
 use fixed::{COUNT, Definition, OF_RAW, OF_TIMING};
@@ -95,6 +98,7 @@ pub(crate) fn run_columns_csv(scenario: &Scenario, columns: &[Column], raw: bool
         [STAGES, name, COUNT[0], "", definition, COUNT[1], "statistic"].map(str::to_owned)
     };
     rows.extend(fixed_column_rows(STAGES, OF_STAGES).chain(StageCounts::COLUMNS.iter().map(count)));
+    rows.extend(fixed_column_rows(AUTHORITY, OF_AUTHORITY).chain(fixed_column_rows(SAY, OF_SAY)));
     if !scenario.without.is_empty() {
         rows.extend(fixed_column_rows(WITHOUT, OF_WITHOUT));
     }

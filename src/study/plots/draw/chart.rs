@@ -3,7 +3,7 @@
 use super::axis::AxisRange;
 use super::canvas::{Canvas, SCALE, fill_style, line_style, text_style};
 use super::frame::Frame;
-use super::style::{BLACK, BLUE, GREY, GRID, Ink, NOTE, THIN, WHITE};
+use super::style::{BLACK, GREY, GRID, Ink, NOTE, TEAL, THIN, WHITE};
 use plotters::prelude::{ChartBuilder, Circle, PathElement, Rectangle};
 
 /// Space for the numbers of an axis, left of a chart and below it, and the length of a tick.
@@ -113,9 +113,9 @@ pub(crate) fn draw_points(
             let arms = points
                 .iter()
                 .flat_map(|[x, y]| [[(x[0], y[1]), (x[2], y[1])], [(x[1], y[0]), (x[1], y[2])]]);
-            chart.draw_series(arms.map(|ends| PathElement::new(ends, line_style(1.4, BLUE))))?;
+            chart.draw_series(arms.map(|ends| PathElement::new(ends, line_style(1.4, TEAL))))?;
             let dot = |[x, y]: &Estimate| {
-                [(4.6, WHITE), (4.0, BLUE)]
+                [(4.6, WHITE), (4.0, TEAL)]
                     .map(|(radius, ink)| Circle::new((x[1], y[1]), radius * SCALE, fill_style(ink)))
             };
             chart.draw_series(points.iter().flat_map(dot)).map(drop)

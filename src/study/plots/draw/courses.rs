@@ -6,7 +6,7 @@ use super::frame::Frame;
 use super::over_time::{TimeAxes, last_day};
 use super::panel::{self, add_heading};
 use super::scenario_page::Page;
-use super::style::{BAND_OPACITIES, BLUE, THICK};
+use super::style::{BAND_OPACITIES, TEAL, THICK};
 use crate::plots::Course;
 
 const PANEL_HEIGHT: f64 = 110.0;
@@ -42,8 +42,8 @@ fn draw_course(canvas: &mut Canvas, frame: Frame, Course { dates, .. }: &Course)
     let axes = TimeAxes::new(frame, last, scale);
     axes.draw(canvas, "");
     for ((low, high), opacity) in [(0, 4), (1, 3)].into_iter().zip(BAND_OPACITIES) {
-        axes.bands(dates, low, high).iter().for_each(|band| canvas.fill(band, BLUE.faded(opacity)));
+        axes.bands(dates, low, high).iter().for_each(|band| canvas.fill(band, TEAL.faded(opacity)));
     }
     let means = axes.stretches(dates.iter().map(|date| (date.day, date.mean)));
-    means.iter().for_each(|stretch| canvas.line(stretch, THICK, BLUE));
+    means.iter().for_each(|stretch| canvas.line(stretch, THICK, TEAL));
 }

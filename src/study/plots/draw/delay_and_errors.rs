@@ -13,7 +13,7 @@ use super::legend::{self, LegendEntry, LegendSymbol};
 use super::number::Notation;
 use super::panel::{self, Y_MARGIN, add_heading};
 use super::scenario_page::Page;
-use super::style::{BLUE, RED};
+use super::style::{AMBER, TEAL};
 use super::titles;
 use super::{Story, error_rates, ribbon};
 use folkmoot_base::text::{capital, snake_case};
@@ -35,7 +35,7 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
         subject: "waits and wrong decisions",
         signs: Vec::new(),
         notes: format!(
-            "Dots are {dots}. Red: mean over runs with its 95 % interval, also in brackets. Shares leave out what was submitted \
+            "Dots are {dots}. Orange: mean over runs with its 95 % interval, also in brackets. Shares leave out what was submitted \
              too late to be decided."
         ),
         rows: [interval_rows::height(waits.len())]
@@ -81,7 +81,7 @@ fn waits_by_kind(story: &Story) -> Vec<Span> {
         Some(Span {
             label: capital(&story.scenario.called(name)),
             summary: Some(*summary),
-            inks: [RED, BLUE],
+            inks: [AMBER, TEAL],
         })
     };
     kinds.iter().filter_map(|kind| span(&kind.name)).collect()

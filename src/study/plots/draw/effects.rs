@@ -1,49 +1,96 @@
-//! Plots paired differences: a dot and an interval per metric, around the zero line.
+//! Plots differences between two rule sets: an arrow from the old level to the new, each in its own
+//! unit.
 //!
 //! ```text
-//!   title
-//!   metric        |   ---o---     words
-//!   metric  --o-- |               words
-//!   note; command
+//!   Better
+//!   wait            5 days <-------o 33 days     holds
+//!   Worse
+//!   money stolen    4.8 % o--------> 9.8 %       depends
 //! ```
-//!
-//! # Why
-//! Metrics have different units, so they share a scale on which 1 is the spread between runs of one
-//! rule set. A long line is then a noticeable change; the numbers are printed beside it.
-//!
-//! # Source
-//! Cohen, "Statistical Power Analysis for the Behavioral Sciences" (1988), 2.2.
 
 use super::canvas::{Anchor, Canvas, wrap_text};
 use super::frame::Frame;
 use super::multi_scenario_page;
 use super::style::{
-    BLUE, Font, GREY, GRID, Ink, NAME, PALE, RED, STRONG, TEXT, THICK, THIN, WHITE,
+    AMBER, Font, GREY, Ink, NAME, NOTE, PALE, PANEL, PLUM, TEAL, TEXT, THICK, VALUE,
 };
 use crate::error::Error;
-use crate::plots::{Effect, Picture};
+use crate::plots::{Arrow, Picture};
 
 /// A row has room for two lines.
 const ROW_HEIGHT: f64 = 30.0;
-/// The width of the names, and that of the words.
-const TEXT_WIDTH: f64 = 175.0;
+const HEADING_HEIGHT: f64 = 22.0;
+const NAME_WIDTH: f64 = 175.0;
+const REMARK_WIDTH: f64 = 85.0;
+/// The room for a level beside each end of an arrow.
+const LEVEL_WIDTH: f64 = 66.0;
 
-/// Standard deviations that the scale reaches to on either side; what goes further ends there.
-const MAX_STD_DEVS: f64 = 3.0;
+const CAPTION: &str = "Each arrow goes from the present level to the proposed one. Its length is the difference, as a \
+    share of the larger level.";
 
-const CAPTION: &str = "To the right of the dark line a figure rises, to its left it falls. One step is as much as \
-    runs differ from each other (a standard deviation); arrows point to what goes further. Blue: \
-    for the better; red and hollow: for the worse; grey: neither, or too small to count.";
+const SECTIONS: [(&str, Ink); 4] =
+    [("Better", TEAL), ("Worse", AMBER), ("Shifts", GREY), ("No clear difference", PALE)];
+
+fn section_of(arrow: &Arrow) -> usize {
+    match arrow.is_better {
+        _ if !arrow.counts => 3,
+        Some(true) => 0,
+        Some(false) => 1,
+        None => 2,
+    }
+}
 
 /// Draws it as SVG.
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub(crate) fn draw(picture: &Picture, effects: &[Effect]) -> Result<String, Error> {
-    let height = ROW_HEIGHT * effects.len().max(1) as f64;
+pub(crate) fn draw(picture: &Picture, arrows: &[Arrow]) -> Result<String, Error> {
+    let mut sorted: Vec<&Arrow> = arrows.iter().collect();
+    sorted.sort_by_key(|arrow| section_of(arrow));
+    let sections = || sorted.chunk_by(|one, next| section_of(one) == section_of(next));
+    let height =
+        ROW_HEIGHT * arrows.len().max(1) as f64 + HEADING_HEIGHT * sections().count() as f64;
+
     multi_scenario_page::draw(picture, CAPTION, std::iter::once(height), |canvas, rooms| {
-        draw_rows(canvas, effects, rooms[0])
+        let room = rooms[0];
+        if arrows.is_empty() {
+            canvas.text("no metric differs in any run", (room.left, room.top), Anchor::Left, NAME);
+        }
+
+        let mut top = room.top;
+        for section in sections() {
+            let (heading, ink) = SECTIONS[section_of(section[0])];
+            canvas.text(heading, (room.left, top + 3.0), Anchor::Left, PANEL);
+            top += HEADING_HEIGHT;
+            for arrow in section {
+                draw_arrow(canvas, arrow, Frame { top, bottom: top + ROW_HEIGHT, ..room }, ink);
+                top += ROW_HEIGHT;
+            }
+        }
     })
+}
+
+fn draw_arrow(canvas: &mut Canvas, arrow: &Arrow, row: Frame, ink: Ink) {
+    let y = f64::midpoint(row.top, row.bottom);
+    draw_wrapped(canvas, &arrow.name, (row.left, y), Anchor::Left, NAME);
+    draw_lines(canvas, (&arrow.remark, 2), (row.right, y), Anchor::Right, NOTE);
+
+    let left = row.left + NAME_WIDTH + LEVEL_WIDTH;
+    let right = row.right - REMARK_WIDTH - LEVEL_WIDTH;
+    let [old, new] = arrow.values;
+    let low = old.min(new).min(0.0);
+    let span = (old.max(new).max(0.0) - low).max(f64::MIN_POSITIVE);
+    let [from, to] = arrow.values.map(|value| left + (value - low) / span * (right - left));
+
+    let way = if new < old { -1.0 } else { 1.0 };
+    canvas.line(&[(from, y), (to, y)], THICK, ink);
+    canvas.dot((from, y), 3.5, PLUM);
+    canvas.fill(&[(to + 5.0 * way, y), (to - 3.0 * way, y - 4.5), (to - 3.0 * way, y + 4.5)], ink);
+
+    for (level, x, side) in [(&arrow.levels[0], from, -way), (&arrow.levels[1], to, way)] {
+        let anchor = if side < 0.0 { Anchor::Right } else { Anchor::Left };
+        canvas.text(level, (x + 9.0 * side, y - 6.0), anchor, VALUE);
+    }
 }
 
 /// Writes a text in up to two lines, centred on a height.
@@ -65,7 +112,7 @@ pub(super) fn draw_lines(
     side: Anchor,
     font: Font,
 ) {
-    let mut lines = wrap_text(text, TEXT_WIDTH, font);
+    let mut lines = wrap_text(text, NAME_WIDTH, font);
     if lines.len() > most {
         lines.truncate(most);
         lines[most - 1].push('\u{2026}');
@@ -73,62 +120,5 @@ pub(super) fn draw_lines(
     let pitch = 1.25 * TEXT;
     for (at, line) in lines.iter().enumerate() {
         canvas.text(line, (x, y + pitch * (at as f64 - lines.len() as f64 / 2.0)), side, font);
-    }
-}
-
-fn draw_rows(canvas: &mut Canvas, rows: &[Effect], room: Frame) {
-    let Frame { top, bottom, .. } = room;
-    if rows.is_empty() {
-        return canvas.text("no metric differs in any run", (room.left, top), Anchor::Left, NAME);
-    }
-    let left = room.left + TEXT_WIDTH + 18.0;
-    let right = room.right - TEXT_WIDTH - 18.0;
-    let middle = (left + right) / 2.0;
-    let at = |deviations: f64| {
-        middle + deviations.clamp(-MAX_STD_DEVS, MAX_STD_DEVS) / MAX_STD_DEVS * (right - left) / 2.0
-    };
-    for x in
-        (1..=MAX_STD_DEVS as i32).flat_map(|step| [-step, step]).map(|step| at(f64::from(step)))
-    {
-        canvas.line(&[(x, top), (x, bottom)], THIN, GRID);
-    }
-    canvas.line(&[(middle, top), (middle, bottom)], THIN, GREY);
-    for (idx, row) in rows.iter().enumerate() {
-        let y = top + (idx as f64 + 0.5) * ROW_HEIGHT;
-        let look = if row.sure { STRONG } else { NAME };
-        canvas.line(&[(left, y), (right, y)], THIN, GRID);
-        draw_wrapped(canvas, &row.name, (left - 16.0, y), Anchor::Right, look);
-        draw_wrapped(canvas, &row.words, (right + 16.0, y), Anchor::Left, look);
-        let x = |value: f64| at(value / row.spread.max(f64::MIN_POSITIVE));
-        let (ink, hollow) = marker_style(row);
-        canvas.line(&[(x(row.low), y), (x(row.high), y)], THICK, ink);
-        canvas.dot((x(row.difference), y), 4.0, ink);
-        // What goes further than the scale points there.
-        let beyond = row.difference / row.spread.max(f64::MIN_POSITIVE);
-        if beyond.abs() > MAX_STD_DEVS {
-            let tip = x(row.difference) + 10.0 * beyond.signum();
-            canvas.line(
-                &[
-                    (tip - 4.0 * beyond.signum(), y - 4.0),
-                    (tip, y),
-                    (tip - 4.0 * beyond.signum(), y + 4.0),
-                ],
-                THICK,
-                ink,
-            );
-        }
-        if hollow {
-            canvas.dot((x(row.difference), y), 2.0, WHITE);
-        }
-    }
-}
-
-/// Colour, and whether the dot is hollow: no meaning hangs on colour alone.
-fn marker_style(row: &Effect) -> (Ink, bool) {
-    let crosses = row.low <= 0.0 && row.high >= 0.0;
-    match row.better {
-        Some(true) if !crosses => (BLUE, false),
-        Some(false) if !crosses => (RED, true),
-        _ => (PALE, false),
     }
 }

@@ -8,7 +8,7 @@ use super::interval_rows::ends;
 use super::number::Notation;
 use super::panel;
 use super::run_data::ERROR_METRICS;
-use super::style::{BLUE, RED, THICK, VALUE, WHITE};
+use super::style::{AMBER, TEAL, THICK, VALUE, WHITE};
 use folkmoot_base::stats::Summary;
 
 const HARM_PASSED_METRIC: &str = ERROR_METRICS[0];
@@ -48,7 +48,7 @@ pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
     };
     let cover = if pairs.len() > 300 { 0.22 } else { 0.4 };
     for &(harm, good) in pairs.iter().take(DOTS) {
-        canvas.dot(at(harm, good), 2.6, BLUE.faded(cover));
+        canvas.dot(at(harm, good), 2.6, TEAL.faded(cover));
     }
     draw_mean_cross(canvas, harm, good, at);
     let lines = [
@@ -70,7 +70,7 @@ fn draw_mean_cross(
     let y = good.mean;
     let level = [ends(harm).0, ends(harm).1].map(|end| at(end, y));
     let upright = [ends(good).0, ends(good).1].map(|end| at(x, end));
-    for (more, ink) in [(2.4, WHITE), (0.0, RED)] {
+    for (more, ink) in [(2.4, WHITE), (0.0, AMBER)] {
         canvas.line(&level, THICK + more, ink);
         canvas.line(&upright, THICK + more, ink);
         canvas.dot(at(x, y), 3.0 + more / 2.0, ink);

@@ -5,7 +5,7 @@ use super::canvas::{Anchor, Canvas};
 use super::effects::draw_lines;
 use super::frame::Frame;
 use super::multi_scenario_page;
-use super::style::{BLUE, GREY, NAME, PANEL, RED, THICK, THIN, WHITE};
+use super::style::{AMBER, GREY, NAME, PANEL, TEAL, THICK, THIN, WHITE};
 use crate::error::Error;
 use crate::plots::{GainRow, Picture};
 
@@ -15,7 +15,7 @@ const HEADING_HEIGHT: f64 = 24.0;
 const AXIS_HEIGHT: f64 = 30.0;
 const WORDS_WIDTH: f64 = 195.0;
 
-const CAPTION: &str = "Blue: the bloc. Red and hollow: the others. Lines are 95 % intervals.";
+const CAPTION: &str = "Teal: the bloc. Orange and hollow: the others. Lines are 95 % intervals.";
 
 /// Draws a panel for each heading, as SVG.
 ///
@@ -49,11 +49,11 @@ fn draw_rows(canvas: &mut Canvas, rows: &[GainRow], frame: Frame) {
     for (at, row) in rows.iter().enumerate() {
         let y = frame.top + (at as f64 + 0.5) * ROW_HEIGHT;
         draw_lines(canvas, (&row.words, 3), (frame.left - 16.0, y), Anchor::Right, NAME);
-        for (estimate, y, ink) in [(Some(row.own), y - 6.0, BLUE), (row.others, y + 6.0, RED)] {
+        for (estimate, y, ink) in [(Some(row.own), y - 6.0, TEAL), (row.others, y + 6.0, AMBER)] {
             let Some([low, mean, high]) = estimate else { continue };
             canvas.line(&[(x(low), y), (x(high), y)], THICK, ink);
             canvas.dot((x(mean), y), 4.0, ink);
-            if ink == RED {
+            if ink == AMBER {
                 canvas.dot((x(mean), y), 2.0, WHITE);
             }
         }

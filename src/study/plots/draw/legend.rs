@@ -1,7 +1,7 @@
 //! The legend of a plot: labelled lines, bands and dots.
 
 use super::canvas::{Anchor, Canvas, width_of};
-use super::style::{BAND_OPACITIES, BLUE, Ink, NOTE, RED, SMALL, THICK};
+use super::style::{AMBER, BAND_OPACITIES, Ink, NOTE, SMALL, TEAL, THICK};
 use crate::tables::Over;
 
 /// Width of a sign, and the space around it.
@@ -38,7 +38,7 @@ pub(crate) struct LegendEntry {
 impl LegendEntry {
     /// That of something over runs.
     pub(crate) const fn new(what: LegendSymbol) -> LegendEntry {
-        LegendEntry { what, over: Over::Runs, inks: [RED, BLUE] }
+        LegendEntry { what, over: Over::Runs, inks: [AMBER, TEAL] }
     }
 
     fn label(self) -> String {

@@ -50,6 +50,7 @@ mod recount;
 mod ribbon;
 mod routes;
 mod run_data;
+mod say_bars;
 mod scatter;
 mod scenario_page;
 mod sensitivity;
@@ -73,7 +74,7 @@ pub(crate) use run_data::{RunValues, Story};
 
 use self::scenario_page::Page;
 use super::survey::Survey;
-use super::{Chart, Head, Picture, Plots};
+use super::{Arrow, Chart, Head, Picture, Plots};
 use crate::error::Error;
 use crate::folder::Folder;
 use rayon::ThreadPool;
@@ -101,7 +102,11 @@ pub(crate) fn draw(picture: &Picture) -> Result<String, Error> {
         }
         Chart::Courses(all) => scenario_page::draw(&head(), courses::page(&picture.title, all)),
         Chart::Seats(dots) => weight_and_power::draw(picture, dots),
-        Chart::Effects(effects) => effects::draw(picture, effects),
+        Chart::Effects(effects) => {
+            effects::draw(picture, &effects.iter().map(Arrow::from).collect::<Vec<_>>())
+        }
+        Chart::Arrows(arrows) => effects::draw(picture, arrows),
+        Chart::Say(authority) => say_bars::draw(picture, authority),
         Chart::Gains(panels) => gains::draw(picture, panels),
         Chart::Boxes(boxes) => prim_boxes::draw(picture, boxes),
         Chart::Influences(outcomes) => sensitivity::draw(picture, outcomes),

@@ -7,13 +7,14 @@ use super::axis::Scale;
 use super::canvas::Canvas;
 use super::frame::Frame;
 use super::labels::{self, Label};
+use crate::quantity::attack_clause;
 
 use super::number::amount;
 use super::over_time::{TimeAxes, empty_reason, last_day};
 use super::panel::{self, add_heading};
 use super::scenario_page::Page;
 use super::style::{
-    BLACK, BLUE, GREEN, LineStyle, ORANGE, PALE, PURPLE, RED, SKY, THICK, THIN, WHITE,
+    AMBER, BLACK, GREEN, LineStyle, ORANGE, PALE, PURPLE, SKY, TEAL, THICK, THIN, WHITE,
 };
 use super::{Story, titles};
 use crate::folder::Date;
@@ -26,10 +27,10 @@ const PANEL_HEIGHT: f64 = 260.0;
 
 /// What can still be decided on lies at the bottom; what is gone lies on top.
 const STACKED_AREAS: [(&str, &str, LineStyle); 5] = [
-    ("money_uncommitted", "free", LineStyle { ink: BLUE, dash: &[] }),
+    ("money_uncommitted", "free", LineStyle { ink: TEAL, dash: &[] }),
     ("money_committed", "promised", LineStyle { ink: SKY, dash: &[] }),
     ("money_spent", "spent on work", LineStyle { ink: GREEN, dash: &[] }),
-    ("money_diverted", "stolen", LineStyle { ink: RED, dash: &[] }),
+    ("money_diverted", "stolen", LineStyle { ink: AMBER, dash: &[] }),
     ("money_withdrawn", "taken by leavers", LineStyle { ink: ORANGE, dash: &[] }),
 ];
 const AUDITS_AREA: (&str, &str, LineStyle) =
@@ -51,27 +52,38 @@ struct MoneySeries {
 /// The height of an edge between two areas at each date.
 type Edge = [(f64, Option<f64>)];
 
-/// The picture of a story.
+/// The picture of a story, with a second panel for its attack.
 pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
-    let areas = stacked_series(story);
-    let totals = total_series(story);
-    let sign = story.scenario.currency.as_str();
+    let stories: Vec<&Story> = [story].into_iter().chain(story.attacked.as_deref()).collect();
     Page {
         finding: titles::money(story),
         subject: "where the money is",
         signs: Vec::new(),
         notes: String::new(),
-        rows: vec![panel::row(PANEL_HEIGHT)],
+        rows: vec![panel::row(PANEL_HEIGHT); stories.len()],
         draw: Box::new(move |canvas, rows| {
-            let note = "means over runs; the areas add up to what was paid in";
-            let room = add_heading(canvas, rows[0], "Where is the money?", note);
-            let texts = label_texts(&areas, &totals, sign);
-            let beside = labels::width(texts.iter().map(String::as_str), MAX_LABEL_WIDTH);
-            let frame =
-                Frame { left: room.left + Y_LABEL_WIDTH, right: room.right - beside, ..room };
-            draw_stacked_areas(canvas, frame, (&areas, &totals), texts);
+            for (at, (story, room)) in stories.into_iter().zip(rows).enumerate() {
+                let attack = if at > 0 { attack_clause(&[story.scenario]) } else { None };
+                let heading =
+                    attack.map_or("Where is the money?".to_owned(), |it| format!("And if {it}?"));
+                draw_panel(canvas, *room, story, &heading);
+            }
         }),
     }
+}
+
+fn draw_panel(canvas: &mut Canvas, room: Frame, story: &Story, heading: &str) {
+    let areas = stacked_series(story);
+    let totals = total_series(story);
+    let sign = story.scenario.currency.as_str();
+
+    let unit = if sign.is_empty() { String::new() } else { format!("in {sign}; ") };
+    let note = format!("{unit}means over runs; the areas add up to what was paid in");
+    let room = add_heading(canvas, room, heading, &note);
+    let texts = label_texts(&areas, &totals, sign);
+    let beside = labels::width(texts.iter().map(String::as_str), MAX_LABEL_WIDTH);
+    let frame = Frame { left: room.left + Y_LABEL_WIDTH, right: room.right - beside, ..room };
+    draw_stacked_areas(canvas, frame, (&areas, &totals), texts);
 }
 
 /// The areas, which add up to the money paid in: what was recovered is free again, so it is taken

@@ -8,7 +8,7 @@ use super::number::Notation;
 use super::panel::{self, add_heading};
 use super::scenario_page::Page;
 
-use super::style::{BLUE, RED};
+use super::style::{AMBER, TEAL};
 use super::{Story, titles};
 use folkmoot_base::stats::Summary;
 
@@ -56,7 +56,7 @@ fn draw_exits_by_group(canvas: &mut Canvas, room: Frame, story: &Story) {
                 summary
             }
         }),
-        inks: [RED, BLUE],
+        inks: [AMBER, TEAL],
     };
     let counts =
         story.scenario.groups.iter().zip(story.groups("members")).map(|(group, (_, id))| {

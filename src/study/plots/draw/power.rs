@@ -7,10 +7,11 @@ use super::group_styles::assign_line_styles;
 use super::lines::{self, Line};
 use super::number::percent;
 use super::panel::{self, add_heading};
-use super::phases;
 use super::power_bars::{self, FORMAL, INDIRECT, MONEY, Measure, Row};
 use super::scenario_page::Page;
 use super::style::{MARGIN, NAME, WIDTH};
+use super::{phases, say_bars};
+use crate::authority::Authority;
 use crate::plots::RuleSetSummary;
 use folkmoot_base::format;
 use folkmoot_base::sort::StableSort;
@@ -48,16 +49,26 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     let marks = phases::marks(&timeline);
     let series_height = lines.as_ref().map(|_| panel::row(PLOT_HEIGHT + phases::height(&marks)));
     let page = Page {
-        finding: title(&sets[0], &measures),
+        finding: story
+            .authority
+            .and_then(Authority::describe_strongest)
+            .or_else(|| title(&sets[0], &measures)),
         subject: "power balance",
         signs: Vec::new(),
-        notes: caption(&sets, &measures),
-        rows: [power_bars::height(rows.len()), height_of(&facts, NAME) - 8.0]
-            .into_iter()
-            .chain(series_height)
-            .collect(),
+        notes: story
+            .authority
+            .map_or_else(|| caption(&sets, &measures), |_| say_bars::CAPTION.to_owned()),
+        rows: [
+            story.authority.map_or(power_bars::height(rows.len()), say_bars::height),
+            height_of(&facts, NAME) - 8.0,
+        ]
+        .into_iter()
+        .chain(series_height)
+        .collect(),
         draw: Box::new(move |canvas, frames| {
-            if measures.is_empty() {
+            if let Some(authority) = story.authority {
+                say_bars::draw_bars(canvas, frames[0], authority);
+            } else if measures.is_empty() {
                 panel::draw_placeholder(canvas, frames[0], "no run measured power");
             } else {
                 power_bars::draw(canvas, frames[0], &measures, &rows);

@@ -8,7 +8,7 @@ use super::group_styles::top_indices;
 use super::labels::shortened;
 use super::number::percent;
 use super::style::{
-    BLUE, Font, GREEN, GREY, GRID, Ink, NAME, NOTE, RED, STRONG, VALUE, WHITE, WORD,
+    AMBER, Font, GREEN, GREY, GRID, Ink, NAME, NOTE, STRONG, TEAL, VALUE, WHITE, WORD,
 };
 use crate::plots::RuleSetSummary;
 use folkmoot_base::format;
@@ -59,7 +59,7 @@ pub(crate) const FORMAL: Measure = Measure {
     note: "what the rules allow",
     family: "formal_power",
     field: Some(|group| group.formal_power),
-    ink: BLUE,
+    ink: TEAL,
     adds_up: true,
 };
 
@@ -88,7 +88,7 @@ const SWUNG: Measure = Measure {
     note: "what happened",
     family: "swung_share",
     field: Some(|group| group.decisions_swung),
-    ink: RED,
+    ink: AMBER,
     adds_up: false,
 };
 

@@ -15,7 +15,7 @@ use super::frame::Frame;
 use super::labels::shortened;
 use super::panel;
 use super::style::{
-    BLUE, GAP, GREY, GRID, HEAD, Ink, LineStyle, MARGIN, NOTE, ORANGE, PALE, PANEL, RED, SMALL,
+    AMBER, GAP, GREY, GRID, HEAD, Ink, LineStyle, MARGIN, NOTE, ORANGE, PALE, PANEL, SMALL, TEAL,
     THICK, THIN, WHITE, WIDTH,
 };
 use crate::error::Error;
@@ -29,7 +29,7 @@ const MAX_DOTS: usize = 1500;
 
 const CAPTION: &str = "Left: from the right end, where everything is inside, each dot is a box with a little less in it; the large one was \
     taken, and the ring is the box as it stands, without limits that mean nothing and with rounded ends. Orange: the same boxes on \
-    points that were held back from the search. Right: a dot is a point; filled red where all of its runs are cases, blue where none \
+    points that were held back from the search. Right: a dot is a point; filled orange where all of its runs are cases, teal where none \
     is; pale dots lie outside the other limits of the box, or in a box before it. Dots that would hide each other are moved apart a little.";
 
 /// Draws as many of the boxes as fit on a page, as SVG.
@@ -140,10 +140,10 @@ fn draw_peeling_trajectory(canvas: &mut Canvas, room: Frame, region: &Region, wh
     held.iter().for_each(|&spot| canvas.dot(spot, 2.2, ORANGE));
     let seen: Vec<(f64, f64)> =
         region.way.iter().map(|step| place(step.coverage, step.density)).collect();
-    canvas.line(&seen, THIN, BLUE);
-    seen.iter().for_each(|&spot| canvas.dot(spot, 2.4, BLUE));
+    canvas.line(&seen, THIN, TEAL);
+    seen.iter().for_each(|&spot| canvas.dot(spot, 2.4, TEAL));
     if let Some(&chosen) = seen.get(region.chosen) {
-        canvas.dot(chosen, 5.0, BLUE);
+        canvas.dot(chosen, 5.0, TEAL);
     }
     let ring = |canvas: &mut Canvas, at: (f64, f64), ink: Ink| {
         canvas.dot(at, 6.4, ink);
@@ -153,7 +153,7 @@ fn draw_peeling_trajectory(canvas: &mut Canvas, room: Frame, region: &Region, wh
     if let Some((coverage, density)) = held {
         ring(canvas, place(coverage, density), ORANGE);
     }
-    ring(canvas, place(coverage, density), RED);
+    ring(canvas, place(coverage, density), AMBER);
 }
 
 /// Where a side lies on paper.
@@ -228,7 +228,7 @@ fn draw_scatter(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Sp
         rulers[0].range.at(x1, frame.left, frame.right),
         rulers[1].range.at(y0, frame.bottom, frame.top),
     );
-    canvas.fill_box(corner, opposite, RED.faded(0.08));
+    canvas.fill_box(corner, opposite, AMBER.faded(0.08));
     let every = spots.len().div_ceil(MAX_DOTS).max(1);
     for wanted in [false, true] {
         for (idx, spot) in
@@ -242,7 +242,7 @@ fn draw_scatter(canvas: &mut Canvas, room: Frame, sides: &[Side; 2], spots: &[Sp
             canvas.dot(at, if spot.inside { 2.6 } else { 1.8 }, dot_colour(spot));
         }
     }
-    canvas.outline(corner, opposite, THICK, RED);
+    canvas.outline(corner, opposite, THICK, AMBER);
 }
 
 /// Levels up to which points of one level are moved apart.
@@ -273,5 +273,5 @@ fn dot_colour(spot: &Spot) -> Ink {
     let mix = |from: u8, to: u8| {
         (f64::from(from) + spot.share * (f64::from(to) - f64::from(from))).round() as u8
     };
-    Ink(mix(BLUE.0, RED.0), mix(BLUE.1, RED.1), mix(BLUE.2, RED.2), 0.85)
+    Ink(mix(TEAL.0, AMBER.0), mix(TEAL.1, AMBER.1), mix(TEAL.2, AMBER.2), 0.85)
 }

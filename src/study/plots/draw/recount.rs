@@ -4,7 +4,9 @@
 use super::axis::{Scale, along, draw_y_axis};
 use super::canvas::{Anchor, Canvas, width_of};
 use super::frame::Frame;
-use super::style::{BLACK, BLUE, GREY, Ink, LIGHT_BLUE, NAME, NOTE, PALE, RED, THIN, VALUE, WHITE};
+use super::style::{
+    AMBER, BLACK, GREY, Ink, LIGHT_TEAL, NAME, NOTE, PALE, TEAL, THIN, VALUE, WHITE,
+};
 use super::{multi_scenario_page, panel};
 use crate::error::Error;
 use crate::plots::{Picture, RecountChart};
@@ -50,10 +52,10 @@ pub(crate) fn draw(picture: &Picture, chart: &RecountChart) -> Result<String, Er
 /// Draws a decision. The four outcomes differ in shape as well as in colour.
 fn draw_mark(canvas: &mut Canvas, (x, y): (f64, f64), passes: [bool; 2]) {
     match passes {
-        [true, true] => canvas.dot((x, y), 2.4, LIGHT_BLUE.faded(0.75)),
+        [true, true] => canvas.dot((x, y), 2.4, LIGHT_TEAL.faded(0.75)),
         [false, false] => canvas.outline((x - 1.8, y - 1.8), (x + 1.8, y + 1.8), THIN, PALE),
         [passed, _] => {
-            let (tip, ink) = if passed { (4.5, RED) } else { (-4.5, BLUE) };
+            let (tip, ink) = if passed { (4.5, AMBER) } else { (-4.5, TEAL) };
             let corners = [
                 (x - 4.2, y - 0.7 * tip),
                 (x + 4.2, y - 0.7 * tip),
@@ -128,7 +130,7 @@ fn draw_voters(canvas: &mut Canvas, room: Frame, chart: &RecountChart) {
         );
     }
     let rules: &[(Ink, &str)] =
-        &[(GREY, "rule in force"), (BLUE, "new rule")][..if chart.is_comparison { 2 } else { 1 }];
+        &[(GREY, "rule in force"), (TEAL, "new rule")][..if chart.is_comparison { 2 } else { 1 }];
     let left = room.left + NAME_WIDTH;
     let most = chart.decisive.iter().flat_map(|(_, counts)| counts).fold(1, |most, n| most.max(*n));
     for ((ink, label), offset) in rules.iter().zip([0.0, 110.0]) {

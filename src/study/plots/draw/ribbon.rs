@@ -6,7 +6,7 @@ use super::frame::Frame;
 use super::over_time::{TimeAxes, empty_reason, last_day};
 use super::panel;
 use super::phases::{self, Mark};
-use super::style::{BAND_OPACITIES, BLUE, RED, THICK};
+use super::style::{AMBER, BAND_OPACITIES, TEAL, THICK};
 use crate::folder::Date;
 
 /// Draws a ribbon with its axes and marks changes in it, or says why there is none.
@@ -34,13 +34,13 @@ pub(crate) fn scale<'d>(dates: impl Iterator<Item = &'d Date> + Clone, steps: u3
 pub(crate) fn draw_bands(canvas: &mut Canvas, ground: &TimeAxes, dates: &[Date]) {
     for ((low, high), cover) in [(0, 4), (1, 3)].into_iter().zip(BAND_OPACITIES) {
         for band in ground.bands(dates, low, high) {
-            canvas.fill(&band, BLUE.faded(cover));
+            canvas.fill(&band, TEAL.faded(cover));
         }
     }
     for stretch in ground.stretches(dates.iter().map(|date| (date.day, date.mean))) {
-        canvas.line(&stretch, THICK, RED);
+        canvas.line(&stretch, THICK, AMBER);
         if let [only] = stretch.as_slice() {
-            canvas.dot(*only, 3.0, RED);
+            canvas.dot(*only, 3.0, AMBER);
         }
     }
 }

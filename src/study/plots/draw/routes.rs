@@ -12,7 +12,7 @@
 use super::canvas::{Anchor, Canvas, height_of, wrap_text};
 use super::multi_scenario_page;
 use super::style::{
-    BLUE, Font, GREEN, GREY, LineStyle, MARGIN, RED, STRONG, THIN, WHITE, WIDTH, WORD,
+    AMBER, Font, GREEN, GREY, LineStyle, MARGIN, STRONG, TEAL, THIN, WHITE, WIDTH, WORD,
 };
 use crate::error::Error;
 use crate::plots::Picture;
@@ -31,7 +31,7 @@ const ENTRY_ARROW_HEIGHT: f64 = 15.0;
 const ARROW_WIDTH: f64 = 1.2;
 /// What passes, and what does not.
 const ARROW_STYLES: [LineStyle; 2] =
-    [LineStyle { ink: BLUE, dash: &[] }, LineStyle { ink: RED, dash: &[4.0, 2.0] }];
+    [LineStyle { ink: TEAL, dash: &[] }, LineStyle { ink: AMBER, dash: &[4.0, 2.0] }];
 
 /// A box and the arrows that leave it, measured from the top of its chart.
 struct StageBox<'c> {
@@ -125,7 +125,7 @@ fn draw_boxes(canvas: &mut Canvas, tiles: &[StageBox], from: f64) {
         let (ink, ground, look) = match idx {
             0 => (GREY, GREY, Font { ink: WHITE, ..STRONG }),
             _ if idx + 1 == tiles.len() => (GREEN, GREEN.faded(0.16), STRONG),
-            _ => (BLUE, BLUE.faded(0.07), STRONG),
+            _ => (TEAL, TEAL.faded(0.07), STRONG),
         };
         canvas.fill_box(corner, opposite, ground);
         canvas.outline(corner, opposite, THIN, ink);
@@ -145,7 +145,7 @@ fn draw_boxes(canvas: &mut Canvas, tiles: &[StageBox], from: f64) {
             canvas.line(
                 &[(CENTRE_X, opposite.1), (CENTRE_X, tip - TEXT_PADDING)],
                 ARROW_WIDTH,
-                BLUE,
+                TEAL,
             );
             canvas.fill(
                 &[
@@ -153,7 +153,7 @@ fn draw_boxes(canvas: &mut Canvas, tiles: &[StageBox], from: f64) {
                     (CENTRE_X - 3.5, tip - TEXT_PADDING),
                     (CENTRE_X + 3.5, tip - TEXT_PADDING),
                 ],
-                BLUE,
+                TEAL,
             );
             canvas.lines_at(
                 label,

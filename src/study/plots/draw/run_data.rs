@@ -1,13 +1,16 @@
 //! The data for plots, by id. Missing data is drawn as absent.
 
 use super::super::{Head, RuleSetSummary};
+use crate::authority::Authority;
+use crate::authority::honest_runs::HonestRuns;
 use crate::folder::series::Spread;
 use crate::folder::{Counts, Date, Finding};
+use crate::folder::{LEVEL, known};
 use crate::quantity::attack_notice;
 use folkmoot_base::format::with_noun;
 use folkmoot_base::stats::Summary;
 use folkmoot_base::text::snake_case;
-use folkmoot_model::metrics::{Milestone, StageTotals, timeline};
+use folkmoot_model::metrics::{Column, Milestone, StageTotals, timeline};
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
 
@@ -23,6 +26,10 @@ pub(crate) struct Story<'a> {
     pub kept: &'a RunValues,
     /// What each stage did.
     pub stages: Vec<StageTotals>,
+    /// Who decides what; `None` if that was not measured.
+    pub authority: Option<&'a Authority>,
+    /// The same runs with the scenario's attack, if these are without it.
+    pub attacked: Option<Box<Story<'a>>>,
     summaries: BTreeMap<String, Summary>,
     series: BTreeMap<String, Vec<Date>>,
 }
@@ -43,12 +50,42 @@ impl<'a> Story<'a> {
         spreads
             .iter()
             .for_each(|spread| series.entry(spread.metric.clone()).or_default().push(spread.date));
-        Story { scenario, command, runs, kept, stages: Vec::new(), summaries, series }
+        Story {
+            scenario,
+            command,
+            runs,
+            kept,
+            stages: Vec::new(),
+            authority: None,
+            attacked: None,
+            summaries,
+            series,
+        }
     }
 
     /// Adds what each stage did.
     pub(crate) fn with_stages(self, stages: Vec<StageTotals>) -> Story<'a> {
         Story { stages, ..self }
+    }
+
+    pub(crate) fn with_authority(self, authority: &'a Authority) -> Story<'a> {
+        Story { authority: (!authority.say.is_empty()).then_some(authority), ..self }
+    }
+
+    /// Returns the story of the honest runs, with this one as that of the attack.
+    pub(crate) fn behind(self, runs: &'a HonestRuns, kept: &'a RunValues) -> Story<'a> {
+        let finding = |(metric, values): (&Column, &Vec<f64>)| Finding {
+            summary: Summary::of(&known(values).collect::<Vec<f64>>(), metric.unit.kind(), LEVEL),
+            metric: metric.clone(),
+        };
+        let findings: Vec<Finding> = runs.metrics.iter().zip(&runs.values).map(finding).collect();
+        let honest = Story::new(
+            &runs.scenario,
+            self.command,
+            (runs.counts, kept),
+            (&findings, &runs.spreads()),
+        );
+        Story { attacked: Some(Box::new(self)), ..honest.with_stages(runs.stages()) }
     }
 
     /// Returns its power balance and throughput.
@@ -128,6 +165,15 @@ pub(super) const ERROR_METRICS: [&str; 2] =
 pub(crate) struct RunValues(BTreeMap<&'static str, Vec<Option<f64>>>);
 
 impl RunValues {
+    pub(crate) fn of_honest(runs: &HonestRuns) -> RunValues {
+        let mut kept = RunValues::default();
+        runs.metrics
+            .iter()
+            .zip(&runs.values)
+            .for_each(|(metric, values)| kept.keep(&metric.id, values));
+        kept
+    }
+
     /// Keeps the values if they are drawn; NaN where a run has none.
     pub(crate) fn keep(&mut self, id: &str, values: &[f64]) {
         if let Some(id) = ERROR_METRICS.into_iter().find(|kept| *kept == id) {

@@ -13,7 +13,7 @@ use super::axis::{Scale, along, draw_y_axis};
 use super::canvas::{Anchor, Canvas, first_fitting, width_of};
 use super::frame::Frame;
 use super::labels::shortened;
-use super::style::{BLUE, GREY, Ink, NAME, NOTE, PALE, RED, SMALL, TEXT, THICK, THIN, WHITE};
+use super::style::{AMBER, GREY, Ink, NAME, NOTE, PALE, SMALL, TEAL, TEXT, THICK, THIN, WHITE};
 use super::{multi_scenario_page, panel};
 use crate::error::Error;
 use crate::plots::{Influence, Picture, Ranking, RankingDetail};
@@ -32,7 +32,7 @@ const DIAGONAL_LINE_CAPTION: &str =
     " Below the thin line effects differ less from place to place than they are large.";
 
 const CAPTION: &str = "Dots are estimates, lines their 95 % intervals. In 19 of 20 studies no input \
-    without influence goes beyond its grey tick: dots beyond it are blue, others grey and hollow.";
+    without influence goes beyond its grey tick: dots beyond it are teal, others grey and hollow.";
 
 /// What one outcome depends on, and what stands below.
 type Block = (Ranking<Influence>, Option<RankingDetail>);
@@ -135,7 +135,7 @@ fn draw_dot_plot(canvas: &mut Canvas, room: Frame, influences: &[Influence], wha
 
 fn draw_estimate(canvas: &mut Canvas, one: &Influence, y: f64, x: &dyn Fn(f64) -> f64) {
     let told = one.floor.is_none_or(|floor| one.value.abs() > floor);
-    let ink: Ink = if told { BLUE } else { PALE };
+    let ink: Ink = if told { TEAL } else { PALE };
     if let Some(floor) = one.floor {
         let side = if one.value < 0.0 { -floor } else { floor };
         canvas.line(&[(x(side), y - 6.0), (x(side), y + 6.0)], THICK, PALE);
@@ -174,7 +174,7 @@ fn draw_spread_scatter(
         spreads.iter().map(|(_, size, spread)| at(*size, *spread)).collect();
     let mut taken: Vec<Frame> = Vec::new();
     for (idx, ((name, _, _), &(x, y))) in spreads.iter().zip(&places).enumerate() {
-        canvas.dot((x, y), 3.4, RED);
+        canvas.dot((x, y), 3.4, AMBER);
         let long = width_of(name, NOTE);
         let lines = |left: f64| Frame {
             left,

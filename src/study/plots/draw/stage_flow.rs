@@ -8,7 +8,7 @@ use super::frame::Frame;
 use super::group_styles::top_indices;
 use super::labels::shortened;
 use super::number::{days, typeset};
-use super::style::{BLACK, BLUE, GREY, Ink, NAME, NOTE, ORANGE, STRONG, VALUE, WHITE, WORD};
+use super::style::{BLACK, GREY, Ink, NAME, NOTE, ORANGE, STRONG, TEAL, VALUE, WHITE, WORD};
 use folkmoot_base::format;
 use folkmoot_base::text::{capital, snake_case};
 use folkmoot_model::metrics::StageTotals;
@@ -25,7 +25,7 @@ const SHARE_COLUMNS: [f64; 3] = [300.0, 360.0, 414.0];
 const WAIT_BARS: [f64; 2] = [434.0, 508.0];
 
 /// What becomes of a request. The colours differ in lightness, for grey print.
-const OUTCOMES: [(&str, Ink); 3] = [("passed", BLUE), ("stopped", ORANGE), ("lapsed", BLACK)];
+const OUTCOMES: [(&str, Ink); 3] = [("passed", TEAL), ("stopped", ORANGE), ("lapsed", BLACK)];
 
 /// A row of the panel.
 pub(crate) enum Row<'s> {

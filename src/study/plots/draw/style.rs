@@ -3,8 +3,7 @@
 //! A plot is [`WIDTH`] units wide and 17 cm on paper, where the smallest text is 8.4 points. Panels
 //! are therefore stacked, and a whole plot fits on A4.
 //!
-//! The Okabe-Ito colours are distinguishable with any colour vision. Light and dark differ enough
-//! for greyscale print, and no meaning depends on colour alone.
+//! Light and dark differ enough for greyscale print, and no meaning depends on colour alone.
 
 /// A colour: red, green, blue, 0 to 255, and how much of it covers the ground, 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -25,13 +24,15 @@ pub(crate) const GREY: Ink = Ink(95, 95, 95, 1.0);
 pub(crate) const GRID: Ink = Ink(225, 225, 225, 1.0);
 /// Ground.
 pub(crate) const WHITE: Ink = Ink(255, 255, 255, 1.0);
-/// What is measured.
-pub(crate) const BLUE: Ink = Ink(0, 114, 178, 1.0);
+/// What is measured, and the proposed rules.
+pub(crate) const TEAL: Ink = Ink(11, 110, 138, 1.0);
+/// The present rules. The brief and the workbench have the same plum, teal and amber.
+pub(crate) const PLUM: Ink = Ink(63, 30, 61, 1.0);
 /// The same, for areas under lines.
-pub(crate) const LIGHT_BLUE: Ink = Ink(120, 178, 214, 1.0);
+pub(crate) const LIGHT_TEAL: Ink = Ink(133, 191, 207, 1.0);
 /// What it comes to: means and their intervals.
-pub(crate) const RED: Ink = Ink(213, 94, 0, 1.0);
-/// The other colours of Okabe and Ito but yellow, which is too light on white.
+pub(crate) const AMBER: Ink = Ink(217, 119, 6, 1.0);
+/// Further colours, from those of Okabe and Ito.
 pub(crate) const ORANGE: Ink = Ink(230, 159, 0, 1.0);
 /// See [`ORANGE`].
 pub(crate) const SKY: Ink = Ink(86, 180, 233, 1.0);
@@ -53,13 +54,13 @@ pub(crate) struct LineStyle {
 
 /// Lines that are compared. Neighbours differ in colour, in lightness and in dash.
 pub(crate) const LINE_STYLES: [LineStyle; 8] = [
-    LineStyle { ink: BLUE, dash: &[] },
+    LineStyle { ink: TEAL, dash: &[] },
     LineStyle { ink: ORANGE, dash: &[8.0, 3.0] },
     LineStyle { ink: GREEN, dash: &[2.0, 2.0] },
     LineStyle { ink: PURPLE, dash: &[14.0, 3.0] },
     LineStyle { ink: BLACK, dash: &[8.0, 3.0, 2.0, 3.0] },
     LineStyle { ink: SKY, dash: &[] },
-    LineStyle { ink: RED, dash: &[4.0, 2.0] },
+    LineStyle { ink: AMBER, dash: &[4.0, 2.0] },
     LineStyle { ink: BLACK, dash: &[2.0, 3.5] },
 ];
 

@@ -48,7 +48,9 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
             } else {
                 stage_flow::draw(canvas, room, story, &stages);
             }
-            let room = add_heading(canvas, rows[0], heading, note);
+            let sign = if id == "money_spent" { story.scenario.currency.as_str() } else { "" };
+            let unit = if sign.is_empty() { String::new() } else { format!(", in {sign}") };
+            let room = add_heading(canvas, rows[0], heading, &format!("{note}{unit}"));
             let entries =
                 [LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most].map(LegendEntry::new);
             legend::draw_right_aligned(canvas, (room.right, room.top - 22.0), &entries);

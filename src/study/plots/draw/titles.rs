@@ -2,7 +2,7 @@
 
 use super::Story;
 use super::number::with_places;
-use super::run_data::ERROR_METRICS;
+
 use crate::quantity::Quantity;
 use crate::quantity::duration_words;
 use folkmoot_base::format::{short, with_currency};
@@ -36,23 +36,31 @@ pub(crate) fn throughput(story: &Story) -> Option<String> {
     Some(format!("{done}, and the wait for a decision is {wait}"))
 }
 
-/// Both errors.
+/// The wait, and the good requests that are rejected. How many requests are bad is assumed, so the
+/// share of them that passes makes no title.
 pub(crate) fn errors(story: &Story) -> Option<String> {
-    let [passed, rejected] = ERROR_METRICS.map(|id| level(story, id));
-    Some(format!("{} of bad requests pass, and {} of good ones are rejected", passed?, rejected?))
+    let [wait, rejected] =
+        ["wait_by_money_days", "good_blocked_by_money_share"].map(|id| level(story, id));
+    Some(format!(
+        "The wait for a decision is {}, and {} of good requests are rejected",
+        wait?, rejected?
+    ))
 }
 
 /// What became of the money.
 pub(crate) fn money(story: &Story) -> Option<String> {
     let sign = &story.scenario.currency;
     let paid_in = last_mean(story, "money_paid_in").filter(|paid_in| *paid_in > 0.0)?;
-    let [spent, taken] = ["money_spent", "money_diverted"]
-        .map(|id| last_mean(story, id).map(|money| money / paid_in));
+    let spent = last_mean(story, "money_spent").map(|money| money / paid_in);
+    let attacked = story.attacked.as_deref().unwrap_or(story);
+    let of_attack =
+        |id: &str| Some(last_mean(attacked, id)? / last_mean(attacked, "money_paid_in")?);
+    let taken = of_attack("money_diverted");
     let part = |share: f64| match format_per_hundred(share).strip_prefix("under ") {
         Some(number) => format!("under {}", with_currency(sign, number)),
         None => with_currency(sign, &format_per_hundred(share)),
     };
-    let recovered = last_mean(story, "money_recovered").unwrap_or(0.0) / paid_in;
+    let recovered = of_attack("money_recovered").unwrap_or(0.0);
     let for_good = if recovered > 0.0 { " for good" } else { "" };
     let taken = taken.filter(|taken| *taken > 0.0).map(|taken| part((taken - recovered).max(0.0)));
     let taken = taken.map_or_else(String::new, |taken| {

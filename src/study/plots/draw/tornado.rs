@@ -10,7 +10,7 @@ use super::axis::{Scale, along};
 use super::canvas::{Anchor, Canvas, width_of};
 use super::frame::Frame;
 use super::labels::shortened;
-use super::style::{BLACK, BLUE, Font, NAME, NOTE, ORANGE, SMALL, TEXT, THIN};
+use super::style::{BLACK, Font, NAME, NOTE, ORANGE, SMALL, TEAL, TEXT, THIN};
 use super::{multi_scenario_page, panel};
 use crate::error::Error;
 use crate::plots::{Bar, BarEnd, Picture, Ranking};
@@ -19,7 +19,7 @@ use crate::plots::{Bar, BarEnd, Picture, Ranking};
 const MAX_BARS: usize = 12;
 const ROW_HEIGHT: f64 = 21.0;
 
-const CAPTION: &str = "Each number alone was halved (blue) and doubled (orange, lower), or moved as far towards it as the scenario \
+const CAPTION: &str = "Each number alone was halved (teal) and doubled (orange, lower), or moved as far towards it as the scenario \
     allows, with the same random numbers; where it went stands at the bar's end. Thin lines are 95 % intervals of the paired difference.";
 
 /// Draws it as SVG.
@@ -74,7 +74,7 @@ fn draw_panel(canvas: &mut Canvas, outcome: &Ranking<Bar>, room: Frame) {
 /// The two sides share a row: half above, double below, so that neither hides the other.
 fn draw_bar(canvas: &mut Canvas, bar: &Bar, y: f64, x: &dyn Fn(f64) -> f64) {
     for end in &bar.ends {
-        let (top, ink) = if end.is_double { (y + 0.5, ORANGE) } else { (y - 7.5, BLUE) };
+        let (top, ink) = if end.is_double { (y + 0.5, ORANGE) } else { (y - 7.5, TEAL) };
         let BarEnd { value, interval, to, .. } = end;
         let ends = (x(value.min(0.0)), x(value.max(0.0)));
         canvas.fill_box((ends.0, top), (ends.1, top + 7.0), ink);

@@ -5,7 +5,9 @@ use super::axis::AxisRange;
 use super::canvas::{Anchor, Canvas, width_of};
 use super::frame::Frame;
 use super::labels::shortened;
-use super::style::{BAND_OPACITIES, BLUE, GREY, GRID, NAME, NOTE, RED, SMALL, THICK, THIN, WHITE};
+use super::style::{
+    AMBER, BAND_OPACITIES, GREY, GRID, NAME, NOTE, SMALL, TEAL, THICK, THIN, WHITE,
+};
 use folkmoot_base::format;
 use folkmoot_base::stats::Summary;
 use folkmoot_model::metrics::Unit;
@@ -118,7 +120,7 @@ pub(crate) fn draw(
     }
     for (place, summary, filled) in &course.dots {
         let spot = at(*place, summary.mean);
-        canvas.dot(spot, if look.small { 2.6 } else { 3.6 }, RED);
+        canvas.dot(spot, if look.small { 2.6 } else { 3.6 }, AMBER);
         if !filled {
             canvas.dot(spot, if look.small { 1.4 } else { 2.0 }, WHITE);
         }
@@ -185,14 +187,14 @@ fn draw_ribbon(canvas: &mut Canvas, course: &Curve, at: &impl Fn(f64, f64) -> (f
         above.chain(below).collect()
     };
     if course.dots.len() > 1 {
-        canvas.fill(&band(&|s| s.q05, &|s| s.q95), BLUE.faded(BAND_OPACITIES[0]));
+        canvas.fill(&band(&|s| s.q05, &|s| s.q95), TEAL.faded(BAND_OPACITIES[0]));
         canvas.fill(
             &band(&|s| super::interval_rows::ends(s).0, &|s| super::interval_rows::ends(s).1),
-            RED.faded(INTERVAL_OPACITY),
+            AMBER.faded(INTERVAL_OPACITY),
         );
         let means: Vec<(f64, f64)> =
             course.dots.iter().map(|(place, summary, _)| at(*place, summary.mean)).collect();
-        canvas.line(&means, THICK, RED);
+        canvas.line(&means, THICK, AMBER);
     }
 }
 
@@ -200,8 +202,8 @@ fn draw_class_bars(canvas: &mut Canvas, course: &Curve, at: &impl Fn(f64, f64) -
     for (place, summary, _) in &course.dots {
         let (x, low) = at(*place, summary.q05);
         let (_, high) = at(*place, summary.q95);
-        canvas.fill_box((x - 6.0, high), (x + 6.0, low), BLUE.faded(BAND_OPACITIES[0]));
+        canvas.fill_box((x - 6.0, high), (x + 6.0, low), TEAL.faded(BAND_OPACITIES[0]));
         let (low, high) = super::interval_rows::ends(summary);
-        canvas.line(&[at(*place, low), at(*place, high)], THICK, RED);
+        canvas.line(&[at(*place, low), at(*place, high)], THICK, AMBER);
     }
 }

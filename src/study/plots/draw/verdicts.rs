@@ -1,15 +1,10 @@
-//! Plots each finding across the sets of assumptions: a dot for each set, around the zero line.
-//!
-//! ```text
-//!   finding            |    . ..:.:O:. .      holds
-//!   finding      . . ..:.O.. .                depends
-//! ```
+//! Plots each finding across the sets of assumptions: a bar of all sets, divided by who is ahead.
 
 use super::canvas::{Anchor, Canvas};
 use super::effects::draw_wrapped;
 use super::frame::Frame;
 use super::multi_scenario_page;
-use super::style::{BLACK, BLUE, GREY, GRID, NAME, NOTE, PALE, RED, STRONG, THIN, WHITE};
+use super::style::{AMBER, BLACK, GRID, NAME, NOTE, PLUM, STRONG, TEAL, THIN};
 use crate::error::Error;
 use crate::plots::{FindingSpread, Picture};
 
@@ -17,12 +12,10 @@ const ROW_HEIGHT: f64 = 34.0;
 /// The widths of the names and of the verdicts.
 const NAME_WIDTH: f64 = 190.0;
 const VERDICT_WIDTH: f64 = 190.0;
-/// Dots lie on this many levels, so that they hide each other less.
-const N_LEVELS: usize = 7;
 
-const SIGNS: &str = "Each dot is the difference under one set of assumptions, and the ring that under the stated \
-    ones. To the right of the line a figure rises, to its left it falls. Blue: for the better; \
-    orange: for the worse; grey: neither, or too small to count. Each row has its own scale.";
+const SIGNS: &str = "Each bar is all sets of assumptions. Teal: the proposal is better; orange: it is worse; plum: a \
+    shift that is neither; grey: too small to count. A finding holds if it reaches the line at nine in ten, net of \
+    reversals. It depends if, once luck is taken out, the other side is ahead in a tenth.";
 
 /// Draws it as SVG.
 ///
@@ -52,29 +45,33 @@ pub(crate) fn draw(picture: &Picture, rows: &[FindingSpread]) -> Result<String, 
                 STRONG,
             );
             canvas.text(&row.counts, (frame.right + 12.0, y), Anchor::Left, NOTE);
-            draw_dots(canvas, row, frame, y);
+            draw_bar(canvas, row, frame, y);
         }
-        let middle = f64::midpoint(frame.left, frame.right);
-        canvas.line(&[(middle, frame.top), (middle, frame.bottom)], THIN, GREY);
+        let x = frame.left + 0.9 * (frame.right - frame.left);
+        canvas.line(&[(x, frame.top), (x, frame.bottom)], THIN, BLACK);
     })
 }
 
-fn draw_dots(canvas: &mut Canvas, row: &FindingSpread, frame: Frame, y: f64) {
-    let reach = row.differences.iter().fold(row.stated.abs(), |most, (it, _)| most.max(it.abs()));
-    let sign = if row.is_more_better == Some(false) { -1.0 } else { 1.0 };
-    let middle = f64::midpoint(frame.left, frame.right);
-    let half = (frame.right - frame.left) / 2.0;
-    let x = |difference: f64| middle + half * difference / reach.max(f64::MIN_POSITIVE);
-    canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
-    for (at, (difference, counts)) in row.differences.iter().enumerate() {
-        let ink = match row.is_more_better.filter(|_| *counts) {
-            Some(_) if sign * difference > 0.0 => BLUE,
-            Some(_) if sign * difference < 0.0 => RED,
-            _ => PALE,
-        };
-        let level = (at % N_LEVELS) as f64 - (N_LEVELS / 2) as f64;
-        canvas.dot((x(*difference), y + 2.6 * level), 1.9, ink.faded(0.7));
+/// Draws the sets that agree with the stated difference, those without a lead, and the reversals.
+fn draw_bar(canvas: &mut Canvas, row: &FindingSpread, frame: Frame, y: f64) {
+    let sign = row.stated.signum();
+    let n_leads = |sign: f64| {
+        row.differences.iter().filter(|(it, counts)| *counts && it * sign > 0.0).count()
+    };
+    let ink = |sign: f64| match row.is_more_better {
+        Some(more) if more == (sign > 0.0) => TEAL,
+        Some(_) => AMBER,
+        None => PLUM,
+    };
+
+    let n_sets = row.differences.len();
+    let n_small = n_sets - n_leads(sign) - n_leads(-sign);
+    let mut x = frame.left;
+    for (n, ink) in [(n_leads(sign), ink(sign)), (n_small, GRID), (n_leads(-sign), ink(-sign))] {
+        let width = n as f64 / n_sets.max(1) as f64 * (frame.right - frame.left);
+        if n > 0 {
+            canvas.fill_box((x, y - 8.0), (x + width, y + 8.0), ink);
+        }
+        x += width;
     }
-    canvas.dot((x(row.stated), y), 4.2, BLACK);
-    canvas.dot((x(row.stated), y), 2.6, WHITE);
 }

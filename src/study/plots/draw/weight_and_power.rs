@@ -15,7 +15,7 @@ use super::canvas::{Anchor, Canvas, height_of, render_svg, svg_description, widt
 use super::frame::Frame;
 use super::panel::Y_MARGIN;
 use super::style::{
-    BLUE, GREY, HEAD, MARGIN, NOTE, PANEL, QUESTION, RED, SMALL, THIN, VALUE, WHITE, WIDTH,
+    AMBER, GREY, HEAD, MARGIN, NOTE, PANEL, QUESTION, SMALL, TEAL, THIN, VALUE, WHITE, WIDTH,
 };
 use crate::error::Error;
 use crate::plots::{Dot, Picture};
@@ -141,7 +141,7 @@ fn draw_panel(canvas: &mut Canvas, frame: Frame, spots: &[Cluster]) {
         draw_ring(canvas, at(weight, shapley.value), size);
     }
     for spot in spots {
-        canvas.dot(at(spot.dot.weight, spot.dot.banzhaf.value), size * DISC_RADIUS, BLUE);
+        canvas.dot(at(spot.dot.weight, spot.dot.banzhaf.value), size * DISC_RADIUS, TEAL);
     }
     let places: Vec<[(f64, f64); 2]> = spots
         .iter()
@@ -153,7 +153,7 @@ fn draw_panel(canvas: &mut Canvas, frame: Frame, spots: &[Cluster]) {
 }
 
 fn draw_ring(canvas: &mut Canvas, centre: (f64, f64), size: f64) {
-    canvas.dot(centre, size * RING_RADIUS, RED);
+    canvas.dot(centre, size * RING_RADIUS, AMBER);
     canvas.dot(centre, size * (RING_RADIUS - 1.7), WHITE);
 }
 
@@ -209,7 +209,7 @@ fn draw_legend(canvas: &mut Canvas, frame: Frame) {
     let middle = |n: f64| row(n) + SMALL * 0.6;
     let left = frame.left;
     let half = frame.left + PLOT_SIZE * 0.42;
-    canvas.dot((left + 8.0, middle(0.0)), DISC_RADIUS, BLUE);
+    canvas.dot((left + 8.0, middle(0.0)), DISC_RADIUS, TEAL);
     canvas.text("Banzhaf: share of all swings", (left + 22.0, row(0.0)), Anchor::Left, NOTE);
     draw_ring(canvas, (half + 8.0, middle(0.0)), 1.0);
     canvas.text("Shapley-Shubik: share of all orders", (half + 22.0, row(0.0)), Anchor::Left, NOTE);

@@ -2,8 +2,9 @@
 
 use super::Look;
 use crate::results::course::Course;
-use crate::results::findings::row_of;
+use crate::results::findings::{finding_on, row_of};
 use folkmoot_base::format;
+use folkmoot_base::text::capital;
 use folkmoot_study::experiment::brief::Criterion;
 use serde::Serialize;
 
@@ -11,7 +12,7 @@ use serde::Serialize;
 pub struct Figure {
     /// The id of its metric.
     id: &'static str,
-    pub label: &'static str,
+    pub label: String,
     pub values: Vec<String>,
     /// The length of the longest value.
     pub n_letters: usize,
@@ -27,13 +28,13 @@ const USUAL_FIGURES: [Criterion; 2] = [Criterion::Autonomy, Criterion::WaitByMon
 impl Figure {
     fn new(
         id: &'static str,
-        label: &'static str,
+        label: &str,
         sides: Vec<(Option<f64>, String)>,
         note: String,
     ) -> Figure {
         let (means, values): (_, Vec<String>) = sides.into_iter().unzip();
         let n_letters = values.iter().map(|value| value.chars().count()).max().unwrap_or(1);
-        Figure { id, label, values, n_letters, means, note, verdict: None }
+        Figure { id, label: label.to_owned(), values, n_letters, means, note, verdict: None }
     }
 }
 
@@ -91,6 +92,21 @@ impl Look<'_> {
         });
         let before =
             worsened.map(|it| format!("; {} without the {}", it.level(0, row), self.event_noun()));
+
+        // A figure of the proposal is about the requests that it concerns.
+        let finding = finding_on(&found.findings, row);
+        if let Some(it) = finding.filter(|it| found.differs && it.quantity.id != row.id()) {
+            let means = [it.paired.a, it.paired.b].map(Some);
+            let sides = means.into_iter().zip(it.levels()).collect();
+            let figure = Figure::new(
+                row.id(),
+                &capital(&it.quantity.label),
+                sides,
+                it.quantity.note.to_owned(),
+            );
+            return Figure { verdict: Some(found.verdict(it)), ..figure };
+        }
+
         let sides = (0..self.n_sides())
             .map(|side| (found.trials.typical(side, row), found.level(side, row)));
         let unit = if row == Criterion::Value {
@@ -99,9 +115,8 @@ impl Look<'_> {
             found.trials.quantity(row, found.scenarios[1]).note
         };
         let note = unit.to_owned() + &before.unwrap_or_default();
-        let verdict = found
-            .differs
-            .then(|| found.findings.get(row.id()).map_or_else(String::new, |it| found.verdict(it)));
+        let verdict =
+            found.differs.then(|| finding.map_or_else(String::new, |it| found.verdict(it)));
         Figure { verdict, ..Figure::new(row.id(), row.label(), sides.collect(), note) }
     }
 }

@@ -4,7 +4,7 @@
 use super::comparison::{Comparison, RunOut};
 use super::{Look, say};
 use crate::results::TRIALS_BEFORE_CHECK;
-use crate::results::findings::{answer, row_of};
+use crate::results::findings::{answer, finding_on, row_of};
 use crate::roles::is_plural;
 use folkmoot_base::format::{fixed, whole_percent};
 use folkmoot_base::text::capital;
@@ -103,12 +103,12 @@ fn of_event(look: &Look, event: &Comparison) -> [String; 3] {
         assurance.to_owned()
     };
     let Some(proposal) = proposal else { return [title, assurance, rest] };
-    let lead = match proposal.findings.get(&loss.quantity.id).filter(|it| it.counts()) {
+    let same = row_of(loss).and_then(|row| finding_on(&proposal.findings, row));
+    let lead = match same.filter(|it| it.counts()) {
         Some(it) => with_proposal(proposal, it),
         None => format!("The proposal hardly changes \u{201c}{}\u{201d}.", loss.quantity.label),
     };
-    let is_told =
-        proposal.findings.quotable().next().is_some_and(|it| it.quantity.id == loss.quantity.id);
+    let is_told = proposal.findings.quotable().next().is_some_and(|it| row_of(it) == row_of(loss));
     [title, format!("{assurance} {lead}"), if is_told { String::new() } else { rest }]
 }
 
@@ -154,7 +154,7 @@ fn of_proposal(look: &Look, shift: Option<String>) -> [String; 3] {
             [shift, format!("{n} runs are too few to tell what else differs."), reason]
         }
         Some(shift) => [shift, "Nothing else differs by enough to count.".to_owned(), reason],
-        None => [title, lead, rest],
+        None => [title, lead, format!("{rest} {reason}").trim().to_owned()],
     }
 }
 

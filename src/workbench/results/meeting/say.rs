@@ -1,4 +1,5 @@
-//! Who gives the money and who has the say: formal power, summed over four kinds of member.
+//! Who gives the money and who has the say: formal power, by seat where there are offices, and
+//! otherwise summed over four kinds of member.
 
 use super::Comparison;
 use crate::roles::{
@@ -13,8 +14,10 @@ use folkmoot_base::text::capital;
 use folkmoot_base::units::{Money, StageId};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::metrics::{GroupBalance, PowerBalance};
-use folkmoot_model::scenario::{Group, Scenario};
+use folkmoot_model::scenario::{Body, Group, Scenario};
 use folkmoot_model::world::World;
+use folkmoot_study::experiment::authority::Segment;
+use folkmoot_study::experiment::brief::Criterion;
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -50,6 +53,11 @@ enum Role {
 const MAX_NAMED_OTHERS: usize = 3;
 
 pub(crate) fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
+    let authority = found.trials.authority(&found.scenarios);
+    if !authority.say.is_empty() && found.scenarios.iter().any(|it| has_offices(it)) {
+        return authority.say.iter().map(|segment| row_of_seat(segment, n_sides)).collect();
+    }
+
     let [baseline, draft] = found.scenarios;
     let balances = [0, 1].map(|side| found.trials.power_balance(side, found.scenarios[side]));
     let start = Simulation::new(baseline, 0);
@@ -102,6 +110,26 @@ pub(crate) fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
         vec![Row { groups: parts, ..sum(label.clone(), with_article(&label), &groups) }]
     };
     [Role::Funder, Role::Committee, Role::Team, Role::Other].into_iter().flat_map(row).collect()
+}
+
+/// Returns whether only some members of a group sit in a body, so that groups hide who has the say.
+fn has_offices(scenario: &Scenario) -> bool {
+    let is_office = |body: &Body| {
+        body.drawn.is_none() && body.seats(&scenario.groups) < body.members(&scenario.groups)
+    };
+    scenario.bodies.iter().any(is_office)
+}
+
+fn row_of_seat(segment: &Segment, n_sides: usize) -> Row {
+    let share = |share: &f64| Share { text: format::whole_percent(*share), bar: share.min(1.0) };
+    Row {
+        label: capital(&segment.name),
+        subject: with_article(&segment.name),
+        money: share(&segment.money_share[0]),
+        say: segment.say[..n_sides].iter().map(share).collect(),
+        can: None,
+        groups: Vec::new(),
+    }
 }
 
 /// Says from which cost on some groups together can stop every request; `None` if they cannot.
@@ -159,7 +187,8 @@ pub(super) fn describe_reason([baseline, draft]: [&Scenario; 2]) -> Option<Strin
 /// else for the group; `None` if none moves by much.
 pub(crate) fn largest_shift(rows: &[Row]) -> Option<String> {
     let shift = |row: &Row| row.say.get(1).map_or(0.0, |after| after.bar - row.say[0].bar);
-    let among = |all: Vec<&Row>, least: f64| {
+    let least = Criterion::Power.threshold(0.0);
+    let among = |all: Vec<&Row>| {
         let moved = all.into_iter().filter(|row| shift(row).abs() >= least);
         let row = moved.max_by(|one, other| shift(one).total_cmp(&shift(other)))?;
         let verb = if shift(row) > 0.0 { "rises" } else { "falls" };
@@ -167,5 +196,5 @@ pub(crate) fn largest_shift(rows: &[Row]) -> Option<String> {
         Some(format!("the say of {} {verb} from {before} to {after}", row.subject))
     };
     let groups = rows.iter().flat_map(|row| &row.groups).collect();
-    among(rows.iter().collect(), 0.03).or_else(|| among(groups, 0.015))
+    among(rows.iter().collect()).or_else(|| among(groups))
 }

@@ -105,13 +105,15 @@ fn the_plots_that_are_shown_are_those_of_the_readmes_command() {
 #[cfg(feature = "plots")]
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
-fn the_plot_of_verdicts_is_that_of_funder_control_and_the_partnership() {
+fn the_plots_of_verdicts_and_of_the_say_are_those_of_funder_control_and_the_partnership() {
     let place = crate::support::Place::new();
     let [a, b] = ["funder_control", "partnership"]
         .map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));
     assert!(place.folkmoot(&["compare", &a, &b, "--out", "out"]).status.success());
     let drawn = read(place.path("out/plots/verdicts_funder_control_partnership.svg"));
     expect_test::expect_file!["../../../../output/readme/verdicts.svg"].assert_eq(&drawn);
+    let drawn = read(place.path("out/plots/power.svg"));
+    expect_test::expect_file!["../../../../output/readme/say.svg"].assert_eq(&drawn);
 }
 
 #[test]

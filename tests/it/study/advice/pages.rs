@@ -55,14 +55,10 @@ fn gains_are_measured_against_the_first_rule_set_and_not_the_runner_up() {
         higher > 1.1 * checked && higher < 1.05 * present,
         "it gains value over the runner-up only"
     );
-    let [before, after] = [0, 1].map(|set| value(&brief, "wait_by_money_days", set).round());
-    let title = text(&brief["page"]["finding"]);
-    assert!(
-        title.starts_with("Choose ‘Higher’ over ‘Present rules’: the share of requests that teams")
-            && title.ends_with(&format!("falls from {before} days to {after}")),
-        "{title}"
-    );
-    assert!(!text(&brief["page"]["price"]).contains("Checked"), "{}", brief["page"]["price"]);
+
+    let findings = brief["page"]["overview"]["findings"].as_array().expect("a list");
+    let work = findings.iter().find(|it| it["label"] == "Useful work").expect("‘Checked’ loses it");
+    assert_eq!((text(&work["now"]), text(&work["others"][0][1])), ("100", "too small"));
     assert_eq!(row(&brief, "delivered_value_per_month")["values"][0]["text"], "100");
 }
 
@@ -181,7 +177,10 @@ fn a_rule_set_whose_meetings_hardly_ever_reach_their_quorum_is_not_called_better
         "brief",
         &[&["--set", "bodies.funders.meets.attendance=\"10%\""], &edits[1..]].concat(),
     );
-    assert!(both.starts_with("No option can be recommended Under both rule sets "), "{both}");
+    assert!(
+        both.contains("Under both rule sets ") && both.contains("No option can be recommended"),
+        "{both}"
+    );
 }
 
 #[test]
@@ -195,9 +194,10 @@ fn no_percentage_of_value_is_given_against_a_first_rule_set_that_delivers_next_t
     let found = brief(&edits);
     assert!(value(&found, "delivered_value_per_month", 0) > 0.0);
     assert!(
-        text(&found["page"]["finding"]).ends_with(": useful work rises"),
+        text(&found["page"]["price"]).contains("seful work rises")
+            && !text(&found["page"]["price"]).contains("rises by"),
         "{}",
-        found["page"]["finding"]
+        found["page"]["price"]
     );
     assert_eq!(row(&found, "delivered_value_per_month")["note"], "monthly score; below 0 is harm");
     let compared =

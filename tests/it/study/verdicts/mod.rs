@@ -129,7 +129,7 @@ fn verdicts_are_the_same_bytes_on_any_number_of_threads() {
         (text, place.results(threads))
     });
     assert_eq!(one.0, three.0);
-    assert!(one.0.contains("This holds under other assumptions.\nThe price: "), "{}", one.0);
+    assert!(one.0.contains(" of 160"), "{}", one.0);
     assert_same(&one.1, &three.1);
     let table = String::from_utf8_lossy(&one.1["contrasts.csv"]);
     assert!(table.lines().next().unwrap().ends_with(",verdict,kept,reversed"), "{table}");

@@ -6,11 +6,12 @@ use folkmoot_study::experiment::finding::Remark;
 #[test]
 fn a_lead_that_depends_decides_nothing_and_has_a_tipping_point() {
     let place = board_with(ONE_UNKNOWN);
-    let args = ["brief", "board.toml", "--with", PANEL, "--replicates", "200"];
+    let args =
+        ["brief", "board.toml", "--with", PANEL, "--replicates", "200", "--priority", "power"];
     let text = unwrapped(&place.printed(&args));
     for part in [
-        "No option is surely best; ‘Panel’ is the choice most often",
-        "bad requests passed may rise from",
+        "By your priorities, no option is surely best.",
+        "weak requests that pass may rise from",
         "The difference is gone if the experts understand at least",
     ] {
         assert!(text.contains(part), "`{part}` in {text}");
@@ -18,15 +19,15 @@ fn a_lead_that_depends_decides_nothing_and_has_a_tipping_point() {
     assert!(!text.contains("Find out first"), "no record says how much they understand: {text}");
     let quick = unwrapped(&place.printed(&[&args[..], &["--quick"]].concat()));
     assert!(quick.contains("We did not test other assumptions."), "{quick}");
-    assert!(quick.starts_with("Choose "), "{quick}");
+    assert!(quick.contains("Choose "), "{quick}");
 }
 
 #[test]
-fn a_lead_that_holds_enters_the_title_in_json_too() {
+fn a_lead_that_holds_enters_the_lead_in_json_too() {
     let place = board_with("");
     let report = place.json(&["brief", "board.toml", "--with", SLOW, "--replicates", "100"]);
-    let title = report["page"]["finding"].as_str().unwrap_or_else(|| panic!("{report:#}"));
-    assert!(title.contains("oard") && title.contains("the wait for a decision rises"), "{title}");
+    let lead = report["page"]["price"].as_str().unwrap_or_else(|| panic!("{report:#}"));
+    assert!(lead.contains("The wait for a decision rises"), "{lead}");
 }
 
 #[test]
@@ -42,8 +43,9 @@ fn a_minor_lead_that_holds_does_not_win_against_the_choice_in_most_sets() {
     let args = ["brief", "decides.toml", "objects.toml", "--replicates", "200", "--priority"];
     let text = unwrapped(&place.printed(&[&args[..], &["safety"]].concat()));
     for part in [
-        "No option is surely best; ‘Board decides’ is the choice most often",
-        "the wait for a decision falls",
+        "By your priorities, no option is surely best.",
+        "the choice is ‘Board decides’ in",
+        "The wait for these requests falls",
         "Find out first: How many come to a meeting of the board?",
         "speed comes first, choose ‘Board may object’.",
     ] {

@@ -9,12 +9,12 @@ use crate::plots::draw::frame::Frame;
 use crate::plots::draw::labels::shortened;
 use crate::plots::draw::number::{Notation, with_places};
 use crate::plots::draw::panel;
-use crate::plots::draw::style::{BLUE, Font, GREY, NOTE, RED, SMALL, STRONG, THICK, WHITE, WORD};
+use crate::plots::draw::style::{AMBER, Font, GREY, NOTE, SMALL, STRONG, TEAL, THICK, WHITE, WORD};
 use crate::plots::survey::{Response, Survey};
 use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::{RankedSetting, Summary};
 
-const CAPTION: &str = "Red frames: the best setting and those not significantly worse. Darker is more; small differences stay pale.";
+const CAPTION: &str = "Orange frames: the best setting and those not significantly worse. Darker is more; small differences stay pale.";
 
 /// Height of a cell with its interval, and of one in a map of many rows.
 const TALL_CELL_HEIGHT: f64 = 42.0;
@@ -183,7 +183,7 @@ fn draw_cell(
     canvas.fill_box(
         corner,
         opposite,
-        BLUE.faded(0.06 + (MAX_OPACITY - 0.06) * shade(summary.mean)),
+        TEAL.faded(0.06 + (MAX_OPACITY - 0.06) * shade(summary.mean)),
     );
     let number = |value: f64| with_places(measure.factor * value, measure.places);
     let middle = (frame.left + frame.right) / 2.0;
@@ -206,7 +206,7 @@ fn draw_cell(
             (frame.left + 1.0, frame.top + 1.0),
             (frame.right - 1.0, frame.bottom - 1.0),
             THICK,
-            RED,
+            AMBER,
         );
     }
 }

@@ -5,7 +5,7 @@ use crate::plots::draw::canvas::wrap_text;
 use crate::plots::draw::interval_rows::{self, Span, ValueAxis};
 use crate::plots::draw::legend::LegendSymbol;
 use crate::plots::draw::panel;
-use crate::plots::draw::style::{BLUE, GREY, NOTE, PALE, RED};
+use crate::plots::draw::style::{AMBER, GREY, NOTE, PALE, TEAL};
 use crate::plots::survey::{Response, SAMPLED, Survey};
 use folkmoot_base::sort::StableSort;
 
@@ -76,7 +76,7 @@ fn ranked_interval_rows(survey: &Survey, seen: &Response) -> Vec<Span> {
         Span {
             label: survey.label(setting),
             summary: sight.summary,
-            inks: if told_apart { [GREY, PALE] } else { [RED, BLUE] },
+            inks: if told_apart { [GREY, PALE] } else { [AMBER, TEAL] },
         }
     };
     order.into_iter().map(span).collect()

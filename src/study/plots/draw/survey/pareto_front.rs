@@ -5,7 +5,7 @@ use crate::plots::draw::axis::AxisRange;
 use crate::plots::draw::canvas::{Anchor, Canvas, width_of};
 use crate::plots::draw::frame::Frame;
 use crate::plots::draw::style::{
-    BLUE, GREY, GRID, Ink, NAME, NOTE, PALE, SMALL, THICK, THIN, WHITE, WORD,
+    GREY, GRID, Ink, NAME, NOTE, PALE, SMALL, TEAL, THICK, THIN, WHITE, WORD,
 };
 use crate::plots::draw::{interval_rows, panel};
 use crate::plots::survey::{Front, Survey};
@@ -17,7 +17,7 @@ const PLOT_HEIGHT: f64 = 400.0;
 /// Settings on the front that get their name beside them.
 const MAX_LABELS: usize = 14;
 
-const CAPTION: &str = "Blue: no other setting is better in one metric and as good in the other. Hollow: another is, but not \
+const CAPTION: &str = "Teal: no other setting is better in one metric and as good in the other. Hollow: another is, but not \
     significantly. Grey: another is significantly better. Crosses are cut off at the frame, and left out where they are wider. Settings \
     share their random numbers, so differences are known better than the crosses suggest.";
 
@@ -100,7 +100,7 @@ fn draw_scatter(
     };
     for place in [Standing::Dominated, Standing::Unsure, Standing::Front] {
         for dot in dots.iter().filter(|dot| dot.pareto_status == place) {
-            let ink = if place == Standing::Dominated { PALE } else { BLUE };
+            let ink = if place == Standing::Dominated { PALE } else { TEAL };
             draw_error_bars(canvas, frame, (dot, ink), &at);
             let spot = at(dot.summaries[0].mean, dot.summaries[1].mean);
             canvas.dot(spot, 4.2, ink);

@@ -25,9 +25,8 @@ fn an_assembly_with_a_treasurer_does_not_read_as_ruled_by_it() {
     let rest = MOTIONS.to_owned() + &amendment("vote = { body = 'b', period = '1 day' }");
     place.write("club.toml", club(&rest, "executive = { body = 'a' }"));
     for args in [
-        &["run", "club.toml", "--replicates", "2"][..],
+        &["run", "club.toml", "--replicates", "2", "--all"][..],
         &["power", "club.toml", "--replicates", "2"],
-        &["brief", "club.toml", "--with", "twin:title='Twin'", "--quick", "--replicates", "20"],
     ] {
         let done = place.folkmoot(args);
         assert_eq!(code(&done), 0, "{}", stderr(&done));
@@ -110,14 +109,13 @@ fn a_brief_describes_the_rules_for_spending_however_large_the_unpaid_decisions_a
         "--json",
     ]));
     assert!(
-        page.contains("The office decides alone")
-            && page.contains("; policy decisions have other rules."),
+        page.contains("decides alone") && page.contains("Who has the say over spending"),
         "{page}"
     );
 }
 
 #[test]
-fn a_brief_of_the_three_steps_says_that_delegating_brings_much_of_the_gain() {
+fn a_brief_of_the_three_steps_tells_what_delegating_alone_does() {
     let files = ["funder_control", "funder_approval", "partnership"]
         .map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));
     let args = [
@@ -129,7 +127,7 @@ fn a_brief_of_the_three_steps_says_that_delegating_brings_much_of_the_gain() {
     let said = stdout(&Place::new().folkmoot(&args));
     assert!(
         said.contains(
-            "Much of the gain comes with \u{2018}Funders approve large requests\u{2019} too"
+            "\u{2018}Funders approve large requests\u{2019}: The say moves from the lead funder"
         ),
         "{said}"
     );

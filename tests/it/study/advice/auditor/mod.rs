@@ -1,7 +1,9 @@
 //! An auditor of advice. It shares no logic with what it checks: it reads the program's text, JSON and
 //! SVG for seven organisations, and for changes of them that must not matter.
 
+mod authority;
 mod changes;
+mod edits;
 mod reading;
 mod shapes;
 mod stress;
@@ -68,12 +70,11 @@ impl Audit {
     fn effect_faults(&self) -> Vec<String> {
         let screen = self.printed("compare now.toml new.toml");
         let answer = screen.split("\n\n").nth(1).unwrap_or_default();
-        let clause = format!(
-            "{} {} from",
-            self.shape.wait[1],
-            if self.shape.shortens() { "falls" } else { "rises" }
-        );
-        let is_told = answer.replace('\n', " ").contains(&clause) && answer.lines().count() <= 3;
+        let clause = if self.shape.shortens() { "falls from" } else { "rises from" };
+        let sentences = answer.replace('\n', " ");
+        let mut clauses = sentences.split([';', ',']).flat_map(|it| it.split(". "));
+        let is_told = clauses.any(|it| it.contains("he wait for ") && it.contains(clause))
+            && answer.lines().count() <= 5;
         let untold =
             (!is_told).then(|| format!("compare does not open with `{clause}`:\n{screen}"));
         untold
@@ -92,55 +93,55 @@ impl Audit {
             .collect()
     }
 
-    /// Checks that the screen, its JSON, its plot, the brief and `run` give the same waits under the same label.
+    /// Checks that the screen, its JSON, its plot and the brief give the same waits under the same label,
+    /// and that `run` has the figures of the present rules.
     fn agreement_faults(&self) -> Vec<String> {
-        let [id, label] = self.shape.wait;
-        let screen = self.printed("compare now.toml new.toml --out compared");
-        let row = screen.lines().find_map(|line| {
-            line.trim_start().strip_prefix(label).filter(|rest| rest.starts_with("  "))
-        });
-        let levels: Vec<_> = row
-            .unwrap_or_default()
-            .split("  ")
-            .map(str::trim)
-            .filter(|it| !it.is_empty())
-            .take(2)
-            .collect();
-        let [before, after] = levels[..] else {
-            return vec![format!("the screen has no `{label}`")];
-        };
-
-        let compared = self.json("compare now.toml new.toml");
-        let brief = self.json("brief now.toml new.toml --quick");
         let find = |all: &Value, key: &str, wanted: &str| {
             let is_it =
                 |it: &&Value| it[key].as_str().is_some_and(|own| own.eq_ignore_ascii_case(wanted));
             all.as_array().and_then(|all| all.iter().find(is_it)).cloned().unwrap_or_default()
         };
-        let finding = find(&compared["pairs"][0]["findings"], "id", id);
-        let line = find(&brief["page"]["lines"], "label", label);
+        let compared = self.json("compare now.toml new.toml");
+        let finding = find(&compared["pairs"][0]["findings"], "id", "scope_wait_days");
+        let [label, before, after] =
+            [&finding["label"], &finding["levels"][0], &finding["levels"][1]]
+                .map(|it| it.as_str().unwrap_or("nothing"));
+
+        let screen = self.printed("compare now.toml new.toml --out compared");
+        let is_its_row = |line: &str| {
+            line.split("  ")
+                .map(str::trim)
+                .filter(|it| !it.is_empty())
+                .take(3)
+                .eq([label, before, after])
+        };
+        let brief = self.json("brief now.toml new.toml --quick");
+        let line = find(&brief["page"]["overview"]["findings"], "label", label);
         let run = self.printed("run now.toml --out ran");
+        let ran = self.json("run now.toml --out ran --resume");
+        let present = |report: &Value| {
+            let rows = report["authority"]["figures"].as_array().expect("it has rows");
+            rows.iter()
+                .map(|row| row[0]["wait_days"].as_f64().map(|it| format!("{it:.6}")))
+                .collect::<Vec<_>>()
+        };
+
         let plots = self.place.results("compared");
         let is_in_plot = |(name, svg): (&String, &Vec<u8>)| {
-            name.contains("contrasts_")
-                && String::from_utf8_lossy(svg)
-                    .replace('\u{a0}', " ")
-                    .contains(&format!("{before} to "))
+            let svg = String::from_utf8_lossy(svg).replace('\u{a0}', " ");
+            name.contains("contrasts_") && svg.contains(before) && svg.contains(after)
         };
         let agree = [
-            ("the JSON", finding["levels"][0] == before && finding["levels"][1] == after),
-            ("the brief", line["cells"][0]["text"] == before && line["cells"][1]["text"] == after),
+            ("the screen", screen.lines().any(is_its_row)),
+            ("the brief", line["now"] == before && line["others"][0][0] == after),
             ("the plot", plots.iter().any(is_in_plot)),
-            (
-                "run",
-                run.lines()
-                    .any(|line| line.trim_start().starts_with(label) && line.contains(before)),
-            ),
+            ("run", present(&ran) == present(&compared)),
         ];
         let others = agree
             .iter()
             .filter(|(_, agrees)| !agrees)
             .map(|(place, _)| format!("{place} lacks `{label}`: {before}, {after}"));
+
         let plots = plots
             .into_iter()
             .chain(self.place.results("ran"))

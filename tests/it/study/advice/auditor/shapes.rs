@@ -9,14 +9,10 @@ pub struct Shape {
     amendment: [&'static str; 2],
     /// The kind of decision that it is about.
     pub kind: &'static str,
-    /// The wait that it changes, and what readers call that.
-    pub wait: [&'static str; 2],
 }
 
 /// The title of every amended rule set.
 pub const AMENDED: &str = "Amended";
-
-const BY_MONEY: [&str; 2] = ["wait_by_money_days", "wait for a decision"];
 
 pub const SHAPES: [Shape; 7] = [
     Shape {
@@ -24,49 +20,42 @@ pub const SHAPES: [Shape; 7] = [
         text: include_str!("../../../../../scenarios/parts/grant_fund.toml"),
         amendment: [r#"windows = { months = ["April", "October"], lasts = "14 days" }"#, ""],
         kind: "grant",
-        wait: BY_MONEY,
     },
     Shape {
         name: "housing_cooperative",
         text: include_str!("../../../../../scenarios/parts/housing_cooperative.toml"),
         amendment: [r#"quorum = "40%""#, r#"quorum = "20%""#],
         kind: "improvement",
-        wait: BY_MONEY,
     },
     Shape {
         name: "pooled_fund",
         text: include_str!("shapes/pooled_fund.toml"),
         amendment: [r#"every = "90 days""#, r#"every = "14 days""#],
         kind: "project",
-        wait: BY_MONEY,
     },
     Shape {
         name: "charity",
         text: include_str!("shapes/charity.toml"),
         amendment: [r#"every = "182 days""#, r#"every = "30 days""#],
         kind: "project",
-        wait: BY_MONEY,
     },
     Shape {
         name: "token_community",
         text: include_str!("shapes/token_community.toml"),
         amendment: [r#"delay = "30 days""#, r#"delay = "2 days""#],
         kind: "grant",
-        wait: BY_MONEY,
     },
     Shape {
         name: "open_source",
         text: include_str!("../../../../../scenarios/library/organisations/apache.toml"),
         amendment: [r#"period = "3 days""#, r#"period = "21 days""#],
         kind: "release",
-        wait: ["delay_median_days_release", "wait for release decisions"],
     },
     Shape {
         name: "flagship",
         text: include_str!("../../../../../scenarios/partnership.toml"),
         amendment: [r#"window     = "72 hours""#, r#"window     = "30 days""#],
         kind: "operational",
-        wait: BY_MONEY,
     },
 ];
 

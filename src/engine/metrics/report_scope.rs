@@ -1,0 +1,254 @@
+//! What is measured of the requests and the seats that a report is about.
+
+pub use crate::scenario::report_scope::{ReportScope, ScopeRow, ScopeSeat};
+
+use super::{Better, History, Recorder, Unit};
+
+use crate::control::formal_power::ScopedPower;
+use crate::scenario::Scenario;
+use folkmoot_base::units::share_of;
+
+/// A sum over the honest requests of a row.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RowSum {
+    Requests,
+    /// A request that is still open counts with its time so far.
+    DaysWaited,
+    /// Rejected, lapsed or withdrawn.
+    Refused,
+    Money,
+}
+
+/// Some of the members of a seat.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SeatPart {
+    /// Those of a group, by its place in [`ScopeSeat::groups`].
+    Group(usize),
+    TopMember,
+    TopTen,
+}
+
+/// What is measured of a [`SeatPart`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PartMeasure {
+    Members,
+    /// Its share of what members pledge and owe in dues.
+    Paid,
+    /// Its formal power in office.
+    Say,
+    /// The largest share of the requests that one of its members can stop alone.
+    Veto,
+}
+
+/// A metric that needs a scope.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ScopeMetric {
+    Wait,
+    Refused,
+    /// Harmful requests that passed, as a share of all.
+    WeakPassed,
+    /// Good requests that were refused, as a share of all.
+    GoodRefused,
+    TopSay,
+    Row(usize, RowSum),
+    /// By the place of the seat.
+    Part(usize, SeatPart, PartMeasure),
+}
+
+/// The start of the ids that come from the games of formal power.
+pub(super) const SAY_PREFIX: &str = "scope_say_";
+
+impl ScopeRow {
+    /// Returns whether an honest request belongs to it.
+    fn has(&self, scenario: &Scenario, history: &History) -> bool {
+        !history.adversary
+            && !history.is_motion
+            && self.band.contains(history.cost)
+            && scenario.kinds[history.kind.idx()].name == self.kind
+    }
+}
+
+impl ScopeSeat {
+    /// Returns its parts, in the order in which they are recorded.
+    pub fn parts(&self) -> impl Iterator<Item = SeatPart> + use<> {
+        (0..self.groups.len()).map(SeatPart::Group).chain([SeatPart::TopMember, SeatPart::TopTen])
+    }
+
+    fn place_of(&self, part: SeatPart) -> usize {
+        match part {
+            SeatPart::Group(at) => at,
+            SeatPart::TopMember => self.groups.len(),
+            SeatPart::TopTen => self.groups.len() + 1,
+        }
+    }
+}
+
+impl ReportScope {
+    /// Returns whether it includes every row.
+    pub fn is_whole(&self) -> bool {
+        self.rows.iter().all(|row| row.is_included)
+    }
+
+    /// Returns whether any of its included rows pays.
+    pub fn pays(&self) -> bool {
+        self.rows.iter().any(|row| row.is_included && row.pays)
+    }
+
+    /// Returns the rows that the findings count, with their places: the included ones that pay, or
+    /// all included ones if none does.
+    pub fn counted_rows(&self) -> Vec<(usize, &ScopeRow)> {
+        let pays = self.pays();
+        let rows = self.rows.iter().enumerate();
+        rows.filter(|(_, row)| row.is_included && row.pays == pays).collect()
+    }
+
+    /// Returns whether its wait weighs requests by their money, as the say does: over several rows
+    /// that pay.
+    pub fn weighs_by_money(&self) -> bool {
+        self.pays() && self.counted_rows().len() > 1
+    }
+
+    /// Returns the metrics behind the figures of the rows and the say by seat.
+    pub fn details(&self) -> Vec<ScopeMetric> {
+        use PartMeasure::{Members, Paid, Say, Veto};
+        use RowSum::{DaysWaited, Money, Refused, Requests};
+
+        let mut all = Vec::new();
+        for row in 0..self.rows.len() {
+            let sums = [Requests, DaysWaited, Refused, Money];
+            all.extend(sums.map(|sum| ScopeMetric::Row(row, sum)));
+        }
+        for (at, seat) in self.seats.iter().enumerate() {
+            for part in seat.parts() {
+                let measures = [Members, Paid, Say, Veto];
+                all.extend(measures.map(|measure| ScopeMetric::Part(at, part, measure)));
+            }
+        }
+        all
+    }
+}
+
+impl ScopeMetric {
+    /// Those that are compared as findings.
+    pub const FINDINGS: [ScopeMetric; 5] = [
+        ScopeMetric::TopSay,
+        ScopeMetric::Wait,
+        ScopeMetric::Refused,
+        ScopeMetric::WeakPassed,
+        ScopeMetric::GoodRefused,
+    ];
+
+    /// Returns the finding with this id.
+    pub fn finding(id: &str) -> Option<ScopeMetric> {
+        if !id.starts_with("scope_") {
+            return None;
+        }
+        ScopeMetric::FINDINGS.into_iter().find(|metric| metric.id() == id)
+    }
+
+    pub fn id(self) -> String {
+        match self {
+            ScopeMetric::Wait => "scope_wait_days".to_owned(),
+            ScopeMetric::Refused => "scope_refused_share".to_owned(),
+            ScopeMetric::WeakPassed => "scope_weak_passed_share".to_owned(),
+            ScopeMetric::GoodRefused => "scope_good_refused_share".to_owned(),
+            ScopeMetric::TopSay => format!("{SAY_PREFIX}top"),
+            ScopeMetric::Row(row, sum) => format!("scope_row_{row}_{sum:?}"),
+            ScopeMetric::Part(seat, part, measure) => {
+                format!("{SAY_PREFIX}{seat}_{part:?}_{measure:?}")
+            }
+        }
+    }
+
+    pub fn unit(self) -> Unit {
+        match self {
+            ScopeMetric::Wait => Unit::Days,
+            ScopeMetric::Row(..) | ScopeMetric::Part(..) => Unit::Score,
+            _ => Unit::Share,
+        }
+    }
+
+    pub fn better(self) -> Better {
+        match self {
+            ScopeMetric::Refused | ScopeMetric::Row(..) | ScopeMetric::Part(..) => Better::Neither,
+            _ => Better::Down,
+        }
+    }
+
+    /// Returns its value in a run; `None` without a scope, or without a request in it.
+    pub fn value(self, record: &Recorder) -> Option<f64> {
+        let scope = record.scenario.scope.as_deref()?;
+        match self {
+            ScopeMetric::Wait => mean_wait(record, scope),
+            ScopeMetric::Refused => share(record, scope, record.after_warm_up(), History::stopped),
+            ScopeMetric::WeakPassed => {
+                share(record, scope, record.settled(), |it| it.harmful() && it.executed())
+            }
+            ScopeMetric::GoodRefused => share(record, scope, record.settled(), |it| {
+                it.good() && it.judged() && it.stopped()
+            }),
+            ScopeMetric::TopSay => record.formal_power.mean_in_scope(|power| power.top_member),
+            ScopeMetric::Row(row, sum) => Some(sum_of_row(record, &scope.rows[row], sum)),
+            ScopeMetric::Part(seat, part, measure) => {
+                let at = scope.seats[seat].place_of(part);
+                let value = |power: &ScopedPower| power.parts[seat][at][measure as usize];
+                // Who leaves has still paid, so only new members change who pays.
+                if measure == PartMeasure::Paid && !record.scenario.evolves() {
+                    return record.formal_power.first_in_scope().map(value);
+                }
+                record.formal_power.mean_in_scope(value)
+            }
+        }
+    }
+}
+
+fn days_waited(record: &Recorder, history: &History) -> f64 {
+    record.days_between(history.submitted, history.decided.unwrap_or(record.now))
+}
+
+fn sum_of_row(record: &Recorder, row: &ScopeRow, sum: RowSum) -> f64 {
+    let requests = record.after_warm_up().filter(|history| row.has(record.scenario, history));
+    let term = |history: &History| match sum {
+        RowSum::Requests => 1.0,
+        RowSum::DaysWaited => days_waited(record, history),
+        RowSum::Refused => f64::from(history.stopped()),
+        RowSum::Money => history.asked,
+    };
+    requests.map(term).sum()
+}
+
+fn mean_wait(record: &Recorder, scope: &ReportScope) -> Option<f64> {
+    let rows = scope.counted_rows();
+    let counts_money = scope.weighs_by_money();
+
+    let mut sum = 0.0;
+    let mut total_weight = 0.0;
+    for history in record.after_warm_up() {
+        if rows.iter().any(|(_, row)| row.has(record.scenario, history)) {
+            let weight = if counts_money { history.asked } else { 1.0 };
+            sum += weight * days_waited(record, history);
+            total_weight += weight;
+        }
+    }
+    share_of(sum, total_weight)
+}
+
+/// Returns the share of the scope's requests among these that meet a condition.
+fn share<'r>(
+    record: &Recorder,
+    scope: &ReportScope,
+    requests: impl Iterator<Item = &'r History>,
+    condition: fn(&History) -> bool,
+) -> Option<f64> {
+    let rows = scope.counted_rows();
+
+    let mut n_meeting = 0.0;
+    let mut n_all = 0.0;
+    for history in requests {
+        if rows.iter().any(|(_, row)| row.has(record.scenario, history)) {
+            n_meeting += f64::from(condition(history));
+            n_all += 1.0;
+        }
+    }
+    share_of(n_meeting, n_all)
+}

@@ -1,0 +1,33 @@
+//! A band of costs.
+
+use folkmoot_base::units::Money;
+use serde::Serialize;
+
+/// Costs that go through the same stages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct CostBand {
+    /// They are above this; `None` from nothing on.
+    pub above: Option<Money>,
+    /// They are at most this; `None` for no limit.
+    pub at_most: Option<Money>,
+}
+
+impl CostBand {
+    /// One of them.
+    pub fn cost(&self) -> Money {
+        self.at_most.unwrap_or(Money(self.above.map_or(1, |above| above.0.saturating_add(1))))
+    }
+
+    /// Returns the costs that are in both; `None` if there are none.
+    pub(crate) fn intersection(self, other: CostBand) -> Option<CostBand> {
+        let above = self.above.max(other.above);
+        let at_most = self.at_most.into_iter().chain(other.at_most).min();
+        let is_empty = above.zip(at_most).is_some_and(|(above, most)| above >= most);
+        (!is_empty).then_some(CostBand { above, at_most })
+    }
+
+    /// Whether this is one of them.
+    pub fn contains(&self, cost: Money) -> bool {
+        self.above.is_none_or(|above| cost > above) && self.at_most.is_none_or(|most| cost <= most)
+    }
+}

@@ -1,0 +1,42 @@
+//! The requests and the seats that a report is about.
+//!
+//! A scope is an option of the observer. It changes no run, no id and no column of `runs.csv`. It
+//! names kinds, bodies and groups, so that one scope serves all the rule sets that are compared.
+
+use super::Scenario;
+use super::cost_band::CostBand;
+use folkmoot_base::units::KindId;
+
+/// The rows of a table of who decides what, and the seats among which the say is divided.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ReportScope {
+    /// Every row that has figures.
+    pub rows: Vec<ScopeRow>,
+    /// The smallest first. The last has no body, and stands for all who sit in none of the others.
+    pub seats: Vec<ScopeSeat>,
+}
+
+/// One kind of decision and band of cost.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ScopeRow {
+    pub kind: String,
+    pub band: CostBand,
+    /// Whether the findings and the say are about it.
+    pub is_included: bool,
+    /// Whether honest members ask for money there.
+    pub pays: bool,
+}
+
+/// A body, or the teams that each decide for themselves.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ScopeSeat {
+    pub bodies: Vec<String>,
+    /// The groups from which its members can come.
+    pub groups: Vec<String>,
+}
+
+impl ScopeRow {
+    pub(crate) fn kind_in(&self, scenario: &Scenario) -> Option<KindId> {
+        scenario.kinds.iter().position(|kind| kind.name == self.kind).map(KindId::at)
+    }
+}

@@ -1,0 +1,159 @@
+//! The table of who decides what, and that of the say by seat, for the terminal.
+
+use crate::cli::number_format::aligned_table;
+use crate::cli::trace_text::{wrapped, wrapped_after};
+use crate::text::{name, visible, width};
+use folkmoot_base::format::{count, whole_percent, words};
+use folkmoot_model::story::authority::Cell;
+use folkmoot_study::experiment::authority::{Authority, ShownRow, ShownTable};
+
+const LINE_WIDTH: usize = 100;
+const MAX_LABEL_WIDTH: usize = 22;
+const MIN_WAY_WIDTH: usize = 20;
+const HEADING: &str = "Who decides what";
+
+/// The widths of the columns.
+struct Widths {
+    label: usize,
+    side: usize,
+    way: usize,
+    figures: Vec<usize>,
+}
+
+impl Widths {
+    fn of(table: &ShownTable) -> Widths {
+        let lines = || table.rows.iter().flat_map(|row| &row.lines);
+        let figure = |(at, heading): (usize, &&str)| {
+            lines().map(|line| width(&line.figures[at])).fold(width(heading), usize::max)
+        };
+        let figures: Vec<usize> = table.headings.iter().enumerate().map(figure).collect();
+
+        let labels = table.rows.iter().map(|row| width(&visible(&label(row))));
+        let label = labels.fold(0, usize::max).min(MAX_LABEL_WIDTH);
+        let side = lines().map(|line| width(&line.side)).fold(0, usize::max);
+        let side = if side > 0 { side + 2 } else { 0 };
+
+        let taken = 2 + label + 2 + side + figures.iter().map(|width| width + 2).sum::<usize>();
+        Widths { label, side, way: LINE_WIDTH.saturating_sub(taken).max(MIN_WAY_WIDTH), figures }
+    }
+
+    fn figures(&self, texts: &[impl AsRef<str>]) -> String {
+        let cell = |(text, room): (&str, &usize)| " ".repeat(2 + room - width(text)) + text;
+        texts.iter().map(AsRef::as_ref).zip(&self.figures).map(cell).collect()
+    }
+}
+
+fn label(row: &ShownRow) -> String {
+    if row.costs.is_empty() { row.name.clone() } else { format!("{}, {}", row.name, row.costs) }
+}
+
+fn padded(text: &str, room: usize) -> String {
+    text.to_owned() + &" ".repeat(room.saturating_sub(width(text)))
+}
+
+/// Breaks a text between words into lines of a width. A word that is longer loses its middle.
+fn lines_of(text: &str, room: usize) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in words(&visible(text)) {
+        let word = crate::text::shortened(word, room);
+        match lines.last_mut() {
+            Some(line) if width(line) + 1 + width(&word) <= room => *line += &format!(" {word}"),
+            _ => lines.push(word.into_owned()),
+        }
+    }
+    lines
+}
+
+/// Joins cells, with a star before those that differ.
+fn joined(cells: &[Cell], joint: &str) -> String {
+    let marked = |cell: &Cell| format!("{}{}", if cell.is_changed { "*" } else { "" }, cell.text);
+    cells.iter().map(marked).collect::<Vec<String>>().join(joint)
+}
+
+fn render_row(row: &ShownRow, widths: &Widths) -> String {
+    let mut labels = lines_of(&label(row), widths.label);
+    if labels.len() > 1 && !row.costs.is_empty() {
+        labels = [&row.name, &row.costs].map(|part| lines_of(part, widths.label)).concat();
+    }
+
+    let mut ways = Vec::new();
+    for line in &row.lines {
+        let parts = lines_of(&joined(&line.cells, " \u{2192} "), widths.way);
+        for (at, part) in parts.iter().enumerate() {
+            let side = if at == 0 { line.side.as_str() } else { "" };
+            let figures = if at == 0 { widths.figures(&line.figures) } else { String::new() };
+            ways.push(padded(side, widths.side) + &padded(part, widths.way) + &figures);
+        }
+    }
+
+    let line = |at: usize| {
+        let [label, way] = [&labels, &ways].map(|all| all.get(at).map_or("", String::as_str));
+        format!("  {}  {way}", padded(label, widths.label)).trim_end().to_owned() + "\n"
+    };
+    (0..labels.len().max(ways.len())).map(line).collect()
+}
+
+/// Renders the heading and the rows; nothing if there is no kind of decision.
+pub(crate) fn render_rows(table: &ShownTable) -> String {
+    if table.rows.is_empty() {
+        return String::new();
+    }
+    let widths = Widths::of(table);
+    let mut cells = table.rows.iter().flat_map(|row| &row.lines).flat_map(|line| &line.cells);
+    let key = if cells.any(|cell| cell.is_changed) { " (* differs)" } else { "" };
+
+    let heading = padded(&format!("{HEADING}{key}"), 4 + widths.label + widths.side + widths.way);
+    let mut text = (heading + &widths.figures(&table.headings)).trim_end().to_owned() + "\n";
+    text.extend(table.rows.iter().map(|row| render_row(row, &widths)));
+    if !table.note.is_empty() {
+        text += &wrapped(&table.note, "  ");
+    }
+    text
+}
+
+/// Renders the lines of the bodies, or only those that differ.
+pub(crate) fn render_bodies(table: &ShownTable, only_changed: bool) -> String {
+    let bodies = table.bodies.iter().filter(|body| body.is_changed || !only_changed);
+    let lines = bodies.map(|body| format!("{}: {}.", body.name, joined(&body.parts, "; ")));
+    lines.map(|line| wrapped_after("  ", &visible(&line), "    ")).collect()
+}
+
+/// Renders up to so many of the differences that belong to no row.
+pub(crate) fn render_differences(table: &ShownTable, most: usize) -> String {
+    let line = |text: &String| wrapped_after("  * ", &visible(text), "    ");
+    let mut text: String = table.differences.iter().take(most).map(line).collect();
+    if table.differences.len() > most {
+        let n_more = table.differences.len() - most;
+        text += &format!("  * Differences that `folkmoot explain` lists besides: {n_more}\n");
+    }
+    text
+}
+
+/// Renders the whole table of some rule sets, without figures.
+pub(crate) fn render_rules(authority: &Authority) -> String {
+    let table = authority.shown(usize::MAX);
+    let below = render_bodies(&table, false) + &render_differences(&table, usize::MAX);
+    render_rows(&table) + if below.is_empty() { "" } else { "\n" } + &below
+}
+
+/// Renders who pays, who decides and who can stop requests under one rule set.
+pub(crate) fn render_say(authority: &Authority, max_rows: usize) -> String {
+    let mut segments: Vec<_> = authority.say.iter().collect();
+    let size = |say: &[f64], money: &[f64]| say[0].max(money[0]);
+    segments.sort_by(|a, b| size(&b.say, &b.money_share).total_cmp(&size(&a.say, &a.money_share)));
+    let n_hidden = segments.split_off(max_rows.min(segments.len())).len();
+
+    let mut rows = vec![["  (members)", "pays", "say", "one member can stop"].map(str::to_owned)];
+    for segment in segments {
+        let n = segment.members[0].round();
+        let members = if n > 1.0 { format!(" ({})", count(n)) } else { String::new() };
+        rows.push([
+            format!("  {}{members}", name(&segment.name)),
+            whole_percent(segment.money_share[0]),
+            whole_percent(segment.say[0]),
+            segment.veto_share[0].map_or("-".to_owned(), whole_percent),
+        ]);
+    }
+    let more = if n_hidden > 0 { format!("  and {n_hidden} more\n") } else { String::new() };
+    aligned_table(rows) + &more
+}

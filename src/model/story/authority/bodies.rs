@@ -1,0 +1,154 @@
+//! The line of a body: who sits in it, when it meets, its quorum and its limit.
+
+use super::{Cell, only_in};
+use crate::scenario::{Body, Meetings, Scenario, Schedule};
+use crate::story::constitution::{body_name, body_sentences};
+use crate::story::control_summary::limit_text;
+use crate::story::words::{length, list};
+use folkmoot_base::format::{distinct, whole_percent};
+use folkmoot_base::text::{capital, count, counted, part};
+use folkmoot_base::units::{BodyId, Ticks};
+use serde::Serialize;
+
+/// A line names at most so many groups.
+const MAX_NAMED_GROUPS: usize = 3;
+
+/// A body on a way, under each rule set.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct BodyLine {
+    /// Its name in the file.
+    pub body: String,
+    /// What people call it.
+    pub name: String,
+    /// By rule set; empty where there is no such body.
+    pub parts: Vec<Vec<Cell>>,
+    /// By rule set, whether the first has the body too, on other terms.
+    pub is_changed: Vec<bool>,
+}
+
+/// A body in short, and in full.
+struct Description {
+    parts: Vec<String>,
+    sentences: Vec<String>,
+}
+
+impl BodyLine {
+    pub(super) fn of(sets: &[&Scenario], body: &str) -> BodyLine {
+        let find =
+            |set: &Scenario| set.bodies.iter().position(|it| it.name == body).map(BodyId::at);
+        let is_compared = sets.len() > 1;
+        let describe = |set: &&Scenario| Some(Description::of(set, find(set)?, is_compared));
+        let all: Vec<Option<Description>> = sets.iter().map(describe).collect();
+
+        let cells = |(at, own): (usize, &Option<Description>)| {
+            let others = if at == 0 { &all[1..] } else { &all[..1] };
+            own.as_ref().map_or_else(Vec::new, |own| own.cells(others))
+        };
+        let is_changed = |own: &Option<Description>| {
+            own.as_ref().zip(all[0].as_ref()).is_some_and(|(own, first)| own.differs_from(first))
+        };
+        let name = sets.iter().find_map(|set| Some(body_name(set, find(set)?)));
+        BodyLine {
+            body: body.to_owned(),
+            name: capital(&name.unwrap_or_default()),
+            parts: all.iter().enumerate().map(cells).collect(),
+            is_changed: all.iter().map(is_changed).collect(),
+        }
+    }
+}
+
+impl Description {
+    fn of(scenario: &Scenario, id: BodyId, is_compared: bool) -> Description {
+        let body = &scenario.bodies[id.idx()];
+        let mut parts = vec![describe_seats(scenario, id)];
+        if body.federation.is_some() {
+            parts.push("votes are shared out by group".to_owned());
+        }
+        if let Some(meets) = &body.meets {
+            parts.push(describe_calendar(scenario, meets));
+            parts.extend(describe_quorum(meets));
+        }
+        parts.extend(body.limit.map(|it| format!("may approve {}", limit_text(scenario, it))));
+
+        let mut sentences = if is_compared { body_sentences(scenario, id) } else { Vec::new() };
+        let attendance = body.meets.as_ref().map(|meets| whole_percent(meets.attendance.value()));
+        sentences.extend(attendance.map(|share| format!("We assume that {share} come.")));
+        Description { parts, sentences }
+    }
+
+    fn differs_from(&self, other: &Description) -> bool {
+        self.parts != other.parts || self.sentences != other.sentences
+    }
+
+    fn cells(&self, others: &[Option<Description>]) -> Vec<Cell> {
+        let others = || others.iter().flatten();
+        let cell = |text: &String| Cell {
+            is_changed: others().any(|other| !other.parts.contains(text)),
+            ..Cell::new(text)
+        };
+
+        // Where the short parts hide the difference, the text of the rules gives it.
+        let twins = others().filter(|other| other.parts == self.parts);
+        let details = distinct(twins.flat_map(|twin| only_in(&self.sentences, &twin.sentences)));
+        let details = details.into_iter().map(|text| Cell { text, is_changed: true });
+        self.parts.iter().map(cell).chain(details).collect()
+    }
+}
+
+fn describe_seats(scenario: &Scenario, id: BodyId) -> String {
+    let body = &scenario.bodies[id.idx()];
+    let n_members = body.members(&scenario.groups);
+    let n_seats = body.seats(&scenario.groups);
+    let the = |body: &BodyId| format!("the {}", body_name(scenario, *body));
+
+    if body.drawn.is_some() {
+        return format!("{} drawn by lot from {}", count(n_seats), count(n_members));
+    }
+    let seats = if n_seats == 1 { "one person".to_owned() } else { counted(n_seats, "member") };
+    if let Some(election) = &body.elected {
+        let n_others = n_seats.saturating_sub(election.seats);
+        let elected =
+            if n_others > 0 { count(election.seats) + " of them " } else { String::new() };
+        let term = describe_time(scenario, election.term);
+        return format!("{seats}, {elected}elected by {} for {term}", the(&election.by));
+    }
+    if !body.eligibility.among.is_empty() {
+        let among: Vec<String> = body.eligibility.among.iter().map(the).collect();
+        return format!("{seats}, from {}", list(&among));
+    }
+    seats + &name_groups(scenario, body, &body_name(scenario, id))
+}
+
+/// Names the groups of a body in brackets, unless they are many or have its name.
+fn name_groups(scenario: &Scenario, body: &Body, name: &str) -> String {
+    let groups: Vec<String> = body.groups.iter().map(|id| scenario.people(id.idx())).collect();
+    if !(1..=MAX_NAMED_GROUPS).contains(&groups.len()) || groups == [name] {
+        return String::new();
+    }
+    format!(" ({})", list(&groups))
+}
+
+fn describe_calendar(scenario: &Scenario, meets: &Meetings) -> String {
+    let when = match &meets.convening.schedule {
+        Schedule::OnDemand => return "meetings when called".to_owned(),
+        Schedule::Calendar(dates) => format!("in {}", list(&dates.month_names())),
+        Schedule::Periodic => format!("every {}", length(scenario.clock, meets.every)),
+    };
+    let special = if meets.convening.special.is_some() { ", and when called" } else { "" };
+    format!("meetings {when}{special}")
+}
+
+fn describe_quorum(meets: &Meetings) -> Option<String> {
+    let quorum = meets.first_quorum().filter(|quorum| !quorum.is_nominal())?;
+    let by_proxy = if meets.counted_proxies().is_some() { " or send a proxy" } else { "" };
+    Some(format!("{} must come{by_proxy}", quorum.in_words(&part, "")))
+}
+
+/// Words a term in years if it is a whole number of them.
+fn describe_time(scenario: &Scenario, time: Ticks) -> String {
+    let years = scenario.clock.days(time) / 365.0;
+    if years >= 1.0 && years.fract() < 0.01 {
+        return counted(years as u32, "year");
+    }
+    length(scenario.clock, time)
+}

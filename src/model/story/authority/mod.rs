@@ -1,0 +1,211 @@
+//! The table of who decides what: a row for each kind of decision and band of cost, with the way
+//! that its requests take under each rule set. The terminal, the brief and the workbench only lay
+//! it out.
+//!
+//! It describes the rules of the first day. Every list by rule set has the order of the scenarios,
+//! and "changed" means different from the first.
+
+mod bodies;
+mod differences;
+mod scope;
+mod way;
+
+pub use bodies::BodyLine;
+pub use scope::seat_name;
+
+use crate::control::{CostBand, bands};
+use crate::scenario::{Kind, Pays, Scenario, Source};
+use folkmoot_base::format::{self, distinct};
+use folkmoot_base::rules::Mechanism;
+use folkmoot_base::text::capital;
+use folkmoot_base::units::Money;
+use serde::Serialize;
+use std::borrow::Cow;
+use way::Way;
+
+/// Who decides what, under one rule set or several.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct AuthorityTable {
+    pub rows: Vec<Row>,
+    /// The bodies on the ways.
+    pub bodies: Vec<BodyLine>,
+    /// By rule set, a line for each difference that no cell shows.
+    pub differences: Vec<Vec<String>>,
+    /// Whether the rules can change during a run.
+    pub has_phases: bool,
+}
+
+/// The requests of one kind and band of cost.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Row {
+    /// The kind's name in the file.
+    pub kind: String,
+    /// What people call the kind.
+    pub name: String,
+    #[serde(skip)]
+    pub band: CostBand,
+    /// The band in words; empty for all costs.
+    pub costs: String,
+    /// Whether only motions take it. Such a row has no figures.
+    pub is_motion: bool,
+    /// Whether honest members ask for money there.
+    pub pays: bool,
+    /// Whether its requests compete in a round, so that a refusal means no funding.
+    pub is_round: bool,
+    /// By rule set, its stages in order.
+    pub ways: Vec<Vec<Cell>>,
+    /// By rule set, whether its stages, a body on its way or its terms differ.
+    pub is_changed: Vec<bool>,
+    /// The bodies on its ways, by their names in the file.
+    #[serde(skip)]
+    pub bodies: Vec<String>,
+    /// Those among them that decide only on their own requests.
+    #[serde(skip)]
+    pub own_bodies: Vec<String>,
+}
+
+/// A stage of a way, or a part of a body's line.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Cell {
+    pub text: String,
+    pub is_changed: bool,
+}
+
+impl Cell {
+    fn new(text: impl Into<String>) -> Cell {
+        Cell { text: text.into(), is_changed: false }
+    }
+}
+
+impl Row {
+    /// Returns whether any rule set changes it.
+    pub fn is_ever_changed(&self) -> bool {
+        self.is_changed.contains(&true)
+    }
+
+    /// Returns its name and its band: `Purchase, above €500`.
+    pub fn label(&self) -> String {
+        if self.costs.is_empty() {
+            return self.name.clone();
+        }
+        format!("{}, {}", self.name, self.costs)
+    }
+
+    /// Returns its way under a rule set, on one line.
+    pub fn way_in_words(&self, set: usize) -> String {
+        let cells: Vec<&str> = self.ways[set].iter().map(|cell| cell.text.as_str()).collect();
+        cells.join(" \u{2192} ")
+    }
+}
+
+impl AuthorityTable {
+    /// Builds the table of one or more rule sets.
+    pub fn of(scenarios: &[&Scenario]) -> AuthorityTable {
+        let relabelled: Vec<_> = scenarios.iter().map(|it| with_labels_of(scenarios, it)).collect();
+        let sets: Vec<&Scenario> = relabelled.iter().map(AsRef::as_ref).collect();
+
+        let mut rows = Vec::new();
+        let kinds = sets.iter().flat_map(|set| &set.kinds).map(|kind| kind.name.as_str());
+        for kind in distinct(kinds) {
+            rows.extend(rows_of_kind(&sets, kind));
+        }
+        rows.sort_by_key(|row| (row.is_motion, !row.pays));
+
+        let names = distinct(rows.iter().flat_map(|row| row.bodies.clone()));
+        let bodies: Vec<BodyLine> = names.iter().map(|name| BodyLine::of(&sets, name)).collect();
+
+        let mut differences = vec![Vec::new()];
+        for (at, set) in sets.iter().enumerate().skip(1) {
+            let others = differences::between([sets[0], set], &names);
+            for row in &mut rows {
+                let mut lines = bodies.iter().filter(|line| row.bodies.contains(&line.body));
+                row.is_changed[at] |=
+                    lines.any(|line| line.is_changed[at]) || others.kinds.contains(&row.kind);
+            }
+            differences.push(others.lines);
+        }
+
+        let mut changes = sets.iter().flat_map(|set| &set.changes);
+        let has_phases = changes.any(|it| !it.never && !it.is_attack && !it.edits.is_empty());
+        AuthorityTable { rows, bodies, differences, has_phases }
+    }
+
+    /// Returns whether a rule set differs from the first in any rule.
+    pub fn differs(&self, set: usize) -> bool {
+        self.rows.iter().any(|row| row.is_changed[set]) || !self.differences[set].is_empty()
+    }
+}
+
+/// Gives a rule set the names that all of them use, the first taking precedence: labels are no
+/// differences.
+fn with_labels_of<'s>(all: &[&Scenario], scenario: &'s Scenario) -> Cow<'s, Scenario> {
+    let names = all.iter().rev().flat_map(|set| set.names.clone()).collect();
+    if scenario.names == names {
+        return Cow::Borrowed(scenario);
+    }
+    Cow::Owned(Scenario { names, ..scenario.clone() })
+}
+
+fn kind_named<'s>(scenario: &'s Scenario, name: &str) -> Option<&'s Kind> {
+    scenario.kinds.iter().find(|kind| kind.name == name)
+}
+
+/// Returns the honest streams of a kind, motions included.
+fn streams<'s>(scenario: &'s Scenario, kind: &'s str) -> impl Iterator<Item = &'s Source> {
+    let honest = scenario.sources.iter().filter(|source| !source.is_attack());
+    honest.filter(move |source| scenario.kinds[source.kind.idx()].name == kind)
+}
+
+fn rows_of_kind(sets: &[&Scenario], kind: &str) -> Vec<Row> {
+    let sources: Vec<&Source> = sets.iter().flat_map(|set| streams(set, kind)).collect();
+    let is_motion = !sources.is_empty() && sources.iter().all(|source| source.is_motion);
+    let requests = || sources.iter().filter(|source| !source.is_motion);
+    let pays = requests().any(|it| it.pays != Pays::Nothing && it.cost.moments().0 > 0.0);
+
+    let routes = sets.iter().filter_map(|set| kind_named(set, kind));
+    let stages: Vec<_> = routes.flat_map(|kind| kind.route.clone()).collect();
+    let is_round = stages.iter().any(|stage| matches!(stage.mechanism, Mechanism::Round(_)));
+
+    let mut bands = bands(&stages);
+    if is_motion {
+        // A motion costs nothing.
+        bands.truncate(1);
+    } else if requests().all(|source| source.cost.median() > 0.0) {
+        bands.retain(|band| band.at_most != Some(Money(0)));
+    }
+
+    let row = |band: CostBand| {
+        let ways: Vec<Way> = sets.iter().map(|set| Way::of(set, kind, band.cost())).collect();
+        Row {
+            kind: kind.to_owned(),
+            name: capital(&sets[0].called(kind)),
+            band,
+            costs: if is_motion { String::new() } else { describe_band(sets[0], band) },
+            is_motion,
+            pays,
+            is_round,
+            is_changed: ways.iter().map(|way| !way.is_like(&ways[0])).collect(),
+            bodies: distinct(ways.iter().flat_map(|way| way.bodies.clone())),
+            own_bodies: distinct(ways.iter().flat_map(|way| way.own_teams.clone())),
+            ways: way::marked(&ways),
+        }
+    };
+    bands.into_iter().map(row).collect()
+}
+
+fn describe_band(scenario: &Scenario, band: CostBand) -> String {
+    let money = |amount| format::exact_money(&scenario.currency, amount);
+    match (band.above, band.at_most) {
+        (None | Some(Money(0)), None) => String::new(),
+        (None, Some(Money(0))) => "without cost".to_owned(),
+        (None | Some(Money(0)), Some(most)) => format!("up to {}", money(most)),
+        (Some(above), Some(most)) => format!("{} to {}", money(above), money(most)),
+        (Some(above), None) => format!("above {}", money(above)),
+    }
+}
+
+/// Returns the sentences of one text that another lacks, without their full stops.
+fn only_in(own: &[String], other: &[String]) -> Vec<String> {
+    let sentences = own.iter().filter(|sentence| !other.contains(sentence));
+    sentences.map(|sentence| sentence.trim_end_matches('.').to_owned()).collect()
+}

@@ -1,0 +1,33 @@
+//! Sentences on meetings, and on the rulings of judges.
+
+use super::words::{self, count, counted};
+
+pub(super) fn describe_meeting(body: &str, present: u32, is_quorate: bool) -> String {
+    format!(
+        "{body} meets, {} present{}",
+        words::people(present),
+        if is_quorate { "" } else { ": too few for the quorum" }
+    )
+}
+
+pub(super) fn describe_agenda_item(body: &str, n_with_a_say: u32) -> String {
+    let some = if n_with_a_say == 0 { "none".to_owned() } else { count(n_with_a_say) };
+    format!("{body} considers it, {some} of those present may take part")
+}
+
+/// What became of objections.
+pub(super) fn describe_ruling(
+    who: &str,
+    objections: usize,
+    upheld: bool,
+    (judges, struck): (u32, &str),
+) -> String {
+    let (noun, are) = if objections == 1 { ("objection", "is") } else { ("objections", "are") };
+    let ruling = if upheld { "upheld" } else { "dismissed" };
+    let by = match (judges, upheld) {
+        (0, true) => String::new(),
+        (0, false) => format!(": {struck}"),
+        (n, _) => format!(" by {}", counted(n, "judge")),
+    };
+    format!("the {noun} of {who} {are} {ruling}{by}")
+}

@@ -1,0 +1,54 @@
+//! The runs that the screen of `run` leads with, where the scenario has an adversary: the same
+//! replicates with nobody dishonest.
+
+use super::Authority;
+use crate::folder::series::{Spread, spread};
+use crate::folder::{Counts, known};
+use crate::runs::Dates;
+use folkmoot_base::stats::mean;
+use folkmoot_model::metrics::{Column, StageLedger, StageTotals};
+use folkmoot_model::scenario::Scenario;
+
+/// The values of some metrics by replicate; NaN stands for no value.
+pub(crate) struct HonestRuns {
+    pub scenario: Scenario,
+    pub metrics: Vec<Column>,
+    pub values: Vec<Vec<f64>>,
+    pub counts: Counts,
+    /// The ids of the metrics that have a series, and their values by date, metric and replicate.
+    pub dated: Vec<String>,
+    pub series: Vec<Vec<f64>>,
+    /// The sums of [`crate::runs::Run::stages`].
+    pub sums: Vec<f64>,
+}
+
+impl HonestRuns {
+    pub(crate) fn spreads(&self) -> Vec<Spread> {
+        let days = Dates::of(&self.scenario).days();
+        let places = days.flat_map(|day| self.dated.iter().map(move |id| (day, id.clone())));
+        places.zip(&self.series).map(|((day, id), values)| spread(day, id, values)).collect()
+    }
+
+    pub(crate) fn stages(&self) -> Vec<StageTotals> {
+        let sums: Vec<u64> = self.sums.iter().map(|sum| *sum as u64).collect();
+        StageTotals::of(&self.scenario, self.counts.ok, &sums)
+    }
+
+    pub(crate) fn authority(&self) -> Authority {
+        let details = self.sums.iter().skip(StageLedger::n_values(&self.scenario));
+        let means = details.map(|sum| Some(sum / self.counts.ok as f64));
+        authority_of(&self.scenario, self.counts.ok, &means.collect::<Vec<_>>())
+    }
+}
+
+/// Returns the mean of the values that are there.
+pub(crate) fn mean_of_known(values: &[f64]) -> Option<f64> {
+    mean(&known(values).collect::<Vec<f64>>())
+}
+
+/// Returns the table of one scenario from the means of [`Authority::metric_ids`], in their order.
+pub(crate) fn authority_of(scenario: &Scenario, n_runs: u64, means: &[Option<f64>]) -> Authority {
+    let ids = Authority::metric_ids(scenario);
+    let mean = |_, id: &str| *means.get(ids.iter().position(|own| own == id)?)?;
+    Authority::new(&[scenario], &[n_runs], &mean)
+}

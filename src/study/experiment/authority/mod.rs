@@ -1,0 +1,7 @@
+//! Reports on the table of who decides what: the rows that fit a page, and the sentences that lead it.
+
+mod layout;
+mod lead;
+
+pub use crate::authority::{Authority, Bar, MeanOf, RowFigures, Segment, side_name};
+pub use layout::{ShownBody, ShownRow, ShownTable, WayLine};
