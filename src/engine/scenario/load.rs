@@ -149,6 +149,8 @@ instalments = { count = 2, every = "30 days" }
                 text.replace("count     = 3\n", "")
             } else if pattern.ends_with("pays_into") || pattern.ends_with("paid_from") {
                 text.replace("[bodies.board]\n", "[bodies.board]\nwallet = { amount = 0 }\n")
+            } else if pattern.starts_with("treasury.costs.") {
+                format!("{text}\n[treasury.costs]\namount = 1\nevery = \"1 year\"\n")
             } else {
                 text
             };
