@@ -303,6 +303,10 @@ mod tests {
     use super::*;
     use crate::file::ScenarioFile;
 
+    fn is_quorum(term: &Term) -> bool {
+        ["members", "at_least"].iter().all(|name| term.settings.iter().any(|it| it.name == *name))
+    }
+
     /// Values of a term in which each form of it, and of all below it, stands once.
     fn values(term: &Term, forms: &[String]) -> Vec<toml::Value> {
         let read = |form: &String| {
@@ -310,6 +314,9 @@ mod tests {
             let form = match term.name.as_str() {
                 "year_starts" => form.replace("TEXT", "\"6 April\""),
                 "demands" | "favours" => form.replace("TEXT", "\"all\""),
+                // Its keys are checked together as they are read: `members` stands alone, and the others
+                // need a `share`.
+                _ if is_quorum(term) => form.replace("{ }", "{ share = \"50%\" }"),
                 _ => form.clone(),
             };
             let filled =
@@ -330,10 +337,11 @@ mod tests {
                     named if named.get("NAME").is_some() => &mut named["NAME"],
                     table => table,
                 };
-                table
-                    .as_table_mut()
-                    .expect("settings are a table's")
-                    .insert(setting.name.clone(), value);
+                let table = table.as_table_mut().expect("settings are a table's");
+                if is_quorum(term) && setting.name == "members" {
+                    table.clear();
+                }
+                table.insert(setting.name.clone(), value);
                 all.push(whole);
             }
         }

@@ -23,12 +23,14 @@ pub(crate) struct HonestRuns {
 }
 
 impl HonestRuns {
+    #[cfg_attr(not(feature = "plots"), expect(dead_code, reason = "only plots show series"))]
     pub(crate) fn spreads(&self) -> Vec<Spread> {
         let days = Dates::of(&self.scenario).days();
         let places = days.flat_map(|day| self.dated.iter().map(move |id| (day, id.clone())));
         places.zip(&self.series).map(|((day, id), values)| spread(day, id, values)).collect()
     }
 
+    #[cfg_attr(not(feature = "plots"), expect(dead_code, reason = "only plots show stages"))]
     pub(crate) fn stages(&self) -> Vec<StageTotals> {
         let sums: Vec<u64> = self.sums.iter().map(|sum| *sum as u64).collect();
         StageTotals::of(&self.scenario, self.counts.ok, &sums)
