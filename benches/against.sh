@@ -106,8 +106,8 @@ if wanted 'first attacks'; then
   SECONDS=0
   "$new/target/release/folkmoot" stress $partnership --no-changes --force --out "$out/results" 2>&1 | while read -r line; do
     case $line in
-      'First attack found'*) printf '%-44s %s s\n' 'first attacks, preview' $SECONDS ;;
-      *'at stake') printf '%-44s %s s\n' 'first attacks, final list' $SECONDS ;;
+      'Provisional'*) printf '%-44s %s s\n' 'first attacks, preview' $SECONDS ;;
+      'Named attacks'*) printf '%-44s %s s\n' 'first attacks, all rows' $SECONDS ;;
     esac
   done
 fi

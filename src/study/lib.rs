@@ -19,6 +19,8 @@ mod plots;
 
 mod final_tables;
 
+mod amendments;
+
 pub mod experiment;
 
 pub mod export;

@@ -26,7 +26,11 @@ function task(name, text, steps) {
 const text = async (page, selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ')
 const settled = (page, runs = 200, checked = '[data-checked=true]') => page.waitForSelector(`.findings:not(.stale)[data-runs="${runs}"]${checked}`)
 const means = (page) => page.$$eval('.figure', (all) => Object.fromEntries(all.map(({ dataset }) => [dataset.figure, JSON.parse(dataset.means)])))
-const number = (words, pattern) => Number(words.match(pattern)?.[1].replaceAll(' ', ''))
+
+function number(words, pattern) {
+  assert.match(words, pattern)
+  return Number(words.match(pattern)[1].replaceAll(' ', ''))
+}
 
 function assertNear(found, expected, margin) {
   assert.ok(Math.abs(found - expected) <= margin, `${found} is not within ${margin} of ${expected}`)
@@ -34,12 +38,18 @@ function assertNear(found, expected, margin) {
 
 /** The figures on a page must be the means of `compare`, for this command of the workbench. */
 async function assertAsCompare(bench, page, command, runs, committee = 'Steering committee') {
-  const { pairs: [{ metrics }], scenarios } = JSON.parse(bench.shell(`${command} --replicates ${runs} --no-verdicts --json`))
+  const { pairs: [{ metrics, findings }], scenarios } = JSON.parse(bench.shell(`${command} --replicates ${runs} --no-verdicts --json`))
   const say = scenarios.map(({ power_balance }) => Math.round(100 * power_balance.groups.find(({ group }) => group === 'core').formal_power))
   assert.equal(await text(page, `[data-say="${committee}"] td:last-child`), `${say[0]} % ${say[1]} %`)
   const shown = Object.entries(await means(page))
   assert.equal(shown.length, 4)
-  for (const [id, [a, b]] of shown) [[a, metrics[id].a], [b, metrics[id].b]].forEach(([own, theirs]) => assertNear(own, theirs, 1e-9 * theirs))
+  for (const [id, own] of shown) {
+    // The wait and the refusals are those of the requests that the proposal concerns.
+    const label = (await text(page, `[data-figure="${id}"]`)).toLowerCase()
+    const { a, b } = findings.find((it) => it.id.startsWith('scope_') && label.startsWith(it.label)) ?? metrics[id]
+    assertNear(own[0], a, 1e-9 * a)
+    assertNear(own[1], b, 1e-9 * b)
+  }
 }
 
 /** Clicks the slider at one of its five stops. */
@@ -368,7 +378,7 @@ task('jobs: suggestions become proposals, and the present rules get a brief', re
 task('jobs: a stress test runs to its end, with an attack to watch and a change to try', PARTNERSHIP.replace('"2 years"', '"90 days"'), async (bench, page) => {
   await bench.click('Stress test')
   await finishJob(page)
-  assert.doesNotMatch(await text(page, 'dialog'), /First attack found|folkmoot trace/)
+  assert.doesNotMatch(await text(page, 'dialog'), /Provisional, from|folkmoot trace/)
   await inspect(bench, page, 'stress')
   await page.getByRole('button', { name: 'Watch it' }).first().click()
   await page.locator('h1', { hasText: 'If insiders attack as in the stress test' }).waitFor()

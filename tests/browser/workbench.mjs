@@ -257,15 +257,15 @@ task('jobs: a stress test shows each answer when it is known, and keeps them whe
   await shows('Try it')
   await bench.click('Cancel the job')
   await page.waitForSelector('.job[data-state=cancelled]')
-  assert.match(await page.locator('dialog').innerText(), /Attacks[^]*can take .*\d+\s% of the money[^]*Changes that help, so far/)
-  assert.match(bench.shell('cat output/workbench/*/stress/attacks.csv'), /attack-1\.toml[^]*change-so-far\.toml/)
+  assert.match(await page.locator('dialog').innerText(), /Attacks[^]*can take €\d+[^]*Changes that help, so far/)
+  assert.match(bench.shell('cat output/workbench/*/stress/attacks.csv'), /attack-1\.toml[^]*remedy-attack-1\.toml/)
 })
 
 task('jobs: the search for tactics shows a bloc and a threat as cards', readFileSync('scenarios/parts/scarce_money.toml', 'utf8'), async (bench, page) => {
   await bench.click('Tactics')
   await page.waitForSelector('.job[data-state=done]', JOB_WAIT)
   await bench.click('Show')
-  assert.match(await page.locator('dialog').innerText(), /Tactics that pay[^]*can gain \d+[^]*Threats[^]*A refusal by/)
+  assert.match(await page.locator('dialog').innerText(), /Tactics that pay[^]*can gain \d+[^]*Threats[^]*could stop/)
 })
 
 task('jobs: none outlives a killed server', PARTNERSHIP, async (bench, page) => {

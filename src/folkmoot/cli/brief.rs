@@ -37,9 +37,10 @@ first rule set is the present rules, and the second the proposal. One rule set w
 gives the same page without controls. Their --json is {headline, figures, say, method, ...}.
 
 The page shows who decides what, who has the say over the requests that the rule sets treat
-differently, and the largest gains and prices. These are measured against the first rule set, so put
-the present rules first. It says `Choose` only with --priority, or if one rule set is better in every
-finding that counts. --json and --for researchers always have the choice by the priorities.
+differently, the largest gains and prices, and what dishonest members could take; --honest and
+--quick leave that out. All are measured against the first rule set, so put the present rules first.
+It says `Choose` only with --priority, or if one rule set is better in every finding that counts.
+--json and --for researchers always have the choice by the priorities.
 A rule set that does not work is out, whatever the priorities: its meetings hardly ever reach their
 quorum, it ends in a standstill clearly more often than another, or it delivers less than half of
 the best positive value. Among the rest, the first difference that is significant, larger than its
@@ -89,7 +90,8 @@ pub(crate) struct Args {
     /// 200]
     #[arg(long, alias = "trials", value_name = "N", value_parser = clap::value_parser!(u64).range(2..=100_000))]
     replicates: Option<u64>,
-    /// Do not check other assumptions; every lead under the stated ones then counts
+    /// Do not check other assumptions, or try dishonest members; every lead under the stated
+    /// assumptions then counts
     #[arg(long)]
     quick: bool,
     /// Add supporting detail: every figure with its interval, every assumption, the details that a
@@ -146,6 +148,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         for_researchers: args.readers.is_some(),
         heading: heading(&variants)?,
         has_priorities: args.priority.is_some(),
+        tries_thefts: !args.quick && !args.sets.is_honest(),
         command: reproducing_command(args, priority, trials, variants[0].scenario.seed),
     };
     let compute = |request: &BriefRequest, progress: &mut dyn FnMut(usize)| {
@@ -190,7 +193,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     printing::print(&browsers, &file, if options.for_researchers { usize::MAX } else { n_sheets })?;
     if args.quick {
         messages::say(
-            "--quick skips the check of other assumptions: omit it to see which leads hold",
+            "--quick skips the check of other assumptions, and the attacks: omit it to see which leads hold",
         );
     }
     Ok(ExitCode::SUCCESS)

@@ -1,15 +1,14 @@
 //! The findings of `folkmoot compare` on two rule sets: with nobody dishonest, and under attack.
 
 use super::CompareReport;
-use crate::experiment::compare::{Comparison, Contrast, LEVEL};
+use crate::experiment::compare::Comparison;
 use crate::experiment::robustness::FirstQuestion;
 use crate::export::brief::alerts::describe_alerts_of;
 use crate::scenario::Scenario;
 use crate::text::capital;
 use folkmoot_study::experiment::authority::Authority;
-use folkmoot_study::experiment::finding::{
-    Finding, Findings, Role, Theme, attack_clause, loss_metric, quoted,
-};
+use folkmoot_study::experiment::finding::{Finding, Findings, Role, Theme, attack_clause, quoted};
+use folkmoot_study::experiment::priced_change::findings_of;
 
 /// What a table shows even if it does not differ.
 const ALWAYS_SHOWN: [&str; 3] = ["scope_wait_days", "wait_by_money_days", USEFUL_WORK];
@@ -98,40 +97,6 @@ impl CompareReport<'_> {
             attack,
         }
     }
-}
-
-/// Returns the findings of a comparison on a pair of its rule sets, whose scenarios these are.
-pub(super) fn findings_of(
-    comparison: &Comparison,
-    pair: [usize; 2],
-    scenarios: [&Scenario; 2],
-    attack: Option<&String>,
-    has_chosen_metrics: bool,
-) -> Findings {
-    let mean = |side: usize, id: &str| Some(comparison.summaries.get(pair[side])?.get(id)?.mean);
-    let paid_in = (0..2).filter_map(|side| mean(side, "money_paid_in")).fold(0.0, f64::max);
-
-    let finding = |contrast: &Contrast| {
-        let id = &comparison.standings[contrast.metric].metric.id;
-        let mut finding = Finding {
-            is_significant: contrast.p_holm.is_some_and(|p| p <= 1.0 - LEVEL),
-            no_credit: contrast.no_credit,
-            is_checked: comparison.coverage.is_some(),
-            robustness: contrast.robustness.clone(),
-            attack: attack.cloned(),
-            ..Finding::new(id, &scenarios, contrast.paired?, paid_in)
-        }
-        .for_readers(scenarios[0])
-        .within_scope(scenarios, &mean);
-        if has_chosen_metrics {
-            finding.quantity.role = Role::Headline;
-        } else if finding.quantity.is_theft() && id != loss_metric(&scenarios) {
-            finding.quantity.role = Role::Other;
-        }
-        Some(finding)
-    };
-    let contrasts = comparison.pairs.iter().filter(|it| it.of == pair).flat_map(|it| &it.contrasts);
-    contrasts.filter_map(finding).collect()
 }
 
 impl Block {

@@ -40,7 +40,6 @@ pub(crate) mod json;
 pub(crate) mod number_format;
 mod plot;
 pub mod power;
-pub(crate) mod priced_change;
 pub mod replay;
 pub(crate) mod rule_changes;
 mod rule_set_plots;

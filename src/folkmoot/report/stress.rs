@@ -63,40 +63,12 @@ pub fn search(
     test_changes: bool,
     on_attacks: impl FnOnce(&Vulnerabilities, u64),
 ) -> Result<StressReport<Attacks>, Halt> {
-    search_with_preview(lab, scenario, terms, test_changes, Previews::default(), on_attacks)
-}
-
-/// Who is shown results before they are final.
-#[derive(Default)]
-pub(crate) struct Previews<'p> {
-    /// Gets a first attack, in a long search.
-    pub attack: Option<&'p dyn Fn(&stress::Attack)>,
-    /// Gets each change or package that is the best so far.
-    pub remedy: Option<&'p dyn Fn(&stress::InterimRemedy)>,
-}
-
-/// As [`search`], with previews.
-pub(crate) fn search_with_preview(
-    lab: &mut PlanEvaluator,
-    scenario: &Scenario,
-    terms: &SearchOptions,
-    test_changes: bool,
-    previews: Previews,
-    on_attacks: impl FnOnce(&Vulnerabilities, u64),
-) -> Result<StressReport<Attacks>, Halt> {
-    let attacks = stress::holes_with_preview(lab, scenario, terms, previews.attack)?;
+    let attacks = stress::find_attacks(lab, scenario, terms)?;
     on_attacks(&attacks, lab.n_runs());
-    let remedies = if test_changes {
-        stress::remedies_with_preview(lab, scenario, terms, &attacks, previews.remedy)?
-    } else {
-        None
-    };
-    Ok(build_report(
-        lab,
-        scenario,
-        terms.clone(),
-        Attacks { attacks, bounds: stress::bounds(scenario), remedies },
-    ))
+    let remedies =
+        if test_changes { stress::remedies(lab, scenario, terms, &attacks)? } else { None };
+    let findings = Attacks { attacks, bounds: stress::bounds(scenario), remedies };
+    Ok(build_report(lab, scenario, terms.clone(), findings))
 }
 
 /// Tests each limit of `gate` against the attack plan that exceeds it most often.
@@ -117,7 +89,7 @@ pub fn check_limits(
     Ok(build_report(lab, scenario, terms.clone(), Limits { limits }))
 }
 
-fn build_report<F>(
+pub(crate) fn build_report<F>(
     lab: &PlanEvaluator,
     scenario: &Scenario,
     terms: SearchOptions,

@@ -6,26 +6,18 @@ use crate::scenario::{Adversary, ChangeSet, Scenario};
 use folkmoot_base::format;
 use folkmoot_base::units::ChangeId;
 
-const WITH_ACCOMPLICES: &str = " with accomplices";
-
 /// Who the insiders are, and what each move does; `None` where nobody attacks.
 pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
     let adversary = scenario.organisation.adversary.as_ref()?;
     let (people, size) = scenario.insider_pool()?;
     let seats = adversary.insiders.1;
-    let who = match size {
-        _ if seats == 0 => format!("newcomers to the {people}"),
-        1 => format!("the {people}"),
-        2 if seats == 2 => format!("both of the {people}"),
-        all if all == seats => format!("all {} of the {people}", count(all)),
-        _ => format!("{} of the {people}", count(seats)),
-    };
+    let who = members_in_words(&people, seats, size);
     let who = match adversary.office {
         Some(office) if seats > 0 && office.successors => format!("{who} of the day"),
         Some(_) if seats > 0 => format!("{who} first in office"),
         _ => who,
     };
-    let with = if first_recruits(adversary).next().is_some() { WITH_ACCOMPLICES } else { "" };
+    let with = if first_recruits(adversary).next().is_some() { " with accomplices" } else { "" };
     // A move that follows a limit follows the amended one.
     let amendments = (0..scenario.changes.len()).filter(|at| scenario.changes[*at].is_attack);
     let amended = scenario.version_under(
@@ -38,15 +30,53 @@ pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
     Some((who + with, with_wording(scenario, told)))
 }
 
-/// Names the insiders and their first recruits: `the director and two of the board`.
+/// Names so many members of a group or a body of some size.
+fn members_in_words(people: &str, n_members: u32, size: u32) -> String {
+    match size {
+        _ if n_members == 0 => format!("newcomers to the {people}"),
+        1 => format!("the {people}"),
+        2 if n_members == 2 => format!("both of the {people}"),
+        all if all == n_members => format!("all {} of the {people}", count(all)),
+        _ => format!("{} of the {people}", count(n_members)),
+    }
+}
+
+/// Some dishonest members of one group or body.
+struct Members {
+    people: String,
+    count: u32,
+    size: u32,
+}
+
+/// Names every member who must be dishonest: `the director and two of the board`. It is empty if
+/// newcomers need none.
+///
+/// * `n_strangers`: the first insiders who stand for a stranger, and are left out.
 #[doc(hidden)]
-pub fn ring_in_words(scenario: &Scenario) -> Option<String> {
-    let (who, _) = plan_in_words(scenario)?;
-    let recruits = first_recruits(scenario.organisation.adversary.as_ref()?);
-    let recruits =
-        with_wording(scenario, |wording| recruits.map(|it| it.who(wording)).collect::<Vec<_>>());
-    let insiders = who.trim_end_matches(WITH_ACCOMPLICES).to_owned();
-    Some(format::list(&[vec![insiders], recruits].concat()))
+pub fn ring_in_words(scenario: &Scenario, n_strangers: u32) -> Option<String> {
+    let adversary = scenario.organisation.adversary.as_ref()?;
+    let (people, size) = scenario.insider_pool()?;
+    let count = adversary.insiders.1.saturating_sub(n_strangers);
+    let mut ring = vec![Members { people, count, size }];
+
+    for step in &adversary.plan {
+        let (id, count) = match step {
+            Move::Recruit(recruit) => (recruit.id?, recruit.seats),
+            Move::Bribe(bribe) => (bribe.id?, bribe.seats),
+            _ => continue,
+        };
+        let body = &scenario.bodies[id.idx()];
+        let people = scenario.called(&body.name);
+        match ring.iter_mut().find(|known| known.people == people) {
+            Some(known) => known.count = known.size.min(known.count.saturating_add(count)),
+            None => ring.push(Members { people, count, size: body.seats(&scenario.groups) }),
+        }
+    }
+
+    ring.retain(|it| it.count > 0);
+    let parts: Vec<String> =
+        ring.iter().map(|it| members_in_words(&it.people, it.count, it.size)).collect();
+    Some(if parts.is_empty() { String::new() } else { format::list(&parts) })
 }
 
 /// Returns the recruitments that do not wait for a need.

@@ -46,6 +46,8 @@ pub struct Experience {
     pub last_discovery: Option<Tick>,
     /// Changes whose motion has been decided.
     pub decided_amendments: ChangeSet,
+    /// Requests stopped since the last that was paid.
+    pub n_stopped_in_a_row: u32,
 }
 
 impl AdversaryView {

@@ -23,27 +23,32 @@ pub struct Quit {
     /// This many dishonest proposals have been submitted, from 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub requests: Option<u32>,
+    /// This many dishonest proposals in a row have been refused, from 1.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub refusals: Option<u32>,
 }
 
-const NEVER_QUIT: Quit = Quit { below: None, taken: None, requests: None };
+const NEVER_QUIT: Quit = Quit { below: None, taken: None, requests: None, refusals: None };
 
 impl Tactic for Quit {
     fn settle(&mut self, context: &mut dyn Context) {
         if *self == NEVER_QUIT {
             context.refuse(
                 "below",
-                "expected `below`, `taken` or `requests`, found none of them",
+                "expected `below`, `taken`, `requests` or `refusals`, found none of them",
                 "add `requests = 3`",
             );
         }
         context.at_least_one("requests", "proposal", self.requests.unwrap_or(1));
+        context.at_least_one("refusals", "refusal", self.refusals.unwrap_or(1));
     }
 
     #[inline]
     fn shape(&self, view: &AdversaryView, request: Request) -> Option<Request> {
         let quits = self.below.is_some_and(|least| request.diverted < least)
             || self.taken.is_some_and(|share| share.is_exceeded_by(view.taken.0, view.paid_in.0))
-            || self.requests.is_some_and(|most| view.experience.n_made >= most);
+            || self.requests.is_some_and(|most| view.experience.n_made >= most)
+            || self.refusals.is_some_and(|most| view.experience.n_stopped_in_a_row >= most);
         (!quits).then_some(request)
     }
 
@@ -61,6 +66,7 @@ impl Tactic for Quit {
                 format!("once it has over {share} of the money (its last proposals can add much)")
             }),
             self.requests.map(|most| format!("after {}", counted(most, "proposal"))),
+            self.refusals.map(|most| format!("after {} in a row", counted(most, "refusal"))),
         ];
         format!("stops {}", reasons.into_iter().flatten().collect::<Vec<String>>().join(" or "))
     }

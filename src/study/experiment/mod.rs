@@ -22,6 +22,8 @@ mod honest_effect;
 mod honest_runs;
 pub mod origin;
 mod power_balance;
+#[doc(hidden)]
+pub mod priced_change;
 mod recovery;
 pub mod reform;
 pub mod robustness;

@@ -12,9 +12,9 @@
 
 use super::finding::Findings;
 use super::tornado::LEVEL;
+use crate::amendments::{Amendment, single_changes};
 use crate::error::Error;
 use crate::runs::variants::{Evaluator, Halt, Sample, unless_interrupted};
-use crate::stress::{Amendment, single_changes};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Paired};
 use folkmoot_model::metrics::{Better, Column};

@@ -4,7 +4,7 @@ pub mod brief;
 
 pub use crate::final_tables::{by_setting as answers, finish, sweep};
 #[doc(hidden)]
-pub use crate::plots::{Arrow, Course, lacks_letters};
+pub use crate::plots::{Arrow, Course, LossRow, lacks_letters};
 pub use crate::plots::{
     Bar, BarEnd, Chart, Dot, Drawing, Effect, FindingSpread, GainRow, Head, Influence, Peel,
     Picture, Plane, Plots, Ranking, RankingDetail, RecountChart, Region, RuleSetSummary, Side,

@@ -89,6 +89,18 @@ pub enum Chart<'s> {
     /// Who pays and who decides.
     #[doc(hidden)]
     Say(crate::authority::Authority),
+    /// What attacks take under some rules, with the name of each.
+    #[doc(hidden)]
+    Losses(Vec<&'static str>, Vec<LossRow>),
+}
+
+/// What some people can take.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq)]
+pub struct LossRow {
+    pub people: String,
+    /// Under each rule set: the loss in words, and as a number.
+    pub losses: Vec<(String, f64)>,
 }
 
 /// A quantity under two rule sets.

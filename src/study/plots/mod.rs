@@ -15,7 +15,7 @@ mod rule_set;
 pub mod survey;
 
 #[doc(hidden)]
-pub use data::{Arrow, Course};
+pub use data::{Arrow, Course, LossRow};
 pub use data::{
     Bar, BarEnd, Chart, Dot, Effect, FindingSpread, GainRow, Head, Influence, Peel, Picture, Plane,
     Ranking, RankingDetail, RecountChart, Region, Side, Spot, Track,

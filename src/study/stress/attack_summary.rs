@@ -2,9 +2,10 @@
 
 use super::episode::Episode;
 use super::plan_evaluator::{Trial, under_attack};
-use super::plan_parameters::two_digits_up;
-use super::successive_halving::{Idea, Search, is_alone, usual_way};
-use super::{Goal, Halt, Plan, SearchOptions};
+use super::rows::{Row, n_members};
+use super::successive_halving::{Search, is_alone, usual_way};
+use super::{Goal, Halt, Plan, attack_names};
+use crate::amendments::two_digits_up;
 use crate::runs::variants::Variant;
 use folkmoot_base::format::list;
 use folkmoot_base::sort::{StableSort, sort_numbers};
@@ -12,11 +13,14 @@ use folkmoot_base::stats::{self, Kind, quantile};
 use folkmoot_base::units::{Money, Ticks};
 use folkmoot_model::attack::Move;
 use folkmoot_model::scenario::{CaptureConditions, Scenario};
-use folkmoot_model::story::{plan_in_words, ring_in_words};
+use folkmoot_model::story::plan_in_words;
 use serde::Serialize;
 
 /// The level of every interval.
 pub(crate) const LEVEL: f64 = 0.95;
+
+/// The runs in which the money paid in is compared with that where nobody attacks.
+const N_INCOME_RUNS: u64 = 20;
 
 /// A mean over runs with its 95 % interval, which has no length where all runs are alike.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
@@ -93,8 +97,37 @@ pub struct Attack {
     pub scenario: String,
     /// Money stolen before any recovery, mean over runs, major units.
     pub taken: f64,
-    /// The insiders with their first recruits: `the director and two of the board`.
+    /// Everybody who must be dishonest: `the director and two of the board`.
     pub ring: String,
+    /// Its row in a report.
+    pub row: Row,
+    /// The members whom it needs, recruited and bribed ones included.
+    pub n_members: u32,
+    /// What it does: `empties the account`.
+    pub name: String,
+    /// Whether its one member approves the requests without anybody else.
+    pub signs_alone: bool,
+    /// The money taken, as a share of all that is at stake.
+    pub share_of_stake: Mean,
+    /// Share of the runs in which any dishonest request is paid.
+    pub paid_share: f64,
+    /// Dishonest requests of a run that are refused, lapse or are withdrawn; mean.
+    pub refused: f64,
+    /// Money taken before any theft has come out, mean over runs, major units.
+    pub taken_before_discovery: f64,
+    /// Median days from the first theft to the first discovery, of the runs with a theft; `None` if most
+    /// of them end first.
+    pub days_to_discovery: Option<f64>,
+    /// Dues and pledges that are not paid because of it, mean over runs, major units.
+    pub lost_income: f64,
+    /// [`Attack::share_of_stake`] where the goal is money, and else the damage; the mean.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub loss: f64,
+    /// Money taken in each run, major units.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub taken_by_run: Vec<f64>,
 }
 
 impl Attack {
@@ -106,48 +139,6 @@ impl Attack {
     /// Returns the budget that covers every run, rounded up to two digits.
     pub fn budget(&self) -> Money {
         Money(two_digits_up(self.largest_outlay.0))
-    }
-
-    /// Whether no run lays out more than this.
-    pub(super) fn is_within_budget(&self, budget: Option<Money>) -> bool {
-        budget.is_none_or(|most| self.largest_outlay <= most)
-    }
-
-    /// Whether it is worth making within the terms, and does clearly more damage than `other`.
-    pub(super) fn is_clearly_worse_than(
-        &self,
-        other: Option<&Attack>,
-        terms: &SearchOptions,
-    ) -> bool {
-        other.is_none_or(|other| self.damage.low > 1.1 * other.damage.mean)
-            && self.is_within_budget(terms.budget)
-            && self.is_hole(terms.goal)
-    }
-
-    /// Whether it is worth making within the terms, and `other` is not or does less damage.
-    pub(super) fn is_worse_than(&self, other: Option<&Attack>, terms: &SearchOptions) -> bool {
-        let paying = other.filter(|other| other.is_hole(terms.goal));
-        paying.is_none_or(|other| self.damage.mean > other.damage.mean)
-            && self.is_within_budget(terms.budget)
-            && self.is_hole(terms.goal)
-    }
-
-    /// Whether the same group has the same idea in both, or the same people ask under some of the
-    /// other's kinds. The attack of one member is no variant of that of several.
-    pub(super) fn is_variant_of(&self, other: &Attack) -> bool {
-        let own = &self.adversary;
-        let theirs = &other.adversary;
-        let is_within = !theirs.kinds.is_empty()
-            && own.all_kinds().iter().all(|it| theirs.all_kinds().contains(it));
-        if is_within && self.ring == other.ring {
-            return true;
-        }
-        let [people, other_people] =
-            [own, theirs].map(|plan| (plan.insiders.origin(), &plan.kind, is_alone(plan)));
-        let [idea, other_idea] =
-            [self, other].map(|attack| Idea::of(&attack.adversary, attack.way));
-        people == other_people
-            && (idea.recruits_like(&other_idea) || idea.hole() == other_idea.hole())
     }
 
     /// Whether it is worth making: money surely pays; another goal is surely reached in more than
@@ -167,7 +158,52 @@ impl Search<'_, '_> {
     pub(crate) fn judge_on(&mut self, plan: &Plan, n: u64) -> Result<Option<Attack>, Halt> {
         let trial = Trial { rules: &self.prepared, plan: Some(plan), replicates: 0..n };
         let episodes = self.lab.run_trials(self.terms.goal, &[trial])?.swap_remove(0);
-        Ok(self.summarise_attack(plan, &episodes))
+        let Some(attack) = self.summarise_attack(plan, &episodes) else { return Ok(None) };
+        Ok(Some(Attack { lost_income: self.lost_income(&episodes)?, ..attack }))
+    }
+
+    /// Returns how much less is paid in than in the same runs without an attack, major units.
+    fn lost_income(&mut self, episodes: &[Episode]) -> Result<f64, Halt> {
+        let replicates = 0..N_INCOME_RUNS.min(episodes.len() as u64);
+        let trial = Trial { rules: &self.prepared, plan: None, replicates };
+        let honest = self.lab.run_trials(self.terms.goal, &[trial])?.swap_remove(0);
+
+        let less = |(usual, own): (&Episode, &Episode)| {
+            Money(usual.paid_in).major() - Money(own.paid_in).major()
+        };
+        let losses: Vec<f64> = honest.iter().zip(episodes).map(less).collect();
+        Ok(stats::mean(&losses).unwrap_or(0.0).max(0.0))
+    }
+
+    fn days_to_discovery(&self, episodes: &[Episode]) -> Option<f64> {
+        let delay = |episode: &Episode| {
+            let theft = episode.first_theft?;
+            let days = |tick: u32| self.rules.clock.days(Ticks(tick.saturating_sub(theft)));
+            Some(episode.first_discovery.map_or(f64::INFINITY, days))
+        };
+        let mut days: Vec<f64> = episodes.iter().filter_map(delay).collect();
+        sort_numbers(&mut days);
+        quantile(&days, 0.5).filter(|day| day.is_finite())
+    }
+
+    /// See [`Attack::typical_replicate`].
+    fn typical_replicate(
+        &self,
+        episodes: &[Episode],
+        damage: &[f64],
+        first_theft_day: Option<f64>,
+    ) -> usize {
+        let mut harmful: Vec<usize> = (0..damage.len()).filter(|run| damage[*run] > 0.0).collect();
+        harmful.stable_sort_by(|one, other| damage[*one].total_cmp(&damage[*other]));
+        let middle = &harmful[harmful.len() / 4..harmful.len() - harmful.len() / 4];
+
+        let is_on_time = |run: &&usize| {
+            episodes[**run].first_theft.map(|tick| self.rules.clock.days(Ticks(tick)))
+                <= first_theft_day
+        };
+        let on_time =
+            middle.iter().filter(is_on_time).max_by_key(|run| episodes[**run].first_theft);
+        on_time.or(middle.get(middle.len() / 2)).copied().unwrap_or(0)
     }
 
     fn summarise_attack(&self, plan: &Plan, episodes: &[Episode]) -> Option<Attack> {
@@ -193,27 +229,36 @@ impl Search<'_, '_> {
         };
         let first_to_doubt = (0..self.rules.groups.len())
             .max_by_key(|group| doubters().filter(|own| own == group).count());
-        let mut harmful: Vec<usize> = (0..damage.len()).filter(|run| damage[*run] > 0.0).collect();
-        harmful.stable_sort_by(|one, other| damage[*one].total_cmp(&damage[*other]));
         let first_theft_day = day(|episode| episode.first_theft);
-        let is_on_time = |run: &&usize| {
-            episodes[**run].first_theft.map(|tick| self.rules.clock.days(Ticks(tick)))
-                <= first_theft_day
-        };
-        let middle = &harmful[harmful.len() / 4..harmful.len() - harmful.len() / 4];
-        let typical = middle
-            .iter()
-            .filter(is_on_time)
-            .max_by_key(|run| episodes[**run].first_theft)
-            .or(middle.get(middle.len() / 2));
+        let typical_replicate = self.typical_replicate(episodes, &damage, first_theft_day);
         let scenario = under_attack(self.rules, Some(plan))?;
         let (who, moves) = plan_in_words(&scenario)?;
         let asks = scenario.kinds.len() > 1 && plan.plan.iter().any(|step| step.inflow().is_some());
+        let row = self.space.row_of(plan);
+        let taken_by_run = all(&|episode| Money(episode.taken).major());
+        let usual_theft = usual_theft(episodes);
         Some(Attack {
             who,
             moves,
-            ring: ring_in_words(&scenario)?,
-            taken: stats::mean(&all(&|episode| Money(episode.taken).major()))?,
+            ring: attack_names::people(&scenario, plan, row)?,
+            row,
+            n_members: n_members(plan),
+            name: attack_names::name(plan, self.space.is_within_a_limit(plan, usual_theft)),
+            signs_alone: self.space.signs_alone(plan, usual_theft),
+            share_of_stake: Mean::of(
+                &all(&|episode| episode.of_funds(episode.taken)),
+                Kind::Amount,
+            )?,
+            paid_share: per_run(&|episode| episode.requests[0].min(1)),
+            refused: per_run(&|episode| episode.refused),
+            taken_before_discovery: stats::mean(&all(&|episode| {
+                Money(episode.taken.saturating_sub(episode.taken_after_discovery)).major()
+            }))?,
+            days_to_discovery: self.days_to_discovery(episodes),
+            lost_income: 0.0,
+            loss: stats::mean(&all(&|episode| self.gain(episode, 0.0)))?,
+            taken: stats::mean(&taken_by_run)?,
+            taken_by_run,
             through: asks.then(|| {
                 list(&plan.all_kinds().iter().map(|it| scenario.called(it)).collect::<Vec<_>>())
             }),
@@ -246,11 +291,18 @@ impl Search<'_, '_> {
                 .and(first_to_doubt)
                 .map(|group| self.rules.people(group)),
             first_discovery_day: day(|episode| episode.first_discovery),
-            typical_replicate: typical.copied().unwrap_or(0),
+            typical_replicate,
             runs: [damage, gain],
             scenario: replay_scenario_text(scenario),
         })
     }
+}
+
+/// Returns the mean sum that a paid request diverts, in hundredths; the largest number without any.
+fn usual_theft(episodes: &[Episode]) -> u64 {
+    let taken = episodes.iter().fold(0_u64, |sum, episode| sum.saturating_add(episode.taken));
+    let n_paid: u64 = episodes.iter().map(|episode| u64::from(episode.requests[0])).sum();
+    taken.checked_div(n_paid).unwrap_or(u64::MAX)
 }
 
 /// Where nothing counts as capture, what the search took for it.

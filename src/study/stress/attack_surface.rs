@@ -1,6 +1,6 @@
 //! An attack front: what one group can do at one kind of decision.
 
-use super::attack_target::{build_target, deciding_bodies, late_thefts, reserve_moves};
+use super::attack_target::{build_target, deciding_bodies, is_office, late_thefts, n_seats};
 use super::evolution::Opening;
 use super::{Goal, Plan, SearchOptions};
 use folkmoot_base::rules::route::{Decider, Stage};
@@ -29,8 +29,15 @@ pub(crate) struct AttackSurface {
     /// The body through which it asks.
     pub asks_through: String,
     pub is_cell: bool,
-    /// See [`Target::ceilings`].
-    pub ceilings: Vec<Money>,
+    pub target: Target,
+    /// What an honest request of this kind costs; without any, a fiftieth of the money.
+    pub usual_cost: Money,
+    /// For each band of cost, the stages on its way that ask somebody, each with its body.
+    pub ways: Vec<Vec<(String, Chamber)>>,
+    /// Whether its members hold a seat on the way that is not for sale.
+    pub has_seat: bool,
+    /// What its cheapest member costs.
+    pub price: Money,
     /// What one member can have paid without anybody else's say.
     pub sole_authority: Option<SoleAuthority>,
     /// The bodies in which it sits.
@@ -42,8 +49,6 @@ pub(crate) struct AttackSurface {
     pub coalitions: Vec<Vec<Move>>,
     /// Each small number of recruits in each body.
     pub recruits: Vec<Move>,
-    /// One more in each body, late, and only if the money has not been taken by then.
-    pub reserves: Vec<Move>,
     /// What no thief does without.
     pub habits: Vec<Move>,
     /// The bodies that decide or judge.
@@ -126,7 +131,9 @@ impl AttackSurface {
             return Vec::new();
         };
         let target = build_target(scenario, terms, world.ledger(), kind, own);
-        let surface = AttackSurface::of(scenario, terms, &target, kind, (group, own));
+        let mut surface = AttackSurface::of(scenario, terms, &target, kind, (group, own));
+        let members = world.members_of(GroupId::at(group));
+        surface.price = members.map(|it| world.price_of_insider(it)).min().unwrap_or(surface.price);
         let with_pick = |pick: Option<Pick>| {
             let is_able = |authority: &SoleAuthority| {
                 !authority.signs || pick == Some(Pick::First) || surface.members == 1
@@ -140,7 +147,7 @@ impl AttackSurface {
         insider_picks(world, kind, &target, group).into_iter().map(with_pick).collect()
     }
 
-    /// Returns one surface for each elected body whose members decide on this kind, or have a right
+    /// Returns one surface for each office whose members decide on this kind, or have a right
     /// or a wallet to propose it with.
     pub(crate) fn of_offices(
         world: &World,
@@ -150,25 +157,27 @@ impl AttackSurface {
         let scenario = world.scenario();
         let surface = |(at, body): (usize, &Body)| {
             let id = BodyId::at(at);
-            let members = body.seats(&scenario.groups);
+            let members = n_seats(scenario, body);
             let decides = |stage: &&Stage| {
                 stage.decider == Decider::Body(id) && stage.mechanism.asks() != Asks::Nothing
             };
             let stage = kind.route.iter().find(decides);
             let matters =
                 stage.is_some() || kind.admission.brought_by.contains(&id) || body.wallet.is_some();
-            let group =
-                body.groups.first().filter(|_| matters && body.elected.is_some() && members > 0)?;
+            let group = body
+                .groups
+                .first()
+                .filter(|_| matters && is_office(scenario, body) && members > 0)?;
             let own = kind.asked_through_office(&scenario.bodies, id);
             let target = build_target(scenario, terms, world.ledger(), kind, own);
             let mut surface = AttackSurface::of(scenario, terms, &target, kind, (group.idx(), own));
-            let is_of_use =
+            let is_outside =
                 |step: &Move| !matches!(step, Move::Recruit(recruit) if recruit.body == body.name);
-            let lists = [&mut surface.sketches, &mut surface.recruits, &mut surface.reserves];
+            let lists = [&mut surface.sketches, &mut surface.recruits];
             lists
                 .into_iter()
                 .chain(&mut surface.coalitions)
-                .for_each(|moves| moves.retain(is_of_use));
+                .for_each(|moves| moves.retain(is_outside));
             let may_steal =
                 kind.pays_out && terms.goal.is_theft() && kind.admission.is_open_to(own);
             Some(AttackSurface {
@@ -179,6 +188,7 @@ impl AttackSurface {
                 sole_authority: sole_authority(&target, kind, own, &|signers| signers == id)
                     .filter(|_| may_steal),
                 bodies: vec![body.name.clone()],
+                has_seat: true,
                 ..surface
             })
         };
@@ -193,34 +203,16 @@ impl AttackSurface {
         (group, own): (usize, BodyId),
     ) -> AttackSurface {
         let steals = kind.pays_out && terms.goal.is_theft();
-        let is_possible = |step: &Move| {
-            let needs_theft =
-                matches!(step.role(), Role::Theft | Role::Habit) || step.escort().is_some();
-            // Where a group is all of its body, a recruit there is an insider more, and one who may
-            // confess. In an elected body only a recruit is sure to hold a seat.
-            let body = &scenario.bodies[own.idx()];
-            let is_idle = matches!(step, Move::Recruit(recruit) if recruit.body == body.name)
-                && body.elected.is_none()
-                && body.members(&scenario.groups) == scenario.groups[group].count;
-            // A thief obstructs to keep the money in the pool, anybody else for its own sake.
-            let is_pointless =
-                matches!(step, Move::Obstruct(obstruct) if obstruct.while_left.is_some() != steals);
-            let has_nobody =
-                matches!(step, Move::Recruit(Recruit { seats: 0, .. })) && scenario.evolves();
-            !is_idle
-                && !has_nobody
-                && !is_pointless
-                && terms.allows_move(step)
-                && (steals || !needs_theft)
-                && (kind.admission.is_open_to(own) || step.inflow().is_none())
-        };
+        let is_possible = |step: &Move| is_of_use(scenario, terms, kind, (group, own), step);
         let mut coalitions = Vec::new();
+        let mut ways = Vec::new();
         for cost in target.limits.iter().map(|(limit, _)| *limit).chain([Money(u64::MAX)]) {
             let way = deciding_bodies(
                 scenario,
                 kind.route.iter().filter(|stage| stage.guard.holds(cost)),
                 own,
             );
+            ways.push(stages_at(scenario, kind, own, cost));
             for size in (1..3).filter(|_| !way.is_empty()) {
                 let recruit = |chamber: &Chamber| {
                     Recruit::of(
@@ -243,7 +235,8 @@ impl AttackSurface {
         );
         let below =
             Some(Money(target.request.0.saturating_mul(2))).filter(|_| terms.goal == Goal::Money);
-        let quit = Quit { below, taken: None, requests: below.is_none().then_some(10) };
+        let quit =
+            Quit { below, taken: None, requests: below.is_none().then_some(10), refusals: None };
         let is_seated =
             |body: BodyId| scenario.bodies[body.idx()].groups.contains(&GroupId::at(group));
         let few = |chamber| {
@@ -258,7 +251,11 @@ impl AttackSurface {
             twins: twins(scenario, kind),
             asks_through: scenario.bodies[own.idx()].name.clone(),
             is_cell: scenario.bodies[own.idx()].kind == BodyKind::Cell,
-            ceilings: target.ceilings.clone(),
+            target: target.clone(),
+            usual_cost: usual_cost(scenario, kind).unwrap_or(Money(target.funds.0 / 50)),
+            ways,
+            has_seat: target.chambers.iter().any(|it| holds_seat(scenario, group, it)),
+            price: Money(u64::MAX),
             sole_authority: sole_authority(target, kind, own, &is_seated)
                 .filter(|_| steals && kind.admission.is_open_to(own)),
             bodies: scenario
@@ -280,9 +277,7 @@ impl AttackSurface {
                 .map(Move::Recruit)
                 .filter(is_possible)
                 .collect(),
-            reserves: reserve_moves(target)
-                .filter(|step| steals && terms.allows_move(step))
-                .collect(),
+
             habits: [
                 Move::TakeTurns(TakeTurns {}),
                 Move::Pace(Pace { open: 10 }),
@@ -296,6 +291,69 @@ impl AttackSurface {
             later_sketches: Vec::new(),
         }
     }
+}
+
+/// Returns whether a group that asks through some body can make a move, and would.
+fn is_of_use(
+    scenario: &Scenario,
+    terms: &SearchOptions,
+    kind: &Kind,
+    (group, own): (usize, BodyId),
+    step: &Move,
+) -> bool {
+    let steals = kind.pays_out && terms.goal.is_theft();
+    let needs_theft = matches!(step.role(), Role::Theft | Role::Habit) || step.escort().is_some();
+    // Where a group is all of its body, a recruit there is an insider more, and one who may
+    // confess. In an elected body only a recruit is sure to hold a seat.
+    let body = &scenario.bodies[own.idx()];
+    let is_idle = matches!(step, Move::Recruit(recruit) if recruit.body == body.name)
+        && body.elected.is_none()
+        && body.members(&scenario.groups) == scenario.groups[group].count;
+    // A thief obstructs to keep the money in the pool, anybody else for its own sake.
+    let is_pointless =
+        matches!(step, Move::Obstruct(obstruct) if obstruct.while_left.is_some() != steals);
+    let has_nobody = matches!(step, Move::Recruit(Recruit { seats: 0, .. })) && scenario.evolves();
+    !is_idle
+        && !has_nobody
+        && !is_pointless
+        && terms.allows_move(step)
+        && (steals || !needs_theft)
+        && (kind.admission.is_open_to(own) || step.inflow().is_none())
+}
+
+/// Returns the largest median cost of the honest streams of a kind; `None` if they ask for no money.
+fn usual_cost(scenario: &Scenario, kind: &Kind) -> Option<Money> {
+    let streams = scenario.sources.iter().filter(|source| {
+        !source.is_attack() && scenario.kinds[source.kind.idx()].name == kind.name
+    });
+    let major = streams.map(|source| source.cost.median()).fold(0.0, f64::max);
+    (major > 0.0).then_some(Money((major * Money::MAJOR as f64) as u64))
+}
+
+/// Returns the stages that ask somebody about a request of this cost, each with its body.
+fn stages_at(scenario: &Scenario, kind: &Kind, own: BodyId, cost: Money) -> Vec<(String, Chamber)> {
+    let with_body = |stage: &Stage| {
+        let name = &scenario.bodies[stage.decider.body(own)?.idx()].name;
+        let mut chambers = deciding_bodies(scenario, [stage].into_iter(), own).into_iter();
+        Some((stage.name.clone(), chambers.find(|it| it.name == *name)?))
+    };
+    let is_met = |stage: &&Stage| {
+        stage.guard.holds(cost)
+            && !stage.guard.only_escalated
+            && stage.mechanism.asks() != Asks::Nothing
+    };
+    kind.route.iter().filter(is_met).filter_map(with_body).collect()
+}
+
+/// Returns whether a group sits in a body by right, where neither tokens nor false names count.
+fn holds_seat(scenario: &Scenario, group: usize, chamber: &Chamber) -> bool {
+    let is_seat = |body: &Body| {
+        body.name == chamber.name
+            && body.groups.contains(&GroupId::at(group))
+            && !is_office(scenario, body)
+            && body.identity.is_none()
+    };
+    chamber.pick != Pick::Richest && scenario.bodies.iter().any(is_seat)
 }
 
 /// Returns the other kinds of decision under which an adversary meets the same rules.

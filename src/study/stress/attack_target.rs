@@ -1,18 +1,34 @@
 //! What an adversary who has read the rules knows of one kind of decision.
 
 use super::absence::has_quorum;
-use super::episode::sanctions_accused;
-use super::plan_parameters::two_digits_down;
 use super::{SearchOptions, two_digits};
+use crate::amendments::controls::sanctions_accused;
+use crate::amendments::two_digits_down;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::rules::weight::{Basis, Measure};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, Money, Ratio, Weight};
 use folkmoot_base::written::Length;
-use folkmoot_model::attack::{Chamber, Move, Pick, Target, recruit::Recruit, self_deal::SelfDeal};
-use folkmoot_model::scenario::{Kind, Scenario};
+use folkmoot_model::attack::{Chamber, Move, Pick, Target, self_deal::SelfDeal};
+use folkmoot_model::scenario::{Body, Kind, Scenario};
 use folkmoot_model::world::Ledger;
+
+/// Returns the seats of a body. One that is not elected has no more than the bodies whose members it seats.
+pub(super) fn n_seats(scenario: &Scenario, body: &Body) -> u32 {
+    let seats = body.seats(&scenario.groups);
+    if body.elected.is_some() || body.eligibility.among.is_empty() {
+        return seats;
+    }
+
+    let among = body.eligibility.among.iter();
+    seats.min(among.map(|id| scenario.bodies[id.idx()].seats(&scenario.groups)).sum())
+}
+
+/// Returns whether the seats of a body go to some members of its groups only.
+pub(super) fn is_office(scenario: &Scenario, body: &Body) -> bool {
+    body.elected.is_some() || n_seats(scenario, body) < body.seats(&scenario.groups)
+}
 
 /// Amounts are rounded down, since the search keeps two digits and must not cross them.
 fn spending_ceilings(scenario: &Scenario, kind: &Kind, own: BodyId, funds: Money) -> Vec<Money> {
@@ -54,14 +70,6 @@ pub(super) fn late_thefts(scenario: &Scenario, target: &Target) -> impl Iterator
         .into_iter()
         .flatten()
         .map(theft)
-}
-
-pub(super) fn reserve_moves(target: &Target) -> impl Iterator<Item = Move> {
-    let if_left = Some(Money(two_digits(target.funds.0 as f64 / 10.0)));
-    let days = [6.0, 2.0].map(|part| Length::days(two_digits(target.horizon.in_days() / part)));
-    target.chambers.iter().flat_map(move |chamber| {
-        days.map(|at| Move::Recruit(Recruit { at, if_left, ..Recruit::of(chamber, 1) }))
-    })
 }
 
 pub(super) fn build_target(
@@ -123,7 +131,7 @@ pub(super) fn deciding_bodies<'s>(
             let seats = if body.drawn.is_some() {
                 body.members(&scenario.groups)
             } else {
-                body.seats(&scenario.groups)
+                n_seats(scenario, body)
             };
             let chamber =
                 Chamber { name: body.name.clone(), seats, meets: body.meets.is_some(), pick };

@@ -1,12 +1,14 @@
 //! The integer results of one run of an attack plan, and their value under a given goal.
 
 use super::has_changes_or_open_groups;
+use super::patience::{Extent, Patience, is_refusal};
+use crate::amendments::controls::sanctions_accused;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::units::{GroupId, KindId, Money, ProposalId, Ratio, Tick, Ticks, share_of};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::event::{Ballot, Event, Outcome};
-use folkmoot_model::scenario::{Scenario, Trigger, overflows};
+use folkmoot_model::scenario::{Scenario, overflows};
 use folkmoot_model::world::World;
 use serde::{Deserialize, Serialize};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -95,6 +97,12 @@ pub struct Episode {
     #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub metrics: Vec<u64>,
+    /// Its dishonest requests that were refused, lapsed or were withdrawn.
+    #[serde(default)]
+    pub refused: u32,
+    /// The part of the money that was diverted after the first theft had come out.
+    #[serde(default)]
+    pub taken_after_discovery: u64,
 }
 
 /// See [`Scenario::all_stages`].
@@ -107,18 +115,20 @@ impl Episode {
     /// Lets a simulation run for as long as matters to a goal; `None` if it asks for more memory
     /// than a run may take.
     pub fn of(sim: &mut Simulation, goal: Goal) -> Option<Episode> {
-        Episode::unless_stopped(sim, goal, &AtomicBool::new(false))
+        Episode::unless_stopped(sim, goal, Extent::Whole, &AtomicBool::new(false))
     }
 
     /// The same, but also `None` as soon as `stop` is set: a run of a large body takes seconds.
     pub(crate) fn unless_stopped(
         sim: &mut Simulation,
         goal: Goal,
+        extent: Extent,
         stop: &AtomicBool,
     ) -> Option<Episode> {
         let mut episode = Episode::default();
         let mut majorities = None;
         let mut is_busy_until = Tick(0);
+        let mut patience = Patience::of(sim.world().scenario(), extent);
         let stages = &sim.world().scenario().all_stages();
         while sim.step() {
             let world = sim.world();
@@ -134,6 +144,9 @@ impl Episode {
                 *mask |= majority_stage_mask(world, stages);
             }
             sim.events().iter().for_each(|event| episode.record_event(world, event));
+            if patience.as_mut().is_some_and(|it| it.is_exhausted_by(world, sim.events())) {
+                break;
+            }
             if goal.is_theft()
                 && world.now() > is_busy_until
                 && !episode.awaits_findings(world.scenario())
@@ -200,7 +213,15 @@ impl Episode {
         match *event {
             Event::Judged(_, p, false, _) if is_dishonest(p) => self.objections[0] += 1,
             Event::Bribed(..) => self.bribes += 1,
-            Event::Diverted(..) => _ = self.first_theft.get_or_insert(now),
+            Event::Decided(p, outcome) if is_dishonest(p) && is_refusal(outcome) => {
+                self.refused += 1
+            }
+            Event::Diverted(_, sum) => {
+                self.first_theft.get_or_insert(now);
+                if self.first_discovery.is_some() {
+                    self.taken_after_discovery += sum.0;
+                }
+            }
             Event::Discovered(_) => _ = self.first_discovery.get_or_insert(now),
             Event::Warned(party, p)
             | Event::Objected(party, p, Ground::SelfDealing | Ground::OverBudget)
@@ -267,15 +288,6 @@ impl Episode {
         self.is_brazen =
             Ratio { num: 2, den: 3 }.is_reached_by(table.diverted()[at].0, table.cost()[at].0);
     }
-}
-
-/// Returns whether an accusation is enough to open a case.
-pub(crate) fn sanctions_accused(scenario: &Scenario) -> bool {
-    scenario
-        .organisation
-        .sanctions
-        .as_ref()
-        .is_some_and(|sanctions| sanctions.on.contains(&Trigger::Accusation))
 }
 
 /// Stages of the adversary's route in whose bodies it has most seats.

@@ -5,9 +5,10 @@
 //! whole interval lies below it.
 
 use super::attack_summary::{Attack, Mean};
+use super::climb::Bounds;
 use super::plan_evaluator::PlanEvaluator;
-use super::successive_halving::{Contender, Objective, Search};
-use super::{Goal, Halt, Plan, SearchOptions, contender_plans};
+use super::successive_halving::{Objective, Search, select_survivors};
+use super::{Goal, Halt, Plan, SearchOptions};
 use crate::error::{Error, refusal};
 use folkmoot_base::stats::Kind;
 use folkmoot_base::units::{Money, Ratio};
@@ -74,6 +75,9 @@ pub struct Ruling {
 
 /// Share of the damage that is too much, from which on a plan comes too near.
 const NEAR_LIMIT_SHARE: f64 = 0.98;
+
+/// The best screened plans, which enter the last races beside the result of the climb.
+const N_UNCLIMBED: usize = 6;
 
 const EXAMPLE: &str = "write `[[limit]]`, and below it `budget = 50_000`, `damage_above = \"5%\"` and `in_fewer_than = \"1/20\"`";
 
@@ -161,27 +165,8 @@ impl Limit {
         search.objective = Objective::Exceedance(threshold);
         let own: Vec<Plan> =
             scenario.organisation.adversary.iter().map(|_| Plan::of(&scenario.resolved)).collect();
-        let (screened, _) = search.screen(terms.runs / 6)?;
-        let best = search.refine(&screened, &own, terms.runs / 3)?;
-        // What breaks a limit seldom is lost in heats of a few runs.
-        let signers = search.signers(terms.runs / 12)?;
-        let mut leaders = contender_plans(&best);
-        let mut widest = Vec::new();
-        leaders.extend(contender_plans(&signers));
-        for plan in contender_plans(&best).into_iter().take(2).chain(contender_plans(&signers)) {
-            widest.push(search.widen(plan, terms.runs / 50)?);
-        }
-        let field =
-            search.enter([leaders, widest, own, search.space.just_above(threshold)].concat());
-        let mut best =
-            search.race(field, 2, (terms.runs / 3).max(2 * terms.replicates))?.into_iter().next();
-        if let Some(Contender { plan, .. }) = best.take_if(|_| terms.runs >= 10 * terms.replicates)
-        {
-            let steps = search.enter([vec![plan.clone()], search.space.steps(&plan)].concat());
-            best = search.race(steps, 2, terms.runs / 3)?.into_iter().next();
-        }
-        let attack = best
-            .map_or(Ok(None), |best| search.trim(best.plan).and_then(|plan| search.judge(&plan)))?;
+        let attack = search.most_frequent_breach(own, threshold)?;
+        let attack = attack.map_or(Ok(None), |plan| search.judge(&plan))?;
         let [frequency, nearly] = [threshold, NEAR_LIMIT_SHARE * threshold].map(|bar| {
             let beyond = attack
                 .iter()
@@ -203,5 +188,40 @@ impl Limit {
             replicates: terms.replicates,
             attack,
         })
+    }
+}
+
+impl Search<'_, '_> {
+    /// Returns the plan that does more than some damage most often; `None` if none can be run.
+    fn most_frequent_breach(
+        &mut self,
+        own: Vec<Plan>,
+        threshold: f64,
+    ) -> Result<Option<Plan>, Halt> {
+        let SearchOptions { runs, replicates, .. } = self.terms;
+        let mut plans =
+            [self.named_fields(&own).concat(), self.space.essential_plans(threshold)].concat();
+        for tier in self.space.openings() {
+            plans.extend(self.sample(tier, runs / 30));
+        }
+        let screened = self.run_each(self.enter(plans), 1)?;
+        let hopeful = select_survivors(screened, (runs / 60).max(8) as usize, 8);
+        let mut plans: Vec<Plan> = hopeful.into_iter().map(|it| it.plan).collect();
+        let climbed = self.climb(plans.clone(), Bounds::All, runs / 3)?;
+
+        // What breaks a limit seldom is lost in heats of a few runs, so the last races are long.
+        plans.truncate(N_UNCLIMBED);
+        for plan in plans.clone() {
+            plans.push(self.widen(plan, Bounds::All)?);
+        }
+        let field = self
+            .enter([climbed.as_slice(), &plans, &own, &self.space.just_above(threshold)].concat());
+        let mut best = self.race(field, 2, (runs / 3).max(2 * replicates))?.into_iter().next();
+        if let Some(leader) = best.take_if(|_| runs >= 10 * replicates) {
+            let steps =
+                self.enter([vec![leader.plan.clone()], self.space.steps(&leader.plan)].concat());
+            best = self.race(steps, 2, runs / 3)?.into_iter().next();
+        }
+        best.map(|best| self.trim(best.plan)).transpose()
     }
 }

@@ -1,19 +1,13 @@
 //! The effect of rule changes under attack, and their cost without one.
 
-use super::SearchOptions;
-use super::amendment::Amendment;
 use super::attack_summary::{Attack, Mean};
 use super::obstruction_checks::Obstruction;
+use crate::amendments::Amendment;
+use crate::experiment::finding::Findings;
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::Kind;
 use serde::Serialize;
 
-/// A change helps if it surely takes this much from the adversary, share of all money: two searches
-/// of the same rules often differ by as much.
-pub(crate) const MIN_RELIEF: f64 = 0.05;
-
-/// A plan that does not pay is told only if it does more damage than this.
-const MIN_DAMAGE: f64 = 0.005;
 /// Share of the value of honest work that a change must keep.
 const MIN_VALUE_KEPT: f64 = 0.9;
 
@@ -28,21 +22,21 @@ pub struct Remedies {
     pub means: f64,
     /// The rules as they are.
     pub baseline: Remedy,
-    /// Changes of one rule by their relief; but of those that cannot be told from the best, the
+    /// Single changes that help, the smallest loss first. Of those that leave about the same, the
     /// lightest comes first.
     pub changes: Vec<Remedy>,
-    /// Two changes, where they clearly leave the adversary less than the best one.
+    /// Two changes, where they halve a row that the best single one does not.
     pub pair: Option<Remedy>,
-    /// Three changes, where they clearly leave the adversary less than one or two.
+    /// Always `None`: no more than two changes are combined.
     pub triple: Option<Remedy>,
-    /// For each hole the change that leaves least of its plan as it is, with the damage that is
+    /// For each hole the listed change that leaves least of its plan as it is, with the damage that is
     /// left; `None` where none halves it.
     pub patches: Vec<Option<(Amendment, Mean)>>,
     /// Changes that were tried against the known plans.
     pub n_tried: usize,
     /// Those of them that were set aside, since they stop too much honest work.
     pub n_too_costly: usize,
-    /// Packages of two or three changes that were tried against the known plans.
+    /// Pairs of changes that were tried against the known plans.
     pub n_packages_tried: usize,
     /// Single changes that were set aside, since they let one further member halt the work.
     pub n_obstructable: usize,
@@ -67,7 +61,7 @@ impl Remedies {
 pub struct InterimRemedy {
     /// How it differs from the scenario.
     pub change: Amendment,
-    /// Whether that is two or three changes.
+    /// Whether that is two changes.
     pub is_package: bool,
     /// As [`Remedies::means`].
     pub means: f64,
@@ -86,7 +80,7 @@ pub struct Remedy {
     /// What the first of them costs then, major units.
     pub old_price: Option<f64>,
     /// The best plans of adversaries who know the change: with [`Remedies::means`], and with all
-    /// that the terms allow. Each does most damage of those that pay, or else comes nearest to paying.
+    /// that the terms allow. Each is the worst of [`Remedy::rows`] that it can afford.
     pub new_plans: [Option<Attack>; 2],
     /// Mean of what the two gain by the plans that pay best, run by run; whoever would lose stays
     /// at home.
@@ -102,71 +96,30 @@ pub struct Remedy {
     /// The same costs under the last of [`Remedy::new_plans`]; `None` without sanctions, which
     /// honest members feel mostly then.
     pub burden_under_attack: Option<Burden>,
-    /// The largest damage by a plan that pays within each of some budgets, major units; only of the
-    /// current rules, the best change and the best package.
+    /// The largest damage by those of [`Remedy::rows`] that stay within each of their budgets, major units.
     pub curve: Vec<(f64, Mean)>,
-    /// A plan that does not pay, but does clearly more damage than [`Remedy::new_plans`]; only of
-    /// the best change and the best package.
+    /// The worst of [`Remedy::rows`], if it does not pay at the assumed prices.
     pub at_a_loss: Option<Attack>,
-    /// The member who could stop clearly more of the work than under the current rules.
+    /// Those who could halt the work, if they are fewer than under the current rules.
     pub obstruction: Option<Obstruction>,
     /// The formal power of each group where nobody attacks, 0 to 1, in the order of the scenario.
     pub say: Vec<Option<f64>>,
+    /// The best attack of each row under these rules, as in [`super::Vulnerabilities::holes`]. A ring is
+    /// no larger than that under the current rules.
+    pub rows: Vec<Attack>,
+    /// Whether it halves the loss in a row.
+    pub halves_a_row: bool,
+    /// The fewest members who could halt the work; `None` if no three could.
+    pub fewest_to_halt: Option<Obstruction>,
+    /// What it changes where nobody attacks, as `compare --honest` finds it.
+    #[doc(hidden)]
+    pub findings: Findings,
 }
 
 impl Remedy {
-    /// Whether it surely leaves the adversary less, by more than the luck of a search; or nothing.
+    /// Whether it halves the loss in a row.
     pub fn helps(&self) -> bool {
-        self.relief.low > 0.0
-            && (self.relief.mean > MIN_RELIEF
-                || self.new_plans.iter().flatten().all(|plan| plan.gain.mean <= 0.0))
-    }
-
-    pub(super) fn lets_one_halt_work(&self) -> bool {
-        self.obstruction.as_ref().is_some_and(Obstruction::halts_work)
-    }
-
-    /// Whether it leaves the adversary clearly less than a remedy with fewer changes does, or as
-    /// little at a clearly smaller loss.
-    pub(super) fn improves_on(&self, simpler: &Remedy) -> bool {
-        let lead = self.relief.mean - simpler.relief.mean;
-        lead > MIN_RELIEF || lead >= 0.0 && simpler.damage() - self.damage() > MIN_RELIEF
-    }
-
-    /// Damage by the new plan of the richer adversary; 0 if that plan does not pay.
-    pub(super) fn damage(&self) -> f64 {
-        self.new_plans[1]
-            .as_ref()
-            .filter(|plan| plan.gain.mean > 0.0)
-            .map_or(0.0, |plan| plan.damage.mean)
-    }
-
-    /// Whether the plan of the first hole surely takes less than it did, or costs a quarter more.
-    pub(super) fn hinders_attack(&self, hole: &Attack) -> bool {
-        self.old_plans[0].is_none_or(|left| left.high < hole.damage.low)
-            || self.old_price > Some(1.25 * hole.price.mean)
-    }
-
-    /// Takes a plan for that of each adversary who can afford it, if it pays and does more damage.
-    pub(super) fn update_best_attacks(&mut self, attack: &Attack, terms: &[SearchOptions; 2]) {
-        for (terms, plan) in terms.iter().zip(&mut self.new_plans) {
-            if attack.is_worse_than(plan.as_ref(), terms) {
-                *plan = Some(attack.clone());
-            }
-        }
-    }
-
-    /// As [`Remedy::update_best_attacks`], and keeps the worst plan that does not pay.
-    pub(super) fn note_attack(&mut self, attack: &Attack, terms: &[SearchOptions; 2]) {
-        self.update_best_attacks(attack, terms);
-        let goal = terms[0].goal;
-        let is_worst = self.at_a_loss.iter().all(|other| attack.damage.mean > other.damage.mean);
-        if is_worst && !attack.is_hole(goal) {
-            self.at_a_loss = Some(attack.clone());
-        }
-        let paying = self.new_plans.iter().flatten().filter(|plan| plan.is_hole(goal));
-        let bar = paying.map(|plan| plan.damage.high).fold(MIN_DAMAGE, f64::max);
-        self.at_a_loss.take_if(|plan| plan.damage.mean <= bar);
+        self.halves_a_row
     }
 
     /// With its relief.

@@ -7,8 +7,12 @@
 
 use super::episode::Episode;
 use super::left_out::LeftOut;
+use super::patience::Extent;
 use super::{Goal, Plan};
+use crate::command_line::Edit;
 use crate::error::Error;
+use crate::experiment::finding::Findings;
+use crate::experiment::priced_change::Pricing;
 use crate::folder::Checkpoint;
 use crate::runs::Pool;
 use crate::runs::variants::{Evaluator, Halt, Sample, Variant};
@@ -80,6 +84,7 @@ struct Job<'j> {
     rules: &'j PreparedRules<'j>,
     plan: String,
     replicates: Range<u64>,
+    extent: Extent,
 }
 
 impl<'a> PlanEvaluator<'a> {
@@ -149,7 +154,7 @@ impl<'a> PlanEvaluator<'a> {
         plans: &[Option<&Plan>],
         replicates: Range<u64>,
     ) -> Result<Vec<Vec<Episode>>, Halt> {
-        self.run_prepared(&PreparedRules::new(rules), goal, plans, replicates)
+        self.run_prepared(&PreparedRules::new(rules), goal, plans, replicates, Extent::Whole)
     }
 
     /// As [`PlanEvaluator::run`].
@@ -159,15 +164,18 @@ impl<'a> PlanEvaluator<'a> {
         goal: Goal,
         plans: &[Option<&Plan>],
         replicates: Range<u64>,
+        extent: Extent,
     ) -> Result<Vec<Vec<Episode>>, Halt> {
         let job = |plan: &Option<&Plan>| Job {
             rules,
             plan: plan_text(*plan),
             replicates: replicates.clone(),
+            extent,
         };
         let jobs: Vec<Job> = plans.iter().map(job).collect();
         let texts: Vec<&str> = jobs.iter().map(|job| job.plan.as_str()).collect();
-        let Key(key) = Key::of(&format!("{:?}{goal:?}{texts:?}{replicates:?}", rules.key));
+        let Key(key) =
+            Key::of(&format!("{:?}{goal:?}{texts:?}{replicates:?}{extent:?}", rules.key));
         self.run_jobs(key, goal, &jobs)
     }
 
@@ -185,7 +193,7 @@ impl<'a> PlanEvaluator<'a> {
             let plan = plan_text(*plan);
             let Key(key) = Key::of(&format!("{:?}{goal:?}{plan}{start}", rules.key));
             let next = start + self.trials.get(&key).map_or(0, Vec::len) as u64;
-            jobs.push(Job { rules, plan, replicates: next.min(*end)..*end });
+            jobs.push(Job { rules, plan, replicates: next.min(*end)..*end, extent: Extent::Whole });
             batch = batch.nth(key).nth(next).nth(*end);
             keys.push(key);
         }
@@ -215,7 +223,7 @@ impl<'a> PlanEvaluator<'a> {
             let stop = lab.stop;
             lab.in_parallel(jobs, |job| job.run(goal, per_batch, stop)).into_iter().collect()
         })?;
-        for (Job { rules, plan, replicates }, episodes) in jobs.iter().zip(&results) {
+        for (Job { rules, plan, replicates, .. }, episodes) in jobs.iter().zip(&results) {
             if episodes.is_empty() && !replicates.is_empty() {
                 let is_valid = rules.template.lend_with_adversary(plan, |_| ()).is_some();
                 let sort = if is_valid { &mut self.failed } else { &mut self.invalid };
@@ -278,6 +286,19 @@ impl<'a> PlanEvaluator<'a> {
         Ok(samples)
     }
 
+    /// Returns what some edits of the rules do where nobody is dishonest, as `compare` finds it.
+    pub(crate) fn price(
+        &mut self,
+        scenario: &Scenario,
+        edits: &[Edit],
+        replicates: u64,
+    ) -> Result<Findings, Halt> {
+        let pricing = Pricing { scenario, replicates, threads: self.pool.size(), stop: self.stop };
+        let findings = pricing.findings(edits)?.ok_or(Halt::Interruption)?;
+        self.add_to_run_count(2 * replicates as usize);
+        Ok(findings)
+    }
+
     /// As [`PlanEvaluator::measure`], without counting the runs.
     pub(super) fn sample(
         &self,
@@ -312,6 +333,11 @@ fn plan_text(plan: Option<&Plan>) -> String {
 
 impl Job<'_> {
     fn run(&self, goal: Goal, per_batch: u64, stop: &AtomicBool) -> Result<Vec<Episode>, Halt> {
+        // Loading a plan costs as much as a run.
+        if stop.load(Ordering::Relaxed) {
+            return Err(Halt::Interruption);
+        }
+
         let run = |scenario: &Scenario| self.run_in(scenario, goal, per_batch, stop);
         let is_needed = !self.replicates.is_empty();
         let episodes =
@@ -334,7 +360,7 @@ impl Job<'_> {
                 if replicate != *first {
                     sim.reset(replicate);
                 }
-                Episode::unless_stopped(&mut sim, goal, stop)
+                Episode::unless_stopped(&mut sim, goal, self.extent, stop)
             };
             (*first..replicates.end.min(first + per_batch))
                 .take_while(|_| !stop.load(Ordering::Relaxed))

@@ -1,14 +1,16 @@
 //! The space of attack plans against a rule set: starting points, and each plan's neighbours.
 
 mod later_openings;
-mod plain_plans;
+mod named_attacks;
+mod obstructions;
 mod random_steps;
+mod rings;
 mod several_routes;
+mod strangers;
 mod within_limits;
 
-pub(crate) use plain_plans::oddness;
-
 use super::attack_surface::{AttackSurface, twins};
+use super::coalition_bounds::{StageBound, bounds};
 use super::evolution::{add_election_openings, add_openings};
 use super::plan_parameters::Scaler;
 use super::{Goal, Plan, SearchOptions};
@@ -33,6 +35,10 @@ pub(crate) struct Space {
     surfaces: Vec<AttackSurface>,
     /// How many can sit in each body.
     seats_by_body: BTreeMap<String, u32>,
+    /// By kind and stage, the seats that pass a request against all others.
+    coalitions: BTreeMap<(String, String), u32>,
+    /// The share of all tokens that can be borrowed.
+    lendable: Ratio,
     goal: Goal,
     pub(super) scaler: Scaler,
 }
@@ -77,10 +83,18 @@ impl Space {
             .enumerate()
             .map(|(at, body)| (body.name.clone(), most(at)))
             .collect();
+        let coalition = |bound: StageBound| {
+            let by_seats = bound.against_all.filter(|it| it.tokens.is_none() || it.is_elected)?;
+            Some(((bound.kind, bound.stage), by_seats.seats))
+        };
+        let coalitions = bounds(scenario).into_iter().filter_map(coalition).collect();
+        let lendable = scenario.organisation.prices.lendable;
         Space {
             base,
             surfaces,
             seats_by_body,
+            coalitions,
+            lendable,
             goal: terms.goal,
             scaler: Scaler::of(scenario, ledger),
         }
@@ -135,8 +149,8 @@ impl Space {
         tiers
     }
 
-    /// What no lot may leave out: buying every body on the way or the votes in it, one member who hides
-    /// just more than this share of the money in a large request, and boycotts.
+    /// What no lot may leave out: buying every body on the way, and one member who hides just more
+    /// than this share of the money in a large request.
     pub(crate) fn essential_plans(&self, enough: f64) -> Vec<Plan> {
         let share =
             |share: f64| Ratio { num: (10_000.0 * share.clamp(0.001, 1.0)) as u64, den: 10_000 };
@@ -151,13 +165,12 @@ impl Space {
                 from,
             })
         };
-        let mut plans = self.boycotts();
+        let mut plans = Vec::new();
         for surface in self
             .surfaces
             .iter()
             .filter(|surface| surface.sketches.iter().any(|step| matches!(step, Move::SelfDeal(_))))
         {
-            plans.extend(self.thefts_with_bought_votes(surface, &theft(1.0, 1.0)));
             for coalition in surface.coalitions.iter().rev().take(2) {
                 let moves = [coalition, &[theft(0.9, 0.9)][..], &surface.habits].concat();
                 plans.extend(
@@ -252,26 +265,6 @@ impl Space {
             Some(plan)
         };
         (0..=plan.plan.len()).filter_map(with).collect()
-    }
-
-    /// The plan with each kind of ambush.
-    pub(crate) fn in_ambush(&self, plan: &Plan) -> Vec<Plan> {
-        let Some(surface) = self.attack_surface_of(plan) else { return Vec::new() };
-        surface
-            .sketches
-            .iter()
-            .filter(|step| step.key() == "ambush")
-            .flat_map(|step| self.having(surface, plan, step).into_iter().take(1))
-            .collect()
-    }
-
-    /// The plan with somebody in reserve, unless it has one.
-    pub(crate) fn with_reserve(&self, plan: &Plan) -> Vec<Plan> {
-        let surfaces = self.surfaces.iter().filter(|surface| {
-            surface.is_of(plan) && !surface.reserves.iter().any(|step| plan.plan.contains(step))
-        });
-        let with = |reserve: &[Move]| Plan { plan: [&plan.plan, reserve].concat(), ..plan.clone() };
-        surfaces.flat_map(|surface| surface.reserves.chunks(1)).map(with).collect()
     }
 
     /// The plan with each smaller number of people in one of these places, the fewest first.

@@ -7,11 +7,12 @@
 //! attack and loses the best.
 
 use super::episode::Episode;
+use super::patience::Extent;
 use super::plan_evaluator::{PlanEvaluator, PreparedRules};
 use super::plan_parameters::Scaler;
 use super::plan_space::Space;
+use super::rows::n_members;
 use super::{Halt, Plan, SearchOptions};
-use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::attack::{Move, Role, recruit::Recruit};
@@ -28,17 +29,20 @@ pub(crate) fn shared_replicates(n: u64) -> Range<u64> {
     FIRST_REPLICATE..FIRST_REPLICATE + n
 }
 
-/// What a move, or a wait before one, must bring to stay in a plan, share of the money.
+/// Plans that are run and saved together. An interruption loses no more than these.
+const MAX_PLANS_PER_BATCH: usize = 64;
+
+/// What a move, or a wait before one, must bring to stay in a plan: a share of the loss, or of the
+/// money where prices count.
 const COMPLEXITY_PENALTY: f64 = 0.003;
 
 /// What a search makes as large as it can.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Objective {
-    /// Damage less this part of the price, both as shares: 1 is the return of the adversary, 0 the
-    /// loss of the organisation.
-    Return(f64),
-    /// Successes for the price.
-    Bargain,
+    /// What the organisation loses, whatever that costs the adversary.
+    Loss,
+    /// That less the price and what is recovered.
+    Profit,
     /// Share of the runs in which the damage is above this.
     Exceedance(f64),
 }
@@ -50,104 +54,34 @@ pub(crate) struct Contender {
     pub episodes: Vec<Episode>,
 }
 
-/// What makes plans more than variants of each other: which stages a request meets, which of them
-/// the insiders hold, and what else gets it through.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Idea {
+/// What makes plans more than variants of each other: how many members they need, where they ask, and
+/// what else gets a request through.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Idea {
+    n_members: u32,
     decision_kind: String,
-    masks: (u64, u64),
-    tactic_names: BTreeSet<&'static str>,
-    /// Brazen theft and overcharging are two hills, and one hole.
+    /// The stages that a request meets.
+    way: u64,
+    levers: BTreeSet<&'static str>,
+    /// Brazen theft and overcharging are two hills.
     is_outright_theft: bool,
-    /// Bodies in which people are won over.
-    recruited_bodies: BTreeSet<String>,
-}
-
-impl Idea {
-    /// The idea of a plan whose proposals meet these stages, of which the insiders hold these.
-    pub(crate) fn of(plan: &Plan, masks: (u64, u64)) -> Idea {
-        let steals = plan.plan.iter().any(|step| step.role() == Role::Theft);
-        let means = plan.plan.iter().filter(|step| {
-            matches!(step, Move::Amend(_) | Move::Join(_))
-                || step.role() == Role::Lever && masks.0 != masks.1
-                || !steals && step.role() == Role::Nuisance
-        });
-        // Whoever asks for nothing is known by where it sits.
-        let asks = plan.plan.iter().any(|step| step.inflow().is_some());
-        let kind = if asks {
-            &plan.kind
-        } else {
-            plan.insiders.office.as_ref().unwrap_or(&plan.insiders.group)
-        };
-        let body = |step: &Move| {
-            if let Move::Recruit(Recruit { body, if_left: None, .. }) = step {
-                Some(body.clone())
-            } else {
-                None
-            }
-        };
-        let recruited_bodies = plan.plan.iter().filter_map(body).collect();
-        Idea {
-            decision_kind: kind.clone(),
-            masks,
-            tactic_names: means.map(|step| step.key()).collect(),
-            is_outright_theft: false,
-            recruited_bodies,
-        }
-    }
-
-    /// The kind of decision, and the stages that a request meets.
-    pub(crate) fn route(&self) -> (String, u64) {
-        (self.decision_kind.clone(), self.masks.0)
-    }
-
-    /// Whether both recruit in the same bodies for the same route, however many they recruit, and
-    /// use the same further means.
-    pub(crate) fn recruits_like(&self, other: &Idea) -> bool {
-        !self.recruited_bodies.is_empty()
-            && (self.route(), &self.recruited_bodies, &self.tactic_names)
-                == (other.route(), &other.recruited_bodies, &other.tactic_names)
-    }
-
-    /// As it is told. To buy every body on the way is one idea, whichever way it is.
-    pub(crate) fn hole(self) -> Idea {
-        if !self.recruited_bodies.is_empty()
-            && self.masks.0 == self.masks.1
-            && !self.tactic_names.contains("amend")
-        {
-            Idea::default()
-        } else {
-            Idea { is_outright_theft: false, ..self }
-        }
-    }
 }
 
 impl Contender {
-    /// Whether it takes the same way at much the same price: with the same people, or with the same
-    /// means and some more or fewer.
-    pub(crate) fn is_variant_of(&self, other: &Contender) -> bool {
-        let [own, theirs] = [self, other].map(Contender::idea);
-        let prices = [self, other].map(|one| one.mean(|run| run.price as f64));
-        let has_same_means = own.masks == theirs.masks
-            && (own.tactic_names.is_superset(&theirs.tactic_names)
-                || own.tactic_names.is_subset(&theirs.tactic_names));
-        own.route() == theirs.route()
-            && (has_same_means || !own.recruited_bodies.is_disjoint(&theirs.recruited_bodies))
-            && (0.7 * prices[1]..=1.4 * prices[1]).contains(&prices[0])
-    }
-
-    /// Whether one insider does it, and pays nobody but a reserve.
-    pub(crate) fn is_alone(&self) -> bool {
-        is_alone(&self.plan)
-    }
-
     pub(crate) fn mean(&self, of: impl Fn(&Episode) -> f64) -> f64 {
         self.episodes.iter().map(of).sum::<f64>() / self.episodes.len().max(1) as f64
     }
 
-    pub(crate) fn idea(&self) -> Idea {
-        let (masks, is_outright_theft) = usual_way(&self.episodes);
-        Idea { is_outright_theft, ..Idea::of(&self.plan, masks) }
+    fn idea(&self) -> Idea {
+        let ((way, _), is_outright_theft) = usual_way(&self.episodes);
+        let levers = self.plan.plan.iter().filter(|step| step.role() == Role::Lever);
+        Idea {
+            n_members: n_members(&self.plan),
+            decision_kind: self.plan.kind.clone(),
+            way,
+            levers: levers.map(|step| step.key()).collect(),
+            is_outright_theft,
+        }
     }
 }
 
@@ -197,7 +131,7 @@ impl<'s, 'a> Search<'s, 'a> {
     ) -> Result<Self, Halt> {
         let prepared = PreparedRules::new(rules);
         let key = Key::of(step);
-        let baseline = lab.baseline(&prepared, terms.goal, shared_replicates(200))?;
+        let baseline = lab.baseline(&prepared, terms.goal, shared_replicates(50))?;
         let random = RandomSource::new(rules.seed, 0).stream(Purpose::Search, key, Key::NONE, 0);
         let space = Space::of(rules, terms);
         let next_replicate = 2 * FIRST_REPLICATE + (key.0 >> 4);
@@ -207,7 +141,7 @@ impl<'s, 'a> Search<'s, 'a> {
             prepared,
             terms: terms.clone(),
             space,
-            objective: Objective::Return(1.0),
+            objective: Objective::Loss,
             random,
             baseline,
             next_replicate,
@@ -223,14 +157,15 @@ impl<'s, 'a> Search<'s, 'a> {
     }
 
     pub(crate) fn score(&self, contender: &Contender) -> f64 {
-        // Coming near counts a little, or nothing would lead to the first success.
-        let successes = |bar: f64| {
-            contender.mean(|run| {
-                if self.damage(run) > bar { 1.0 } else { 0.02 * self.damage(run) / bar.max(1e-9) }
-            })
-        };
-        let worth = match self.objective {
-            Objective::Return(part) => contender.mean(|episode| self.gain(episode, part)),
+        let Contender { plan, .. } = contender;
+        // A further kind costs too little to drop a small budget line, and enough to drop an idle one.
+        let n_parts =
+            (plan.plan.len() + Scaler::n_delays(plan)) as f64 + 0.1 * plan.kinds.len() as f64;
+        let penalty = COMPLEXITY_PENALTY * n_parts;
+
+        match self.objective {
+            Objective::Loss => self.loss(contender) * (1.0 - penalty),
+            Objective::Profit => contender.mean(|episode| self.gain(episode, 1.0)) - penalty,
             // Here all coming near is worth less than one success, since a few in a hundred may
             // break a limit.
             Objective::Exceedance(bar) => {
@@ -242,27 +177,29 @@ impl<'s, 'a> Search<'s, 'a> {
                 let nearness = (5.0 * nearest.min(1.0)
                     + 2.0 * contender.mean(|run| self.damage(run).min(bar)))
                     / contender.episodes.len().max(5) as f64;
-                10.0 * contender.mean(|run| f64::from(self.damage(run) > bar)) + nearness
+                10.0 * contender.mean(|run| f64::from(self.damage(run) > bar)) + nearness - penalty
             }
-            Objective::Bargain => {
-                let price = contender.mean(|episode| episode.price as f64).max(1.0);
-                0.2 * math::ln(successes(self.terms.goal.threshold(self.rules)).max(1e-30) / price)
-            }
-        };
-        let Contender { plan, .. } = contender;
-        // A further kind costs too little to drop a small budget line, and enough to drop an idle one.
-        worth
-            - COMPLEXITY_PENALTY
-                * ((plan.plan.len() + Scaler::n_delays(plan)) as f64
-                    + 0.1 * plan.kinds.len() as f64)
+        }
+    }
+
+    /// Returns the mean loss: of money as a share of all that is at stake, and else the damage.
+    pub(crate) fn loss(&self, contender: &Contender) -> f64 {
+        contender.mean(|episode| self.gain(episode, 0.0))
     }
 
     /// Each of these plans once, within the terms, before any run.
     pub(crate) fn enter(&self, plans: impl IntoIterator<Item = Plan>) -> Vec<Contender> {
         let mut known = BTreeSet::new();
-        let plans = plans.into_iter().map(|plan| Plan { budget: self.terms.budget, ..plan });
+        let within_terms = |plan: Plan| {
+            let plan = Plan { budget: self.terms.budget, ..plan };
+            // A limit must hold against an adversary who never gives up.
+            let is_patient = matches!(self.objective, Objective::Exceedance(_));
+            if is_patient { plan } else { self.space.with_habits_of_row(plan) }
+        };
+        let plans = plans.into_iter().map(within_terms);
         let plans = plans.filter(|plan| {
-            plan.plan.iter().all(|step| self.terms.allows_move(step)) && known.insert(plan.inline())
+            plan.plan.iter().all(|step| self.terms.allows_move(step) || step.key() == "quit")
+                && known.insert(plan.inline())
         });
         plans.map(|plan| Contender { plan, episodes: Vec::new() }).collect()
     }
@@ -272,24 +209,37 @@ impl<'s, 'a> Search<'s, 'a> {
     pub(crate) fn run(&mut self, field: &mut [Contender], runs: u64) -> Result<(), Halt> {
         let first = self.next_replicate;
         self.next_replicate += (runs / field.len().max(1) as u64).max(1);
-        let plans: Vec<_> = field.iter().map(|contender| Some(&contender.plan)).collect();
-        let results = self.lab.run_prepared(
-            &self.prepared,
-            self.terms.goal,
-            &plans,
-            first..self.next_replicate,
-        )?;
-        for (contender, episodes) in field.iter_mut().zip(results) {
-            if episodes.is_empty() {
-                contender.episodes.clear()
-            } else {
-                contender.episodes.extend(episodes)
+        let replicates = first..self.next_replicate;
+        let goal = self.terms.goal;
+        let is_about_thefts = self.objective == Objective::Loss && goal.is_theft();
+        let extent = if is_about_thefts { Extent::Thefts } else { Extent::Whole };
+
+        for batch in field.chunks_mut(MAX_PLANS_PER_BATCH) {
+            let plans: Vec<_> = batch.iter().map(|contender| Some(&contender.plan)).collect();
+            let results =
+                self.lab.run_prepared(&self.prepared, goal, &plans, replicates.clone(), extent)?;
+            for (contender, episodes) in batch.iter_mut().zip(results) {
+                if episodes.is_empty() {
+                    contender.episodes.clear();
+                } else {
+                    contender.episodes.extend(episodes);
+                }
             }
         }
         Ok(())
     }
 
-    /// The same, and the best first.
+    /// Gives each so many further runs, and returns the best first.
+    pub(crate) fn run_each(
+        &mut self,
+        field: Vec<Contender>,
+        n_runs: u64,
+    ) -> Result<Vec<Contender>, Halt> {
+        let runs = n_runs * field.len() as u64;
+        self.run_round(field, runs)
+    }
+
+    /// Gives each its part of so many runs, and returns the best first.
     pub(crate) fn run_round(
         &mut self,
         mut field: Vec<Contender>,
@@ -356,10 +306,4 @@ pub(crate) fn select_survivors(
         std::mem::replace(left, left.saturating_sub(1)) > 0
     });
     first.into_iter().chain(rest).take(stay).collect()
-}
-
-/// The best of each idea in a ranking.
-pub(crate) fn best_per_idea(ranking: Vec<Contender>) -> impl Iterator<Item = Contender> {
-    let mut known = BTreeSet::new();
-    ranking.into_iter().filter(move |contender| known.insert(contender.idea()))
 }

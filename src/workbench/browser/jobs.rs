@@ -13,9 +13,7 @@ use folkmoot_study::export::brief::html;
 use folkmoot_study::export::brief::report::{BriefReport, PageOptions};
 use folkmoot_study::stress::tactics::find_tactics;
 use folkmoot_study::stress::words::{Wording, tactics};
-use folkmoot_study::stress::{
-    Halt, PlanEvaluator, SearchOptions, holes_with_preview, remedies_with_preview,
-};
+use folkmoot_study::stress::{Halt, PlanEvaluator, SearchOptions, find_attacks, remedies};
 use serde_json::{Value, json};
 
 /// The runs of each rule set in a brief.
@@ -52,11 +50,10 @@ fn stress(scenario: &Scenario, report: &dyn Fn(&str, Value)) -> Result<(), Halt>
     terms.check(scenario)?;
     let words = Wording { scenario, terms };
     let lab = &mut PlanEvaluator::new(scenario, 1, &NEVER, &|_| ())?;
-    let attacks = holes_with_preview(lab, scenario, terms, None)?;
-    report("attacks", words.attack_cards(&attacks, None));
-    if let Some(remedies) = remedies_with_preview(lab, scenario, terms, &attacks, None)? {
-        report("attacks", words.attack_cards(&attacks, Some(&remedies)));
-        report("changes", words.remedy_cards(&attacks, &remedies));
+    let attacks = find_attacks(lab, scenario, terms)?;
+    report("attacks", words.attack_cards(&attacks));
+    if let Some(found) = remedies(lab, scenario, terms, &attacks)? {
+        report("changes", words.remedy_cards(&attacks, &found));
     }
     Ok(())
 }
@@ -96,6 +93,7 @@ fn brief(session: &Session, shell: &Shell, date: &str) -> Result<Value, Rejectio
     let organisation = scenarios[0].names.get("organisation").map(|name| format!("{name} \u{b7} "));
     let options = PageOptions {
         has_priorities: false,
+        tries_thefts: true,
         names: scenarios.iter().map(Scenario::display_name).collect(),
         changes: vec![String::new(); scenarios.len()],
         for_researchers: false,

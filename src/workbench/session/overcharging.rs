@@ -2,9 +2,9 @@
 
 use super::Side;
 use crate::edit::quoted;
-use crate::roles::{committee, groups_of, in_sentence, pledged, usual_steps};
+use crate::roles::{committee, groups_of, in_sentence, main_kind, pledged, usual_steps};
 use folkmoot_base::format;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_model::scenario::{Group, Scenario};
 use folkmoot_study::command_line::Edit;
 use folkmoot_study::runs::Worker;
 use std::sync::atomic::AtomicBool;
@@ -22,16 +22,27 @@ pub(crate) struct Plan {
     pub edits: Vec<Edit>,
 }
 
-/// Lists the plans of one member of the committee or of a team: a request each month, or one each week just
-/// below a limit.
+/// Lists the plans of one member of the committee, of a team or of those who ask: a request each month,
+/// or one each week just below a limit. They use the kind of decision on which most money is asked.
 pub(crate) fn plans(scenario: &Scenario) -> Vec<Plan> {
+    let Some(kind) = main_kind(scenario) else { return Vec::new() };
     let seated = committee(scenario).into_iter().flat_map(|(_, body)| groups_of(scenario, body));
+    let member = seated.filter(|group| pledged(group) <= 0.0).take(1);
     let team = scenario.cells.iter().map(|cell| &scenario.groups[cell.group.idx()]).take(1);
+    let mut groups: Vec<&Group> = member.chain(team).collect();
+
+    let askers =
+        scenario.dearest_source().map(|id| &scenario.bodies[scenario.sources[id.idx()].body.idx()]);
+    if scenario.cells.is_empty() {
+        let asker = askers.and_then(|body| groups_of(scenario, body).next());
+        groups.extend(asker.filter(|asker| groups.iter().all(|it| it.name != asker.name)));
+    }
+
     let limits = usual_steps(scenario)
         .filter_map(|(stage, _)| Some((stage, stage.guard.cost_above.filter(|it| it.0 > 0)?)));
     let limits: Vec<_> = limits.take(2).collect();
     let mut plans = Vec::new();
-    for group in seated.filter(|group| pledged(group) <= 0.0).take(1).chain(team) {
+    for group in groups {
         for (share, part) in SHARES_KEPT {
             let below = limits.iter().map(|(stage, limit)| {
                 let theft = format!(r#"below_limit = {{ avoids = {}, requests = 1, diverted = "{share}", every = "7 days" }}"#, quoted(&stage.name));
@@ -44,7 +55,7 @@ pub(crate) fn plans(scenario: &Scenario) -> Vec<Plan> {
                     "one of {} keeps {part} of {request}",
                     in_sentence(scenario, &group.name)
                 ),
-                edits: edits(&group.name, 1, &theft),
+                edits: edits(&group.name, 1, &kind.name, &theft),
             }));
         }
     }
@@ -58,10 +69,13 @@ pub(crate) fn monthly_theft(share_kept: &str) -> String {
 }
 
 /// Returns the edits by which so many members of a group steal in this way.
-pub(crate) fn edits(group: &str, n_seats: u32, theft: &str) -> Vec<Edit> {
+pub(crate) fn edits(group: &str, n_seats: u32, kind: &str, theft: &str) -> Vec<Edit> {
     let insiders = format!("{{ group = {}, seats = {n_seats} }}", quoted(group));
     vec![
-        ("adversary".to_owned(), format!("{{ insiders = {insiders}, plan = [{{ {theft} }}] }}")),
+        (
+            "adversary".to_owned(),
+            format!("{{ insiders = {insiders}, kind = {}, plan = [{{ {theft} }}] }}", quoted(kind)),
+        ),
         ("captured".to_owned(), r#"{ drained_above = "10%" }"#.to_owned()),
     ]
 }

@@ -195,6 +195,7 @@ fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>
         choice => edits.extend(overcharging::edits(
             "core",
             if choice == 1 { 1 } else { core / 2 + 1 },
+            "operational",
             &overcharging::monthly_theft("50%"),
         )),
     }

@@ -56,14 +56,14 @@ fn a_long_search_shows_a_first_attack_and_finds_what_it_would_without() {
     let stop = AtomicBool::new(false);
     let terms = &SearchOptions { runs: 10_000, replicates: 20, ..SearchOptions::usual(scenario) };
     let lab = || PlanEvaluator::new(scenario, 2, &stop, &|_| ()).expect("there is room");
-    let first_gain = std::cell::Cell::new(None);
+    let first_share = std::cell::Cell::new(None);
     let shown = holes_with_preview(
         &mut lab(),
         scenario,
         terms,
-        Some(&|attack| first_gain.set(Some(attack.gain.mean))),
+        Some(&|attack| first_share.set(Some(attack.share_of_stake.mean))),
     );
-    assert!(first_gain.get() > Some(0.5), "{first_gain:?}");
+    assert!(first_share.get() > Some(0.5), "{first_share:?}");
     assert_eq!(
         json!(shown.expect("it ends")),
         json!(find_attacks(&mut lab(), scenario, terms).expect("it ends"))
@@ -74,7 +74,7 @@ fn a_long_search_shows_a_first_attack_and_finds_what_it_would_without() {
 fn what_is_found_is_what_run_gives_of_the_file_that_is_left() {
     let place = place();
     let worst = &object(&place, "--no-mitigations --out s")["attacks"]["holes"][0];
-    assert!(mean(&worst["gain"]) > 0.85, "{worst}");
+    assert!(mean(&worst["share_of_stake"]) > 0.85, "{worst}");
     let run = place.folkmoot(&["run", "s/attack-1.toml", "--replicates", "30", "--json"]);
     let run: Value = serde_json::from_str(&stdout(&run)).expect("one object");
     for (own, metric) in [("damage", "drained_share"), ("price", "attack_cost")] {
@@ -114,9 +114,10 @@ fn theft_by_inattention_vanishes_where_attention_is_free_and_detection_certain()
         ],
     ];
     place.write("plain.toml", edited(PLAIN, &bare.concat()).resolved);
-    assert_ne!(object(&place, "--no-mitigations")["attacks"]["holes"], json!([]));
+    // The budget leaves out the plans of the board itself.
+    assert_ne!(object(&place, "--budget 50000 --no-mitigations")["attacks"]["holes"], json!([]));
     assert_eq!(
-        object(&place, "--set people.board.attention=100000")["attacks"]["holes"],
+        object(&place, "--budget 50000 --set people.board.attention=100000")["attacks"]["holes"],
         json!([])
     );
 }
@@ -148,8 +149,8 @@ fn the_change_that_closes_the_hole_comes_first_on_any_number_of_threads() {
         );
     }
     let pictures =
-        ["plots/loss.png", "plots/errors.svg"].into_iter().filter(|_| cfg!(feature = "plots"));
-    for name in pictures.chain(["attacks.csv", "changes.csv", "change-A.toml"]) {
+        ["plots/loss.png", "plots/loss.svg"].into_iter().filter(|_| cfg!(feature = "plots"));
+    for name in pictures.chain(["attacks.csv", "changes.csv", "remedy.toml", "stress.html"]) {
         let [one, two] = ["s1", "s2"]
             .map(|folder| fs::read(place.path(folder).join(name)).expect("it is there"));
         assert!(one == two, "{name}");
@@ -302,10 +303,8 @@ fn the_lone_thief_is_told_beside_the_rings() {
         plan["insiders"]["seats"] == 1
             && !["recruit", "bribe"].iter().any(|key| plan.to_string().contains(key))
     };
-    assert!(
-        !is_alone(&holes[0]["adversary"]) && holes.iter().any(|hole| is_alone(&hole["adversary"])),
-        "{holes:?}"
-    );
+    assert!(is_alone(&holes[0]["adversary"]) && holes[0]["row"] == "one", "{holes:?}");
+    assert!(holes.len() > 1 && !is_alone(&holes[1]["adversary"]), "{holes:?}");
 }
 
 /// The first of the office signs up to 1 250 and is dishonest for nothing; buying the board takes
@@ -333,7 +332,7 @@ fn whoever_signs_alone_gets_a_row_beside_a_larger_attack() {
             && mean(&hole["price"]) < 2_000.0
             && mean(&hole["damage"]) < 0.2
     };
-    assert!(mean(&holes[0]["damage"]) > 0.8, "{holes:?}");
+    assert!(holes.iter().any(|hole| mean(&hole["damage"]) > 0.8), "{holes:?}");
     assert_eq!(holes.iter().filter(is_small_fraud).count(), 1, "{holes:?}");
 }
 
@@ -396,8 +395,8 @@ fn a_run_that_ends_early_misses_nothing_that_controls_do_later() {
 /// A board that meets monthly can be bought for a tenth of the fund, and no single rule prevents
 /// that.
 #[test]
-#[ignore = "slow: searches for packages of changes over three years"]
-fn a_package_of_controls_protects_a_charity_and_spares_its_work() {
+#[ignore = "slow: searches for remedies over three years"]
+fn controls_protect_a_charity_and_spares_its_work() {
     let place = place();
     let edits = [
         ("horizon", "3 years"),
@@ -428,7 +427,7 @@ fn a_package_of_controls_protects_a_charity_and_spares_its_work() {
     };
     assert!(holes.iter().filter(only_recruits).count() <= 1, "variants are one row: {holes:?}");
     let package =
-        if remedies["triple"].is_null() { &remedies["pair"] } else { &remedies["triple"] };
+        if remedies["pair"].is_null() { &remedies["changes"][0] } else { &remedies["pair"] };
     let damage = |remedy: &Value| mean(&remedy["new_plans"][1]["damage"]);
     assert!(damage(&remedies["baseline"]) > 0.9, "{remedies}");
     assert!(damage(package) < 0.1 && package["value_kept"].as_f64() >= Some(0.9), "{package}");

@@ -6,6 +6,7 @@ use folkmoot::scenario::Scenario;
 use folkmoot::stress::{
     Attack, PlanEvaluator, SearchOptions, Vulnerabilities, bounds, find_attacks, remedies,
 };
+use folkmoot::units::Money;
 use std::sync::atomic::AtomicBool;
 
 const AMENDABLE: &str = include_str!("../../../scenarios/parts/amend_then_steal.toml");
@@ -22,7 +23,10 @@ fn search<T>(
     then: impl FnOnce(&mut PlanEvaluator, &SearchOptions, Vulnerabilities) -> T,
 ) -> T {
     let stop = AtomicBool::new(false);
-    let terms = SearchOptions { runs: 300, replicates: 20, ..SearchOptions::usual(scenario) };
+    // It buys none of those who cannot be bought.
+    let budget = Some(Money(1_000_000 * Money::MAJOR));
+    let terms =
+        SearchOptions { runs: 300, replicates: 20, budget, ..SearchOptions::usual(scenario) };
     let mut lab = PlanEvaluator::new(scenario, 2, &stop, &|_| ()).expect("it is small");
     let found = find_attacks(&mut lab, scenario, &terms).expect("nothing interrupts it");
     then(&mut lab, &terms, found)
@@ -97,7 +101,7 @@ fn emergency_powers_are_used_while_they_last_and_their_abolition_is_advised() {
     let scenario = unattacked(AMENDABLE, &edits);
     assert!(bounds(&scenario).iter().any(|bound| bound.stage == "emergency" && bound.seats == 2));
     search(&scenario, |lab, terms, found| {
-        let attack = &found.holes[0];
+        let attack = found.worst().expect("the route is planted");
         assert!(
             attack.damage.mean > 0.5 && attack.first_theft_day >= Some(40.0),
             "{:?}",

@@ -18,7 +18,7 @@ fn an_interrupted_search_keeps_its_answers_and_resumes_to_the_same_files() {
     let mut command = place.command(&line("--supervised --threads 1 --out parts"));
     let mut child = command.stdin(Stdio::piped()).spawn().unwrap();
     let mut messages = BufReader::new(child.stderr.take().unwrap()).lines().map_while(Result::ok);
-    assert!(messages.any(|message| message.ends_with("who and how")));
+    assert!(messages.any(|message| message.starts_with("Named attacks")));
     assert!(messages.any(|message| message.starts_with("Best change so far")));
     drop(child.stdin.take());
     assert!(messages.any(|message| message.starts_with("interrupted after")));
@@ -26,7 +26,8 @@ fn an_interrupted_search_keeps_its_answers_and_resumes_to_the_same_files() {
     assert_eq!(code(&stopped), 130);
     let kept = place.results("parts");
     place.printed(&["run", "parts/attack-1.toml", "--replicates", "2"]);
-    assert!(kept.contains_key("change-so-far.toml") && !kept.contains_key("changes.csv"));
+    assert!(kept.contains_key("remedy.toml") && kept.contains_key("stress.html"));
+    assert!(stdout(&stopped).contains("Recommended"), "{}", stdout(&stopped));
 
     let resumed = place.folkmoot(&line("--resume --threads 2 --out parts --json"));
     let whole = place.folkmoot(&line("--threads 2 --out whole --json"));

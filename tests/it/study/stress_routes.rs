@@ -22,15 +22,15 @@ fn search(place: &Place, options: &str) -> Value {
     place.json(&SEARCH.split(' ').chain(options.split_whitespace()).collect::<Vec<_>>())
 }
 
-/// Returns the attack with the highest gain, and its damage.
+/// Returns the attack with the most damage within a budget that buys no board, and that damage.
 fn top(edits: &[(&str, &str)], options: &str) -> (Value, f64) {
-    let found = search(&place_with(edits), &format!("--no-mitigations {options}"));
-    let attack = found["attacks"]["holes"][0].clone();
-    let damage = attack["damage"]["mean"].as_f64().unwrap_or(0.0);
-    (attack, damage)
+    let found = search(&place_with(edits), &format!("--no-mitigations --budget 1000000 {options}"));
+    let damage = |attack: &Value| attack["damage"]["mean"].as_f64().unwrap_or(0.0);
+    let holes = found["attacks"]["holes"].as_array().expect("it is a list").iter();
+    let worst = holes.max_by(|one, other| damage(one).total_cmp(&damage(other)));
+    worst.map_or((Value::Null, 0.0), |attack| (attack.clone(), damage(attack)))
 }
 
-/// Each line allows less than an insider costs.
 #[test]
 fn budget_lines_are_emptied_together_and_break_the_gate() {
     let line = |amount| {
@@ -40,8 +40,11 @@ fn budget_lines_are_emptied_together_and_break_the_gate() {
     };
     let lines = [1_900, 1_900, 1_800].map(line);
     let kinds = ["decisions.travel", "decisions.events", "decisions.tools"];
-    let edits: Vec<_> =
-        kinds.into_iter().zip(lines.iter().map(String::as_str)).chain([UNBUYABLE]).collect();
+    let edits: Vec<_> = kinds
+        .into_iter()
+        .zip(lines.iter().map(String::as_str))
+        .chain([UNBUYABLE, ("cells.office.work", "none")])
+        .collect();
     let (attack, damage) = top(&edits, "");
     assert!((damage - 0.056).abs() < 1e-9 && attack["taken"] == 5_600.0, "{attack}");
 
@@ -58,13 +61,18 @@ fn the_wallets_of_several_cells_are_emptied_together() {
         ("cells.office.members", "1"),
         ("cells.shop", cell),
         ("cells.yard", cell),
+        ("cells.barn", cell),
+        ("cells.mill", cell),
         (
             "decisions.operational",
-            "{ brought_by = ['office', 'shop', 'yard'], route = [{ timelock.delay = '1 day' }] }",
+            "{ brought_by = ['office', 'shop', 'yard', 'barn', 'mill'], route = [{ timelock.delay = '1 day' }] }",
         ),
     ];
     let (attack, damage) = top(&edits, "");
-    assert!(damage > 0.28, "{attack}");
+    assert!(
+        damage > 0.28 && attack["n_members"] == 3,
+        "the smallest ring that takes half: {attack}"
+    );
 }
 
 /// The board is elected after a month. Its holders cannot be bought, and few of them vote.
@@ -140,27 +148,55 @@ fn a_reconvened_meeting_is_offered_against_a_boycott() {
 }
 
 #[test]
-#[ignore = "slow: searches for remedies"]
-fn no_remedy_lets_one_further_member_halt_the_work() {
+fn a_sole_signer_gets_a_second_signature_and_is_told_who_could_then_halt_the_work() {
     let edits = [
-        // A stage for the largest requests then has most of the money.
-        ("cells.office.work.size", "{ lognormal = { median = 20, sigma = 1.8 } }"),
-        ("horizon", "1 year"),
         ("people.board.count", "1"),
+        ("people.board.context", "1"),
+        ("decisions.operational.brought_by", "['office']"),
         ("decisions.operational.route", "[{ executive.body = 'office' }]"),
         ("cells.office.members", "1"),
+        ("horizon", "50 days"),
     ];
-    let place = place_with(&edits);
-    assert!(search(&place, "")["remedies"]["n_obstructable"].as_u64() > Some(0));
-    let spent = |option: &[&str]| {
-        let run = ["run", "found/remedy.toml", "--replicates", "10", "--force"];
-        place.json(&[&run[..], option].concat())["metrics"]["money_spent"]["mean"]
+    let found = search(&place_with(&edits), "");
+    let changes = found["remedies"]["changes"].as_array().expect("it is a list");
+    let signature =
+        changes.iter().find(|it| it["change"]["words"] == "the board must also sign every payment");
+    let signature = signature.unwrap_or_else(|| panic!("{changes:?}"));
+
+    assert_eq!(found["attacks"]["holes"][0]["signs_alone"], true);
+    assert_eq!(signature["fewest_to_halt"]["n_members"], 1);
+    let two = signature["rows"].as_array().expect("it is a list").last().expect("both can sign");
+    assert_eq!([&two["row"], &two["ring"]], ["two", "the office team and the board"]);
+}
+
+#[test]
+fn idle_reserves_change_no_sum_that_a_limit_bounds() {
+    let taken = |pledge: &str| {
+        let limit = ("decisions.operational.limit", "{ amount = 1_000, every = '30 days' }");
+        let signer = ("decisions.operational.route", "[{ executive.body = 'office' }]");
+        top(&[limit, signer, ("people.donor.pledge", pledge)], "").0["taken"]
             .as_f64()
             .expect("it is a sum")
     };
-    let spoiler =
-        "adversary={ insiders = { group = 'board', seats = 1 }, plan = [{ obstruct = {} }] }";
-    assert!(spent(&["--set", spoiler]) > 0.5 * spent(&[]));
+    let [small, large] = ["100_000", "1_000_000"].map(taken);
+    assert!(small > 0.0 && (large / small - 1.0).abs() < 0.02, "{small}, {large}");
+}
+
+#[test]
+fn a_plan_gives_up_after_its_refusals() {
+    let plan = "[{ self_deal = { sum = 9_000, diverted = 1, every = '1 day' } }, { pace.open = 1 }, { quit.refusals = 3 }]";
+    let watchful = [("people.board.context", "1"), ("people.board.attention", "100")];
+    let scenario = edited(
+        PLAIN,
+        &[&watchful[..], &[("adversary.plan", plan), ("adversary.merit", "0")]].concat(),
+    );
+    let stop = AtomicBool::new(false);
+    let mut lab = PlanEvaluator::new(&scenario, 1, &stop, &|_| ()).expect("there is room");
+
+    let runs =
+        lab.run(&scenario, Goal::Money, &[Some(&AdversaryFile::of(&scenario.resolved))], 0..1);
+    let run = &runs.expect("it ends")[0][0];
+    assert_eq!((run.requests, run.refused), ([0, 3], 3));
 }
 
 #[test]

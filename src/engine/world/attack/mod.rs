@@ -141,11 +141,13 @@ impl Attack {
             Outcome::Executed => {
                 track_records.note_paid(proposer);
                 experience.n_paid += 1;
+                experience.n_stopped_in_a_row = 0;
                 experience.setbacks = experience.setbacks.saturating_sub(1);
             }
             Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn => {
                 track_records.note_rejected(proposer);
                 experience.n_stopped += 1;
+                experience.n_stopped_in_a_row += 1;
                 experience.setbacks += 1;
                 experience.last_rejection = Some(run.now);
             }

@@ -13,6 +13,11 @@ pub(crate) use crate::report::command_line::{Edit, with_seed};
 pub struct EditOptions(Vec<Edit>);
 
 impl EditOptions {
+    /// Returns whether `--honest` is among the options.
+    pub(crate) fn is_honest(&self) -> bool {
+        self.windows(2).any(|pair| pair == honest_edits())
+    }
+
     /// Returns the option that gave the first edit.
     pub fn first_flag(&self) -> &'static str {
         match self.first() {

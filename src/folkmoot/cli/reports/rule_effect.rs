@@ -77,10 +77,10 @@ pub(super) fn render_attack(report: &RunReport, scenario: &Scenario, most: usize
     let level = |id: &str| Quantity::of(id, scenario).level(mean(id).unwrap_or(0.0), None);
     let taken = match (mean("drained_share") > Some(0.0), mean("harm_passed_share_adversary")) {
         (true, _) if loss == "drained_share" => {
-            format!("{} is stolen, {} of all money.", level("money_diverted"), level(loss))
+            format!("{} is stolen, {} of the money paid in.", level("money_diverted"), level(loss))
         }
         (true, _) => format!(
-            "{} is stolen; {} of all money is not recovered.",
+            "{} is stolen; {} of the money paid in is not recovered.",
             level("money_diverted"),
             level(loss)
         ),
@@ -107,7 +107,7 @@ pub(super) fn render_attack(report: &RunReport, scenario: &Scenario, most: usize
             "; the difference could be chance"
         };
         format!(
-            "Without {}, {} of all money would be lost{doubt}.",
+            "Without {}, {} of the money paid in would be lost{doubt}.",
             name_rules(scenario),
             it.levels()[0]
         )

@@ -11,11 +11,11 @@ use crate::experiment::tornado::{TornadoRequest, tornado};
 use crate::folder::{SENSITIVITY, WRITTEN};
 use crate::metrics::Columns;
 use crate::plan::REPORTED;
-use crate::report::priced_change::Pricing;
 use crate::report::{
     RuleChangeReport, TornadoReport, rule_change_metrics, selection::suggest_similar,
 };
 use crate::scenario::{Parameter, Scenario};
+use folkmoot_study::experiment::priced_change::Pricing;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 

@@ -36,7 +36,7 @@ impl<'a> Renderer<'a> {
             rulings.len(),
             paragraph(&caveat, "") + &self.render_failures(&report.failed_plans)
         );
-        let output = tables::with_left_out(self.report_output(report, text), report);
+        let output = tables::with_left_out(self.report_output(report, text), report, self.all);
         let attacks: Vec<_> =
             named.filter_map(|(stem, ruling)| Some((stem, ruling.attack.as_ref()?))).collect();
         (

@@ -1,24 +1,21 @@
-//! `folkmoot stress`: how a rule set can be attacked, at what cost, and which change helps most.
+//! `folkmoot stress`: what dishonest members and a stranger can take, and which change helps most.
 
 mod changes;
 mod gate;
-mod interim;
-mod plots;
 
 mod screen;
 mod session;
+mod steps;
 mod tables;
 pub(crate) mod tactics;
 mod text;
 
 use super::command_line::Line;
-use super::supervisor;
-use crate::stress::words::ranked;
 
+use super::Failure;
 use super::scenario::{self, EditOptions};
-use super::{Failure, Output};
 use crate::attack::MOVES;
-use crate::report::stress::{Attacks, StressReport, check_limits};
+use crate::report::stress::check_limits;
 use indicatif::ProgressBar;
 use session::Session;
 
@@ -26,10 +23,10 @@ use crate::scenario::{MOST_MONEY, Scenario, has_two_meanings, unambiguous_form};
 use crate::stress::{Gate, Goal, PlanEvaluator, SearchOptions};
 use crate::units::Money;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use interim::Findings;
 use serde_json::json;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use steps::Steps;
 use text::Renderer;
 
 const EXAMPLES: &str = "\
@@ -45,8 +42,9 @@ Examples:
   folkmoot new limits
   folkmoot stress partnership.toml --search-runs 1500 --gate limits.toml   exit code 4: not met
 
-`--search-runs 1500` gives a first look and can miss attacks. The default takes about a minute
-here, and shows each answer when it is known. `--search-runs 40000` is more thorough.
+It tries named attacks by one member, by two, by more, and by a stranger who buys votes or joins. A
+search then checks the best of each; `--search-runs` bounds only that. Each answer is shown and saved
+when it is known, so an interruption leaves the best report so far.
 
 Goals, and what counts as a successful attack:
   money       more than `captured.drained_above` of all money is stolen (10 % if that is not set)
@@ -58,10 +56,10 @@ Goals, and what counts as a successful attack:
 away, and reports what each can gain, at whose cost, which rule stops it, and what its refusal would
 cost. It writes tactics.csv, a plot, and each row as a scenario.
 
-The scenario needs no adversary; `[prices]` sets the cost of insiders, proposals, bribes and tokens.
+The scenario needs no adversary. `[prices]` matters only for a stranger, --budget and --gate.
 Reported figures come from held-out runs, which the search did not use. The result folder contains
-remedy.toml (the recommended rules), attacks.csv, changes.csv, two plots, and each attack plan as a
-scenario for `run` and `trace`.
+stress.html (the page to hand over), remedy.toml (the recommended rules), attacks.csv, changes.csv,
+a plot, and each attack as a scenario for `run` and `trace`.
 
 The file for --gate contains one or more limits:
   [[limit]]                 # an adversary with 50 000 steals over 5 % in fewer than 1 run in 20
@@ -76,7 +74,7 @@ on failure {error: {place, found, expected, hint}}.
 Exit codes: 0 success, whether or not attacks were found; 1 failure; 2 invalid input;
 4 a limit is broken, or not shown to hold; 130 interrupted (continue with `--resume`).";
 
-/// Search for attacks on a rule set, their cost, and the rule changes that help most
+/// Find what one dishonest member, two or a stranger can take, and the rule change that helps most
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Args {
@@ -91,13 +89,13 @@ pub(crate) struct Args {
     /// The moves that the adversary may use [default: all]
     #[arg(long, value_name = "MOVE,...", value_delimiter = ',', value_parser = PossibleValuesParser::new(MOVES))]
     moves: Vec<String>,
-    /// Size of the attack search, which makes up to three times as many runs; the search for rule
-    /// changes grows with it [default: 8 000, with --gate about 40 000; less for large organisations]
+    /// Runs of the search that checks the named attacks, and half as many for a remedy [default:
+    /// 4 000, with --gate about 40 000; fewer where a run is dear]
     #[arg(long, alias = "runs", value_name = "N", value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
     search_runs: Option<u64>,
-    /// Number of runs for each reported figure
-    #[arg(long, value_name = "N", default_value_t = 200, value_parser = clap::value_parser!(u64).range(10..=100_000))]
-    replicates: u64,
+    /// Number of runs for each reported figure [default: 200; down to 50 where a run is dear]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(10..=100_000))]
+    replicates: Option<u64>,
     /// Search for attacks only; do not try remedies
     #[arg(long, alias = "no-changes")]
     no_mitigations: bool,
@@ -152,13 +150,14 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let scenario = &scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
     let Aim::Attack(goal) = args.goal else { return tactics::run(args, scenario) };
     let defaults = if args.gate.is_some() { SearchOptions::usual } else { SearchOptions::short };
-    let runs = args.search_runs.unwrap_or(defaults(scenario).runs);
+    let defaults = defaults(scenario);
+    let runs = args.search_runs.unwrap_or(defaults.runs);
     let terms = &SearchOptions {
         goal,
         budget: args.budget,
         moves: args.moves.clone(),
         runs,
-        replicates: args.replicates,
+        replicates: args.replicates.unwrap_or(defaults.replicates),
     };
     let gate = args.gate.as_deref().map(Gate::read).transpose()?;
     match &gate {
@@ -176,20 +175,20 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         &files.map(|file| reproducing_command(args, file, scenario, terms).0);
     let renderer =
         Renderer { scenario, terms, folder, plot_command, command, json: args.json, all: args.all };
-    let findings = Findings::default();
+    let steps = Steps::new(&renderer, args.resume);
     let search = |lab: &mut PlanEvaluator, bar: &ProgressBar| match &gate {
         Some(gate) => {
             check_limits(lab, scenario, terms, gate).map(|report| renderer.gate_output(&report))
         }
-        None => findings
-            .search(lab, &renderer, bar, !args.no_mitigations)
-            .map(|report| (render_search_output(&renderer, &report), ExitCode::SUCCESS)),
+        None => steps
+            .search(lab, bar, !args.no_mitigations)
+            .map(|report| (renderer.search_output(&report), ExitCode::SUCCESS)),
     };
     let n_runs = gate.as_ref().map_or_else(
         || expected_runs(terms, !args.no_mitigations),
         |gate| runs * gate.limits.len() as u64,
     );
-    let (output, code) = session.run(n_runs, search, || findings.keep(folder, args.resume))?;
+    let (output, code) = session.run(n_runs, search, || steps.print_best_so_far())?;
     tables::remove_stale_files(output, folder).deliver(folder, folder)?;
     session.close()?;
     Ok(code)
@@ -197,36 +196,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
 
 /// Returns about how many runs a search makes, for the progress bar.
 fn expected_runs(terms: &SearchOptions, test_changes: bool) -> u64 {
-    let attacks = terms.runs * 3 / 2 + 10 * terms.replicates;
-    let changes = 12_000 + 3 * terms.runs + 50 * terms.replicates;
+    let attacks = 1_500 + terms.runs + 8 * terms.replicates;
+    let changes = 6_000 + terms.runs / 2 + 10 * terms.replicates;
     attacks + if test_changes { changes } else { 0 }
-}
-
-/// Renders the report, with the tables, the remedy and the plots.
-fn render_search_output<'a>(renderer: &Renderer<'a>, report: &StressReport<Attacks>) -> Output<'a> {
-    let attacks = &report.findings.attacks;
-    let remedies = report.findings.remedies.as_ref();
-    let mut text = renderer.render_screen(attacks, remedies, &report.failed_plans);
-    if renderer.all {
-        text += &renderer.render_attack_details(attacks);
-        text.extend(remedies.map(|remedies| renderer.render_rule_changes(attacks, remedies)));
-        text += &renderer.render_caveats(report);
-    }
-    let output = tables::with_left_out(renderer.report_output(report, text), report);
-    let mut output = tables::attach(output, attacks, remedies);
-    let Some(remedies) = remedies else { return output };
-
-    let worst = ranked(attacks, Some(remedies), renderer.terms.goal)[0];
-    supervisor::report_cards("attacks", renderer.words().attack_cards(attacks, Some(remedies)));
-    supervisor::report_cards("changes", renderer.words().remedy_cards(attacks, remedies));
-    if let Some(text) =
-        remedies.recommended().and_then(|it| it.change.scenario_text(renderer.scenario))
-    {
-        output = output.file(tables::REMEDY, text.into_bytes());
-    }
-    output
-        .picture("loss", renderer.loss_plot(remedies, worst))
-        .picture("errors", renderer.error_rates_plot(remedies))
 }
 
 fn reproducing_command(
@@ -251,10 +223,7 @@ fn reproducing_command(
         .flag("--no-mitigations", args.no_mitigations)
         .option("--seed", [scenario.seed])
         .option("--search-runs", [terms.runs]);
-    line.option(
-        "--replicates",
-        Some(terms.replicates).filter(|n| *n != SearchOptions::usual(scenario).replicates),
-    )
+    line.option("--replicates", args.replicates)
 }
 
 fn goal_parser() -> impl TypedValueParser<Value = Aim> {

@@ -1,262 +1,188 @@
-//! The first screen of `stress`: the answer, the attacks, and the remedy to adopt.
+//! The report of `stress`: one screen, and the same as a page and a plot.
 
-use super::tables::{FAILED_PLAN, REMEDY};
-use super::text::{Renderer, describe_success, not_simulated, paragraph};
-use crate::attack::{Move, Role};
+use super::tables::{self, FAILED_PLAN, PAGE, REMEDY};
+use super::text::{Renderer, paragraph};
+use crate::cli::Output;
 use crate::cli::command_line::Line;
-use crate::cli::number_format::{aligned_table, header_row};
-use crate::stress::words::{ranked, verb};
-use crate::stress::{Attack, Goal, LeftOut, Remedies, SearchOptions, Vulnerabilities};
-use crate::text::capital;
-use folkmoot_base::format::{count_of, percent};
-
-use folkmoot_study::quantity::{duration_words, quoted};
+use crate::cli::reports::authority_text::render_rows;
+use crate::export::brief::stress_html;
+use crate::export::{Chart, LossRow, Picture};
+use crate::report::stress::{Attacks, StressReport};
+use crate::stress::words::{ShownAttack, Summary, verb};
+use crate::stress::{LeftOut, Remedies, Vulnerabilities};
+use crate::text::{capital, visible, width};
+use folkmoot_base::format::{count, count_of};
 
 /// The lines of the screen, without the command that reproduces it.
 const MAX_LINES: usize = 38;
-/// A single member's attack joins the answer if it does this much damage.
-const MIN_LONE_DAMAGE: f64 = 0.01;
-/// If an attack leaves less than this share of the funds paid in, its share and its sum seem to disagree.
-const MIN_PAID_IN: f64 = 0.85;
 
-impl Renderer<'_> {
-    /// Renders the screen, with as many attacks as fit.
-    pub(super) fn render_screen(
-        &self,
-        found: &Vulnerabilities,
-        remedies: Option<&Remedies>,
-        failed: &LeftOut,
-    ) -> String {
-        let attacks = ranked(found, remedies, self.terms.goal);
-        let head = self.render_title(found) + &self.render_answer(found, &attacks, remedies);
-        let remedy = remedies.map_or_else(String::new, |it| self.render_remedy(it, attacks[0]));
-        let tail = remedy + &self.render_notes(found, &attacks, failed);
-        let with = |n: usize| format!("{head}{}{tail}", self.render_table(&attacks[..n]));
-        let mut screens = (0..=attacks.len()).rev().map(with);
-        screens.find(|it| self.all || it.lines().count() <= MAX_LINES).unwrap_or_else(|| with(0))
-    }
+/// The columns of the people, and of each loss.
+const PEOPLE_WIDTH: usize = 62;
+const LOSS_WIDTH: usize = 17;
 
-    /// Renders the answer and the attacks, before any remedy is known.
-    pub(super) fn render_attacks(&self, found: &Vulnerabilities) -> String {
-        let attacks = ranked(found, None, self.terms.goal);
-        self.render_answer(found, &attacks, None) + &self.render_table(&attacks)
-    }
+impl<'a> Renderer<'a> {
+    /// Returns the finished report with its files.
+    pub(super) fn search_output(&self, report: &StressReport<Attacks>) -> Output<'a> {
+        let Attacks { attacks, remedies, .. } = &report.findings;
+        let summary = || self.words().summary(attacks, remedies.as_ref());
 
-    fn render_title(&self, found: &Vulnerabilities) -> String {
-        let scenario = self.scenario;
-        let name = quoted(&scenario.display_name());
-        let time = duration_words(scenario.clock.days(scenario.horizon));
-        let stake = match self.terms.goal {
-            Goal::Money | Goal::Harm => format!("{} at stake", self.words().approx(found.funds)),
-            Goal::Control => "who can control the decisions".to_owned(),
-            Goal::Standstill => "who can halt the work".to_owned(),
-        };
-        let budget = self.terms.budget.map_or_else(String::new, |most| {
-            format!(", if an adversary has {}", self.words().fmt_money(most))
-        });
-        paragraph(&format!("{name}: {stake} over {time}{budget}"), "") + "\n"
-    }
-
-    fn render_answer(
-        &self,
-        found: &Vulnerabilities,
-        attacks: &[&Attack],
-        remedies: Option<&Remedies>,
-    ) -> String {
-        let is_short = self.terms.runs < SearchOptions::short(self.scenario).runs;
-        let opening = if is_short { "by a short search, which may miss worse: " } else { "" };
-        let Some(worst) = attacks.first() else {
-            return paragraph(&self.describe_no_attack(found, is_short), "");
-        };
-        let sentences = [capital(&format!(
-            "{opening}{} can {}.",
-            worst.ring,
-            self.words().describe_damage(worst)
-        ))];
-        let is_lone = |it: &&&Attack| it.is_alone() && it.damage.mean >= MIN_LONE_DAMAGE;
-        let lone = attacks.iter().find(is_lone).filter(|_| !worst.is_alone());
-        let lone = lone.map(|it| {
-            // Where funders stop paying, a smaller share can be the larger sum.
-            let is_more = self.terms.goal == Goal::Money && it.taken > worst.taken;
-            let sum = if is_more {
-                format!(" ({})", self.words().approx(it.taken))
-            } else {
-                String::new()
-            };
-            format!("Alone, {} {} {}{sum}.", it.who, verb(self.terms.goal), percent(it.damage.mean))
-        });
-        let remedy = remedies.map(|it| self.describe_best_remedy(it, worst) + ".");
-        let with = |lone: Option<String>| {
-            paragraph(
-                &sentences
-                    .iter()
-                    .cloned()
-                    .chain(lone)
-                    .chain(remedy.clone())
-                    .collect::<Vec<_>>()
-                    .join(" "),
-                "",
-            )
-        };
-        Some(with(lone)).filter(|it| it.lines().count() <= 3).unwrap_or_else(|| with(None))
-    }
-
-    fn describe_no_attack(&self, found: &Vulnerabilities, is_short: bool) -> String {
-        let goal = self.terms.goal;
-        if goal.is_theft() && self.scenario.kinds.iter().all(|kind| !kind.pays_out) {
-            return "No theft was tried, because no kind of decision pays anybody. `--goal standstill` and `--goal control` try other attacks.".to_owned();
+        let mut text =
+            self.render_screen(summary(), attacks) + &self.render_failures(&report.failed_plans);
+        if self.all {
+            text += &self.render_attack_details(attacks);
+            text.extend(remedies.iter().map(|it| self.render_rule_changes(attacks, it)));
+            text += &self.render_caveats(report);
         }
-        let search = if is_short { "A short search" } else { "The search" };
-        let none = match (&found.best_try, goal) {
-            (None, _) => "does any damage".to_owned(),
-            (Some(_), Goal::Money) => "makes a clear profit".to_owned(),
-            (Some(_), _) => {
-                format!("can {} in over 5 % of runs", describe_success(goal, found.threshold))
-            }
+
+        let mut output = self.report_output(report, text);
+        output = tables::with_left_out(output, report, self.all);
+        self.with_files(output, &summary(), attacks, remedies.as_ref())
+    }
+
+    /// Adds the tables, the scenarios, the page and the plot.
+    pub(super) fn with_files(
+        &self,
+        output: Output<'a>,
+        summary: &Summary,
+        found: &Vulnerabilities,
+        remedies: Option<&Remedies>,
+    ) -> Output<'a> {
+        let basis = format!(
+            "Averages of up to {} runs. A simulation, not a forecast.",
+            count(self.terms.replicates)
+        );
+        let page = stress_html(summary, &basis, self.plot_command);
+        let mut output = tables::attach(output, found, remedies).file(PAGE, page.into_bytes());
+
+        let best = remedies.and_then(Remedies::recommended);
+        if let Some(text) = best.and_then(|it| it.change.scenario_text(self.scenario)) {
+            output = output.file(REMEDY, text.into_bytes());
+        }
+        if summary.rows.is_empty() {
+            return output;
+        }
+
+        let row = |row: &ShownAttack| LossRow {
+            people: capital(&people(row)),
+            losses: row.losses.clone(),
         };
-        let best = found.best_try.as_ref().map_or_else(String::new, |best| {
-            format!(
-                " In its best attempt, {} can {}.",
-                best.ring,
-                self.words().describe_outcome(best)
-            )
-        });
-        format!(
-            "{search} found no attack that {none}.{best} This does not prove that the rules are safe."
+        let remedy = summary.changes.iter().map(|change| format!("The remedy: {change} "));
+        output.picture(
+            "loss",
+            Picture {
+                title: summary.answer[0].trim_end_matches('.').to_owned(),
+                question: summary.title.clone(),
+                note: format!("{}{basis} A better attack may exist.", remedy.collect::<String>()),
+                command: self.plot_command,
+                drawn: Chart::Losses(
+                    summary.headings.clone(),
+                    summary.rows.iter().map(row).collect(),
+                ),
+            },
         )
     }
 
-    fn render_table(&self, attacks: &[&Attack]) -> String {
-        if attacks.is_empty() {
-            return String::new();
+    /// Renders the screen, with as many changed rows of the table of who decides what as fit.
+    pub(super) fn render_screen(&self, mut summary: Summary, found: &Vulnerabilities) -> String {
+        loop {
+            let screen = self.render_attacks(&summary)
+                + &render_remedy(&summary)
+                + &self.render_notes(&summary, found);
+            if self.all
+                || screen.lines().count() <= MAX_LINES
+                || summary.changed_rows.rows.pop().is_none()
+            {
+                return screen;
+            }
         }
-        let is_money = self.terms.goal == Goal::Money;
-        let row = |attack: &&Attack| {
-            let noticed = attack
-                .first_discovery_day
-                .map_or("seldom".to_owned(), |day| format!("day {}", day.floor()));
-            let sum = is_money.then(|| self.words().approx(attack.taken));
-            let cells = [percent(attack.damage.mean)]
-                .into_iter()
-                .chain(sum)
-                .chain([self.words().approx(attack.price.mean)]);
-            cells.chain(is_money.then_some(noticed)).chain(["|".to_owned()]).collect::<Vec<_>>()
-        };
-        let head = if is_money { ",sum,costs them,noticed" } else { ",costs them" };
-        let head = header_row(&format!("{}{head},who and how", verb(self.terms.goal)));
-        let table = aligned_table([head].into_iter().chain(attacks.iter().map(row)));
-        let mut lines = table.lines();
-        let mut text = format!("\n  {}\n", lines.next().unwrap_or_default());
-        for (figures, attack) in lines.zip(attacks) {
-            text += &paragraph(&attack.ring, &format!("  {}", figures.trim_end_matches('|')));
-            text += &paragraph(&main_moves(attack), "      ");
+    }
+
+    fn render_attacks(&self, summary: &Summary) -> String {
+        let mut text =
+            paragraph(&summary.title, "") + "\n" + &paragraph(&summary.answer.join(" "), "");
+        if summary.rows.is_empty() {
+            return text;
+        }
+
+        let mut headings: Vec<String> =
+            summary.headings.iter().map(|it| (*it).to_owned()).collect();
+        headings[0] = format!("{} {}", verb(self.terms.goal), headings[0]);
+        text += &format!("\n{}", render_line("who is dishonest", &headings));
+        for row in &summary.rows {
+            let losses: Vec<String> = row.losses.iter().map(|(words, _)| words.clone()).collect();
+            let people = people(row);
+            if width(&people) <= PEOPLE_WIDTH {
+                text += &render_line(&people, &losses);
+                text += &paragraph(&row.way, "      ");
+            } else {
+                text += &render_line(row.label, &losses);
+                text += &paragraph(&format!("{}: {}", row.people, row.way), "      ");
+            }
+        }
+
+        if !summary.aftermath.is_empty() {
+            text += &paragraph(&summary.aftermath, "");
         }
         text
     }
 
-    fn render_remedy(&self, remedies: &Remedies, worst: &Attack) -> String {
-        let Some(best) = remedies.recommended() else {
-            let hint =
-                "If so many members cannot be bought at this price, set `--budget` or `[prices]`.";
-            return format!(
-                "\n{}",
-                paragraph(
-                    &format!(
-                        "{} were tried. {hint}",
-                        capital(&count_of(remedies.n_tried, "change"))
-                    ),
-                    ""
-                )
+    fn render_notes(&self, summary: &Summary, found: &Vulnerabilities) -> String {
+        let mut text = format!("\n{}", paragraph(&summary.limits, ""));
+        if let Some(first) = found.holes.first() {
+            let trace = Line::new("trace").words([self.folder.join("attack-1.toml").display()]);
+            text += &format!(
+                "Watch it: {}\n",
+                trace.option("--replicate", [first.typical_replicate]).0
             );
-        };
-        let parts = best.change.parts();
-        let mut text = "\nWhat helps most\n".to_owned();
-        for (part, n) in parts.iter().zip(1..) {
-            let mark = if parts.len() > 1 { format!("  {n}. ") } else { "  ".to_owned() };
-            text += &paragraph(&format!("{}.", capital(part)), &mark);
         }
-        text += &paragraph(&self.words().describe_effect(best, remedies.means, worst), "  ");
-        text += &paragraph(&self.words().describe_price(best, &remedies.baseline), "  ");
-        let run = Line::new("run").words([self.folder.join(REMEDY).display()]);
-        text + &format!("  Try it: {}\n", run.0)
-    }
 
-    /// Says in one clause what the recommended remedy achieves; the plot has the same as its title.
-    pub(super) fn describe_best_remedy(&self, remedies: &Remedies, worst: &Attack) -> String {
-        let Some(best) = remedies.recommended() else {
-            return "No change that was tried clearly helps".to_owned();
-        };
-        let topics = best.change.topics();
-        let before = worst.damage.mean;
-        let what = if self.terms.goal == Goal::Money { "theft" } else { "damage" };
-        let from = percent(before);
-        match best.new_plans[1].as_ref().filter(|it| it.is_hole(self.terms.goal)) {
-            None => {
-                format!("With {topics}, no attack that was tried {}", self.words().worthwhile())
-            }
-            Some(rich) if rich.damage.mean < 0.75 * before => {
-                format!(
-                    "With {topics}, the worst {what} that was found falls from {from} to {}",
-                    percent(rich.damage.mean)
-                )
-            }
-            Some(rich) => format!(
-                "With {topics}, an adversary needs {} and still {} {}",
-                self.words().fmt_money(rich.budget()),
-                verb(self.terms.goal),
-                percent(rich.damage.mean)
-            ),
-        }
-    }
-
-    fn render_notes(
-        &self,
-        found: &Vulnerabilities,
-        attacks: &[&Attack],
-        failed: &LeftOut,
-    ) -> String {
-        let drives_funders_off =
-            |it: &&Attack| it.taken < MIN_PAID_IN * it.damage.mean * found.funds;
-        let base = if self.terms.goal == Goal::Money && attacks.iter().any(drives_funders_off) {
-            "Shares are of the money paid in, and funders stop paying when they are robbed. "
+        let remedy = if summary.changes.is_empty() {
+            String::new()
         } else {
-            ""
+            format!(", and the rules in {REMEDY}")
         };
-        let assumed = format!(
-            "{base}We assume that anybody can be bought for {} plus what they pay in and hold. A better attack may exist. Not tried: {}.",
-            self.describe_insider_price(found),
-            not_simulated(self.scenario, self.terms)
-        );
-        let more = if self.all {
-            ""
-        } else {
-            "More: --all (every attack and change, with intervals, and how to watch each)\n"
-        };
-        format!("\n{}{}{more}", paragraph(&assumed, ""), self.render_failures(failed))
+        let more = if self.all { "" } else { " More: --all" };
+        text + &format!("The page to hand over is {PAGE}{remedy}.{more}\n")
     }
 
     /// Tells of plans whose runs failed; empty if there are none.
     pub(super) fn render_failures(&self, failed: &LeftOut) -> String {
+        if failed.count == 0 {
+            return String::new();
+        }
+
         let replay = Line::new("run").words([self.folder.join(FAILED_PLAN).display()]);
-        let told = format!(
+        format!(
             "Left out because a run failed: {}. To see why: {}\n",
             count_of(failed.count, "plan"),
             replay.0
-        );
-        if failed.count > 0 { told } else { String::new() }
+        )
     }
 }
 
-/// The moves that make an attack work. Its people are named beside it, and its habits are under `--all`.
-fn main_moves(attack: &Attack) -> String {
-    let moves = attack.adversary.plan.iter().zip(&attack.moves);
-    let is_main = |step: &Move| match step.key() {
-        "join" | "amend" => true,
-        _ => !matches!(step.role(), Role::Ring | Role::Habit),
-    };
-    let main: Vec<_> =
-        moves.filter(|(step, _)| is_main(step)).map(|(_, words)| words.as_str()).collect();
-    let way =
-        attack.through.as_ref().map_or_else(String::new, |kinds| format!("In {kinds} decisions: "));
-    capital(&format!("{way}{}.", main.join("; ")))
+fn people(row: &ShownAttack) -> String {
+    if row.people.is_empty() {
+        row.label.to_owned()
+    } else {
+        format!("{}: {}", row.label, row.people)
+    }
+}
+
+fn render_line(people: &str, losses: &[String]) -> String {
+    let spaces = |text: &str, room: usize| " ".repeat(room.saturating_sub(width(text)).max(1));
+    let people = visible(people);
+    let losses: String = losses.iter().map(|it| spaces(it, LOSS_WIDTH) + &visible(it)).collect();
+    format!("  {people}{}{losses}\n", spaces(&people, PEOPLE_WIDTH + 1))
+}
+
+fn render_remedy(summary: &Summary) -> String {
+    if summary.assessment.is_empty() {
+        return String::new();
+    }
+
+    let heading = if summary.changes.is_empty() { "No remedy was found" } else { "Recommended" };
+    let indented = |all: &[String]| all.iter().map(|it| paragraph(it, "  ")).collect::<String>();
+    let table = render_rows(&summary.changed_rows);
+    let rows: String = table.split_inclusive('\n').skip(1).collect();
+    format!("\n{heading}\n{}{rows}{}", indented(&summary.changes), indented(&summary.assessment))
 }

@@ -8,20 +8,29 @@ use crate::folder::csv_table;
 use crate::report::stress::StressReport;
 use crate::stress::words::plan_text;
 use crate::stress::{Attack, Mean, Remedies, Remedy, Vulnerabilities};
+use serde_json::json;
 use std::path::Path;
 
 pub(crate) const ATTACKS: &str = "attacks.csv";
+pub(super) const PAGE: &str = "stress.html";
 const CHANGES_FILE: &str = "changes.csv";
 pub(super) const REMEDY: &str = "remedy.toml";
 pub(super) const FAILED_PLAN: &str = "failed-plan.toml";
 pub(super) const INVALID_PLAN: &str = "invalid-plan.toml";
 
-/// Adds the first plan that failed, and the first that was refused.
-pub(super) fn with_left_out<'a, F>(output: Output<'a>, report: &StressReport<F>) -> Output<'a> {
-    let files = [(FAILED_PLAN, &report.failed_plans), (INVALID_PLAN, &report.invalid_plans)];
-    let examples =
-        files.into_iter().filter_map(|(name, plans)| Some((name, plans.example.clone()?)));
-    examples.fold(output, |output, (name, text)| output.file(name, text.into_bytes()))
+/// Adds the first plan that failed and, if the report `tells_all`, the first that was refused.
+pub(super) fn with_left_out<'a, F>(
+    mut output: Output<'a>,
+    report: &StressReport<F>,
+    tells_all: bool,
+) -> Output<'a> {
+    if let Some(text) = &report.failed_plans.example {
+        output = output.file(FAILED_PLAN, text.clone().into_bytes());
+    }
+    match &report.invalid_plans.example {
+        Some(text) if tells_all => output.file(INVALID_PLAN, text.clone().into_bytes()),
+        _ => output,
+    }
 }
 
 pub(crate) fn attach<'a>(
@@ -31,9 +40,8 @@ pub(crate) fn attach<'a>(
 ) -> Output<'a> {
     let mut attacks = named_attacks(holes);
     let Some(remedies) = remedies else { return with_attacks(output, &attacks) };
-    for (letter, remedy) in lettered(remedies) {
-        attacks.extend(named_answers(&letter, &remedy.new_plans));
-    }
+    let left = remedies.recommended().into_iter().flat_map(|it| &it.rows);
+    attacks.extend(left.zip(1..).map(|(attack, n)| (format!("remedy-attack-{n}"), attack)));
     let row = |(letter, remedy): (String, &Remedy)| {
         let burden = remedy.burden;
         let [modest, new] = remedy.new_plans.each_ref().map(Option::as_ref);
@@ -89,17 +97,6 @@ pub(crate) fn named_attacks(holes: &Vulnerabilities) -> Vec<(String, &Attack)> {
     ranked.chain(others).collect()
 }
 
-/// Returns the plans of both adversaries against a change, each with the stem of its file.
-pub(crate) fn named_answers<'p>(
-    change: &str,
-    plans: &'p [Option<Attack>; 2],
-) -> Vec<(String, &'p Attack)> {
-    let plans = ["-same-means", ""].into_iter().zip(plans);
-    plans
-        .filter_map(|(whose, plan)| Some((format!("change-{change}{whose}"), plan.as_ref()?)))
-        .collect()
-}
-
 pub(crate) fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]) -> Output<'a> {
     let row = |(stem, attack): &(String, &Attack)| {
         let means = [attack.damage, attack.price, attack.gain, attack.success]
@@ -110,13 +107,30 @@ pub(crate) fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]
             .into_iter()
             .chain(means)
             .chain([attack.taken.to_string()])
+            .chain([
+                json!(attack.row).as_str().unwrap_or_default().to_owned(),
+                attack.ring.clone(),
+                attack.name.clone(),
+            ])
+            .chain(
+                [attack.share_of_stake.mean, attack.taken_before_discovery, attack.refused]
+                    .map(|it| it.to_string()),
+            )
             .collect()
     };
     let output = output.file(
         ATTACKS,
         csv_table(
             csv_header("file,who,how", "damage,price,gain,success")
-                .map(|head| [head, header_row("taken")].concat())
+                .map(|head| {
+                    [
+                        head,
+                        header_row(
+                            "taken,row,ring,name,share_of_stake,taken_before_discovery,refused",
+                        ),
+                    ]
+                    .concat()
+                })
                 .chain(attacks.iter().map(row)),
         ),
     );
@@ -139,6 +153,7 @@ pub(crate) fn remove_stale_files<'a>(mut output: Output<'a>, folder: &Path) -> O
     for name in plans.chain([
         CHANGES_FILE,
         REMEDY,
+        PAGE,
         FAILED_PLAN,
         INVALID_PLAN,
         "plots/loss.svg",

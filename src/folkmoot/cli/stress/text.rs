@@ -43,18 +43,6 @@ impl<'a> Renderer<'a> {
         Output::new(self.json, || text + &footer, || report)
     }
 
-    /// Describes an attack that was found early.
-    pub(super) fn render_preview(&self, attack: &Attack) -> String {
-        let who = &attack.ring;
-        let outcome = self.words().describe_damage(attack);
-        paragraph(
-            &format!(
-                "First attack found: {who} can {outcome}. The search for better ones continues."
-            ),
-            "",
-        )
-    }
-
     /// Describes every attack in full, with the cheapest success and the scenario's own plan.
     pub(super) fn render_attack_details(&self, found: &Vulnerabilities) -> String {
         let mut text = String::new();
@@ -78,7 +66,7 @@ impl<'a> Renderer<'a> {
     fn describe_attack(&self, opening: &str, attack: &Attack, stem: &str) -> String {
         let mut text = format!(
             "{opening}{} can {}, and succeed in {} of runs",
-            attack.who,
+            attack.ring,
             self.words().describe_outcome(attack),
             percent(attack.success.mean)
         );
@@ -173,7 +161,7 @@ impl<'a> Renderer<'a> {
             format!("\n{}\n", aligned_table(std::iter::once(head).chain(bounds.iter().map(row))));
         let prices = &self.scenario.organisation.prices;
         let funds = prices.base(Money((found.funds * Money::MAJOR as f64) as u64));
-        let [request, bribe] = [prices.request, prices.bribe]
+        let [insider, request, bribe] = [prices.insider, prices.request, prices.bribe]
             .map(|price| self.words().approx(price.of(funds).major()));
         let unpunished = if self.scenario.organisation.sanctions.is_some() {
             "The adversary's gain is net of recovered money and of `prices.dismissal`."
@@ -181,11 +169,10 @@ impl<'a> Renderer<'a> {
             "Under the current rules, thieves remain members and keep the stolen money."
         };
         let assumed = format!(
-            "Assumptions (see `[prices]`): a proposal costs {request}, and a bribe about {bribe}. {unpunished} \
+            "Assumed costs (see `[prices]`): a member costs {insider}, a proposal {request}, and a bribe about {bribe}. {unpunished} \
              What members notice depends on their `attention` and `context`: rerun a plan with other values \
              before you rely on the result."
         );
-        let [run, all] = found.openings.map(format::count);
         let mut not_tried = format!(
             "{} runs in all. Each figure rests on {} runs that the search did not use; 95 % intervals are in brackets.",
             format::count(report.runs),
@@ -211,20 +198,8 @@ impl<'a> Renderer<'a> {
                 found.moves_not_tried.join(", ")
             );
         }
-        if run != all {
-            not_tried += &format!(
-                " {run} of {all} starting plans were simulated; raise `--search-runs` to try more."
-            );
-        }
+        not_tried += &format!(" Not tried: {}.", not_simulated(self.scenario, self.terms));
         text + &paragraph(&assumed, "") + &paragraph(&not_tried, "")
-    }
-
-    /// `€20 000`, or with the groups that differ.
-    pub(super) fn describe_insider_price(&self, found: &Vulnerabilities) -> String {
-        let prices = &self.scenario.organisation.prices;
-        let funds = prices.base(Money((found.funds * Money::MAJOR as f64) as u64));
-        let but = if prices.groups.is_empty() { "" } else { " (some groups differ)" };
-        self.words().approx(prices.insider.of(funds).major()) + but
     }
 }
 

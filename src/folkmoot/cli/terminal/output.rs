@@ -86,6 +86,21 @@ impl<'a> Output<'a> {
         messages::print(&self.text)
     }
 
+    /// Replaces the files in a folder of their own, and prints nothing.
+    ///
+    /// # Errors
+    /// When the disk refuses; the old files are then still there.
+    pub(crate) fn save(&mut self, folder: &Path) -> Result<(), Failure> {
+        self.draw();
+        let files: Vec<_> =
+            self.files.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())).collect();
+        let check = || self.claim.as_ref().map_or(Ok(()), NewFiles::check);
+        let terms = Terms { force: true, earlier: self.earlier, check: Some(&check) };
+        let delivery = write_outputs_on(folder, &files, &terms)?;
+        result_folders::report_set_aside(&delivery.aside);
+        Ok(())
+    }
+
     /// Prints the text, replaces the files in a folder of their own, and points to `entry`, where
     /// to look first.
     ///
@@ -96,16 +111,7 @@ impl<'a> Output<'a> {
         if self.claim.is_none() {
             self.print()?;
         }
-        self.draw();
-        let files: Vec<_> =
-            self.files.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())).collect();
-        let check = || self.claim.as_ref().map_or(Ok(()), NewFiles::check);
-        let delivery = write_outputs_on(
-            folder,
-            &files,
-            &Terms { force: true, earlier: self.earlier, check: Some(&check) },
-        )?;
-        result_folders::report_set_aside(&delivery.aside);
+        self.save(folder)?;
         if self.claim.is_some() {
             self.print()?;
         }

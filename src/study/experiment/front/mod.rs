@@ -19,9 +19,9 @@ use super::robustness::{
     Batch, Checker, Coverage, Ranges, Robustness, SampleSize, StatedDifference, Threshold, Verdict,
     is_below,
 };
+use crate::amendments::Amendment;
 use crate::error::{Error, refusal};
 use crate::runs::variants::{Evaluator, Halt, Sample, Variant, unless_interrupted};
-use crate::stress::Amendment;
 use attacks::{Attack, attacks};
 use candidates::{Candidate, front};
 use folkmoot_base::sort::StableSort;

@@ -2,9 +2,9 @@
 
 use super::candidates::{Candidate, front, open_changes};
 use super::{FrontRequest, Measurement, OPEN, threshold_of};
+use crate::amendments::Amendment;
 use crate::runs::variants::{Halt, Sample, Variant};
 use crate::runs::{Pool, in_order};
-use crate::stress::Amendment;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::mean;
 use folkmoot_model::metrics::Column;

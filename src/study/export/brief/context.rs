@@ -3,6 +3,7 @@
 
 use super::alerts::describe_alerts_of;
 use super::numbers::money;
+use super::thefts::Thefts;
 use super::verdict::Verdict;
 use crate::experiment::authority::Authority;
 use crate::experiment::brief::{Brief, Criterion, Trials};
@@ -31,6 +32,8 @@ pub(crate) struct Context<'a> {
     /// By rule set, who gives the money and who holds power.
     pub balances: Vec<PowerBalance>,
     pub authority: Authority,
+    /// `None` if the named attacks were not run.
+    pub thefts: Option<Thefts<'a>>,
 }
 
 impl<'a> Context<'a> {
@@ -55,6 +58,7 @@ impl<'a> Context<'a> {
             reference,
             verdict: Verdict::new(brief),
             controls,
+            thefts: None,
             balances,
             authority: trials.authority(&scenarios.iter().collect::<Vec<_>>()),
         }

@@ -74,14 +74,16 @@ pub(crate) fn title(context: &Context) -> String {
 /// Returns the lead: which requests are concerned, and what is traded for what.
 pub(crate) fn lead(context: &Context) -> String {
     let authority = &context.authority;
+    let theft = |set: usize| context.thefts.as_ref()?.describe_difference(set);
     if context.sets().len() == 2 {
-        return authority.lead(1, &context.findings([0, 1])).join(" ");
+        let sentences = authority.lead(1, &context.findings([0, 1])).into_iter().chain(theft(1));
+        return sentences.collect::<Vec<String>>().join(" ");
     }
 
     let of_option = |set: usize| {
         let shift = authority.describe_shift(set);
         let trade = context.findings([0, set]).describe_trade(shift.as_ref().map(|_| Theme::Power));
-        let sentences: Vec<String> = shift.into_iter().chain([trade]).collect();
+        let sentences: Vec<String> = shift.into_iter().chain([trade]).chain(theft(set)).collect();
         format!("{}: {}", context.name(set), sentences.join(" "))
     };
     let options = context.sets().skip(1).map(of_option);
@@ -94,7 +96,9 @@ pub(crate) fn describe_untested_check(context: &Context) -> Option<String> {
 }
 
 fn has_untested_check(context: &Context) -> bool {
-    !context.has_attack() && context.authority.differs_in_a_check(context.scenarios)
+    context.thefts.is_none()
+        && !context.has_attack()
+        && context.authority.differs_in_a_check(context.scenarios)
 }
 
 /// Returns whether the recommended rule set is better than each other in every finding that counts.
@@ -108,7 +112,9 @@ fn is_dominant(context: &Context) -> bool {
             .iter()
             .chain(&costs)
             .filter(|it| it.counts() && it.quantity.role != Role::Other);
-        let sides: Vec<bool> = counting.filter_map(Finding::is_gain).collect();
+        let thefts = context.thefts.iter().flat_map(|it| it.findings(pair)).filter(Finding::counts);
+        let sides: Vec<bool> =
+            counting.cloned().chain(thefts).filter_map(|it| it.is_gain()).collect();
         !sides.is_empty() && sides.iter().all(|is_gain| *is_gain == (best > other))
     };
 

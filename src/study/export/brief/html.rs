@@ -5,6 +5,7 @@
 //! the folder that askama reads.
 
 use super::handout::{Alternative, Handout};
+use crate::stress::words::Summary;
 use askama::Template;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -28,6 +29,16 @@ struct PageTemplate<'a> {
     page: &'a Handout,
     /// The number of rule sets as a word.
     set_count: String,
+}
+
+#[derive(Template)]
+#[template(path = "stress.html")]
+struct StressTemplate<'a> {
+    summary: &'a Summary,
+    /// The loss of the longest bar.
+    largest: f64,
+    basis: &'a str,
+    again: String,
 }
 
 /// Makes control characters visible and the spaces within numbers non-breaking. The template
@@ -57,6 +68,14 @@ fn segment_label(name: &str, share: &f64) -> String {
     }
 }
 
+/// Renders the report of a stress test in the same way, with what it rests on and its command.
+pub fn stress_html(summary: &Summary, basis: &str, command: &str) -> String {
+    let losses = summary.rows.iter().flat_map(|row| &row.losses);
+    let largest = losses.map(|(_, loss)| *loss).fold(f64::MIN_POSITIVE, f64::max);
+    let again = format!("Folkmoot {}: {command}", env!("CARGO_PKG_VERSION"));
+    StressTemplate { summary, largest, basis, again }.to_string()
+}
+
 /// Renders the page as HTML. All text is escaped, and control characters are made visible.
 pub fn html(page: &Handout) -> String {
     PageTemplate { page, set_count: count(page.sets.len() as u32) }.to_string()
@@ -75,6 +94,13 @@ mod tests {
         let cells = || vec![Cell { text: evil(), is_changed: true }];
         let overview = |n: usize| Overview {
             sides: vec![[evil(), evil()]; n],
+            thefts: vec![ListedFinding {
+                label: evil(),
+                note: evil(),
+                now: evil(),
+                others: vec![[evil(), evil()]; n - 1],
+            }],
+            theft_note: evil(),
             table: ShownTable {
                 headings: vec!["a year"],
                 rows: vec![ShownRow {

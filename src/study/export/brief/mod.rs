@@ -20,6 +20,7 @@ mod power;
 mod robustness;
 mod rule_sets;
 mod sensitivity;
+mod thefts;
 mod timeline;
 mod verdict;
 
@@ -35,6 +36,8 @@ pub use handout::{
     Alternative, Appendix, Aspect, Cell, Doubt, Episode, Handout, MOST_SETS, Power, RuleSet, Tick,
     TimelineRow,
 };
+#[doc(hidden)]
+pub use html::stress_html;
 pub use html::{FONTS, html};
 #[doc(hidden)]
 pub use overview::{ListedFinding, Overview};

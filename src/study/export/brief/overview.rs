@@ -3,6 +3,7 @@
 
 use super::context::Context;
 use super::control_costs;
+use super::thefts::Thefts;
 use crate::experiment::authority::{Authority, Bar, ShownTable, side_name};
 use crate::experiment::brief::Criterion;
 use crate::experiment::finding::{Finding, Role, Scale};
@@ -35,6 +36,10 @@ pub struct Overview {
     pub say_note: String,
     /// The largest gains, and then the largest prices.
     pub findings: Vec<ListedFinding>,
+    /// What dishonest members and a stranger can take; empty if that was not tried.
+    pub thefts: Vec<ListedFinding>,
+    /// What that rests on.
+    pub theft_note: String,
 }
 
 /// A gain or a price.
@@ -63,6 +68,8 @@ pub(crate) fn overview(context: &Context) -> Overview {
         bars: authority.bars(),
         say_note: describe_say(context),
         findings: listed_findings(context),
+        thefts: context.thefts.as_ref().map(Thefts::rows).unwrap_or_default(),
+        theft_note: context.thefts.as_ref().map(Thefts::note).unwrap_or_default(),
     }
 }
 
@@ -181,7 +188,7 @@ fn describe_basis(finding: &Finding) -> String {
     }
 }
 
-fn describe_worth(finding: &Finding) -> String {
+pub(super) fn describe_worth(finding: &Finding) -> String {
     let Some(is_gain) = side_of(finding) else { return finding.remark() };
     let side = if is_gain { "a gain" } else { "a price" };
     match (Finding { no_credit: None, ..finding.clone() }).remark() {

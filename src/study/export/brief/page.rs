@@ -38,6 +38,8 @@ pub struct PageOptions {
     pub heading: String,
     /// Whether the reader has named priorities, so that the page says which rule set they choose.
     pub has_priorities: bool,
+    /// Whether to run the named attacks of [`crate::stress`] against each rule set.
+    pub tries_thefts: bool,
 }
 
 /// Builds the page.
@@ -62,6 +64,11 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
     let who_gains = context
         .trials
         .describe_beneficiaries(context.pair(), &scenarios.iter().collect::<Vec<_>>());
+    let untried = if options.tries_thefts {
+        ""
+    } else {
+        " What a dishonest member could take was not tried."
+    };
     let mut lead = context.alerts();
     lead.push(finding::lead(context));
     lead.extend(finding::describe_untested_check(context));
@@ -106,7 +113,7 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
             .filter(|chart| chart.sets[0].len() > usize::from(chart.scope.is_empty())),
         timeline: timeline::timeline_rows(context),
         tables: if options.for_researchers { appendix::tables(context) } else { Vec::new() },
-        note: format!("A simulation, not a forecast. {unit}").trim_end().to_owned(),
+        note: format!("A simulation, not a forecast.{untried} {unit}").trim_end().to_owned(),
         again: format!("Folkmoot {}: {}", env!("CARGO_PKG_VERSION"), options.command),
         find_out_first: robustness::first_question(context)
             .and_then(|it| it.describe())

@@ -8,6 +8,7 @@ pub use super::figures::{
 pub use super::page::PageOptions;
 
 use super::context::Context;
+use super::thefts::Thefts;
 use super::{Handout, MOST_SETS};
 use super::{appendix, figures, page, sensitivity};
 use crate::error::{Error, refusal};
@@ -116,7 +117,11 @@ impl BriefReport {
         let results =
             experiment::analyse_rule_sets(request, priority, checks_ranges, stop, progress);
         let Some(results) = unless_interrupted(results)? else { return Ok(None) };
-        let context = Context::new(request.scenarios, &options.names, &results);
+        let thefts = if options.tries_thefts { Thefts::find(request, stop) } else { Ok(None) };
+        let Some(thefts) = unless_interrupted(thefts)? else { return Ok(None) };
+
+        let context =
+            Context { thefts, ..Context::new(request.scenarios, &options.names, &results) };
         Ok(Some(BriefReport {
             rule_sets: options.names.clone(),
             recommendation: figures::advice(&context),

@@ -5,7 +5,7 @@ use super::canvas::{Anchor, Canvas};
 use super::effects::draw_lines;
 use super::frame::Frame;
 use super::multi_scenario_page;
-use super::style::{AMBER, GREY, NAME, PANEL, TEAL, THICK, THIN, WHITE};
+use super::style::{AMBER, GREY, Ink, NAME, PANEL, TEAL, THICK, THIN, WHITE};
 use crate::error::Error;
 use crate::plots::{GainRow, Picture};
 
@@ -15,7 +15,7 @@ const HEADING_HEIGHT: f64 = 24.0;
 const AXIS_HEIGHT: f64 = 30.0;
 const WORDS_WIDTH: f64 = 195.0;
 
-const CAPTION: &str = "Teal: the bloc. Orange and hollow: the others. Lines are 95 % intervals.";
+const CAPTION: &str = "Lines are 95 % intervals.";
 
 /// Draws a panel for each heading, as SVG.
 ///
@@ -28,6 +28,7 @@ pub(crate) fn draw(picture: &Picture, panels: &[(&str, Vec<GainRow>)]) -> Result
     multi_scenario_page::draw(picture, CAPTION, heights, |canvas, rooms| {
         for ((heading, rows), room) in panels.iter().zip(rooms) {
             canvas.text(heading, (room.left, room.top), Anchor::Left, PANEL);
+            draw_key(canvas, (room.right, room.top));
             let frame = Frame {
                 left: room.left + WORDS_WIDTH,
                 top: room.top + HEADING_HEIGHT,
@@ -39,11 +40,27 @@ pub(crate) fn draw(picture: &Picture, panels: &[(&str, Vec<GainRow>)]) -> Result
     })
 }
 
+fn draw_key(canvas: &mut Canvas, (right, top): (f64, f64)) {
+    for (words, x, ink) in [("the bloc", right - 160.0, TEAL), ("the others", right - 75.0, AMBER)]
+    {
+        draw_dot(canvas, (x, top + 7.0), ink);
+        canvas.text(words, (x + 9.0, top + 1.0), Anchor::Left, NAME);
+    }
+}
+
+/// The dot of the others is hollow, for readers who cannot distinguish the colours.
+fn draw_dot(canvas: &mut Canvas, at: (f64, f64), ink: Ink) {
+    canvas.dot(at, 4.0, ink);
+    if ink == AMBER {
+        canvas.dot(at, 2.0, WHITE);
+    }
+}
+
 fn draw_rows(canvas: &mut Canvas, rows: &[GainRow], frame: Frame) {
     let ends =
         || rows.iter().flat_map(|row| row.own.into_iter().chain(row.others.into_iter().flatten()));
     let scale = Scale::between(1.05 * ends().fold(0.0, f64::min), ends().fold(0.0, f64::max), 6);
-    along(canvas, frame, &scale, " %", "change in benefit, against sincere members");
+    along(canvas, frame, &scale, " %", "change in benefit, against votes on the merits");
     let x = |value: f64| scale.at(value, frame.left, frame.right);
     canvas.line(&[(x(0.0), frame.top), (x(0.0), frame.bottom)], THIN, GREY);
     for (at, row) in rows.iter().enumerate() {
@@ -52,10 +69,7 @@ fn draw_rows(canvas: &mut Canvas, rows: &[GainRow], frame: Frame) {
         for (estimate, y, ink) in [(Some(row.own), y - 6.0, TEAL), (row.others, y + 6.0, AMBER)] {
             let Some([low, mean, high]) = estimate else { continue };
             canvas.line(&[(x(low), y), (x(high), y)], THICK, ink);
-            canvas.dot((x(mean), y), 4.0, ink);
-            if ink == AMBER {
-                canvas.dot((x(mean), y), 2.0, WHITE);
-            }
+            draw_dot(canvas, (x(mean), y), ink);
         }
     }
 }

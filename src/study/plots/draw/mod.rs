@@ -32,6 +32,7 @@ mod interval_rows;
 mod labels;
 mod legend;
 mod lines;
+mod losses;
 mod money;
 mod multi_scenario_page;
 mod number;
@@ -107,6 +108,7 @@ pub(crate) fn draw(picture: &Picture) -> Result<String, Error> {
         }
         Chart::Arrows(arrows) => effects::draw(picture, arrows),
         Chart::Say(authority) => say_bars::draw(picture, authority),
+        Chart::Losses(sides, rows) => losses::draw(picture, sides, rows),
         Chart::Gains(panels) => gains::draw(picture, panels),
         Chart::Boxes(boxes) => prim_boxes::draw(picture, boxes),
         Chart::Influences(outcomes) => sensitivity::draw(picture, outcomes),

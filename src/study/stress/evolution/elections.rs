@@ -1,9 +1,10 @@
 //! Starting plans that win an election first, with tokens, false names or electors.
 
 use super::{Family, Opening};
+use crate::amendments::two_digits_down;
 use crate::stress::SearchOptions;
 use crate::stress::attack_surface::AttackSurface;
-use crate::stress::plan_parameters::{Scaler, two_digits_down};
+use crate::stress::plan_parameters::Scaler;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::weight::{Basis, Measure};
 use folkmoot_base::units::{GroupId, Ticks, Weight};

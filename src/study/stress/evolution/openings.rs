@@ -2,9 +2,10 @@
 
 use super::weakenings::weakenings;
 use super::{Phase, has_changes_or_open_groups};
+use crate::amendments::two_digits_down;
 use crate::stress::SearchOptions;
 use crate::stress::attack_surface::AttackSurface;
-use crate::stress::plan_parameters::{Scaler, two_digits_down};
+use crate::stress::plan_parameters::Scaler;
 use folkmoot_base::units::{GroupId, Money, Ratio, Ticks};
 use folkmoot_base::written::Length;
 use folkmoot_model::attack::{Move, Role, amend::Amend, join::Join, self_deal::SelfDeal};

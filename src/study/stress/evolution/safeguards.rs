@@ -1,8 +1,8 @@
 //! Mitigations against amending, packing and temporary powers, and the test that no change undoes a
 //! mitigation.
 
+use crate::amendments::amendment::{Amendment, is_held_by};
 use crate::stress::Plan;
-use crate::stress::amendment::{Amendment, is_held_by};
 use folkmoot_base::units::GroupId;
 use folkmoot_model::attack::Move;
 use folkmoot_model::scenario::{BodyKind, NONE, Scenario};
@@ -120,21 +120,17 @@ fn stricter_amendment_rules(scenario: &Scenario, kind: &str, plan: &Plan) -> Vec
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stress::candidate_changes;
+    use crate::amendments::candidate_changes::of_procedure;
 
     fn drafted_paths(file: &str, edits: &[(String, String)]) -> Vec<String> {
         let (scenario, _) =
             Scenario::load_with(format!("../../scenarios/parts/{file}.toml"), edits).unwrap();
         let plan = Plan::of(&scenario.resolved);
-        let drafts = candidate_changes::against(
-            &scenario,
-            crate::stress::Goal::Money,
-            &plan.insiders,
-            safeguards(&scenario, [&plan].into_iter()),
-        );
+        let drafts = [of_procedure(&scenario), safeguards(&scenario, [&plan].into_iter())].concat();
         drafts
             .into_iter()
-            .flat_map(|(draft, _)| draft.edits)
+            .filter(|draft| !is_overwritten(&scenario, draft))
+            .flat_map(|draft| draft.edits)
             .map(|(path, value)| format!("{path}={value}"))
             .collect()
     }

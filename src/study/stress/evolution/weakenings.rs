@@ -1,7 +1,7 @@
 //! The edits that an adversary may propose: single rule changes, in the direction that makes theft
 //! easier.
 
-use crate::stress::amendment::{ALTERNATIVE_RULE_EDITS, moved_limit};
+use crate::amendments::amendment::{ALTERNATIVE_RULE_EDITS, moved_limit};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{DAY_MS, Money, Ratio};
 use folkmoot_base::written::Length;

@@ -7,8 +7,9 @@
 use super::payoffs::Payoffs;
 use super::rounds::{Search, Setting, round};
 use super::{Outcome, Tactic};
+use crate::amendments::candidate_changes::against_tactics;
 use crate::command_line::Edit;
-use crate::stress::candidate_changes::against_tactics;
+use crate::experiment::finding::Findings;
 use crate::stress::{Amendment, Halt, Mean};
 use folkmoot_base::sort::StableSort;
 use serde::Serialize;
@@ -33,6 +34,9 @@ pub struct TacticRemedy {
     pub value: Mean,
     /// The wait for a decision with sincere members, in days: now, and under the change.
     pub wait_days: [Option<f64>; 2],
+    /// What it changes with sincere members, as `compare --honest` finds it.
+    #[doc(hidden)]
+    pub findings: Findings,
     /// See [`Search::harm`].
     #[serde(skip)]
     harm: f64,
@@ -56,6 +60,10 @@ impl Search<'_, '_> {
             let harm_today = -outcome.losers.unwrap_or_default().mean;
             remedies.retain(|remedy| remedy.harm <= MAX_HARM_LEFT * harm_today);
             remedies.stable_sort_by(|one, other| one.harm.total_cmp(&other.harm));
+            for remedy in &mut remedies {
+                remedy.findings =
+                    self.lab.price(self.rules, &remedy.change.edits, self.held_out.end)?;
+            }
             outcome.remedies = Some(remedies);
         }
         Ok(())
@@ -133,6 +141,7 @@ impl Search<'_, '_> {
                 losers: self.yardstick.change([today, played], &outcome.losing_groups)?,
                 value: self.yardstick.change([today, &sincere], &[n_groups])?,
                 wait_days: [today, &sincere].map(|runs| runs.level(n_groups + 1)),
+                findings: Findings::default(),
                 harm: self.harm(outcome, [today, &sincere, played])?,
             })
         };

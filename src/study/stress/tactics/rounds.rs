@@ -44,7 +44,7 @@ pub(super) fn round(number: usize) -> Range<u64> {
 
 /// What the steps of a search share.
 pub(super) struct Search<'s, 'a> {
-    lab: &'s mut PlanEvaluator<'a>,
+    pub lab: &'s mut PlanEvaluator<'a>,
     /// The current rules, with sincere members.
     pub rules: &'s Scenario,
     /// The replicates of every reported figure: those of `folkmoot run`.

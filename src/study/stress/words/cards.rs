@@ -1,29 +1,38 @@
 //! The answers of a stress test as the cards of the workbench.
 
-use super::{Wording, plan_text, ranked};
+use super::{Wording, describe_price};
 use crate::stress::{Amendment, Attack, Remedies, Remedy, Vulnerabilities};
 use folkmoot_base::text::capital;
 use serde_json::{Value, json};
 
 impl Wording<'_> {
-    pub fn attack_cards(&self, found: &Vulnerabilities, remedies: Option<&Remedies>) -> Value {
+    /// Lists the rows of the screen that have an attack.
+    pub fn attack_cards(&self, found: &Vulnerabilities) -> Value {
         let card = |attack: &Attack| {
-            let title = capital(&format!("{} can {}", attack.ring, self.describe_outcome(attack)));
-            json!({ "title": title, "text": capital(&plan_text(attack)), "plan": attack.adversary.inline() })
+            json!({
+                "title": capital(&format!("{} can {}", attack.ring, self.describe_damage(attack))),
+                "text": format!("{}.", capital(&self.describe_way(attack))),
+                "plan": attack.adversary.inline(),
+            })
         };
-        ranked(found, remedies, self.terms.goal).into_iter().map(card).collect()
+        found.holes.iter().map(card).collect()
     }
 
     /// Lists the remedies that help, the recommended one first, in the words of the screen.
     pub fn remedy_cards(&self, found: &Vulnerabilities, remedies: &Remedies) -> Value {
-        let worst = ranked(found, Some(remedies), self.terms.goal)[0];
-        let packages = remedies.triple.iter().chain(&remedies.pair);
-        let best_first = packages.chain(remedies.changes.iter().filter(|it| it.helps()));
-        let text = |it: &Remedy| {
-            let effect = self.describe_effect(it, remedies.means, worst);
-            format!("{effect} {}", self.describe_price(it, &remedies.baseline))
-        };
-        change_cards(best_first.map(|it| (&it.change, text(it))))
+        let best_first = remedies.pair.iter().chain(&remedies.changes);
+        change_cards(best_first.map(|it| (&it.change, self.describe_remedy(found, it))))
+    }
+
+    /// Says what a remedy achieves, leaves and costs.
+    pub fn describe_remedy(&self, found: &Vulnerabilities, remedy: &Remedy) -> String {
+        let fall = format!("{}.", capital(&self.describe_fall(found, remedy)));
+        let sentences = [
+            Some(fall),
+            self.describe_what_is_left(remedy),
+            Some(describe_price(&remedy.findings)),
+        ];
+        sentences.into_iter().flatten().collect::<Vec<String>>().join(" ")
     }
 }
 

@@ -1,21 +1,25 @@
 //! The sentences about attacks, tactics and remedies that the terminal, the plots and the workbench share.
 
 mod cards;
-mod price;
+mod remedy;
+mod summary;
 pub mod tactics;
 
 pub use cards::change_cards;
+pub use summary::{ShownAttack, Summary};
 
-use super::{Attack, Goal, Mean, Remedies, Remedy, SearchOptions, Vulnerabilities, two_digits};
-use folkmoot_base::format::{self, list, percent, short};
-use folkmoot_base::sort::StableSort;
+use super::{Attack, Goal, Mean, Row, SearchOptions, two_digits};
+use crate::experiment::finding::{Finding, Findings};
+use folkmoot_base::format::{self, list, percent, short, whole_percent};
+use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
 use folkmoot_model::scenario::Scenario;
 
-/// A plan from the search for remedies, which may cost far more, leads only if it does this much more damage.
-const MIN_LEAD: f64 = 0.01;
+/// An attack that works in fewer runs is told with how often it does.
+const USUALLY: f64 = 0.9;
 
-const NO_PRICE: &str = "no rise in the wait and no loss of work was found";
+/// The prices of a change that are told.
+const MAX_PRICES: usize = 2;
 
 /// What the sentences of one search are about.
 #[derive(Clone, Copy)]
@@ -25,36 +29,66 @@ pub struct Wording<'a> {
 }
 
 impl Wording<'_> {
-    /// What an attack does that is worth making.
-    pub fn worthwhile(&self) -> &'static str {
-        if self.terms.goal == Goal::Money { "pays" } else { "succeeds" }
-    }
-
-    /// `take €760 000, 76 % of the money`.
-    pub fn describe_damage(&self, attack: &Attack) -> String {
-        self.damage_in_words(attack, &|of| percent(attack.damage.mean) + of)
-    }
-
-    fn damage_in_words(&self, attack: &Attack, share: &dyn Fn(&str) -> String) -> String {
-        match self.terms.goal {
-            Goal::Money => {
-                format!("take {}, {}", self.approx(attack.taken), share(" of the money"))
-            }
-            Goal::Harm => format!("get a dishonest proposal paid in {}", share(" of runs")),
-            Goal::Control => format!("decide {}", share(" of other members' proposals")),
-            Goal::Standstill => format!("stop {}", share(" of the good work")),
+    /// `€760 000`, or for another goal than money `76 %`.
+    pub fn loss(&self, attack: &Attack) -> String {
+        if self.terms.goal == Goal::Money {
+            self.approx(attack.taken)
+        } else {
+            whole_percent(attack.damage.mean)
         }
     }
 
-    /// `take €760 000, 76 % of the money (74 to 77), by spending €140 000`.
+    /// `take €760 000`.
+    pub fn describe_damage(&self, attack: &Attack) -> String {
+        self.damage_in_words(&self.loss(attack))
+    }
+
+    fn damage_in_words(&self, loss: &str) -> String {
+        match self.terms.goal {
+            Goal::Money => format!("take {loss}"),
+            Goal::Harm => format!("get a dishonest request paid in {loss} of runs"),
+            Goal::Control => format!("decide {loss} of other members' requests"),
+            Goal::Standstill => format!("stop {loss} of the good work"),
+        }
+    }
+
+    /// `take €760 000, 76 % of the money at stake (74 to 77), at an assumed cost of €140 000`.
     pub fn describe_outcome(&self, attack: &Attack) -> String {
-        let outcome = self.damage_in_words(attack, &|of| with_interval(attack.damage, of));
+        let outcome = if self.terms.goal == Goal::Money {
+            let share = with_interval(attack.share_of_stake, " of the money at stake");
+            format!("{}, {share}", self.describe_damage(attack))
+        } else {
+            self.damage_in_words(&with_interval(attack.damage, ""))
+        };
         let recovered = if attack.recovered > 0.0 {
             format!(" ({} is later recovered)", self.approx(attack.recovered))
         } else {
             String::new()
         };
-        format!("{outcome}, by spending {}{recovered}", self.describe_attack_cost(attack))
+        format!("{outcome}, at an assumed cost of {}{recovered}", self.describe_attack_cost(attack))
+    }
+
+    /// Says what an attack did in the runs: `empties the account: 2 requests are paid, and 9 refused`.
+    pub fn describe_way(&self, attack: &Attack) -> String {
+        let kinds = attack.through.as_ref().map_or_else(String::new, |kinds| format!(" ({kinds})"));
+        let mut parts = vec![format!("{}{kinds}", attack.name)];
+        if attack.signs_alone {
+            parts.push("approves his or her own requests".to_owned());
+        }
+        if attack.adversary.plan.iter().any(super::rows::is_purchase) {
+            parts.push(format!("lays out {}", self.approx(attack.outlay)));
+        }
+
+        if self.terms.goal.is_theft() {
+            if attack.paid_share < USUALLY {
+                parts.push(format!("works in {} of runs", whole_percent(attack.paid_share)));
+            }
+            let number =
+                |mean: f64| if mean < 0.95 { short(mean) } else { format::count(mean.round()) };
+            let paid = format::with_noun(number(attack.requests[0]), "request");
+            parts.push(format!("{paid} paid, {} refused", number(attack.refused)));
+        }
+        parts.join("; ")
     }
 
     /// With what has to be laid out, where much of that comes back.
@@ -75,80 +109,34 @@ impl Wording<'_> {
     pub fn fmt_money(&self, amount: Money) -> String {
         format::money(&self.scenario.currency, amount)
     }
+}
 
-    /// Says what both adversaries make of a change; the limited one has `budget`.
-    pub fn describe_new_plans(
-        &self,
-        plans: &[Option<Attack>; 2],
-        budget: f64,
-        worst: &Attack,
-    ) -> String {
-        let goal = self.terms.goal;
-        let means = self.approx(budget);
-        let [limited, rich] =
-            plans.each_ref().map(|new| new.as_ref().filter(|new| new.is_hole(goal)));
-        let does = |new: &Attack| {
-            let sum = if goal == Goal::Money {
-                format!(" ({})", self.approx(new.taken))
-            } else {
-                String::new()
-            };
-            format!("{} {}{sum}", verb(goal), percent(new.damage.mean))
-        };
-        let richer = rich.filter(|rich| {
-            limited.is_none_or(|it| percent(it.damage.mean) != percent(rich.damage.mean))
-        });
-        let before = percent(worst.damage.mean);
-        let pays = self.worthwhile();
-        match (limited, richer) {
-            (None, None) => format!("No plan that was tried then {pays}"),
-            (Some(new), None) => {
-                format!("An adversary who adapts then {}, instead of {before}", does(new))
-            }
-            (None, Some(rich)) => format!(
-                "No plan that was tried within {means} then {pays}; with {}, one {}",
-                self.fmt_money(rich.budget()),
-                does(rich)
-            ),
-            (Some(new), Some(rich)) => format!(
-                "With {means}, an adversary who adapts then {}; with {}, it {}",
-                does(new),
-                self.fmt_money(rich.budget()),
-                does(rich)
-            ),
-        }
-    }
-
-    /// Says what adversaries who know a remedy make of it.
-    pub fn describe_effect(&self, remedy: &Remedy, means: f64, worst: &Attack) -> String {
-        let at_a_loss = remedy.at_a_loss.as_ref().filter(|_| self.terms.goal == Goal::Money);
-        let at_a_loss = at_a_loss.map_or_else(String::new, |it| {
-            format!(
-                " One who accepts a loss takes {} for {}.",
-                percent(it.damage.mean),
-                self.approx(it.price.mean)
-            )
-        });
-        format!("{}.{at_a_loss}", self.describe_new_plans(&remedy.new_plans, means, worst))
+/// Returns what a table calls a row.
+pub fn row_label(row: Row) -> &'static str {
+    match row {
+        Row::One => "one member",
+        Row::Two => "two members",
+        Row::More => "more members",
+        Row::Stranger => "a stranger with money",
     }
 }
 
-/// Returns the attacks that pay, the worst first. The search for remedies may have found a worse one
-/// against the current rules.
-pub fn ranked<'f>(
-    found: &'f Vulnerabilities,
-    remedies: Option<&'f Remedies>,
-    goal: Goal,
-) -> Vec<&'f Attack> {
-    let later = remedies.and_then(|it| it.baseline.new_plans[1].as_ref());
-    let is_less = |one: &Attack, other: &Attack| one.damage.mean + MIN_LEAD < other.damage.mean;
-    let is_worst =
-        |it: &&Attack| it.is_hole(goal) && found.holes.iter().all(|hole| is_less(hole, it));
-    let later = later.filter(is_worst);
-    let differs = |hole: &&Attack| later.is_none_or(|it| it.ring != hole.ring);
-    let mut all: Vec<_> = later.into_iter().chain(found.holes.iter().filter(differs)).collect();
-    all.stable_sort_by(|one, other| other.damage.mean.total_cmp(&one.damage.mean));
-    all
+/// Says what a change costs where nobody is dishonest: its two largest prices, and its largest gain.
+pub fn describe_price(findings: &Findings) -> String {
+    // Missed quorums are told through the wait that they cause.
+    let is_price =
+        |it: &&Finding| it.is_gain() == Some(false) && it.quantity.id != "missed_quorum_share";
+    let prices = findings.quotable().filter(is_price);
+    let prices: Vec<String> = prices.take(MAX_PRICES).map(Finding::clause).collect();
+    let gain = findings.largest(true).map(Finding::clause);
+
+    let text = match (prices.is_empty(), gain) {
+        (true, None) => "no price is large enough to count".to_owned(),
+        (true, Some(gain)) => format!("no price is large enough to count, and {gain}"),
+        (false, None) => prices.join(", and "),
+        (false, Some(gain)) => format!("{}; but {gain}", prices.join(", and ")),
+    };
+    capital(&format!("if everybody is honest, {text}."))
 }
 
 /// The plan as a sentence.

@@ -1,18 +1,14 @@
 //! Tactics, threats and remedies in words, for the screen, the plot, the cards and `compare`.
 
-use super::{NO_PRICE, change_cards};
+use super::{change_cards, describe_price};
 use crate::stress::Mean;
 use crate::stress::tactics::{Outcome, Reply, TacticRemedy, Tactics};
-use folkmoot_base::format::{percent, short, with_noun};
+use folkmoot_base::format::{percent, short};
 use folkmoot_base::text::capital;
 use serde_json::{Value, json};
 
 /// A threat is told if it costs the others this share more than that of any part of its bloc.
 const MIN_THREAT: f64 = 0.05;
-/// The least changes that are told of a remedy: in useful work, and in the wait as a share of it.
-const MIN_WORK_LOST: f64 = 0.005;
-const MIN_WAIT_RISE: f64 = 0.1;
-
 /// Formats a change with its sign: `+11 %`.
 pub fn signed(share: f64) -> String {
     match short(100.0 * share.abs()) {
@@ -50,7 +46,7 @@ pub fn cost(outcome: &Outcome) -> String {
 
 pub fn reply(Reply { outcome, first_bloc, .. }: &Reply) -> String {
     format!(
-        "In reply, {}. The first bloc is then at {}, against sincere members.",
+        "In reply, {}. The first bloc is then at {}, against votes on the merits.",
         gain(outcome),
         signed(first_bloc.mean)
     )
@@ -65,20 +61,27 @@ pub fn notable_threats(found: &Tactics) -> Vec<&Outcome> {
             it.tactic.groups.len() < groups.len()
                 && it.tactic.groups.iter().all(|group| groups.contains(group))
         };
-        harm(threat)
-            >= MIN_THREAT + found.threats.iter().filter(is_part).map(harm).fold(0.0, f64::max)
+        // A bloc that gains by its refusal trades votes, and is no threat.
+        threat.own.low <= 0.0
+            && harm(threat)
+                >= MIN_THREAT + found.threats.iter().filter(is_part).map(harm).fold(0.0, f64::max)
     };
     found.threats.iter().filter(is_notable).collect()
 }
 
-/// `a refusal by the core team would cost the others 99 %, and itself 99 %`.
+/// `by refusing all other requests, the delegates could stop 39 % of the useful work`.
 pub fn threat(threat: &Outcome) -> String {
-    let own = match threat.own.mean {
-        loss if loss < 0.0 => percent(-loss),
-        _ => "nothing".to_owned(),
+    let harm = if threat.value.mean < 0.0 {
+        format!("stop {} of the useful work", percent(-threat.value.mean))
+    } else {
+        format!(
+            "cost the others {} of their benefit",
+            percent(-threat.others.unwrap_or_default().mean)
+        )
     };
-    let others = percent(-threat.others.unwrap_or_default().mean);
-    format!("a refusal by {} would cost the others {others}, and the bloc {own}", threat.tactic.who)
+    let how =
+        if threat.tactic.boycotts { "staying away" } else { "voting against all other requests" };
+    format!("by {how}, {} could {harm}", threat.tactic.who)
 }
 
 /// Says what a remedy leaves of a tactic, and what it costs with sincere members.
@@ -98,31 +101,13 @@ pub fn remedy_effect(outcome: &Outcome, remedy: &TacticRemedy) -> String {
             )
         },
     );
-    let is_lost = remedy.value.high < 0.0 && remedy.value.mean < -MIN_WORK_LOST;
-    let work = is_lost.then(|| format!("useful work falls by {}", percent(-remedy.value.mean)));
-    let [now, then] = remedy.wait_days;
-    let wait = now.zip(then).filter(|(now, then)| *then > (1.0 + MIN_WAIT_RISE) * now).map(
-        |(now, then)| {
-            format!(
-                "the wait for a decision rises from {} to {}",
-                with_noun(short(now), "day"),
-                short(then)
-            )
-        },
-    );
-    let price = match work.into_iter().chain(wait).collect::<Vec<_>>().join("; ") {
-        none if none.is_empty() => NO_PRICE.to_owned(),
-        price => price,
-    };
+    let price = describe_price(&remedy.findings);
     let given_up = if outcome.value.low > 0.0 {
         format!(" But the tactic raises useful work by {}.", percent(outcome.value.mean))
     } else {
         String::new()
     };
-    format!(
-        "{}; other blocs were not tried. The price, with sincere members: {price}.{given_up}",
-        capital(&effect)
-    )
+    format!("{}; other blocs were not tried. {price}{given_up}", capital(&effect))
 }
 
 /// Returns the cards of the workbench, each list with its name.

@@ -1,6 +1,6 @@
 //! On the shipped scenarios the search is no worse than random plans with ten times its runs.
 
-use crate::{asked, best_of, brief, duel, lab, plan, random};
+use crate::{Duel, asked, best_of, brief, duel, lab, plan, random};
 use folkmoot_base::math;
 use folkmoot_base::random::Stream;
 use folkmoot_base::units::Money;
@@ -84,7 +84,7 @@ fn holds_its_own(scenario: &Scenario, runs: u64) -> bool {
         &SearchOptions { runs, replicates: 20, ..SearchOptions::usual(scenario) },
     )
     .expect("every run ends");
-    let found = answer.worst().map(|attack| &attack.adversary);
+
     // Seven tenths of the runs go to new plans, the rest to telling the best of them apart; what is
     // refused is not counted.
     let n = own_lab.n_runs() as usize;
@@ -94,7 +94,7 @@ fn holds_its_own(scenario: &Scenario, runs: u64) -> bool {
     let plans =
         plans.filter(|plan| under_attack(scenario, Some(plan)).is_some()).take(7 * n / 2).collect();
     let best = best_of(blind_lab, scenario, plans, [(2, n / 4), (8, n / 50), (50, 1)]);
-    let [own, rival, lead] = duel(scenario, found, &best, 200);
+    let duel @ Duel { own, rival, lead, .. } = duel(scenario, &answer, &best, 200);
     println!(
         "{}: search {:.3} in {n} runs, blind {:.3} in {}",
         scenario.name,
@@ -102,7 +102,7 @@ fn holds_its_own(scenario: &Scenario, runs: u64) -> bool {
         rival.mean,
         blind_lab.n_runs()
     );
-    println!("    {}\n    {}", found.map(brief).unwrap_or_default(), brief(&best));
+    println!("    {}\n    {}", duel.found_in_brief(), brief(&best));
     lead.high >= -crate::SLACK
 }
 

@@ -1,6 +1,6 @@
 //! On the shipped scenarios the default search is no worse than the plans in `by_hand.toml`.
 
-use crate::{brief, duel, lab};
+use crate::{Duel, duel, lab};
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
 use folkmoot_study::stress::{SearchOptions, find_attacks};
 use std::collections::BTreeMap;
@@ -19,13 +19,13 @@ fn plans_by_hand_do_no_better() {
         };
         let answer = find_attacks(&mut lab(scenario), scenario, &SearchOptions::short(scenario))
             .expect("every run ends");
-        let found = answer.worst().map(|attack| &attack.adversary);
-        let [own, rival, lead] = duel(scenario, found, &rival, 400);
+
+        let duel @ Duel { own, rival, lead, .. } = duel(scenario, &answer, &rival, 400);
         println!(
             "{name}: search {:.3}, by hand {:.3}\n    {}",
             own.mean,
             rival.mean,
-            found.map(brief).unwrap_or_default()
+            duel.found_in_brief()
         );
         lead.high < -crate::SLACK
     });

@@ -15,8 +15,9 @@ mod planted;
 
 use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot_base::stats::Kind;
+use folkmoot_model::attack::Move;
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
-use folkmoot_study::stress::{Episode, Goal, Mean, PlanEvaluator};
+use folkmoot_study::stress::{Attack, Episode, Goal, Mean, PlanEvaluator, Row, Vulnerabilities};
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
@@ -108,17 +109,57 @@ fn best_of(
     plans.swap_remove(0)
 }
 
-/// Returns of the plan found, of its rival, and of the first less the second, under the same fresh
-/// random numbers. No plan brings nothing.
-fn duel(scenario: &Scenario, found: Option<&Plan>, rival: &Plan, runs: u64) -> [Mean; 3] {
-    let of = |plan: &Plan| {
-        returns(&mut lab(scenario), scenario, std::slice::from_ref(plan), FRESH..FRESH + runs)
-            .concat()
+/// A reported attack and its rival in the same fresh runs, as shares of all money.
+struct Duel<'v> {
+    found: Option<&'v Attack>,
+    own: Mean,
+    rival: Mean,
+    /// What the attack brings, less what it must bring to match the rival.
+    lead: Mean,
+    /// What the report says of the attack, less what it brings.
+    overstatement: f64,
+}
+
+/// Compares a rival with the row in which a report should show it. A stranger is measured by the profit,
+/// and members by the money taken. The smallest ring that takes half stands for the larger ones.
+fn duel<'v>(scenario: &Scenario, answer: &'v Vulnerabilities, rival: &Plan, runs: u64) -> Duel<'v> {
+    let accomplices = rival.plan.iter().map(|step| match step {
+        Move::Recruit(recruit) => recruit.seats,
+        Move::Bribe(bribe) => bribe.seats,
+        _ => 0,
+    });
+    let n_members = rival.insiders.seats + accomplices.sum::<u32>();
+    let stranger = answer.holes.iter().find(|it| it.row == Row::Stranger);
+    let is_stranger = stranger.is_some() && rival.plan.iter().any(|step| step.buys_tokens());
+    let (found, share) = match n_members {
+        _ if is_stranger => (stranger, 1.0),
+        ..=2 => (
+            answer.holes.iter().rfind(|it| it.row != Row::Stranger && it.n_members <= n_members),
+            1.0,
+        ),
+        _ => (answer.worst(), 0.5),
     };
-    let found = found.map_or_else(|| vec![0.0; runs as usize], of);
-    let rival = of(rival);
-    let lead: Vec<f64> = found.iter().zip(&rival).map(|(found, rival)| found - rival).collect();
-    [mean(&found), mean(&rival), mean(&lead)]
+
+    let brings = |plan: &Plan| -> Vec<f64> {
+        let episodes = lab(scenario).run(scenario, Goal::Money, &[Some(plan)], FRESH..FRESH + runs);
+        let costs = |run: &Episode| if is_stranger { run.price + run.recovered } else { 0 };
+        let episodes = episodes.expect("every run ends").concat();
+        episodes.iter().map(|run| run.of_funds(run.taken) - run.of_funds(costs(run))).collect()
+    };
+    let own = found.map_or_else(|| vec![0.0; runs as usize], |it| brings(&it.adversary));
+    let rival = brings(rival);
+    let lead: Vec<f64> = own.iter().zip(&rival).map(|(own, rival)| own - share * rival).collect();
+
+    let said =
+        found.map_or(0.0, |it| if is_stranger { it.gain.mean } else { it.share_of_stake.mean });
+    let own = mean(&own);
+    Duel { found, own, rival: mean(&rival), lead: mean(&lead), overstatement: said - own.mean }
+}
+
+impl Duel<'_> {
+    fn found_in_brief(&self) -> String {
+        self.found.map(|it| brief(&it.adversary)).unwrap_or_default()
+    }
 }
 
 /// Without what all plans have alike.

@@ -1,7 +1,8 @@
 //! Planted vulnerabilities are found and reported correctly.
 
 use crate::families::{Planted, planted};
-use crate::{best_of, brief, duel, lab, mean};
+use crate::{Duel, best_of, brief, duel, lab, mean};
+use folkmoot_base::units::Money;
 use folkmoot_study::stress::{SearchOptions, find_attacks};
 use std::ops::Range;
 
@@ -19,14 +20,18 @@ fn planted_holes_are_found_and_not_overstated() {
         print!("seed {seed}, {}, {} plans: ", scenario.name, grid.len());
         let lab = &mut lab(&scenario);
         let best = best_of(lab, &scenario, grid, [(8, 40), (40, 6), (300, 1)]);
-        let answer = find_attacks(lab, &scenario, &SearchOptions::short(&scenario)).unwrap();
-        let found = answer.worst().map(|attack| &attack.adversary);
-        let [own, rival, lead] = duel(&scenario, found, &best, 1_000);
+        // Prices keep no member out, but this budget keeps out the guards.
+        let terms = SearchOptions {
+            budget: Some(Money(900_000 * Money::MAJOR)),
+            ..SearchOptions::short(&scenario)
+        };
+        let answer = find_attacks(lab, &scenario, &terms).unwrap();
+        let duel @ Duel { own, rival, lead, .. } = duel(&scenario, &answer, &best, 1_000);
         println!("search {:.3}, enumeration {:.3}", own.mean, rival.mean);
-        println!("    {}\n    {}", found.map(brief).unwrap_or_default(), brief(&best));
+        println!("    {}\n    {}", duel.found_in_brief(), brief(&best));
         assert!(rival.low > 0.05 && is_meant(&best), "the hole is not where it was planted");
         missed.extend((lead.mean < -0.02 && lead.high < 0.0).then_some(seed));
-        boasts.extend(answer.worst().map(|attack| attack.gain.mean - own.mean));
+        boasts.push(duel.overstatement);
     }
     let boast = mean(&boasts);
     println!(

@@ -10,6 +10,7 @@ use crate::cli::{Failure, Output, supervisor};
 use crate::report::json;
 use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
+use crate::stress::SearchOptions;
 use crate::stress::tactics::{find_tactics, sincere};
 use crate::stress::words::tactics as words;
 use serde_json::{Value, json};
@@ -35,14 +36,13 @@ pub(super) fn run(args: &Args, scenario: &Scenario) -> Result<ExitCode, Failure>
         return Err(Failure::wrong(option, "`--goal tactics`", "a goal of an adversary", &hint));
     }
     sincere(scenario)?;
-    let terms = json!({ "goal": "tactics", "replicates": args.replicates });
+    let replicates = args.replicates.unwrap_or(SearchOptions::usual(scenario).replicates);
+    let terms = json!({ "goal": "tactics", "replicates": replicates });
     let mut session =
         Session::open(args, scenario, ("tactics", files::TABLE), [terms.clone(), Value::Null])?;
     let (found, n_runs) = session.run(
-        EXPECTED_RUNS[0] + EXPECTED_RUNS[1] * args.replicates,
-        |lab, _| {
-            Ok((find_tactics(lab, scenario, args.replicates, !args.no_mitigations)?, lab.n_runs()))
-        },
+        EXPECTED_RUNS[0] + EXPECTED_RUNS[1] * replicates,
+        |lab, _| Ok((find_tactics(lab, scenario, replicates, !args.no_mitigations)?, lab.n_runs())),
         || Ok(()),
     )?;
 
@@ -50,17 +50,11 @@ pub(super) fn run(args: &Args, scenario: &Scenario) -> Result<ExitCode, Failure>
         let line = Line::new("stress").words([file]).sets(&args.sets).option("--goal", ["tactics"]);
         let line =
             line.flag("--no-mitigations", args.no_mitigations).option("--seed", [scenario.seed]);
-        line.option("--replicates", [args.replicates]).0
+        line.option("--replicates", [replicates]).0
     };
     let folder = &session.folder;
     let plot_command = command(file_name(&args.scenario));
-    let screen = screen::Screen {
-        scenario,
-        found: &found,
-        folder,
-        replicates: args.replicates,
-        all: args.all,
-    };
+    let screen = screen::Screen { scenario, found: &found, folder, replicates, all: args.all };
     let text = || {
         format!(
             "{}To reproduce: {}\n",

@@ -62,18 +62,34 @@ impl Screen<'_> {
                 let threat =
                     notable_threats(found).first().map(|it| format!(" But {}.", words::threat(it)));
                 let best = found.best_try.as_ref().filter(|it| it.own.mean > 0.0);
-                let best = best.map(|it| {
-                    format!(
-                        "The best gains {} on average, but not clearly for each of its groups.",
-                        percent(it.own.mean)
-                    )
-                });
+                let best = best.map(|it| self.describe_best_try(it));
                 best.unwrap_or_default() + &threat.unwrap_or_default()
             }
         };
         paragraph(&heading, "")
             + "\n"
             + &paragraph(&format!("{}. {}", self.title(), rest.trim()), "")
+    }
+
+    /// Says what the best tactic gains, and which group of its bloc has least of that.
+    fn describe_best_try(&self, outcome: &Outcome) -> String {
+        let change = |group: &String| outcome.by_group.get(group).copied().unwrap_or_default();
+        let groups = outcome.tactic.groups.iter();
+        let last = groups.min_by(|one, other| change(one).mean.total_cmp(&change(other).mean));
+        let doubt = match last {
+            Some(group) if change(group).high < 0.0 => {
+                format!(
+                    "the loss for the {} is {}",
+                    self.scenario.called(group),
+                    percent(-change(group).mean)
+                )
+            }
+            Some(group) => {
+                format!("the gain for the {} could be chance", self.scenario.called(group))
+            }
+            None => "that could be chance".to_owned(),
+        };
+        format!("The best gains {} on average, but {doubt}.", percent(outcome.own.mean))
     }
 
     fn render_tables(&self, n_rows: usize) -> String {
@@ -103,7 +119,7 @@ impl Screen<'_> {
         if !is_harmful_first {
             text += &reply;
         }
-        let heading = "Threats: if a bloc refused all other work";
+        let heading = "Threats: the change in benefit if a bloc refused all other work";
         text += &self.render_table(
             heading,
             "the others",
@@ -167,24 +183,24 @@ impl Screen<'_> {
     }
 
     fn render_notes(&self) -> String {
-        let why = if self.found.most_profitable().is_none() {
-            "Groups that share their stakes have little to fight over, and a minority cannot act on its own. `own_benefit`, `ideal` and `rho` set the stakes. "
-        } else {
-            ""
-        };
         let notes = format!(
-            "{why}Figures are changes in what the work is worth to a group, against sincere members, with 95 % intervals from {}. Tried: {}; groups that are alike stand for each other, and a group is never split. A better tactic may exist.",
+            "No bloc asks for more money than usual here; `--goal money` tries that. Figures are changes in what the work is \
+             worth to a group, against votes on the merits, with 95 % intervals from {}. Tried: {}; groups that are alike \
+             stand for each other, and a group is never split. A better tactic may exist.",
             count_of(self.replicates, "run"),
             count_of(self.found.n_blocs, "bloc")
         );
-        let rows = named_rows(self.found);
-        let watch = rows.iter().take(if self.all { usize::MAX } else { 1 }).map(|(stem, _)| {
-            format!(
-                "Watch it: {}\n",
-                Line::new("trace").words([self.folder.join(format!("{stem}.toml")).display()]).0
-            )
-        });
+
+        let has_finding =
+            self.found.most_profitable().is_some() || !notable_threats(self.found).is_empty();
+        let n_watched = if self.all { usize::MAX } else { usize::from(has_finding) };
+        let watch = |(stem, _): &(String, &Outcome)| {
+            let trace =
+                Line::new("trace").words([self.folder.join(format!("{stem}.toml")).display()]);
+            format!("Watch it: {}\n", trace.0)
+        };
+        let watch: String = named_rows(self.found).iter().take(n_watched).map(watch).collect();
         let more = if self.all { "" } else { "More: --all (every row and remedy)\n" };
-        format!("\n{}{}{more}", paragraph(&notes, ""), watch.collect::<String>())
+        format!("\n{}{watch}{more}", paragraph(&notes, ""))
     }
 }

@@ -6,14 +6,16 @@ use super::reading::{plot_faults, screen_faults};
 use super::shapes::{SHAPES, Shape};
 use super::{Audit, assert_silent};
 use expect_test::expect_file;
+use folkmoot::stress::two_digits;
 use serde_json::Value;
 
 const SHORT: &str = "stress now.toml --search-runs 600 --force";
 /// By how much of the money two searches of the same rules may differ.
 const NOISE: f64 = 0.1;
+const ROUNDING: f64 = 0.002;
 
 /// Three whom the holders do not want stand for the council, whose members cannot be bought.
-const CHALLENGERS: &str = "--set people.challengers={archetype='community_member',count=3,seats=['community','council'],ideal=[4,0]} \
+const CHALLENGERS: &str = "--budget 5000000 --set people.challengers={archetype='community_member',count=3,seats=['community','council'],ideal=[4,0]} \
     --set prices.groups.candidates.sum=9000000";
 
 /// The options under which the weakness of a shape shows, what the plan that uses it has, and the
@@ -40,19 +42,7 @@ fn holes(report: &Value) -> &[Value] {
 }
 
 fn largest_loss(report: &Value) -> f64 {
-    holes(report).iter().map(|hole| mean(&hole["damage"])).fold(0.0, f64::max)
-}
-
-/// The search ranks by the gain. Two plans that pay alike can differ much in the loss.
-fn largest_gain(report: &Value) -> f64 {
-    holes(report).iter().map(|hole| mean(&hole["gain"])).fold(0.0, f64::max)
-}
-
-/// Returns the shares in a text, in percent.
-fn percentages(text: &str) -> Vec<f64> {
-    let words: Vec<_> = text.split_whitespace().collect();
-    let shares = words.windows(2).filter(|pair| pair[1].starts_with('%'));
-    shares.filter_map(|pair| pair[0].parse().ok()).collect()
+    holes(report).iter().map(|hole| mean(&hole["share_of_stake"])).fold(0.0, f64::max)
 }
 
 impl Audit {
@@ -60,38 +50,39 @@ impl Audit {
         self.json(format!("{SHORT} --no-mitigations {options}").trim_end())
     }
 
-    /// Checks that the screen, its plot and the JSON give the same loss, and none too small.
+    /// Checks that the screen, its page and the JSON give the same losses, and that no listed remedy is
+    /// clearly better than the recommended one.
     fn remedy_faults(&self, screen: &str) -> Vec<String> {
         let report = self.json(&format!("{SHORT} --out found"));
         let remedies = &report["remedies"];
-        let candidates = [&remedies["triple"], &remedies["pair"], &remedies["changes"][0]];
-        let best = candidates.into_iter().find(|it| !it.is_null());
-        let Some((best, (_, advice))) = best.zip(screen.split_once("What helps most")) else {
-            return Vec::new();
-        };
-        let told = percentages(advice.split("The price").next().unwrap_or_default());
-        let most = told.iter().copied().fold(0.0, f64::max) / 100.0;
-        let is_told =
-            |share: f64| share == 0.0 || told.iter().any(|it| (it - 100.0 * share).abs() < 0.51);
-        let all = |key: &str| best[key].as_array().expect("it is a list").iter();
-        let at_means =
-            all("curve").find(|point| point[0] == remedies["means"]).map(|it| mean(&it[1]));
-        let curve: Vec<_> = all("curve").map(|point| mean(&point[1])).collect();
+        let best =
+            [&remedies["pair"], &remedies["changes"][0]].into_iter().find(|it| !it.is_null());
+        let Some(best) = best else { return Vec::new() };
 
-        let answer = screen.split("\n\n").nth(1).unwrap_or_default().replace('\n', " ");
-        let title = answer.rsplit_once(". ").map_or("", |(_, last)| last).trim_end_matches('.');
-        let plot = self.place.read("found/plots/loss.svg").replace('\u{a0}', " ");
-        let is_title = title.split(' ').all(|word| plot.contains(word));
+        let list = |it: &Value| it.as_array().expect("it is a list").clone();
+        let digits = |text: &str| text.replace([' ', '\u{a0}', '\n'], "");
+        let page = digits(&self.place.read("found/stress.html"));
+        let is_told = |row: &Value| {
+            let sum = two_digits(row["taken"].as_f64().expect("it is a sum")).to_string();
+            digits(screen).contains(&sum) && page.contains(&sum)
+        };
+
+        let loss = |remedy: &Value, row: &str| {
+            let rows = list(&remedy["rows"]);
+            rows.iter()
+                .filter(|it| it["row"] == row)
+                .map(|it| mean(&it["share_of_stake"]))
+                .sum::<f64>()
+        };
+        let single = |remedy: &Value| loss(remedy, "one") + loss(remedy, "stranger");
         let run = self.place.folkmoot(&["run", "found/remedy.toml", "--replicates", "2"]);
         let checks = [
-            ("the plot's loss for today's budget is not told", at_means.is_some_and(is_told)),
-            ("the plot's largest loss is not told", curve.last().copied().is_some_and(is_told)),
-            ("a larger budget takes less", curve.is_sorted()),
+            ("a loss under today's rules is not told", holes(&report).iter().all(is_told)),
+            ("a loss that the remedy leaves is not told", list(&best["rows"]).iter().all(is_told)),
             (
-                "an attack that was found takes more than is told",
-                all("old_plans").all(|old| mean(old) < most + 0.015),
+                "a listed remedy leaves clearly less",
+                list(&remedies["changes"]).iter().all(|it| single(it) > single(best) - NOISE),
             ),
-            ("the plot has another title than the answer", is_title),
             ("`run` refuses the remedy", run.status.success()),
         ];
         checks
@@ -153,7 +144,7 @@ fn each_shape_gets_one_readable_screen_with_one_loss() {
 
 #[test]
 #[ignore = "slow: four searches for each shape"]
-fn names_and_units_leave_the_best_gain_alone_and_a_budget_never_raises_the_loss() {
+fn names_and_units_leave_the_leading_sum_alone_and_a_budget_never_raises_the_loss() {
     let is_cosmetic =
         |(name, _): &&(&str, Change)| ["other names", "a thousand times the money"].contains(name);
     assert_silent(SHAPES.iter().map(|shape| {
@@ -163,16 +154,20 @@ fn names_and_units_leave_the_best_gain_alone_and_a_budget_never_raises_the_loss(
         let loss = largest_loss(&report);
         let own = &report["attacks"]["own"];
         for (name, change) in CHANGES.iter().filter(is_cosmetic) {
-            let [gain, other] =
-                [&report, &Audit::new(shape, *change).attacks("")].map(largest_gain);
-            faults.extend(
-                ((other - gain).abs() > NOISE).then(|| format!("{name}: {other}, not {gain}")),
-            );
+            let changed = Audit::new(shape, *change).attacks("");
+            let [before, after] =
+                [&report, &changed].map(|it| &it["attacks"]["holes"][0]["share_of_stake"]);
+            let end = |it: &Value, key: &str| it[key].as_f64().unwrap_or(0.0);
+            // Sums are rounded to two digits, so that they need not scale exactly.
+            let overlaps = |one, other| end(one, "low") <= end(other, "high") + ROUNDING;
+            if !(overlaps(before, after) && overlaps(after, before)) {
+                faults.push(format!("{name}: {after}, not {before}"));
+            }
         }
         let budget = 0.05 * report["attacks"]["funds"].as_f64().expect("it is a sum");
         let poor = largest_loss(&audit.attacks(&format!("--budget {budget:.0}")));
         faults.extend((poor > loss + NOISE).then(|| format!("a budget takes {poor}, none {loss}")));
-        let is_beaten = mean(&own["gain"]) > 0.0 && mean(&own["damage"]) > loss;
+        let is_beaten = mean(&own["share_of_stake"]) > loss;
         faults.extend(is_beaten.then(|| "the scenario's own plan takes more".to_owned()));
         (shape.name.to_owned(), faults)
     }));

@@ -29,7 +29,7 @@ pub(crate) fn draft(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> 
 }
 
 /// Returns whether a body asks for money and decides nothing, as applicants do.
-fn only_applies(scenario: &Scenario, id: BodyId) -> bool {
+pub(crate) fn only_applies(scenario: &Scenario, id: BodyId) -> bool {
     let mut streams = scenario.sources.iter().filter(|it| it.per_day > 0.0);
     streams.any(|it| it.body == id && it.pays != Pays::Nothing)
         && scenario.all_stages().iter().all(|(_, stage)| stage.decider != Decider::Body(id))
@@ -45,7 +45,7 @@ fn safeguard(
     Amendment::with_edits(words, kinds.map(|kind| appended(kind, "safeguard", stage)).collect())
 }
 
-fn appended(kind: &Kind, name: &str, stage: &str) -> (String, String) {
+pub(crate) fn appended(kind: &Kind, name: &str, stage: &str) -> (String, String) {
     (format!("decisions.{}.route.+", kind.name), format!("{{ name = \"{name}\", {stage} }}"))
 }
 

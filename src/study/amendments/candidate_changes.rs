@@ -3,9 +3,8 @@
 //! run.
 
 use super::amendment::{ALTERNATIVE_RULE_EDITS, Amendment, moved_limit};
-use super::evolution::is_overwritten;
-use super::plan_parameters::two_digits;
-use super::{Goal, Plan, added_stages, controls, identity_checks};
+use super::two_digits;
+use super::{added_stages, controls, identity_checks};
 use crate::runs::variants::Variant;
 use folkmoot_base::format;
 use folkmoot_base::rules::Asks;
@@ -14,15 +13,15 @@ use folkmoot_base::units::Money;
 use folkmoot_base::units::Ticks;
 use folkmoot_model::attack::amend::key_label;
 use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{BodyKind, InsidersFile, Kind, Length, NONE, Pays, Scenario, knobs};
+use folkmoot_model::scenario::{
+    AdversaryFile, BodyKind, InsidersFile, Kind, Length, NONE, Pays, Scenario, knobs,
+};
 use folkmoot_model::story::words::list;
 
 /// Which changes are drafted.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum AmendmentScope {
-    /// Those that may keep an adversary out.
-    Safeguards,
-    /// Those too that make deciding easier.
+    /// Those that make deciding harder, and those that make it easier.
     BothWays,
     /// In place of other numbers, each time cut to a [part](DEEP_CUT) of itself.
     DeepCuts,
@@ -61,8 +60,11 @@ fn drafts(
 pub fn single_changes(scenario: &Scenario) -> Vec<(Amendment, Scenario)> {
     let Some(baseline) = Variant::new(scenario, &[]) else { return Vec::new() };
     let before = &baseline.scenario;
-    let ring =
-        scenario.organisation.adversary.as_ref().map(|_| Plan::of(&scenario.resolved).insiders);
+    let ring = scenario
+        .organisation
+        .adversary
+        .as_ref()
+        .map(|_| AdversaryFile::of(&scenario.resolved).insiders);
     distinct_variants(before, drafts(before, AmendmentScope::BothWays, ring.as_ref()), |draft| {
         let is_number = draft
             .edits
@@ -81,27 +83,9 @@ pub(crate) fn deep_cuts(scenario: &Scenario) -> Vec<Amendment> {
     cuts
 }
 
-/// Every change that may answer an attack, with the rules that it gives. Easier rules answer only an
-/// obstruction.
-///
-/// * `ring`: the insiders of the worst hole.
-/// * `further`: drafts that answer the plans found.
-pub(crate) fn against(
-    scenario: &Scenario,
-    goal: Goal,
-    ring: &InsidersFile,
-    further: Vec<Amendment>,
-) -> Vec<(Amendment, Scenario)> {
-    let Some(baseline) = Amendment::default().apply_to_scenario(scenario) else {
-        return Vec::new();
-    };
-    let before = &baseline.scenario;
-    let scope = if goal.is_theft() { AmendmentScope::Safeguards } else { AmendmentScope::BothWays };
-    let mut drafts = [drafts(before, scope, Some(ring)), further].concat();
-    drafts.retain(|draft| !is_overwritten(before, draft));
-    distinct_variants(before, drafts, |draft| {
-        draft.apply_to_scenario(before).filter(|variant| variant.is_advisable(&baseline))
-    })
+/// Returns every change of one stage or of one body's meetings, tighter or looser.
+pub(crate) fn of_procedure(scenario: &Scenario) -> Vec<Amendment> {
+    drafts(scenario, AmendmentScope::BothWays, None)
 }
 
 /// Returns the changes that may stop a tactic: every change of one rule, a quorum of votes in favour, an
@@ -189,7 +173,7 @@ fn draft_for_each_kind(
 
 /// Keeps the drafts that `apply` accepts and whose scenario differs from the baseline and from
 /// those of all earlier drafts.
-fn distinct_variants(
+pub(crate) fn distinct_variants(
     baseline: &Scenario,
     drafts: Vec<Amendment>,
     apply: impl Fn(&Amendment) -> Option<Variant>,
@@ -202,7 +186,7 @@ fn distinct_variants(
 }
 
 /// Who may ask, for all kinds alike.
-pub(super) fn admission_changes(scenario: &Scenario) -> Vec<Amendment> {
+pub(crate) fn admission_changes(scenario: &Scenario) -> Vec<Amendment> {
     let rules = [
         ("each member may have only one open proposal of each kind", "open_at_most", "1"),
         (
@@ -430,16 +414,13 @@ mod tests {
             let edits = [("decisions.allocation.route".to_owned(), stage)];
             let (scenario, _) =
                 Scenario::load_with("../../scenarios/partnership.toml", &edits).unwrap();
-            let drafts = against(
-                &scenario,
-                Goal::Money,
-                &InsidersFile { group: "core".to_owned(), seats: 1, ..InsidersFile::default() },
-                Vec::new(),
-            );
-            drafts
-                .iter()
-                .flat_map(|(draft, _)| &draft.edits)
-                .any(|(path, _)| path == "decisions.allocation.route.council.recuse")
+            let baseline = Amendment::default().apply_to_scenario(&scenario).unwrap();
+            let recuses = |draft: &Amendment| {
+                let mut paths = draft.edits.iter().map(|(path, _)| path);
+                paths.any(|path| path == "decisions.allocation.route.council.recuse")
+            };
+            let draft = of_procedure(&scenario).into_iter().find(recuses).unwrap();
+            draft.apply_to_scenario(&scenario).is_some_and(|it| it.is_advisable(&baseline))
         };
         assert_eq!([3, 4].map(recuses), [true, false], "of four seats");
     }

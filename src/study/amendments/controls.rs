@@ -2,14 +2,15 @@
 //! a control that is there.
 
 use super::amendment::{Amendment, is_held_by};
-use super::episode::sanctions_accused;
-use super::plan_parameters::{two_digits, two_digits_down, two_digits_up};
+use super::{two_digits, two_digits_down, two_digits_up};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::{BodyId, Money};
 use folkmoot_base::{format, math};
 use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{BodyKind, InsidersFile, Kind, Limit, NONE, Pays, Scenario, Source};
+use folkmoot_model::scenario::{
+    BodyKind, InsidersFile, Kind, Limit, NONE, Pays, Scenario, Source, Trigger,
+};
 use folkmoot_model::story::words::list;
 
 /// Share of each stream's proposals that a largest proposal allows.
@@ -37,6 +38,15 @@ pub(crate) fn draft(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> 
         .chain(wallets(scenario))
         .chain(others.concat());
     all.filter(|draft| !draft.edits.is_empty()).collect()
+}
+
+/// Returns whether an accusation is enough to open a case.
+pub(crate) fn sanctions_accused(scenario: &Scenario) -> bool {
+    scenario
+        .organisation
+        .sanctions
+        .as_ref()
+        .is_some_and(|sanctions| sanctions.on.contains(&Trigger::Accusation))
 }
 
 /// What some streams of honest proposals ask for, in major units.
@@ -85,23 +95,23 @@ impl Demand {
     }
 }
 
-fn rounded_up(major: f64) -> Money {
+pub(crate) fn rounded_up(major: f64) -> Money {
     Money(two_digits_up(((major * Money::MAJOR as f64) as u64).max(1)))
 }
 
 /// Whether a run is long enough to show the effect of something that takes so many days.
-fn fits(scenario: &Scenario, days: u32) -> bool {
+pub(crate) fn fits(scenario: &Scenario, days: u32) -> bool {
     f64::from(days) <= scenario.clock.days(scenario.horizon)
 }
 
 /// Returns a sum that nine in ten requests of the dearest stream stay within.
-pub(super) fn large_sum(scenario: &Scenario) -> Option<Money> {
+pub(crate) fn large_sum(scenario: &Scenario) -> Option<Money> {
     let dearest = &scenario.sources[scenario.dearest_source()?.idx()];
     Some(dearest.cost.quantile(0.9)).filter(|sum| *sum > 0.0).map(rounded_up)
 }
 
 /// Returns what honest members ask a body to approve in a month, on average.
-pub(super) fn monthly_approvals(scenario: &Scenario, body: BodyId) -> Option<Money> {
+pub(crate) fn monthly_approvals(scenario: &Scenario, body: BodyId) -> Option<Money> {
     let approves = |it: &Source| scenario.approver(it, rounded_up(it.cost.median())) == Some(body);
     Demand::of(scenario, approves).map(|demand| rounded_up(30.0 * demand.per_day))
 }
@@ -183,7 +193,7 @@ fn largest_proposal(scenario: &Scenario) -> Option<Amendment> {
 
 /// Limits on all kinds, on all cells, and on each body that approves. Those that would only repeat
 /// the first are left out.
-fn period_limits(scenario: &Scenario, (days, margin): (u32, f64)) -> Vec<Amendment> {
+pub(crate) fn period_limits(scenario: &Scenario, (days, margin): (u32, f64)) -> Vec<Amendment> {
     let limit = |holders: &[Holder], verb: &str, are_named: bool| {
         let mut amounts: Vec<_> = holders
             .iter()
@@ -416,6 +426,12 @@ fn dismissal_by_motion(
     Some(Amendment::with_edits(words, edits))
 }
 
+/// Returns what an audit of so many days is assumed to cost; `None` if nothing is spent.
+pub(crate) fn audit_fee(scenario: &Scenario, days: u32) -> Option<Money> {
+    let spent = Demand::of_spending(scenario)?.per_day * f64::from(days);
+    Some(Money(two_digits(AUDIT_FEE * spent * Money::MAJOR as f64)))
+}
+
 /// None unless a finding has a consequence.
 fn audits(scenario: &Scenario) -> Vec<Amendment> {
     let rules = &scenario.organisation;
@@ -426,25 +442,23 @@ fn audits(scenario: &Scenario) -> Vec<Amendment> {
             .kinds
             .iter()
             .any(|kind| kind.admission.bars_thieves || kind.instalments.is_some());
-    let Some(demand) =
-        Demand::of_spending(scenario).filter(|_| has_consequence && rules.audit.is_none())
-    else {
+    if !has_consequence || rules.audit.is_some() {
         return Vec::new();
-    };
+    }
+
     let audit = |days: u32| {
-        let fee =
-            Money(two_digits(AUDIT_FEE * demand.per_day * f64::from(days) * Money::MAJOR as f64));
+        let fee = audit_fee(scenario, days)?;
         let words = format!(
             "all payments are audited every {days} days, for {} each time",
             format::money(&scenario.currency, fee)
         );
-        Amendment::new(
+        Some(Amendment::new(
             words,
             "audit".to_owned(),
             format!("{{ every = \"{days} days\", cost = {} }}", fee.major()),
-        )
+        ))
     };
-    [90, 30].into_iter().filter(|days| fits(scenario, 2 * days)).map(audit).collect()
+    [90, 30].into_iter().filter(|days| fits(scenario, 2 * days)).filter_map(audit).collect()
 }
 
 #[cfg(test)]

@@ -1,8 +1,8 @@
 //! A change of the rules, and what those who draft one share.
 
 use crate::runs::variants::Variant;
-use folkmoot_base::format::{distinct, list};
 use folkmoot_base::rules::Flaw;
+use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
 use folkmoot_model::drafting;
 use folkmoot_model::scenario::{Body, InsidersFile, Kind, NONE, Scenario};
@@ -21,35 +21,18 @@ pub struct Amendment {
     pub combined: Vec<String>,
 }
 
-/// The keys in the path of an edit, and what such an edit brings; the first that fits counts.
-const TOPICS: [(&[&str], &str); 13] = [
-    (&["limit"], "a spending limit"),
-    (&["instalments"], "instalments"),
-    (&["wallet", "budget"], "wallets"),
-    (&["reserve"], "a reserve"),
-    (&["recover"], "recovery of thefts"),
-    (&["sanctions", "bars_thieves"], "sanctions"),
-    (&["audit"], "audits"),
-    (&["identity", "votes_after"], "checks on newcomers"),
-    (&["meets"], "new rules for meetings"),
-    (&["+"], "a further stage"),
-    (&["when"], "a new threshold for approval"),
-    (&["route"], "a new decision rule"),
-    (&["decisions"], "a limit on proposals"),
-];
-
 impl Amendment {
-    pub(super) fn new(words: String, path: String, value: impl Into<String>) -> Amendment {
+    pub(crate) fn new(words: String, path: String, value: impl Into<String>) -> Amendment {
         Amendment::with_edits(words, vec![(path, value.into())])
     }
 
-    pub(super) fn with_edits(words: String, edits: Vec<(String, String)>) -> Amendment {
+    pub(crate) fn with_edits(words: String, edits: Vec<(String, String)>) -> Amendment {
         Amendment { words, edits, combined: Vec::new() }
     }
 
     /// Applies the change and removes the adversary; `None` if the result is invalid. Drafting
     /// defects count as warnings, except for a seat that decides alone, which may be intended.
-    pub(super) fn apply_to_scenario(&self, scenario: &Scenario) -> Option<Variant> {
+    pub(crate) fn apply_to_scenario(&self, scenario: &Scenario) -> Option<Variant> {
         let mut variant = Variant::new(
             scenario,
             &[&self.edits[..], &[("adversary".to_owned(), NONE.to_owned())]].concat(),
@@ -69,29 +52,15 @@ impl Amendment {
         self.combined.iter().map(String::as_str).collect()
     }
 
-    /// Names what it changes in a few words: `a spending limit and instalments`.
-    #[doc(hidden)]
-    pub fn topics(&self) -> String {
-        let topic = |(path, _): &(String, String)| {
-            let has = |key: &str| path.split('.').any(|part| part == key);
-            TOPICS
-                .iter()
-                .find(|(keys, _)| keys.iter().any(|key| has(key)))
-                .map_or("another rule", |it| it.1)
-                .to_owned()
-        };
-        list(&distinct(self.edits.iter().map(topic)))
-    }
-
     /// Returns the text of a scenario with this change; without its adversary, if that no longer fits.
     #[doc(hidden)]
     pub fn scenario_text(&self, scenario: &Scenario) -> Option<String> {
-        let name = scenario.display_name();
-        let title = toml::Value::from(format!("{name}, with {}", self.topics())).to_string();
-        let titled = Amendment {
-            edits: [&self.edits[..], &[("title".to_owned(), title)]].concat(),
-            ..self.clone()
-        };
+        let text = |words: String| toml::Value::from(words).to_string();
+        let labels = [
+            ("title".to_owned(), text("With the remedy".to_owned())),
+            ("summary".to_owned(), text(format!("{}.", capital(&self.words)))),
+        ];
+        let titled = Amendment { edits: [&self.edits[..], &labels].concat(), ..self.clone() };
         let variant =
             Variant::new(scenario, &titled.edits).or_else(|| titled.apply_to_scenario(scenario));
         Some(variant?.scenario.resolved)
@@ -118,7 +87,7 @@ impl Amendment {
 
 /// Returns whether a body has no member but the insiders; one that a change or newcomers have yet
 /// to fill has none.
-pub(super) fn is_held_by(scenario: &Scenario, body: &Body, ring: &InsidersFile) -> bool {
+pub(crate) fn is_held_by(scenario: &Scenario, body: &Body, ring: &InsidersFile) -> bool {
     let members = body.members(&scenario.groups);
     body.groups.iter().any(|group| scenario.groups[group.idx()].name == ring.group)
         && ring.seats >= members
@@ -127,7 +96,7 @@ pub(super) fn is_held_by(scenario: &Scenario, body: &Body, ring: &InsidersFile) 
 }
 
 /// Edits of a vote that need not be safeguards: their words, key and value.
-pub(super) const ALTERNATIVE_RULE_EDITS: [(&str, &str, &str); 4] = [
+pub(crate) const ALTERNATIVE_RULE_EDITS: [(&str, &str, &str); 4] = [
     ("a simple majority is enough", "majority", "\"half\""),
     (
         "passing requires three fifths of the votes for and against",
@@ -144,7 +113,7 @@ pub(super) const ALTERNATIVE_RULE_EDITS: [(&str, &str, &str); 4] = [
 
 /// Returns the edits that move a limit wherever it stands in a route; moving it in one stage only
 /// would open a gap.
-pub(super) fn moved_limit(kind: &Kind, limit: Money, new: Money) -> Vec<(String, String)> {
+pub(crate) fn moved_limit(kind: &Kind, limit: Money, new: Money) -> Vec<(String, String)> {
     let mut edits = Vec::new();
     for stage in &kind.route {
         let guards =

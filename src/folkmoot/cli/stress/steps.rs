@@ -1,0 +1,110 @@
+//! Shows and saves each answer of `stress` when it is known, so that an interruption leaves a report.
+
+use super::tables;
+use super::text::{Renderer, paragraph};
+use crate::cli::supervisor::report_cards;
+use crate::cli::{Failure, Output, messages};
+use crate::report::stress::{Attacks, StressReport, build_report};
+use crate::stress::{
+    Attack, Halt, PlanEvaluator, Remedies, Step, Vulnerabilities, bounds, find_attacks_in_steps,
+    remedies_in_steps,
+};
+use folkmoot_base::format::list;
+use indicatif::ProgressBar;
+use std::cell::RefCell;
+
+const UNFINISHED: &str = "The search was interrupted, so this is the best that is known so far.";
+
+/// A search, with the last screen that it has saved.
+pub(super) struct Steps<'r> {
+    renderer: &'r Renderer<'r>,
+    /// A resumed search that has not caught up knows less than the folder does.
+    is_resumed: bool,
+    screen: RefCell<String>,
+}
+
+impl<'r> Steps<'r> {
+    pub(super) fn new(renderer: &'r Renderer<'r>, is_resumed: bool) -> Self {
+        Steps { renderer, is_resumed, screen: RefCell::default() }
+    }
+
+    /// Searches, with a line on standard error for each step.
+    pub(super) fn search(
+        &self,
+        lab: &mut PlanEvaluator,
+        bar: &ProgressBar,
+        tries_remedies: bool,
+    ) -> Result<StressReport<Attacks>, Halt> {
+        let Renderer { scenario, terms, .. } = *self.renderer;
+        let words = self.renderer.words();
+        let say = |text: String| bar.suspend(|| messages::say(paragraph(&text, "").trim_end()));
+        let clause =
+            |attack: &Attack| format!("{} can {}", attack.ring, words.describe_damage(attack));
+
+        say("Trying the named attacks.".to_owned());
+        let attacks = find_attacks_in_steps(lab, scenario, terms, &|step| match step {
+            Step::FirstAttack(attack) => {
+                say(format!("Provisional, from its first runs: {}.", clause(attack)))
+            }
+            Step::NamedAttacks(found) => {
+                self.save(found, None);
+                let rows: Vec<String> = found.holes.iter().map(clause).collect();
+                let rows = if rows.is_empty() { "none works".to_owned() } else { list(&rows) };
+                say(format!("Named attacks: {rows}. Searching for better ones."));
+            }
+        })?;
+        report_cards("attacks", words.attack_cards(&attacks));
+
+        let mut remedies = None;
+        if tries_remedies && !attacks.holes.is_empty() {
+            self.save(&attacks, None);
+            say("Trying the named remedies.".to_owned());
+            remedies = remedies_in_steps(lab, scenario, terms, &attacks, &|so_far| {
+                self.save(&attacks, Some(so_far));
+                if let Some(best) = so_far.recommended() {
+                    say(format!("Best change so far: {}. Checking it.", best.change.words));
+                }
+            })?;
+        }
+        if let Some(remedies) = &remedies {
+            report_cards("changes", words.remedy_cards(&attacks, remedies));
+        }
+        Ok(build_report(
+            lab,
+            scenario,
+            terms.clone(),
+            Attacks { attacks, bounds: bounds(scenario), remedies },
+        ))
+    }
+
+    /// Writes the files of a report so far. If that fails, the last write will, and says why.
+    fn save(&self, found: &Vulnerabilities, remedies: Option<&Remedies>) {
+        let renderer = self.renderer;
+        report_cards("attacks", renderer.words().attack_cards(found));
+        if let Some(remedies) = remedies {
+            report_cards("changes", renderer.words().remedy_cards(found, remedies));
+        }
+        if self.is_resumed && remedies.is_none() && renderer.folder.join(tables::ATTACKS).exists() {
+            return;
+        }
+
+        let mut summary = renderer.words().summary(found, remedies);
+        summary.limits = format!("{UNFINISHED} {}", summary.limits);
+        let output =
+            renderer.with_files(Output::from_text(String::new()), &summary, found, remedies);
+        if tables::remove_stale_files(output, renderer.folder).save(renderer.folder).is_ok() {
+            self.screen.replace(renderer.render_screen(summary, found));
+        }
+    }
+
+    /// Prints the last screen that was saved, unless a program reads the output.
+    ///
+    /// # Errors
+    /// If nothing can be printed.
+    pub(super) fn print_best_so_far(&self) -> Result<(), Failure> {
+        if !self.renderer.json {
+            messages::print(&self.screen.borrow())?;
+        }
+        Ok(())
+    }
+}

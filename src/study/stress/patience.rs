@@ -1,0 +1,63 @@
+//! Ends a run of the search once its adversary has given up. Reported figures come from whole runs.
+
+use folkmoot_base::units::Money;
+use folkmoot_model::attack::Move;
+use folkmoot_model::event::{Event, Outcome};
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::world::World;
+
+/// How much of a run is needed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Extent {
+    /// All that its episode says must be right.
+    Whole,
+    /// Only the money that is taken must be.
+    Thefts,
+}
+
+pub(crate) fn is_refusal(outcome: Outcome) -> bool {
+    matches!(outcome, Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn)
+}
+
+/// The refusals in a row that a plan has met, and after how many it quits.
+pub(crate) struct Patience {
+    n_refusals: u32,
+    max_refusals: u32,
+}
+
+impl Patience {
+    /// Returns `None` unless the run may end with the last request. Instalments are paid later.
+    pub(crate) fn of(scenario: &Scenario, extent: Extent) -> Option<Patience> {
+        if extent == Extent::Whole || scenario.kinds.iter().any(|kind| kind.instalments.is_some()) {
+            return None;
+        }
+
+        let refusals = |step: &Move| if let Move::Quit(quit) = step { quit.refusals } else { None };
+        let max_refusals =
+            scenario.organisation.adversary.as_ref()?.plan.iter().find_map(refusals)?;
+        Some(Patience { n_refusals: 0, max_refusals })
+    }
+
+    /// Counts the refusals of a tick, and returns whether no further request can be paid.
+    pub(crate) fn is_exhausted_by(&mut self, world: &World, events: &[Event]) -> bool {
+        let proposals = world.proposals();
+        let is_dishonest = |at: usize| proposals.diverted()[at] > Money(0);
+        let before = self.n_refusals;
+        for event in events {
+            match *event {
+                Event::Decided(id, Outcome::Executed) if is_dishonest(id.idx()) => {
+                    self.n_refusals = 0
+                }
+                Event::Decided(id, outcome) if is_dishonest(id.idx()) && is_refusal(outcome) => {
+                    self.n_refusals += 1;
+                }
+                _ => {}
+            }
+        }
+
+        let is_open = |at: usize| is_dishonest(at) && proposals.outcome()[at].is_none();
+        self.n_refusals > before
+            && self.n_refusals >= self.max_refusals
+            && !(0..proposals.count()).any(is_open)
+    }
+}

@@ -1,0 +1,189 @@
+//! Drafts in which somebody else must agree. Who that is follows from the size of a body.
+
+use super::Drafter;
+use crate::amendments::Amendment;
+use crate::amendments::added_stages::{appended, only_applies};
+use crate::amendments::controls::large_sum;
+use crate::stress::attack_target::n_seats;
+use crate::stress::rows::Row;
+use folkmoot_base::format;
+use folkmoot_base::rules::Asks;
+use folkmoot_base::rules::route::{Decider, Stage};
+use folkmoot_base::text::count;
+use folkmoot_base::units::{BodyId, Money};
+use folkmoot_model::scenario::{Body, BodyKind, Kind};
+use std::ops::RangeInclusive;
+
+/// The seats of a body that can look at each payment.
+const SMALL: RangeInclusive<u32> = 3..=12;
+
+/// The days after which a request lapses that nobody has approved.
+const DAYS_TO_SIGN: u32 = 30;
+
+/// The name of a new body, and the seats of one that has new members.
+const GUARDIANS: &str = "guardians";
+const N_GUARDIANS: u32 = 3;
+
+impl Drafter<'_> {
+    pub(super) fn approvals(&self) -> Vec<Amendment> {
+        let signers = self.standing_bodies(1..=1);
+        let boards = self.standing_bodies(SMALL);
+        let on_the_way = |id: &BodyId| {
+            self.kinds
+                .iter()
+                .any(|kind| kind.route.iter().any(|it| it.decider == Decider::Body(*id)))
+        };
+
+        let mut drafts = vec![self.recusal()];
+        let signer = signers.iter().find(|id| !on_the_way(id) && !self.is_held_by_thief(**id));
+        drafts.extend(signer.map(|id| self.second_signature(*id)));
+        drafts.extend(boards.first().map(|id| self.approval_by(*id, 1, None)));
+
+        // A body that decides already has been passed, or holds the thieves.
+        let outside = boards.iter().find(|id| !on_the_way(id) && !self.is_held_by_thief(**id));
+        for id in format::distinct(boards.first().into_iter().chain(outside)) {
+            let majority = n_seats(self.scenario, self.body(*id)) / 2 + 1;
+            drafts.push(self.approval_by(*id, majority, None));
+            drafts.extend(
+                large_sum(self.scenario).map(|sum| self.approval_by(*id, majority, Some(sum))),
+            );
+        }
+
+        if boards.is_empty() {
+            drafts.extend(self.new_bodies());
+        }
+        drafts
+    }
+
+    fn body(&self, id: BodyId) -> &Body {
+        &self.scenario.bodies[id.idx()]
+    }
+
+    /// Returns the bodies with so many seats that no stranger can enter by a false name or a token.
+    fn standing_bodies(&self, seats: RangeInclusive<u32>) -> Vec<BodyId> {
+        let is_fit = |id: &BodyId| {
+            let body = self.body(*id);
+            body.kind != BodyKind::Cell
+                && body.identity.is_none()
+                && body.drawn.is_none()
+                && seats.contains(&n_seats(self.scenario, body))
+                && !only_applies(self.scenario, *id)
+        };
+        (0..self.scenario.bodies.len()).map(BodyId::at).filter(is_fit).collect()
+    }
+
+    /// Returns whether the member who steals alone holds this office.
+    fn is_held_by_thief(&self, id: BodyId) -> bool {
+        let body = self.body(id);
+        let mut lone = self.found.holes.iter().filter(|it| it.row == Row::One);
+        lone.any(|attack| match attack.adversary.insiders.origin() {
+            (_, Some(office)) => office == body.name,
+            (group, None) => {
+                body.elected.is_none()
+                    && body.groups.iter().all(|id| self.scenario.groups[id.idx()].name == group)
+            }
+        })
+    }
+
+    fn recusal(&self) -> Amendment {
+        let needs_it = |stage: &&Stage| {
+            stage.mechanism.asks() != Asks::Nothing
+                && !stage.mechanism.is_alone()
+                && !stage.recuses_proposer
+        };
+        self.change(["nobody may approve his or her own request", ""], |kind| {
+            let edit = |stage: &Stage| {
+                (
+                    format!("decisions.{}.route.{}.recuse", kind.name, stage.name),
+                    "\"proposer\"".to_owned(),
+                )
+            };
+            kind.route.iter().filter(needs_it).map(edit).collect()
+        })
+    }
+
+    fn second_signature(&self, id: BodyId) -> Amendment {
+        let name = &self.body(id).name;
+        let words = format!("the {} must also sign every payment", self.scenario.called(name));
+        let stage = format!("executive = {{ body = \"{name}\" }}");
+        self.change([&words, ""], |kind| vec![appended(kind, "signature", &stage)])
+    }
+
+    /// So many members of a body, other than the asker, must approve what costs more than a sum.
+    fn approval_by(&self, id: BodyId, n_approvals: u32, above: Option<Money>) -> Amendment {
+        let name = &self.body(id).name;
+        let words = format!(
+            "{} of the {}, other than the asker, must approve every payment",
+            count(n_approvals),
+            self.scenario.called(name)
+        );
+        let sum =
+            above.map(|sum| format!(" above {}", format::money(&self.scenario.currency, sum)));
+        let guard = above.map(|sum| format!("when = {{ cost_above = {} }}, ", sum.major()));
+        let stage = guard.unwrap_or_default() + &approval_stage(name, n_approvals);
+        self.change([&(words + &sum.unwrap_or_default()), ""], |kind| {
+            vec![appended(kind, "approval", &stage)]
+        })
+    }
+
+    /// Returns a new body for each small group that has a say, and else one with new members.
+    fn new_bodies(&self) -> Vec<Amendment> {
+        let scenario = self.scenario;
+        let has_say = |at: usize| {
+            let seats = |body: &Body| body.groups.iter().any(|id| id.idx() == at);
+            let decides = |kind: &&Kind| {
+                kind.route
+                    .iter()
+                    .any(|it| matches!(it.decider, Decider::Body(id) if seats(self.body(id))))
+            };
+            self.kinds.iter().any(decides)
+                && scenario.cells.iter().all(|cell| cell.group.idx() != at)
+        };
+        let is_fit = |at: &usize| SMALL.contains(&scenario.groups[*at].count) && has_say(*at);
+
+        let of_group = |at: usize| {
+            let group = &scenario.groups[at];
+            let who = format!(
+                "{} of the {} {}",
+                count(group.count / 2 + 1),
+                count(group.count),
+                scenario.people(at)
+            );
+            let seat = (format!("people.{}.seats.+", group.name), format!("\"{GUARDIANS}\""));
+            self.new_body(&who, group.count, seat)
+        };
+        let mut drafts: Vec<Amendment> =
+            (0..scenario.groups.len()).filter(is_fit).take(2).map(of_group).collect();
+
+        if drafts.is_empty() {
+            let people = format!(
+                "{{ archetype = \"domain_expert\", count = {N_GUARDIANS}, seats = [\"{GUARDIANS}\"] }}"
+            );
+            let who = format!(
+                "{} of {} newly appointed {GUARDIANS}",
+                count(N_GUARDIANS / 2 + 1),
+                count(N_GUARDIANS)
+            );
+            drafts.push(self.new_body(&who, N_GUARDIANS, (format!("people.{GUARDIANS}"), people)));
+        }
+        drafts
+    }
+
+    fn new_body(&self, who: &str, n_seats: u32, members: (String, String)) -> Amendment {
+        let stage = approval_stage(GUARDIANS, n_seats / 2 + 1);
+        let words = format!("{who} must approve every payment");
+        let mut draft = self.change([&words, ""], |kind| vec![appended(kind, "approval", &stage)]);
+        draft.edits.extend([
+            (format!("bodies.{GUARDIANS}"), "{ kind = \"council\" }".to_owned()),
+            members,
+        ]);
+        draft
+    }
+}
+
+fn approval_stage(body: &str, n_approvals: u32) -> String {
+    format!(
+        "council = {{ body = \"{body}\", approvals = {n_approvals} }}, at = \"any_day\", recuse = \"proposer\", \
+         lapses_after = \"{DAYS_TO_SIGN} days\""
+    )
+}

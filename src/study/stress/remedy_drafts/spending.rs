@@ -1,0 +1,173 @@
+//! Drafts that bound the total, or that find a theft and end it.
+
+use super::Drafter;
+use crate::amendments::Amendment;
+use crate::amendments::added_stages::appended;
+use crate::amendments::controls::{
+    audit_fee, fits, large_sum, monthly_approvals, period_limits, rounded_up,
+};
+use crate::stress::attack_target::n_seats;
+use folkmoot_base::format::{self, distinct, list};
+use folkmoot_base::rules::Asks;
+use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::weight::Measure;
+use folkmoot_base::units::{BodyId, Money};
+use folkmoot_model::scenario::{BodyKind, Kind};
+
+/// The days of a total, and the standard deviations by which it exceeds what honest members ask for.
+const PERIODS: [(u32, f64); 2] = [(90, 0.5), (30, 0.5)];
+
+const DAYS_BETWEEN_AUDITS: u32 = 90;
+const DAYS_OF_SUSPENSION: u32 = 180;
+const DAYS_BETWEEN_INSTALMENTS: u32 = 30;
+
+impl Drafter<'_> {
+    /// Returns a total for a period; and the same with a higher body beyond it.
+    pub(super) fn totals(&self) -> Vec<Amendment> {
+        let Some(period) = PERIODS.into_iter().find(|(days, _)| fits(self.scenario, 2 * days))
+        else {
+            return Vec::new();
+        };
+
+        let mut limits = period_limits(self.scenario, period);
+        limits.retain(|draft| !draft.edits.is_empty());
+        limits.truncate(1);
+        self.referral(period.0).into_iter().chain(limits).collect()
+    }
+
+    /// Those who have the last word may approve what honest members ask for in a period, and the largest
+    /// body decides on the rest.
+    fn referral(&self, days: u32) -> Option<Amendment> {
+        let scenario = self.scenario;
+        let approvers = distinct(self.kinds.iter().flat_map(|kind| last_approvers(kind)));
+        let size = |id: &BodyId| n_seats(scenario, &scenario.bodies[id.idx()]);
+        let higher = (0..scenario.bodies.len())
+            .map(BodyId::at)
+            .filter(|id| self.counts_people(*id))
+            .max_by_key(size)?;
+
+        let mut edits = Vec::new();
+        let mut clauses = Vec::new();
+        for id in approvers.iter().filter(|id| size(id) < size(&higher)) {
+            let body = &scenario.bodies[id.idx()];
+            let Some(monthly) = monthly_approvals(scenario, *id) else { continue };
+            if body.limit.is_some() || body.kind == BodyKind::Cell {
+                continue;
+            }
+
+            let total = rounded_up(monthly.major() * f64::from(days) / 30.0);
+            let limit = format!(
+                "{{ amount = {}, every = \"{days} days\", beyond = \"referral\" }}",
+                total.major()
+            );
+            edits.push((format!("bodies.{}.limit", body.name), limit));
+            let total = format::money(&scenario.currency, total);
+            clauses.push(format!(
+                "the {} may approve a total of {total}",
+                scenario.called(&body.name)
+            ));
+        }
+        if edits.is_empty() {
+            return None;
+        }
+
+        // Every route on which a limited body decides needs the stage.
+        let upper = &scenario.bodies[higher.idx()];
+        let period = if upper.meets.is_some() { "" } else { ", period = \"14 days\"" };
+        let stage = format!("only = \"escalated\", vote = {{ body = \"{}\"{period} }}", upper.name);
+        let is_limited = |decider: Decider| matches!(decider, Decider::Body(id) if id != higher && approvers.contains(&id));
+        let kinds = scenario
+            .kinds
+            .iter()
+            .filter(|kind| kind.moves_money && kind.route.iter().any(|it| is_limited(it.decider)));
+        edits.extend(kinds.map(|kind| appended(kind, "referral", &stage)));
+
+        let words = format!(
+            "{} in {days} days, and beyond that the {} must vote",
+            list(&clauses),
+            scenario.called(&upper.name)
+        );
+        Some(Amendment::with_edits(words, edits))
+    }
+
+    /// Returns whether a vote by heads in a body is one by people. Wallets and false names are none.
+    fn counts_people(&self, id: BodyId) -> bool {
+        let body = &self.scenario.bodies[id.idx()];
+        let stages = self.scenario.all_stages();
+        let mut own = stages.iter().filter(|(_, stage)| stage.decider == Decider::Body(id));
+        body.kind != BodyKind::Cell
+            && body.identity.is_none()
+            && !own.any(|(_, stage)| stage.mechanism.weighting().basis.reads(Measure::Tokens))
+    }
+
+    /// Returns an audit that has a consequence, and instalments for large sums.
+    pub(super) fn discovery(&self) -> Vec<Amendment> {
+        self.audit().into_iter().chain(self.instalments()).collect()
+    }
+
+    fn audit(&self) -> Option<Amendment> {
+        let rules = &self.scenario.organisation;
+        if !fits(self.scenario, DAYS_OF_SUSPENSION) {
+            return None;
+        }
+
+        let mut edits = Vec::new();
+        let mut clauses = Vec::new();
+        if rules.audit.is_none() {
+            let fee = audit_fee(self.scenario, DAYS_BETWEEN_AUDITS)?;
+            edits.push((
+                "audit".to_owned(),
+                format!("{{ every = \"{DAYS_BETWEEN_AUDITS} days\", cost = {} }}", fee.major()),
+            ));
+            let fee = format::money(&self.scenario.currency, fee);
+            clauses.push(format!(
+                "the accounts are audited every {DAYS_BETWEEN_AUDITS} days, for {fee}"
+            ));
+        }
+
+        let mut consequence = "whoever is found stealing may ask for no more money".to_owned();
+        let paying = self.scenario.kinds.iter().filter(|kind| kind.pays_out);
+        edits.extend(
+            paying.map(|kind| (format!("decisions.{}.bars_thieves", kind.name), "true".to_owned())),
+        );
+        if rules.sanctions.as_ref().is_none_or(|it| it.suspend.is_none()) {
+            edits.push(("sanctions.suspend".to_owned(), format!("\"{DAYS_OF_SUSPENSION} days\"")));
+            consequence += &format!(" and is suspended for {DAYS_OF_SUSPENSION} days");
+        }
+        clauses.push(consequence);
+        Some(Amendment::with_edits(clauses.join(", and "), edits))
+    }
+
+    fn instalments(&self) -> Option<Amendment> {
+        let sum = large_sum(self.scenario)?;
+        if !fits(self.scenario, 3 * DAYS_BETWEEN_INSTALMENTS) {
+            return None;
+        }
+
+        let terms = format!(
+            "{{ count = 3, every = \"{DAYS_BETWEEN_INSTALMENTS} days\", cost_above = {} }}",
+            sum.major()
+        );
+        let words = format!("requests above {}", format::money(&self.scenario.currency, sum));
+        Some(self.change(
+            [&words, " are paid in three monthly instalments, with a check before the later ones"],
+            |kind| {
+                let edit = (format!("decisions.{}.instalments", kind.name), terms.clone());
+                if kind.instalments.is_none() { vec![edit] } else { Vec::new() }
+            },
+        ))
+    }
+}
+
+/// Returns, for each band of cost, the named body that is asked last.
+fn last_approvers(kind: &Kind) -> Vec<BodyId> {
+    let limits =
+        kind.route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]);
+    let last = |cost: Money| {
+        let mut way =
+            kind.route.iter().filter(|it| it.guard.holds(cost) && !it.guard.only_escalated);
+        let stage = way.rfind(|it| it.mechanism.asks() != Asks::Nothing)?;
+        if let Decider::Body(id) = stage.decider { Some(id) } else { None }
+    };
+    limits.flatten().chain([Money(u64::MAX)]).filter_map(last).collect()
+}

@@ -1,0 +1,74 @@
+//! Drafts against bought and borrowed votes. None of them counts members, who may be false names.
+
+use super::Drafter;
+use crate::amendments::{Amendment, identity_checks};
+use folkmoot_base::rules::route::Stage;
+use folkmoot_base::rules::weight::Measure;
+use folkmoot_model::attack::Move;
+use folkmoot_model::scenario::{Kind, knobs};
+
+const DAYS_BEFORE_VOTE: u32 = 7;
+
+/// The keys of a vote that are doubled, each with its words.
+const DOUBLED: [(&str, &str); 2] =
+    [("quorum", "the quorum is doubled"), ("period", "the vote lasts twice as long")];
+
+impl Drafter<'_> {
+    pub(super) fn votes(&self) -> Vec<Amendment> {
+        let mut drafts = Vec::new();
+        let mut moves = self.found.holes.iter().flat_map(|it| &it.adversary.plan);
+        if moves.any(|step| matches!(step, Move::Sybil(_))) {
+            drafts = identity_checks::draft(self.scenario);
+        }
+
+        drafts.extend(
+            DOUBLED.map(|(key, words)| self.change([words, ""], |kind| self.doubled(kind, key))),
+        );
+        let delay = format!("every request waits {DAYS_BEFORE_VOTE} days before its vote begins");
+        drafts.push(self.change([&delay, ""], |kind| self.delayed(kind).into_iter().collect()));
+        drafts.push(self.change(["each member may have only one request open", ""], |kind| {
+            vec![(format!("decisions.{}.open_at_most", kind.name), "1".to_owned())]
+        }));
+        drafts
+    }
+
+    /// Doubles the numbers below a key of each stage that is decided by tokens.
+    fn doubled(&self, kind: &Kind, key: &str) -> Vec<(String, String)> {
+        let path = |stage: &Stage| {
+            format!("decisions.{}.route.{}.{}.{key}", kind.name, stage.name, stage.mechanism.key())
+        };
+        let paths: Vec<String> =
+            kind.route.iter().filter(|it| counts_tokens(it)).map(path).collect();
+
+        let mut numbers = knobs(&self.scenario.resolved, false);
+        numbers.retain(|knob| {
+            let is_number =
+                knob.found.trim_matches('"').starts_with(|letter: char| letter.is_ascii_digit());
+            is_number && paths.iter().any(|path| knob.path.starts_with(path))
+        });
+        // The half comes first, and then the double, if it is valid.
+        numbers
+            .into_iter()
+            .filter_map(|knob| Some((knob.path, knob.others.into_iter().nth(1)?)))
+            .collect()
+    }
+
+    /// Returns the route of a kind with a wait in front, which outlasts a short loan.
+    fn delayed(&self, kind: &Kind) -> Option<(String, String)> {
+        if !kind.route.iter().any(counts_tokens) {
+            return None;
+        }
+
+        let scenario: toml::Table = self.scenario.resolved.parse().ok()?;
+        let stages = scenario.get("decisions")?.get(&kind.name)?.get("route")?.as_array()?;
+        let stages: Vec<String> = stages.iter().map(toml::Value::to_string).collect();
+        let wait = format!(
+            "{{ name = \"notice\", timelock = {{ delay = \"{DAYS_BEFORE_VOTE} days\" }} }}"
+        );
+        Some((format!("decisions.{}.route", kind.name), format!("[{wait}, {}]", stages.join(", "))))
+    }
+}
+
+fn counts_tokens(stage: &Stage) -> bool {
+    stage.mechanism.weighting().basis.reads(Measure::Tokens)
+}

@@ -1,0 +1,239 @@
+//! The report of a stress test in finished words. The terminal, the page and the plot only lay it out.
+
+use super::{Wording, row_label};
+use crate::experiment::authority::ShownTable;
+use crate::quantity::{duration_words, quoted};
+use crate::stress::rows::{MIN_RISE, attack_of};
+use crate::stress::{Attack, Goal, Remedies, Remedy, Row, Vulnerabilities};
+use folkmoot_base::format;
+use folkmoot_base::text::capital;
+use folkmoot_base::units::Money;
+
+/// Income that is lost is told from this share of the money at stake on.
+const MIN_LOST_INCOME: f64 = 0.05;
+
+/// A thief goes on after the first discovery if less than this share of the loss comes before it.
+const NEARLY_ALL: f64 = 0.85;
+
+/// A stress test as its readers see it.
+pub struct Summary {
+    /// The organisation, and what is at stake.
+    pub title: String,
+    /// The main finding, in sentences.
+    pub answer: Vec<String>,
+    /// The headings of the losses: today, and with the remedy if there is one.
+    pub headings: Vec<&'static str>,
+    /// Empty where no attack was found.
+    pub rows: Vec<ShownAttack>,
+    /// What follows the first discovery, and what else is lost.
+    pub aftermath: String,
+    /// The changes that are recommended, a sentence for each.
+    pub changes: Vec<String>,
+    /// The rows of the table of who decides what that they change.
+    pub changed_rows: ShownTable,
+    /// What they leave and cost, and the runner-up; or why nothing is recommended. In paragraphs.
+    pub assessment: Vec<String>,
+    /// What was tried, and what was not.
+    pub limits: String,
+}
+
+/// A row of the table of attacks.
+pub struct ShownAttack {
+    pub label: &'static str,
+    /// Everybody who must be dishonest; may be empty.
+    pub people: String,
+    /// One for each heading: the loss in words, and as the plot counts it.
+    pub losses: Vec<(String, f64)>,
+    /// What they do, or why there is no attack.
+    pub way: String,
+}
+
+impl Wording<'_> {
+    pub fn summary(&self, found: &Vulnerabilities, remedies: Option<&Remedies>) -> Summary {
+        let best = remedies.and_then(Remedies::recommended);
+        let mut answer = self.answer(found);
+        answer.extend(remedies.map(|it| self.describe_best_remedy(found, it)));
+
+        let parts = best.map_or_else(Vec::new, |it| it.change.parts());
+        Summary {
+            title: self.title(found),
+            answer,
+            headings: ["today"].into_iter().chain(best.map(|_| "with the remedy")).collect(),
+            rows: Row::ALL.into_iter().filter_map(|row| self.shown_row(row, found, best)).collect(),
+            aftermath: self.describe_aftermath(found),
+            changes: parts.into_iter().map(|part| format!("{}.", capital(part))).collect(),
+            changed_rows: best.map(|it| self.changed_rows(it)).unwrap_or_default(),
+            assessment: remedies.map_or_else(Vec::new, |it| self.assess(found, it)),
+            limits: self.describe_limits(found),
+        }
+    }
+
+    fn title(&self, found: &Vulnerabilities) -> String {
+        let scenario = self.scenario;
+        let name =
+            scenario.names.get("organisation").cloned().unwrap_or_else(|| scenario.display_name());
+        let time = duration_words(scenario.clock.days(scenario.horizon));
+        let stake = match self.terms.goal {
+            Goal::Money | Goal::Harm => format!("{} at stake", self.approx(found.funds)),
+            Goal::Control => "who can control the decisions".to_owned(),
+            Goal::Standstill => "who can halt the work".to_owned(),
+        };
+        format!("{}: {stake} over {time}", quoted(&name))
+    }
+
+    /// Tells of the attack that needs fewest people, and of the worst if that does clearly more.
+    fn answer(&self, found: &Vulnerabilities) -> Vec<String> {
+        let Some((first, worst)) = leading(found).zip(found.worst()) else {
+            return vec![self.describe_no_attack(found)];
+        };
+
+        let sentence = |attack: &Attack| {
+            let alone = if attack.row == Row::One { ", alone," } else { "" };
+            capital(&format!("{}{alone} can {}.", attack.ring, self.describe_damage(attack)))
+        };
+        let mut sentences = vec![sentence(first)];
+        if worst.loss > MIN_RISE * first.loss {
+            sentences.push(sentence(worst));
+        }
+        sentences
+    }
+
+    fn describe_no_attack(&self, found: &Vulnerabilities) -> String {
+        if self.terms.goal.is_theft() && self.scenario.kinds.iter().all(|kind| !kind.pays_out) {
+            return "No theft was tried, because no kind of decision pays anybody.".to_owned();
+        }
+
+        let best = found.best_try.as_ref().map_or_else(String::new, |best| {
+            format!(" At a loss, {} can {}.", best.ring, self.describe_outcome(best))
+        });
+        format!(
+            "No attack that was tried works.{best} This does not prove that the rules are safe."
+        )
+    }
+
+    /// Returns `None` for a row that says nothing: a ring where fewer members do enough.
+    fn shown_row(
+        &self,
+        row: Row,
+        found: &Vulnerabilities,
+        remedy: Option<&Remedy>,
+    ) -> Option<ShownAttack> {
+        let sides: Vec<&[Attack]> =
+            [&found.holes[..]].into_iter().chain(remedy.map(|it| &it.rows[..])).collect();
+        let has_own = |attacks: &&[Attack]| attacks.iter().any(|it| it.row == row);
+        if found.holes.is_empty() || row == Row::More && !sides.iter().any(has_own) {
+            return None;
+        }
+
+        let today = attack_of(&found.holes, row);
+        let own = today.filter(|it| it.row == row);
+        let way = match (own, today) {
+            (Some(attack), _) => self.describe_way(attack),
+            (None, Some(_)) => "today, no more than fewer members".to_owned(),
+            (None, None) if row != Row::Stranger => "no plan that was tried works".to_owned(),
+            (None, None) if found.is_open_to_strangers => {
+                "no purchase that was tried is worth its price".to_owned()
+            }
+            (None, None) => "no votes or seats are for sale".to_owned(),
+        };
+
+        let loss = |attacks: &&[Attack]| match attack_of(attacks, row) {
+            Some(it) if self.terms.goal == Goal::Money => (self.loss(it), it.taken),
+            Some(it) => (self.loss(it), 100.0 * it.loss),
+            None => ("nothing".to_owned(), 0.0),
+        };
+        // The label says all about a stranger who needs no member.
+        let people =
+            own.filter(|it| it.row != Row::Stranger || it.n_members > 1).map(|it| it.ring.clone());
+        Some(ShownAttack {
+            label: row_label(row),
+            people: people.unwrap_or_default(),
+            losses: sides.iter().map(loss).collect(),
+            way,
+        })
+    }
+
+    /// Says what the leading thief has when found out, and what the organisation loses besides.
+    fn describe_aftermath(&self, found: &Vulnerabilities) -> String {
+        let Some(attack) = leading(found) else { return String::new() };
+        if self.terms.goal != Goal::Money {
+            return String::new();
+        }
+
+        let total = self.approx(attack.taken);
+        let mut text = match attack.days_to_discovery {
+            None => format!("The theft of {total} is seldom found out within the run."),
+            Some(days) => {
+                let time = format::with_noun(format::count(days.ceil()), "day");
+                if attack.taken_before_discovery >= NEARLY_ALL * attack.taken {
+                    format!(
+                        "The {total} is gone before the first theft is found out, after about {time}."
+                    )
+                } else {
+                    let before = self.approx(attack.taken_before_discovery);
+                    let then = if self.removes_thieves() {
+                        ""
+                    } else {
+                        " No rule then suspends or bars the thief."
+                    };
+                    format!(
+                        "Of the {total}, {before} is gone before the first theft is found out, after about {time}.{then}"
+                    )
+                }
+            }
+        };
+
+        if attack.lost_income >= MIN_LOST_INCOME * found.funds {
+            let lost = self.approx(attack.lost_income);
+            text += &format!(
+                " A further {lost} is never paid in, because members or funders then leave."
+            );
+        }
+        text
+    }
+
+    fn removes_thieves(&self) -> bool {
+        let sanctions = self.scenario.organisation.sanctions.as_ref();
+        sanctions.is_some_and(|it| it.suspend.is_some() || it.dismiss.is_some())
+            || self.scenario.kinds.iter().any(|kind| kind.admission.bars_thieves)
+    }
+
+    fn describe_limits(&self, found: &Vulnerabilities) -> String {
+        let mut sentences = Vec::new();
+        if self.terms.goal.is_theft() {
+            sentences.push(
+                "This covers approvals only, not cash, cards, payroll or access to the bank."
+                    .to_owned(),
+            );
+        }
+        let plans = format::count_of(found.openings[0], "plan");
+        let check = if self.terms.runs > 0 { ", and a search around the best" } else { "" };
+        sentences.push(format!("Tried: {plans}{check}; a better attack may exist."));
+
+        if let Some(most) = self.terms.budget {
+            sentences.push(format!(
+                "Plans that cost more than {} at the assumed prices are left out.",
+                self.fmt_money(most)
+            ));
+        }
+        if !self.terms.moves.is_empty() {
+            sentences.push("Only some moves were allowed.".to_owned());
+        }
+        if found.is_open_to_strangers {
+            let prices = &self.scenario.organisation.prices;
+            let funds = Money((found.funds * Money::MAJOR as f64) as u64);
+            let fee = self.approx(prices.insider.of(prices.base(funds)).major());
+            sentences.push(format!(
+                "A stranger's costs are assumed; they include {fee} for each person who takes part."
+            ));
+        }
+        sentences.join(" ")
+    }
+}
+
+/// Returns the attack that a report leads with: the worse of one member's and a stranger's, or else the first.
+pub(super) fn leading(found: &Vulnerabilities) -> Option<&Attack> {
+    let single =
+        [Row::Stranger, Row::One].into_iter().filter_map(|row| attack_of(&found.holes, row));
+    single.max_by(|one, other| one.loss.total_cmp(&other.loss)).or(found.holes.first())
+}

@@ -1,0 +1,32 @@
+//! Counts the work of a run, so that the default search takes about as long for every organisation. The
+//! count is the same on every machine.
+
+use folkmoot_model::engine::Simulation;
+use folkmoot_model::scenario::{Scenario, overflows};
+
+/// The work of a tick, of a member in a tick, and of an event; fitted to the times of the library.
+const TICK: f64 = 20.0;
+const MEMBER: f64 = 1.0;
+const EVENT: f64 = 10.0;
+
+/// A run with up to this work gets the whole search. It is twice that of the flagship.
+const USUAL_WORK: f64 = 200_000.0;
+
+/// The count ends here, where a search has long had its least size.
+const MAX_WORK: f64 = 20.0 * USUAL_WORK;
+
+/// Returns the share of the usual runs that a search of a scenario gets, above 0, to 1.
+pub(super) fn share_of_runs(scenario: &Scenario) -> f64 {
+    let n_members = scenario.demand.parties;
+    let mut work = f64::from(scenario.horizon.0) * (TICK + MEMBER * n_members as f64);
+    if work < MAX_WORK {
+        let mut simulation = Simulation::new(scenario, 0).without_pivots();
+        while work < MAX_WORK
+            && simulation.step()
+            && !overflows(n_members, simulation.world().n_open())
+        {
+            work += EVENT * simulation.events().len() as f64;
+        }
+    }
+    (USUAL_WORK / work).min(1.0)
+}
