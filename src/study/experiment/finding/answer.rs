@@ -256,7 +256,7 @@ mod tests {
         );
         assert_eq!(
             answer(&[(WORK, 1.0, 0.99), (WAIT, 29.0, 4.0)]),
-            format!("{faster} No price shows.")
+            format!("{faster} No price shows in useful work, wrong decisions or the money.")
         );
         assert!(
             answer(&[(WORK, 1.0, 0.7), (WAIT, 29.0, 4.0)])
