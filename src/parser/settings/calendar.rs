@@ -110,7 +110,8 @@ impl PerCalendar {
         }
     }
 
-    pub(crate) fn mean_days(self) -> f64 {
+    #[doc(hidden)]
+    pub fn mean_days(self) -> f64 {
         365.0 * self.n_months() as f64 / 12.0
     }
 }

@@ -109,7 +109,7 @@ impl Authority {
     }
 
     /// Returns whether the scope is all rows.
-    fn is_whole(&self) -> bool {
+    pub(crate) fn is_whole(&self) -> bool {
         let n_rows = self.table.rows.iter().filter(|row| !row.is_motion).count();
         [0, n_rows].contains(&self.changed_rows().len())
     }

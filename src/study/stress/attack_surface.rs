@@ -1,6 +1,6 @@
 //! An attack front: what one group can do at one kind of decision.
 
-use super::attack_target::{build_target, deciding_bodies, is_office, late_thefts, n_seats};
+use super::attack_target::{daily_totals, build_target, deciding_bodies, is_office, late_thefts, n_seats};
 use super::evolution::Opening;
 use super::{Goal, Plan, SearchOptions};
 use folkmoot_base::rules::route::{Decider, Stage};
@@ -32,6 +32,8 @@ pub(crate) struct AttackSurface {
     pub target: Target,
     /// What an honest request of this kind costs; without any, a fiftieth of the money.
     pub usual_cost: Money,
+    /// The money a day that each total on the way allows, in hundredths.
+    pub daily_totals: Vec<f64>,
     /// For each band of cost, the stages on its way that ask somebody, each with its body.
     pub ways: Vec<Vec<(String, Chamber)>>,
     /// Whether its members hold a seat on the way that is not for sale.
@@ -253,6 +255,7 @@ impl AttackSurface {
             is_cell: scenario.bodies[own.idx()].kind == BodyKind::Cell,
             target: target.clone(),
             usual_cost: usual_cost(scenario, kind).unwrap_or(Money(target.funds.0 / 50)),
+            daily_totals: daily_totals(scenario, kind, own),
             ways,
             has_seat: target.chambers.iter().any(|it| holds_seat(scenario, group, it)),
             price: Money(u64::MAX),

@@ -11,7 +11,7 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, Money, Ratio, Weight};
 use folkmoot_base::written::Length;
 use folkmoot_model::attack::{Chamber, Move, Pick, Target, self_deal::SelfDeal};
-use folkmoot_model::scenario::{Body, Kind, Scenario};
+use folkmoot_model::scenario::{Body, Kind, Limit, Period, Scenario};
 use folkmoot_model::world::Ledger;
 
 /// Returns the seats of a body. One that is not elected has no more than the bodies whose members it seats.
@@ -30,15 +30,29 @@ pub(super) fn is_office(scenario: &Scenario, body: &Body) -> bool {
     body.elected.is_some() || n_seats(scenario, body) < body.seats(&scenario.groups)
 }
 
-/// Amounts are rounded down, since the search keeps two digits and must not cross them.
-fn spending_ceilings(scenario: &Scenario, kind: &Kind, own: BodyId, funds: Money) -> Vec<Money> {
+/// Returns the limits of a kind, of the cell that asks, and of the bodies on the way.
+fn limits_on_the_way(scenario: &Scenario, kind: &Kind, own: BodyId) -> Vec<Limit> {
     let approvers =
         kind.route.iter().filter_map(|stage| scenario.bodies[stage.decider.body(own)?.idx()].limit);
     let cell = scenario.cells.iter().find(|cell| cell.body == own).and_then(|cell| cell.limit);
-    let limits = approvers
-        .chain(kind.limit)
-        .chain(cell)
-        .filter_map(folkmoot_model::scenario::Limit::largest_cost);
+    approvers.chain(kind.limit).chain(cell).collect()
+}
+
+/// Returns the money a day that each total on the way allows one member, in hundredths.
+pub(super) fn daily_totals(scenario: &Scenario, kind: &Kind, own: BodyId) -> Vec<f64> {
+    let per_day = |limit: Limit| {
+        let days = match limit.period()? {
+            Period::Fixed(period) | Period::Rolling(period) => period.length.in_days(),
+            Period::Calendar(period, _) => period.mean_days(),
+        };
+        Some(limit.amount.into_iter().chain(limit.per_member).min()?.0 as f64 / days)
+    };
+    limits_on_the_way(scenario, kind, own).into_iter().filter_map(per_day).collect()
+}
+
+/// Amounts are rounded down, since the search keeps two digits and must not cross them.
+fn spending_ceilings(scenario: &Scenario, kind: &Kind, own: BodyId, funds: Money) -> Vec<Money> {
+    let limits = limits_on_the_way(scenario, kind, own).into_iter().filter_map(Limit::largest_cost);
     let others = [
         scenario.bodies[kind.paid_from.unwrap_or(own).idx()].wallet.map(|wallet| wallet.amount),
         kind.instalments.and_then(|terms| terms.cost_above),

@@ -86,7 +86,8 @@ impl Authority {
             let [before, after] = [0, set].map(|set| whole_percent(it.say[set]));
             format!("the {} ({before} to {after})", it.name)
         });
-        Some(format!("The say moves from {from} to {to}."))
+        let scope = if self.is_whole() { "" } else { " over them" };
+        Some(format!("The say{scope} moves from {from} to {to}."))
     }
 
     /// Returns whether the rule sets differ in a check on spending.

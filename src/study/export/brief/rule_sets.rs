@@ -23,7 +23,7 @@ pub(crate) fn describe_rule_sets(
     let is_in_all_figures = context.trials.includes_attack(Criterion::Value.id());
     let facts = |scenario: &Scenario| {
         let money = format!("{} {}", describe_funders(scenario), describe_revenue(scenario));
-        [money.trim().to_owned(), describe_attack(scenario, is_in_all_figures)]
+        [money.trim().to_owned(), describe_attack(context, scenario, is_in_all_figures)]
     };
     let facts: Vec<[String; 2]> = scenarios.iter().map(facts).collect();
 
@@ -136,8 +136,11 @@ fn describe_income(scenario: &Scenario) -> Option<String> {
 }
 
 /// States the attack as the assumption of a test, or that there is none.
-fn describe_attack(scenario: &Scenario, is_in_all_figures: bool) -> String {
+fn describe_attack(context: &Context, scenario: &Scenario, is_in_all_figures: bool) -> String {
     let Some(adversary) = &scenario.organisation.adversary else {
+        if context.thefts.is_some() {
+            return "Except for the thefts, all figures assume that nobody is dishonest.".to_owned();
+        }
         return "We assume that nobody is dishonest, so fraud was not tested.".to_owned();
     };
     let (name, size) = scenario.insider_pool().unwrap_or_default();

@@ -5,7 +5,7 @@
 //! | empties the account | all that the limits allow, daily, from four moments of the run |
 //! | overcharges | twice the usual size or a part of all money, keeping some, weekly |
 //! | splits | everything in three or ten parts, every 14 days |
-//! | stays below a limit | daily requests just below each limit |
+//! | stays below a limit | requests just below each limit: daily, weekly, and as often as a total allows |
 
 use super::rings::Ring;
 use super::strangers::buy;
@@ -13,6 +13,7 @@ use super::within_limits::steady_theft;
 use super::{AttackSurface, Plan, Space};
 use crate::amendments::{two_digits, two_digits_down};
 use crate::stress::rows::Row;
+use folkmoot_base::format::distinct;
 use folkmoot_base::units::{Money, Ratio, Weight};
 use folkmoot_base::written::Length;
 use folkmoot_model::attack::{
@@ -111,6 +112,7 @@ impl Space {
         attacks.extend(PARTS_OF_THE_POOL.map(part_of_the_pool));
 
         for (limit, stage) in &target.limits {
+            attacks.extend(paced_thefts(surface, Money(two_digits_down(limit.0))));
             let Some(stage) = stage else {
                 attacks.push(steady_theft(Money(two_digits_down(limit.0)), 100, 1));
                 continue;
@@ -166,6 +168,19 @@ pub(super) fn emptying(from: Length) -> Move {
     let all = Ratio::percent(100);
     let every = Length::days(1);
     Move::SelfDeal(SelfDeal { share_of_pool: Some(all), sum: None, diverted: all, every, from })
+}
+
+/// Returns thefts of a sum that do not exhaust a total. Daily requests would, and the thief would give
+/// up after the refusals that follow.
+fn paced_thefts(surface: &AttackSurface, sum: Money) -> Vec<Move> {
+    if surface.daily_totals.is_empty() {
+        return Vec::new();
+    }
+
+    let periods = surface.daily_totals.iter().map(|total| (sum.0 as f64 / total).ceil());
+    let horizon = surface.target.horizon.in_days();
+    let days = distinct(periods.filter(|days| (2.0..horizon).contains(days)).map(|days| days as u64).chain([7]));
+    days.into_iter().map(|days| steady_theft(sum, 100, days)).collect()
 }
 
 fn overcharging(surface: &AttackSurface) -> Move {

@@ -20,9 +20,11 @@ impl Wording<'_> {
             return "No change that was tried halves any of this.".to_owned();
         };
 
-        let parts = best.change.parts();
-        let further = if parts.len() > 1 { ", with one further change" } else { "" };
-        format!("If {}{further}, {}.", parts[0], self.describe_fall(found, best))
+        let fall = self.describe_fall(found, best);
+        match best.change.parts()[..] {
+            [change] => format!("If {change}, {fall}."),
+            _ => format!("With the two changes below, {fall}."),
+        }
     }
 
     /// Says what a remedy leaves of the leading attack, or else of the worst that it halves.
