@@ -8,6 +8,8 @@ pub mod runs;
 
 pub mod plan;
 
+#[doc(hidden)]
+pub mod facts;
 pub mod folder;
 
 pub mod tables;

@@ -8,8 +8,8 @@
 //! result folder has the same.
 
 use super::report_scope::ScopeMetric;
-use super::treasury;
 use super::{Better, Metric, Recorder, Topic, Unit, all, evolution, families};
+use super::{habits, treasury};
 use crate::scenario::Scenario;
 use folkmoot_base::text::snake_case;
 use std::sync::Arc;
@@ -213,6 +213,7 @@ impl Columns {
         columns.extend(used(evolution::METRICS, scenario).map(Column::for_metric));
         columns.extend(used(evolution::FAMILIES, scenario).flat_map(of_family));
         columns.extend(treasury::of_costs(scenario).map(Column::for_metric));
+        columns.extend(habits::families_of(scenario).flat_map(of_family));
         Columns(columns.into())
     }
 

@@ -18,6 +18,8 @@ mod formal_power_record;
 mod funder_influence;
 mod funding;
 mod group_record;
+#[doc(hidden)]
+pub mod habits;
 mod member_record;
 mod money;
 mod payoffs;
@@ -324,9 +326,9 @@ pub fn optional() -> impl Iterator<Item = &'static Metric> {
     evolution::METRICS.iter().map(|(metric, _)| metric).chain(treasury::OF_COSTS)
 }
 
-/// The families that only scenarios with changing rules or members have.
+/// The families that only scenarios with changing rules or members, or with facts, have.
 pub fn optional_families() -> impl Iterator<Item = &'static Family> {
-    evolution::FAMILIES.iter().map(|(family, _)| family)
+    evolution::FAMILIES.iter().map(|(family, _)| family).chain(habits::FAMILIES)
 }
 
 #[deprecated(note = "renamed to `Recorder`")]

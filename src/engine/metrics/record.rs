@@ -7,6 +7,7 @@ use super::accountability::SanctionsRecord;
 use super::evolution::EvolutionRecord;
 use super::formal_power_record::FormalPowerRecord;
 use super::funding::FundingRecord;
+use super::habits::HabitCounts;
 use super::payoffs::PayoffRecord;
 use super::quorum::QuorumRecord;
 use super::role_counts::tells_parts;
@@ -52,6 +53,8 @@ pub struct Recorder<'s> {
     pub(super) quorums: QuorumRecord,
     pub(super) sanctions: SanctionsRecord,
     pub(super) evolution: EvolutionRecord,
+    /// `None` unless the scenario states facts.
+    pub(super) habits: Option<HabitCounts<'s>>,
     evolves: bool,
     detail: Detail,
     pub(super) formal_power: FormalPowerRecord,
@@ -178,6 +181,7 @@ impl<'s> Recorder<'s> {
             quorums: QuorumRecord::new(scenario.bodies.len()),
             sanctions: SanctionsRecord::default(),
             evolution: EvolutionRecord::new(scenario),
+            habits: (!scenario.facts.is_empty()).then(|| HabitCounts::new(scenario)),
             evolves: scenario.evolves(),
             detail: Detail { every_date: true, daily_means: true },
             formal_power: FormalPowerRecord::default(),
@@ -212,6 +216,9 @@ impl<'s> Recorder<'s> {
         self.funding.observe(world, now);
         if self.evolves {
             self.evolution.observe(world, events, now, counts);
+        }
+        if let Some(habits) = &mut self.habits {
+            habits.observe(world, events);
         }
         self.now = now + Ticks(1);
         if self.now == self.warm_up {

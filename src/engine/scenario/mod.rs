@@ -59,6 +59,8 @@ pub use versions::Versions;
 pub use folkmoot_parser::ambiguous_numbers::{has_two_meanings, is_thousands, unambiguous_form};
 pub use folkmoot_parser::diagnostics::error_messages::nearest_or_all;
 pub use folkmoot_parser::edits::{ChangeSet, Edits};
+#[doc(hidden)]
+pub use folkmoot_parser::file::FactsFile;
 pub use folkmoot_parser::file::adversary::{AdversaryFile, InsidersFile};
 pub use folkmoot_parser::file::people::{BenefitsFrom, Trust};
 pub use folkmoot_parser::file::token_amount::TokenAmount;
@@ -199,6 +201,9 @@ pub struct Scenario {
     /// What a report on it is about. Only observers read it.
     #[doc(hidden)]
     pub scope: Option<std::sync::Arc<report_scope::ReportScope>>,
+    /// The tables of `[facts]`, with the names of their kinds. Only observers read them.
+    #[doc(hidden)]
+    pub facts: Vec<(String, FactsFile)>,
 }
 
 /// A body that decides.

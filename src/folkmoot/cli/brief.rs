@@ -1,5 +1,6 @@
 //! `folkmoot brief`: one page on which funders decide between rule sets.
 
+use super::arguments::shared_habits::SharedHabits;
 use super::command_line::Line;
 use super::number_format::{aligned_table, prefixed};
 use super::printing::{self, Browsers};
@@ -137,12 +138,15 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         return write_meeting_view(args);
     }
     let priority = args.priority.as_deref().map(Priorities::parse).transpose()?.unwrap_or_default();
-    let variants = variant::load_all(&args.files, &args.sets, args.seed)?;
+    let mut variants = variant::load_all(&args.files, &args.sets, args.seed)?;
     variant::check_ranges(&variants)?;
     let browsers = Browsers::from_environment()?;
     refuse_results(&args.out)?;
     let trials = args.replicates.unwrap_or(if args.quick { 200 } else { 1000 });
+    let habits = SharedHabits::apply(&mut variants, trials, args.threads)?;
     let options = PageOptions {
+        habits: habits.describe(),
+        differs_from_facts: habits.has_disagreement(),
         names: variants.iter().map(Alternative::title).collect(),
         changes: variants.iter().map(|variant| variant.describe_changes(&variants[0])).collect(),
         for_researchers: args.readers.is_some(),
@@ -168,8 +172,16 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let decide =
         if has_choice { format!("{} {}", page.decide, page.condition) } else { String::new() };
     let first = prefixed("Find out first: ", &page.find_out_first);
-    let summary =
-        [page.finding.as_str(), &page.price, &page.choice, decide.trim(), &page.sure, &first];
+    let habits = prefixed("Is this you? ", &page.habits);
+    let summary = [
+        page.finding.as_str(),
+        &page.price,
+        &page.choice,
+        decide.trim(),
+        &page.sure,
+        &habits,
+        &first,
+    ];
     let text = || {
         summary
             .iter()
@@ -201,7 +213,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
 
 /// Writes the meeting view, and prints it unless it is interactive.
 fn write_meeting_view(args: &Args) -> Result<ExitCode, Failure> {
-    let variants = variant::load_any(&args.files, &args.sets, args.seed)?;
+    let mut variants = variant::load_any(&args.files, &args.sets, args.seed)?;
+    SharedHabits::apply(&mut variants, 0, args.threads)?;
     variant::check_ranges(&variants)?;
     let browsers = Browsers::from_environment()?;
     refuse_results(&args.out)?;

@@ -117,6 +117,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     if !scenario.ranges.is_empty() {
         Ranges::of(std::slice::from_ref(&scenario))?;
     }
+    folkmoot_study::facts::check_against_rules(&scenario)?;
     let report = CheckReport::new(&scenario, &problems, untried, args.resolved)?;
     if !args.json && !problems.is_empty() {
         messages::say_rendered(Problems(problems).render(messages::colour()).trim_end());

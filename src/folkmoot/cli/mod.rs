@@ -55,7 +55,7 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use failure::Failure;
 use output::Output;
 use records::{backtest, fit, import, recount};
-use reports::{balance_text, run_summary, run_text, stage_table, trace_text};
+use reports::{balance_text, habits_text, run_summary, run_text, stage_table, trace_text};
 use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;

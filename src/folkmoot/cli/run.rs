@@ -4,11 +4,14 @@ use super::command_line::{Line, file_name};
 use super::progress::Bar;
 use super::run_options::{self, STOP, WorkArgs};
 use super::scenario::{self, EditOptions};
-use super::{EXIT_CODES, Failure, Output, run_summary, run_text};
+use super::{EXIT_CODES, Failure, Output, habits_text, run_summary, run_text};
 use crate::experiment::{BESIDE, Completion, RunRequest, run_scenario};
 use crate::report::RunReport;
+use crate::report::json::merge;
 use crate::runs::Identity;
 use crate::scenario::{MOST_RUNS, Scenario};
+use folkmoot_study::facts::check_against_rules;
+use serde_json::json;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -41,6 +44,7 @@ without_honest.csv. If `without` names only changes, as in `without = \"changes.
 recovery.csv and --all also give the time to recover from them.
 
 With --json: {scenario, seed, replicates, model_version, runs_failed, stands_out, power_notes, authority,
+  habits: {assumed, agreement, facts: [{kind, fact, body, known, simulated, agrees}]},
   power_balance: {groups: [{group, money_given, formal_power, indirect_power, veto_share,
     decisions_swung, dependence}], ...},
   stages: [{the columns of stages.csv}],
@@ -87,6 +91,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let request =
         RunRequest { scenario: &scenario, replicates, how: args.running.how(&command, &out) };
     run_options::install_handlers();
+    check_against_rules(&scenario)?;
     let n_repeats = u64::from(!scenario.without.is_empty())
         + u64::from(scenario.studies_rule_under_attack())
         + u64::from(scenario.organisation.adversary.is_some());
@@ -115,14 +120,19 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         .out(args.out.as_deref())
         .0;
     let report = RunReport::new(&scenario, &finished);
+    let habits = habits_text::count(&[&scenario], replicates, args.running.threads)?;
+    let fit = Line::new("fit").words([args.scenario.display()]).option("--out", ["matched.toml"]).0;
+    let facts = habits_text::render_facts(&habits, &fit);
+    let assumed = habits_text::render(&habits.describe_assumed());
+
     let text = || {
         if args.all {
-            run_text::render(&report, &scenario, &again)
+            run_text::render(&report, &scenario, &again) + &facts
         } else {
-            run_summary::render(&report, &scenario, &out, &again)
+            run_summary::render(&report, &scenario, [&facts, &assumed], &out, &again)
         }
     };
-    Output::new(args.json, text, || &report).print()?;
+    Output::new(args.json, text, || merge(json!(report), json!({ "habits": habits }))).print()?;
     run_options::report_completion(&out, already, &finished.runs, finished.undrawn)
 }
 

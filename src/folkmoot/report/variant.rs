@@ -11,8 +11,8 @@ use std::path::PathBuf;
 use toml::{Table, Value};
 
 /// Top-level keys that do not describe the organisation.
-const DESCRIPTIVE_KEYS: [&str; 7] =
-    ["title", "summary", "question", "currency", "names", "seed", "ranges"];
+const DESCRIPTIVE_KEYS: [&str; 8] =
+    ["title", "summary", "question", "currency", "names", "seed", "ranges", "facts"];
 
 /// Keys that a comparison sets to keep its rule sets alike.
 const SHARED_KEYS: [&str; 2] = ["value.unit", "prices.funds"];
@@ -63,14 +63,29 @@ impl Alternative {
         } else {
             own.edits_to_share_unit(first)
         };
-        if !shared.is_empty() {
-            // Commands abbreviate these edits to `--honest` only if they come last.
-            let end = self.edits.strip_suffix(&honest_edits()).unwrap_or(&self.edits).len();
-            self.edits.splice(end..end, shared);
-            (self.scenario, _) =
-                Scenario::load_with(&self.path, &with_seed(&self.edits, Some(self.scenario.seed)))?;
+        self.add_edits(shared)
+    }
+
+    /// Edits this rule set further. The commands that reproduce it then carry the edits.
+    ///
+    /// # Errors
+    /// When the result is invalid.
+    pub(crate) fn add_edits(&mut self, edits: Vec<Edit>) -> Result<(), Problems> {
+        if edits.is_empty() {
+            return Ok(());
         }
+
+        // Commands abbreviate these edits to `--honest` only if they come last.
+        let end = self.edits.strip_suffix(&honest_edits()).unwrap_or(&self.edits).len();
+        self.edits.splice(end..end, edits);
+        (self.scenario, _) =
+            Scenario::load_with(&self.path, &with_seed(&self.edits, Some(self.scenario.seed)))?;
         Ok(())
+    }
+
+    /// Returns whether it is an edited version of the first rule set.
+    pub(crate) fn is_variant(&self) -> bool {
+        self.is_derived
     }
 
     /// Returns its file, and all edits of that.

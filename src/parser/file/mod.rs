@@ -10,6 +10,7 @@ mod archetype_traits;
 mod blocs;
 pub mod changes;
 pub mod distribution;
+mod facts;
 pub mod meetings;
 pub mod paths;
 pub mod people;
@@ -23,6 +24,8 @@ pub use adversary::AdversaryFile;
 pub use blocs::{Bias, BlocFile};
 pub use changes::{AmendmentFile, ChangeFile};
 pub use distribution::{Attention, DistributionSpec};
+#[doc(hidden)]
+pub use facts::FactsFile;
 pub use folkmoot_base::written::{Length, NonNegative, Number, Positive, Rate, Seed, ratio_of};
 pub use people::{BenefitsFrom, GroupFile, MemberFile, Traits};
 pub use protest::ProtestFile;
@@ -197,6 +200,10 @@ pub struct ScenarioFile {
     /// any name. They change no run. Absent: the ranges that `explain --defaults` prints.
     #[serde(default, skip_serializing_if = "Edits::is_empty")]
     pub ranges: Edits,
+    /// What the organisation's minutes say, by kind of decision. They change no run. Absent: every
+    /// rate is assumed.
+    #[serde(default, skip_serializing_if = "ByName::is_empty")]
+    pub facts: ByName<FactsFile>,
 }
 
 impl ScenarioFile {

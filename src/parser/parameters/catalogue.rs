@@ -165,6 +165,9 @@ impl Term {
                 "object" if path == "ranges" => {
                     forms.push("{ \"vigilance.candour\" = [SHARE, SHARE] }".to_owned())
                 }
+                "object" if path == "facts.*.fitted" => {
+                    forms.push("{ \"people.NAME.theta\" = [NUMBER, NUMBER] }".to_owned())
+                }
                 // A table of edits takes any path and value; this form stands for all.
                 "object" if way.shape["additionalProperties"] == true => {
                     forms.push("{ \"exit.notice.length\" = TIME }".to_owned())

@@ -72,8 +72,17 @@ impl Parameter {
 }
 
 /// What says how long and how exactly to look, and nothing of the organisation.
-pub(super) const RUN_CONTROL_KEYS: [&str; 8] =
-    ["schema", "horizon", "tick", "warm_up", "report_every", "replicates", "seed", "ranges"];
+pub(super) const RUN_CONTROL_KEYS: [&str; 9] = [
+    "schema",
+    "horizon",
+    "tick",
+    "warm_up",
+    "report_every",
+    "replicates",
+    "seed",
+    "ranges",
+    "facts",
+];
 
 /// Returns every number in the `resolved` text of the scenario `name`, whose `author` wrote some of
 /// them.

@@ -33,7 +33,10 @@ pub struct Variation {
 /// `absent`, those too that it leaves out and that one value can fill.
 pub fn knobs(resolved: &str, absent: bool) -> Vec<Variation> {
     let mut said: Value = toml::from_str(resolved).expect("a resolved scenario is TOML");
-    said.as_object_mut().map(|keys| keys.remove("ranges"));
+    if let Some(keys) = said.as_object_mut() {
+        keys.remove("ranges");
+        keys.remove("facts");
+    }
     let mut walk = VariationCollector { includes_absent_keys: absent, variations: Vec::new() };
     walk.visit_value(&SCHEMA, &said, &Location { path: String::new(), schema_paths: Vec::new() });
     walk.variations

@@ -67,6 +67,7 @@ pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problem
     file.captured = reader.read_settings("captured").unwrap_or_default();
     file.fair = reader.read_settings("fair").unwrap_or_default();
     file.ranges = reader.read_settings("ranges").unwrap_or_default();
+    file.facts = reader.read_section("facts");
     file.reputation = reader.read_settings("reputation");
     file.protest = reader.read_settings("protest");
     if reader.is_error_list_full() {

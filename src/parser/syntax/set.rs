@@ -22,7 +22,7 @@ use toml::de::{DeArray, DeTable, DeValue};
 pub(crate) use crate::edits::SECTIONS;
 
 /// Top-level tables whose keys are fixed.
-pub const SETTINGS: [&str; 18] = [
+pub const SETTINGS: [&str; 19] = [
     "space",
     "value",
     "hours",
@@ -41,6 +41,7 @@ pub const SETTINGS: [&str; 18] = [
     "audit",
     "blocs",
     "ranges",
+    "facts",
 ];
 
 /// The word for no such part.

@@ -43,7 +43,7 @@ pub fn inline(file: &ScenarioFile) -> DocumentMut {
 
 /// The text of an [`inline`] document, with a header for each group, body, cell and stage.
 pub fn laid_out(mut document: DocumentMut) -> String {
-    for section in ["people", "bodies", "proposals", "blocs"] {
+    for section in ["people", "bodies", "proposals", "blocs", "facts"] {
         expand_section(&mut document, section, |_| {});
     }
     expand_section(&mut document, "cells", |cell| {

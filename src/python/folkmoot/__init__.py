@@ -10,7 +10,7 @@ The guide is `docs/guides/python.md` in Folkmoot's repository.
 """
 
 from . import _native
-from ._commands import compare, explain, power, stress, sweep
+from ._commands import compare, explain, fit, power, stress, sweep
 from ._edits import grid
 from ._errors import FolkmootWarning, ScenarioError
 from ._model import Input, Model
@@ -44,6 +44,7 @@ __all__ = [
     "Voter",
     "compare",
     "explain",
+    "fit",
     "grid",
     "load",
     "loads",

@@ -96,6 +96,16 @@ def stress(
     return _report_on(scenario, "stress", flags, out, progress)
 
 
+def fit(scenario: Scenario, *, seed: int | None = None, threads: int | None = None) -> Report:
+    """Matches the assumptions of a scenario to its `facts`, as `folkmoot fit` does.
+
+    `folkmoot.loads(report["scenario"])` gives the matched scenario.
+    """
+    native = _unwrap(scenario, "fit")
+    files = {native.name: native.edited_text()}
+    return _report("fit", files, _flags(seed=seed, threads=threads), [native], None, None)
+
+
 def explain(scenario: Scenario, *, out: Folder | None = None) -> Report:
     """Describes the rules in plain words, as `folkmoot explain` does."""
     return _report_on(scenario, "explain", [], out)
@@ -181,7 +191,8 @@ def _report(
             listed += f"{hashlib.sha256(text.encode()).hexdigest()}  {name}\n"
         # Folkmoot's own copies may be larger than the files that people write.
         (folder / ".written").write_bytes(listed.encode())
-        results = Path("results") if out is None else Path(out).absolute()
+        default = Path("results", "matched.toml") if command == "fit" else Path("results")
+        results = default if out is None else Path(out).absolute()
         paths = [f"{name}.toml" for name in files]
         report = run_command(
             [command, "--json", f"--out={results}", *flags, "--", *paths],

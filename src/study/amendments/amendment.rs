@@ -59,6 +59,8 @@ impl Amendment {
         let labels = [
             ("title".to_owned(), text("With the remedy".to_owned())),
             ("summary".to_owned(), text(format!("{}.", capital(&self.words)))),
+            // The minutes are of the present rules.
+            ("facts".to_owned(), "none".to_owned()),
         ];
         let titled = Amendment { edits: [&self.edits[..], &labels].concat(), ..self.clone() };
         let variant =

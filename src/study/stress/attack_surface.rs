@@ -1,6 +1,8 @@
 //! An attack front: what one group can do at one kind of decision.
 
-use super::attack_target::{daily_totals, build_target, deciding_bodies, is_office, late_thefts, n_seats};
+use super::attack_target::{
+    build_target, daily_totals, deciding_bodies, is_office, late_thefts, n_seats,
+};
 use super::evolution::Opening;
 use super::{Goal, Plan, SearchOptions};
 use folkmoot_base::rules::route::{Decider, Stage};

@@ -33,7 +33,8 @@ pub struct PlanEvaluator<'a> {
     pool: Pool<'a>,
     stop: &'a AtomicBool,
     journal: Option<&'a mut Checkpoint<JournalEntry>>,
-    past_episodes: BTreeMap<u64, Vec<Vec<Episode>>>,
+    /// The entries of an earlier journal by key. A search may make the same batch more than once.
+    past_episodes: BTreeMap<u64, Vec<Vec<Vec<Episode>>>>,
     /// The runs of each [`Trial`] so far.
     trials: BTreeMap<u64, Vec<Episode>>,
     on_progress: &'a dyn Fn(u64),
@@ -116,15 +117,14 @@ impl<'a> PlanEvaluator<'a> {
     /// The same with a journal, and what it held.
     #[must_use]
     pub fn with_journal(
-        self,
+        mut self,
         journal: &'a mut Checkpoint<JournalEntry>,
         earlier: Vec<JournalEntry>,
     ) -> PlanEvaluator<'a> {
-        PlanEvaluator {
-            journal: Some(journal),
-            past_episodes: earlier.into_iter().collect(),
-            ..self
+        for (key, episodes) in earlier {
+            self.past_episodes.entry(key).or_default().push(episodes);
         }
+        PlanEvaluator { journal: Some(journal), ..self }
     }
 
     /// Runs so far, those from the journal among them.
@@ -239,7 +239,7 @@ impl<'a> PlanEvaluator<'a> {
         key: u64,
         make: impl FnOnce(&Self) -> Result<Vec<Vec<Episode>>, Halt>,
     ) -> Result<Vec<Vec<Episode>>, Halt> {
-        let entry = if let Some(episodes) = self.past_episodes.remove(&key) {
+        let entry = if let Some(episodes) = self.past_episodes.get_mut(&key).and_then(Vec::pop) {
             (key, episodes)
         } else {
             let entry = (key, make(self)?);

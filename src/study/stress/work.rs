@@ -4,12 +4,12 @@
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{Scenario, overflows};
 
-/// The work of a tick, of a member in a tick, and of an event; fitted to the times of the library.
+/// The work of a tick, of a member in a tick, and of an event, relative to each other. Assumed.
 const TICK: f64 = 20.0;
 const MEMBER: f64 = 1.0;
 const EVENT: f64 = 10.0;
 
-/// A run with up to this work gets the whole search. It is twice that of the flagship.
+/// A run with up to this work gets the whole search.
 const USUAL_WORK: f64 = 200_000.0;
 
 /// The count ends here, where a search has long had its least size.

@@ -11,6 +11,7 @@ use folkmoot_study::experiment::brief::{BriefRequest, Priorities};
 use folkmoot_study::experiment::front::{self, FrontRequest, SCREENING_RUNS};
 use folkmoot_study::export::brief::html;
 use folkmoot_study::export::brief::report::{BriefReport, PageOptions};
+use folkmoot_study::facts::{Counter, Habits};
 use folkmoot_study::stress::tactics::find_tactics;
 use folkmoot_study::stress::words::{Wording, tactics};
 use folkmoot_study::stress::{Halt, PlanEvaluator, SearchOptions, find_attacks, remedies};
@@ -35,10 +36,14 @@ pub(super) fn run(
         JobKind::Tactics => search_tactics(draft, &report),
         JobKind::Suggest => suggest(baseline, &report),
     };
-    searched.map(|()| json!({})).map_err(|halt| match halt {
+    searched.map(|()| json!({})).map_err(rejection)
+}
+
+fn rejection(halt: Halt) -> Rejection {
+    match halt {
         Halt::Fault(error) => error.into(),
-        _ => interrupted(),
-    })
+        Halt::Interruption => interrupted(),
+    }
 }
 
 fn interrupted() -> Rejection {
@@ -91,7 +96,12 @@ fn brief(session: &Session, shell: &Shell, date: &str) -> Result<Value, Rejectio
         files.iter().map(|(name, text)| Scenario::parse(name.trim_end_matches(".toml"), text));
     let scenarios = &scenarios.collect::<Result<Vec<_>, _>>()?;
     let organisation = scenarios[0].names.get("organisation").map(|name| format!("{name} \u{b7} "));
+    let counter = Counter { threads: 1, stop: &NEVER };
+    let habits = Habits::of(&scenarios.iter().collect::<Vec<_>>(), BRIEF_RUNS, counter);
+    let habits = habits.map_err(rejection)?;
     let options = PageOptions {
+        habits: habits.describe(),
+        differs_from_facts: habits.has_disagreement(),
         has_priorities: false,
         tries_thefts: true,
         names: scenarios.iter().map(Scenario::display_name).collect(),

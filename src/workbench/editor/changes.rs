@@ -10,8 +10,8 @@ use folkmoot_study::command_line::{Edit, Line};
 use serde::Serialize;
 
 /// Keys that no run reads.
-const DESCRIPTIVE_KEYS: [&str; 7] =
-    ["title", "summary", "question", "currency", "names", "without", "ranges"];
+const DESCRIPTIVE_KEYS: [&str; 8] =
+    ["title", "summary", "question", "currency", "names", "without", "ranges", "facts"];
 
 #[derive(Serialize)]
 pub struct Change {

@@ -25,6 +25,8 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_study::error::Error;
 use folkmoot_study::experiment::brief::RangeRunner;
 use folkmoot_study::experiment::robustness::Worlds;
+use folkmoot_study::facts::{Counter, Habits};
+use folkmoot_study::stress::Halt as CountHalt;
 use meeting::{Comparison, Look};
 use serde_json::{Value, json};
 use std::collections::VecDeque;
@@ -41,6 +43,8 @@ pub struct Runner {
     cache: Cache,
     /// The latest pairs of rule sets that were run under other assumptions, with those runs.
     checked: VecDeque<([String; 2], Worlds)>,
+    /// The latest pair of rule sets whose habits were counted, and those in words.
+    habits: ([String; 2], String),
     threads: usize,
 }
 
@@ -67,7 +71,12 @@ impl Step {
 
 impl Runner {
     pub fn new(threads: usize) -> Runner {
-        Runner { cache: Cache::new(threads), checked: VecDeque::new(), threads }
+        Runner {
+            cache: Cache::new(threads),
+            checked: VecDeque::new(),
+            habits: Default::default(),
+            threads,
+        }
     }
 
     /// Publishes the results of a task, the quickest first, until `stop` is set.
@@ -165,7 +174,8 @@ impl Runner {
         n: usize,
         stop: &AtomicBool,
     ) -> Result<(Summary, Value), Halt> {
-        let summary = Look { is_last: true, ..self.look(task, n, stop)? }.summary();
+        let habits = self.describe_habits(task, n, stop)?;
+        let summary = Look { is_last: true, habits, ..self.look(task, n, stop)? }.summary();
         let scenarios = task.pair.scenarios();
         Ok((summary, meeting::years(scenarios, &self.cache.logs(scenarios, stop)?)))
     }
@@ -188,6 +198,39 @@ impl Runner {
             is_new = true;
         }
         Ok(is_new)
+    }
+
+    /// Counts the habits of the present rules, as they are without the ticked events.
+    fn describe_habits(
+        &mut self,
+        task: &Staged,
+        n: usize,
+        stop: &AtomicBool,
+    ) -> Result<String, Halt> {
+        let mut scenarios = task.pair.scenarios();
+        if let Some(reference) = &task.reference {
+            scenarios[0] = &reference.scenario;
+        }
+        let texts = scenarios.map(|scenario| scenario.resolved.clone());
+        if self.habits.0 == texts {
+            return Ok(self.habits.1.clone());
+        }
+
+        let words = match Habits::of(&scenarios, n as u64, Counter { threads: self.threads, stop })
+        {
+            Ok(habits) => habits.describe(),
+            Err(CountHalt::Interruption) => return Err(None),
+            // Pinning a proposal may remove the step that a fact is about.
+            Err(CountHalt::Fault(Error::Refused(refusal))) => {
+                format!(
+                    "The facts do not fit these rules: expected {}, found {}.",
+                    refusal.expected, refusal.found
+                )
+            }
+            Err(CountHalt::Fault(error)) => return Err(Some(error)),
+        };
+        self.habits = (texts, words.clone());
+        Ok(words)
     }
 
     fn worlds(&self, pair: [&Scenario; 2]) -> Option<&Worlds> {
@@ -213,6 +256,10 @@ impl Runner {
         stop: &AtomicBool,
     ) -> Result<Look<'t>, Halt> {
         let scenarios @ [baseline, _] = task.pair.scenarios();
+        // The first figures do not wait for the habits.
+        let is_last = n >= TRIALS_BEFORE_CHECK;
+        let habits = if is_last { self.describe_habits(task, n, stop)? } else { String::new() };
+
         let proposal = self.compare(scenarios, n, stop)?;
         let event =
             task.reference.as_ref().map(|it| self.compare([&it.scenario, baseline], n, stop));
@@ -220,7 +267,8 @@ impl Runner {
             task.named.iter().map(|(_, it)| self.compare([baseline, &it.scenario], n, stop));
         Ok(Look {
             task,
-            is_last: n >= TRIALS_BEFORE_CHECK,
+            is_last,
+            habits,
             proposal,
             event: event.transpose()?,
             named: named.collect::<Result<_, _>>()?,

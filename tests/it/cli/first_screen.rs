@@ -60,8 +60,12 @@ fn the_effect_with_nobody_dishonest_is_that_of_an_honest_run() {
             && attacked.contains("Tables: out (with the attack)\n")
     );
     assert!(!honest.contains("attack"), "{honest}");
-    let levels = |text: &str| text.split("\n\n").take(5).collect::<Vec<_>>().join("\n");
-    assert_eq!(levels(&attacked), levels(&honest));
+
+    // The block on the attack leaves room for fewer rows of who decides what.
+    let [attacked, honest] = [&attacked, &honest].map(|it| it.split("\n\n").collect::<Vec<_>>());
+    assert_eq!([0, 1, 3, 4].map(|at| attacked[at]), [0, 1, 3, 4].map(|at| honest[at]));
+    let mut rows = attacked[2].lines().filter(|line| !line.contains("Not shown"));
+    assert!(rows.all(|line| honest[2].contains(line)), "{}\n{}", attacked[2], honest[2]);
 }
 
 #[test]

@@ -485,6 +485,7 @@ fn json_has_the_shape_that_the_help_promises() {
         keys(&object),
         shape(&[
             "authority",
+            "habits",
             "metrics",
             "model_version",
             "power_balance",

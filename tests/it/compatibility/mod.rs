@@ -4,7 +4,7 @@
 mod checkpoints;
 mod columns;
 mod flags;
-mod json_keys;
+pub mod json_keys;
 mod keys;
 mod long_amounts;
 mod old_programs;

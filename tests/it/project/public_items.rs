@@ -108,10 +108,10 @@ fn no_public_item_is_added_by_accident() {
     });
     expect![[r#"
         base 1776
-        parser 1313
+        parser 1324
         engine 1314
         model 204
-        study 1981
+        study 1985
         records 208
         validate 59
         folkmoot 432

@@ -8,6 +8,7 @@ mod discover;
 #[cfg(target_os = "linux")]
 mod disks;
 mod ending;
+mod facts;
 pub mod folders;
 #[cfg(feature = "parquet")]
 mod parquet;

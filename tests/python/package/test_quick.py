@@ -24,6 +24,12 @@ def test_a_report_equals_that_of_the_command(base, command):
     assert base.explain() == command("explain", "partnership.toml", "--json")
 
 
+def test_a_fitted_scenario_agrees_with_its_facts(base):
+    report = fm.fit(base.set({"facts": {"strategy": {"decided": 8}}}))
+    assert [fact["agrees"] for fact in report["facts"]] == [True]
+    assert report["moves"] and fm.fit(fm.loads(report["scenario"]))["moves"] == []
+
+
 def test_the_versions_are_those_of_the_command(command):
     assert f"{fm.__version__} (model version {fm.MODEL_VERSION}," in command("--version")
 

@@ -19,6 +19,7 @@ mod deference;
 mod dues;
 mod durations;
 mod eligibility;
+mod facts;
 mod meeting_business;
 mod meetings;
 mod membership;
@@ -170,6 +171,7 @@ impl<'a, 't> Resolver<'a, 't> {
             currency: file.currency.clone(),
             names: file.names.clone(),
             ranges: file.ranges.clone(),
+            facts: file.facts.0.clone(),
             without: file.without.clone(),
             seed: file.seed.0,
             replicates: file.replicates,
@@ -233,6 +235,7 @@ impl<'a, 't> Resolver<'a, 't> {
         let file = self.file;
         self.check_nonzero_duration("tick", file.tick);
         self.check_start_date();
+        self.check_facts();
         self.check_nonzero_duration("report_every", file.report_every);
         self.check_positive("replicates", "replicate", Some(file.replicates), "");
         if u64::from(file.replicates) > MOST_RUNS {

@@ -9,7 +9,7 @@ const COMMAND_GROUPS: [(&str, &[&str]); 7] = [
     ("Write a scenario", &["edit", "rules", "check", "explain"]),
     ("Evaluate rule sets", &["run", "power", "compare", "brief", "stress", "trace"]),
     ("Run experiments", &["sweep", "merge", "summarize", "sensitivity", "discover", "plot"]),
-    ("Use a voting record", &["import", "recount", "fit", "backtest"]),
+    ("Use minutes or a voting record", &["import", "recount", "fit", "backtest"]),
     ("Reproduce", &["replay", "verify", "validate"]),
     ("Reference and shell", &["metrics", "completions", "man"]),
 ];

@@ -6,6 +6,7 @@ mod screen;
 mod tactics;
 mod text;
 
+use super::arguments::shared_habits::SharedHabits;
 use super::command_line::{Line, file_name};
 use super::run_options::{self, STOP};
 use super::scenario::EditOptions;
@@ -89,7 +90,8 @@ With --out: contrasts.csv (a row per pair and metric), changes.csv (a row per ki
 authority.csv, say.csv, and plots/contrasts_A_B, plots/verdicts_A_B, plots/power and, for three or
 more rule sets, plots/front as SVG and PNG.
 With --json one object:
-  {seed, replicates, model_version, value_unit, authority, robustness: {n_assumptions, n_sets, warning},
+  {seed, replicates, model_version, value_unit, authority, habits,
+   robustness: {n_assumptions, n_sets, warning, n_against_facts},
    scenarios: [{label, scenario, command, runs_failed, power_balance}],
    metrics: {id: {n, best: [share]}},
    pairs: [{a, b, metrics: {id: {n, a, b, difference, low, high, method, variance_ratio, p, p_holm,
@@ -161,6 +163,7 @@ pub(crate) struct Args {
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let mut variants = variant::load_all(&args.files, &args.sets, args.seed)?;
     let replicates = args.replicates.unwrap_or(u64::from(variants[0].scenario.replicates));
+    let habits = SharedHabits::apply(&mut variants, replicates, args.threads)?;
     if args.assumptions {
         return brief::assumptions(&variants, replicates, args.threads, args.out.as_deref());
     }
@@ -228,11 +231,18 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let text = || {
         let tactics = tactics.iter().map(|check| check.render(&report));
         let details = all.then(|| text::render(&report));
-        [screen::render(&report, all)].into_iter().chain(tactics).chain(details).collect::<String>()
+        [screen::render(&report, &habits.describe(), all)]
+            .into_iter()
+            .chain(tactics)
+            .chain(details)
+            .collect::<String>()
     };
-    let object = || match &tactics {
-        Some(check) => merge(json!(report), json!({ "tactics": check.to_json(&report) })),
-        None => json!(report),
+    let object = || {
+        let object = merge(json!(report), json!({ "habits": habits }));
+        match &tactics {
+            Some(check) => merge(object, json!({ "tactics": check.to_json(&report) })),
+            None => object,
+        }
     };
     let output = Output::new(args.json, text, object);
     match &args.out {

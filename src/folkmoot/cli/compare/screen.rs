@@ -1,6 +1,7 @@
 //! The first screen of `compare`: for each rule set against the first, the answer and the levels behind it.
 
 use super::robustness;
+use crate::cli::habits_text;
 use crate::cli::number_format::aligned_table;
 use crate::cli::reports::authority_text::{render_bodies, render_differences, render_rows};
 use crate::cli::trace_text::wrapped;
@@ -29,14 +30,14 @@ const LEGEND: [(Verdict, &str); 3] = [
 ];
 
 /// Renders the screen; with `all` findings, it may be longer.
-pub(super) fn render(report: &CompareReport, all: bool) -> String {
+pub(super) fn render(report: &CompareReport, habits: &str, all: bool) -> String {
     let views: Vec<_> = (1..report.variants.len()).map(|other| report.view([0, other])).collect();
     let authority = report.authority();
     let table = |n_rows: usize| {
         if report.has_chosen_metrics { String::new() } else { changed_rows(&authority, n_rows) }
     };
     if all {
-        return render_sized(report, &views, &table(usize::MAX), usize::MAX);
+        return render_sized(report, &views, habits, &table(usize::MAX), usize::MAX);
     }
 
     // The table gives way first, down to two rows, and then the findings do.
@@ -44,10 +45,11 @@ pub(super) fn render(report: &CompareReport, all: bool) -> String {
     let fewer_rows = (2..=Authority::MAX_ROWS).rev().map(|n_rows| (n_rows, most));
     let fewer_findings = (MIN_ROWS..most).rev().map(|n_findings| (2, n_findings));
     let screens = fewer_rows.chain(fewer_findings).chain([(1, MIN_ROWS)]);
-    let mut screens = screens
-        .map(|(n_rows, n_findings)| render_sized(report, &views, &table(n_rows), n_findings));
+    let mut screens = screens.map(|(n_rows, n_findings)| {
+        render_sized(report, &views, habits, &table(n_rows), n_findings)
+    });
     let fitting = screens.find(|screen| screen.lines().count() <= MAX_LINES);
-    fitting.unwrap_or_else(|| render_sized(report, &views, &table(1), MIN_ROWS))
+    fitting.unwrap_or_else(|| render_sized(report, &views, habits, &table(1), MIN_ROWS))
 }
 
 /// Renders up to so many of the changed rows, and what else differs in the rules.
@@ -64,11 +66,18 @@ fn changed_rows(authority: &Authority, most: usize) -> String {
 }
 
 /// Renders the screen with a table after the first answer, and up to so many findings for each pair.
-fn render_sized(report: &CompareReport, views: &[View], table: &str, most: usize) -> String {
+fn render_sized(
+    report: &CompareReport,
+    views: &[View],
+    habits: &str,
+    table: &str,
+    most: usize,
+) -> String {
     let all = most == usize::MAX;
     let tables = [table].into_iter().chain(std::iter::repeat(""));
     let mut text: String =
         views.iter().zip(tables).map(|(view, table)| section(view, table, most) + "\n").collect();
+    text += &habits_text::render(habits);
     let question = views.iter().find_map(|view| view.first_question()?.describe());
     text.extend(question.map(|it| wrapped(&message_line(&format!("Find out first: {it}")), "")));
 
@@ -93,6 +102,7 @@ fn render_sized(report: &CompareReport, views: &[View], table: &str, most: usize
     let notes = used
         .map(|(verdict, meaning)| format!("{}: {meaning}.", verdict.words()))
         .chain([method])
+        .chain(report.comparisons().find_map(|it| it.coverage.as_ref()?.describe_agreement()))
         .chain(failed)
         .chain(robustness::describe_gaps(report));
     text += &wrapped(&notes.collect::<Vec<_>>().join(" "), "");

@@ -1,6 +1,7 @@
-//! `folkmoot fit`: writes a scenario whose members vote as those of a record did.
+//! `folkmoot fit`: writes a scenario whose members vote as those of a record did, or matches a
+//! scenario to its facts.
 
-use super::{RecordArgs, SimulationArgs, estimates_line, left_out_line, paragraph};
+use super::{RecordArgs, SimulationArgs, estimates_line, fit_scenario, left_out_line, paragraph};
 use crate::cli::command_line::file_name;
 use crate::cli::number_format::{aligned_table, header_row};
 use crate::cli::{Failure, NewFiles, Output, messages};
@@ -8,17 +9,26 @@ use crate::folder::folder_and_name;
 use crate::records::{Fit, fit};
 use crate::text::quoted;
 use folkmoot_base::format::{count_of, percent};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
+  folkmoot new charity_board
+  folkmoot edit charity_board.toml --set 'facts.operational={ decided = 30, passed = \"95%\" }'
+  folkmoot fit charity_board.toml --out matched.toml
   folkmoot new --votes
   folkmoot import votes.csv --out record
   folkmoot fit record --out ours.toml      also writes ours_voters.csv
   folkmoot run ours.toml
 
-Fitted are each voter's turnout and weight, support, salience and rally, and the rate and length of
+For a scenario, it matches the figures under `[facts]` by moving assumptions, never a rule: how often
+ideas arrive, their merit, turnout, how readily members object, and how often special meetings are
+called. It says what it cannot match, and what else has moved. In `compare` and `brief`, other rule
+sets take the matched values, so fit only the present rules. With --json: {facts: [{kind, fact, body,
+known, simulated, agrees}], moves: [{kind, path, old, new}], sentences, also_moved, scenario}.
+
+For a record, fitted are each voter's turnout and weight, support, salience and rally, and the rate and length of
 votes. Members who never voted come from the register, `members` or the electorate. The rule is the
 record's rule.toml. Each value in the scenario is marked fitted or assumed. `folkmoot backtest`
 shows how well such a fit forecasts.";
@@ -27,16 +37,17 @@ shows how well such a fit forecasts.";
 pub(crate) const CAVEAT: &str = "Ballots show support, not merit: whatever the scenario reports about harm, theft or good proposals \
                           blocked is assumed, not fitted.";
 
-/// Write a scenario whose members vote as those of a record did
+/// Match a scenario to its known facts, or write one whose members vote as those of a record did
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
+#[command(mut_arg("record", |it| it.help("A scenario file with `[facts]`, or the folder of a record")))]
 pub(crate) struct Args {
     #[command(flatten)]
     record: RecordArgs,
-    /// The scenario to write; its table of voters is written beside it
+    /// The scenario to write; a record's table of voters is written beside it
     #[arg(long, value_name = "FILE.toml")]
     out: PathBuf,
-    /// Overwrite both files
+    /// Overwrite existing files
     #[arg(long)]
     force: bool,
     #[command(flatten)]
@@ -56,6 +67,10 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             "write `--out ours.toml`",
         ));
     };
+    if is_scenario(&args.record.record) {
+        return match_facts(args);
+    }
+
     let table = PathBuf::from(format!("{stem}_voters.csv"));
     let hint = "`--force` overwrites it, `--out FILE.toml` writes elsewhere";
     let (folder, name) = folder_and_name(&args.out);
@@ -70,6 +85,30 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         quoted(&shown)
     ));
     Ok(ExitCode::SUCCESS)
+}
+
+fn is_scenario(path: &Path) -> bool {
+    !path.is_dir() && path.extension().is_some_and(|it| it.eq_ignore_ascii_case("toml"))
+}
+
+fn match_facts(args: &Args) -> Result<ExitCode, Failure> {
+    if args.record.incomplete || args.simulation.draws.is_some() {
+        let found = "`--incomplete` or `--draws` with a scenario";
+        return Err(Failure::wrong(
+            "the command line",
+            found,
+            "the folder of a record",
+            "omit that option",
+        ));
+    }
+    fit_scenario::run(&fit_scenario::Request {
+        scenario: &args.record.record,
+        out: &args.out,
+        seed: args.simulation.seed,
+        threads: args.simulation.threads,
+        force: args.force,
+        json: args.json,
+    })
 }
 
 fn text(fitted: &Fit) -> String {

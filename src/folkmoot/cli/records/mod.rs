@@ -2,6 +2,7 @@
 
 pub(crate) mod backtest;
 pub(crate) mod fit;
+mod fit_scenario;
 pub(crate) mod import;
 pub(crate) mod recount;
 mod recount_files;
@@ -40,9 +41,9 @@ struct SimulationArgs {
     /// Proposals to simulate for each forecast [default: 4000, fewer with over 5000 voters]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(100..=100_000))]
     draws: Option<u32>,
-    /// Random seed
-    #[arg(long, value_name = "S", default_value_t = 1)]
-    seed: u64,
+    /// Random seed [default: 1, or that of a scenario]
+    #[arg(long, value_name = "S")]
+    seed: Option<u64>,
     /// Number of threads; results do not depend on it [default: one per core]
     #[arg(long, value_name = "T")]
     threads: Option<NonZeroUsize>,
@@ -52,7 +53,12 @@ impl SimulationArgs {
     fn options(&self, record: &RecordArgs) -> FitOptions {
         let draws = self.draws.map(|draws| draws as usize);
         let threads = run_options::thread_count(self.threads);
-        FitOptions { seed: self.seed, draws, threads, with_incomplete: record.incomplete }
+        FitOptions {
+            seed: self.seed.unwrap_or(1),
+            draws,
+            threads,
+            with_incomplete: record.incomplete,
+        }
     }
 }
 

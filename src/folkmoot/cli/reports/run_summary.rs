@@ -128,12 +128,19 @@ fn throughput(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) -> Option
 }
 
 /// Renders the summary. `out` is the result folder, and `again` the command that reproduces it.
-pub(crate) fn render(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> String {
+/// The table of known facts follows the answer, and the assumed rates precede the small print.
+pub(crate) fn render(
+    report: &RunReport,
+    scenario: &Scenario,
+    [facts, assumed]: [&str; 2],
+    out: &Path,
+    again: &str,
+) -> String {
     let levels = Levels { report, scenario };
-    let answer = levels.opening();
+    let answer = levels.opening() + facts;
     let effects = rule_effect::render_rule(report, scenario, MAX_EFFECTS)
         + &rule_effect::render_attack(report, scenario, MAX_EFFECTS);
-    let closing = closing(report, scenario, out, again);
+    let closing = format!("\n{assumed}{}", closing(report, scenario, out, again));
 
     let n_lines = |text: &str| text.lines().count();
     let mut room =
@@ -168,7 +175,7 @@ fn closing(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> 
     let attack = if is_attacked && !plots.is_dir() { " (with the attack)" } else { "" };
     let (what, folder) = if plots.is_dir() { ("Plots", plots.as_path()) } else { ("Tables", out) };
     format!(
-        "\nMeans of {} of {length} under the stated assumptions; not a forecast.\n{}{what}: {}{attack}\nTo reproduce: {again}\nMore: --resume --all (every metric and stage, with intervals)\n",
+        "Means of {} of {length} under the stated assumptions; not a forecast.\n{}{what}: {}{attack}\nTo reproduce: {again}\nMore: --resume --all (every metric and stage, with intervals)\n",
         count_of(runs.total(), "run"),
         failed.unwrap_or_default(),
         message_line(&folder.to_string_lossy())

@@ -12,8 +12,8 @@ mod text;
 
 use super::command_line::Line;
 
-use super::Failure;
 use super::scenario::{self, EditOptions};
+use super::{Failure, habits_text};
 use crate::attack::MOVES;
 use crate::report::stress::check_limits;
 use indicatif::ProgressBar;
@@ -166,6 +166,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         }
         None => terms.check(scenario)?,
     }
+    let habits = &habits_text::count(&[scenario], terms.replicates, args.threads)?.describe();
     let suffix = if gate.is_some() { "gate" } else { "stress" };
     let mut session =
         Session::open(args, scenario, (suffix, tables::ATTACKS), [json!(terms), json!(gate)])?;
@@ -173,8 +174,16 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let files = [args.scenario.file_name().unwrap_or_default().as_ref(), args.scenario.as_path()];
     let [plot_command, command] =
         &files.map(|file| reproducing_command(args, file, scenario, terms).0);
-    let renderer =
-        Renderer { scenario, terms, folder, plot_command, command, json: args.json, all: args.all };
+    let renderer = Renderer {
+        scenario,
+        terms,
+        folder,
+        plot_command,
+        command,
+        habits,
+        json: args.json,
+        all: args.all,
+    };
     let steps = Steps::new(&renderer, args.resume);
     let search = |lab: &mut PlanEvaluator, bar: &ProgressBar| match &gate {
         Some(gate) => {

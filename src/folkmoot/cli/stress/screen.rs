@@ -2,9 +2,9 @@
 
 use super::tables::{self, FAILED_PLAN, PAGE, REMEDY};
 use super::text::{Renderer, paragraph};
-use crate::cli::Output;
 use crate::cli::command_line::Line;
 use crate::cli::reports::authority_text::render_rows;
+use crate::cli::{Output, habits_text};
 use crate::export::brief::stress_html;
 use crate::export::{Chart, LossRow, Picture};
 use crate::report::stress::{Attacks, StressReport};
@@ -24,7 +24,7 @@ impl<'a> Renderer<'a> {
     /// Returns the finished report with its files.
     pub(super) fn search_output(&self, report: &StressReport<Attacks>) -> Output<'a> {
         let Attacks { attacks, remedies, .. } = &report.findings;
-        let summary = || self.words().summary(attacks, remedies.as_ref());
+        let summary = || self.summary(attacks, remedies.as_ref());
 
         let mut text =
             self.render_screen(summary(), attacks) + &self.render_failures(&report.failed_plans);
@@ -37,6 +37,10 @@ impl<'a> Renderer<'a> {
         let mut output = self.report_output(report, text);
         output = tables::with_left_out(output, report, self.all);
         self.with_files(output, &summary(), attacks, remedies.as_ref())
+    }
+
+    pub(super) fn summary(&self, found: &Vulnerabilities, remedies: Option<&Remedies>) -> Summary {
+        Summary { habits: self.habits.to_owned(), ..self.words().summary(found, remedies) }
     }
 
     /// Adds the tables, the scenarios, the page and the plot.
@@ -128,6 +132,7 @@ impl<'a> Renderer<'a> {
 
     fn render_notes(&self, summary: &Summary, found: &Vulnerabilities) -> String {
         let mut text = format!("\n{}", paragraph(&summary.limits, ""));
+        text += &habits_text::render(&summary.habits);
         if let Some(first) = found.holes.first() {
             let trace = Line::new("trace").words([self.folder.join("attack-1.toml").display()]);
             text += &format!(

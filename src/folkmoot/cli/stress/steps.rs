@@ -88,7 +88,7 @@ impl<'r> Steps<'r> {
             return;
         }
 
-        let mut summary = renderer.words().summary(found, remedies);
+        let mut summary = renderer.summary(found, remedies);
         summary.limits = format!("{UNFINISHED} {}", summary.limits);
         let output =
             renderer.with_files(Output::from_text(String::new()), &summary, found, remedies);

@@ -23,6 +23,8 @@ pub(crate) struct Renderer<'a> {
     pub command: &'a str,
     /// That command without the scenario's folder, as printed on plots.
     pub plot_command: &'a str,
+    /// What follows "Is this you?".
+    pub habits: &'a str,
     pub json: bool,
     /// Whether everything is printed, not one screen.
     pub all: bool,

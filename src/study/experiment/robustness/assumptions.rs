@@ -1,11 +1,12 @@
 //! The assumptions of some rule sets, each with the numbers that move together and their ranges.
 
-use super::overrides::Override;
+use super::overrides::{Override, is_below};
 use super::questions::{is_known, key_of, question_of, with_owner};
 use super::ranges::{AMPLIFIERS, Spread, default_range};
 use super::span::{Dimension, Number, Position, Scale, Span, magnitude_of};
 use crate::error::Error;
 use crate::experiment::brief::questions::{SHARE, can_matter, matches_pattern};
+use crate::facts::countable_keys;
 use crate::runs::variants::Variant;
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::math::ln;
@@ -26,6 +27,10 @@ pub(super) struct Assumption {
     comparison: Option<&'static str>,
     /// Those that can move; never empty.
     numbers: Vec<Number>,
+    /// The fact that would settle it, as a question.
+    pub fact_to_count: Option<String>,
+    /// Whether the first rule set states that fact.
+    pub is_settled: bool,
 }
 
 impl Assumption {
@@ -34,7 +39,14 @@ impl Assumption {
         // Any other supposition is written for words that no value can replace.
         let is_fit = comparison.is_some() || words == SHARE;
         let when = if is_fit { when } else { format!("`{}` is {{}}", first.path) };
-        Assumption { question, when, comparison, numbers: vec![first] }
+        Assumption {
+            question,
+            when,
+            comparison,
+            numbers: vec![first],
+            fact_to_count: None,
+            is_settled: false,
+        }
     }
 
     /// Returns the number by which it is described.
@@ -157,7 +169,27 @@ impl Ranges {
                 }
             }
         }
+
+        ranges.note_facts(&scenarios[0]);
         Ok(ranges)
+    }
+
+    /// Notes which assumptions a count in the minutes would settle, and which one has.
+    fn note_facts(&mut self, scenario: &Scenario) {
+        let countable = countable_keys(scenario);
+        for assumption in &mut self.assumptions {
+            let paths = assumption.paths();
+            let is_level = |path: &&String| !path.ends_with(".sd");
+            let facts = countable
+                .iter()
+                .filter(|it| paths.iter().filter(is_level).any(|path| is_below(&it.path, path)));
+            let (stated, open): (Vec<_>, Vec<_>) = facts.partition(|it| it.is_stated);
+
+            // One question may cover the streams of several kinds, of which only some have facts.
+            let is_open = |path: &String| !stated.iter().any(|it| is_below(&it.path, path));
+            assumption.is_settled = !paths.iter().any(is_open);
+            assumption.fact_to_count = open.first().map(|it| it.question.clone());
+        }
     }
 
     /// Returns a rule set with each assumption at its draw.

@@ -24,6 +24,7 @@ pub use questions::question_about;
 pub use verdict::{Cause, FirstQuestion, Robustness, SecondHalf, Verdict};
 
 use crate::experiment::brief::{COST_THRESHOLDS, Criterion, LEVEL};
+use crate::facts::{Counter, KnownFacts};
 use crate::plan::cube::{Source, latin_hypercube};
 use crate::runs::variants::{Halt, Sample};
 use crate::runs::{Pool, in_order};
@@ -31,7 +32,7 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::sensitivity::{correlations, ranks};
 use folkmoot_base::stats::{Kind, Paired, paired};
 use folkmoot_model::metrics::{LATE_VALUE_ID, Unit};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_model::scenario::{Problems, Scenario};
 use span::Position;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
@@ -174,6 +175,15 @@ pub struct Worlds {
     runs: Vec<World>,
     /// Why the first world that is missing was refused.
     refusal: Option<String>,
+    /// The worlds that no dial brings into agreement with the facts; `None` without facts.
+    n_against_facts: Option<usize>,
+}
+
+/// What became of a set of assumptions.
+enum Trial {
+    Run(Vec<Sample>),
+    Invalid(Problems),
+    AgainstFacts,
 }
 
 /// How the plausible ranges were sampled.
@@ -185,6 +195,23 @@ pub struct Coverage {
     pub n_sets: usize,
     /// Why some sets were left out; `None` if none was.
     pub warning: Option<String>,
+    /// The number of sets that were left out because they contradict `[facts]`; `None` if no fact
+    /// was applied. Not serialised then.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub n_against_facts: Option<usize>,
+}
+
+impl Coverage {
+    /// Says how many sets agree with the facts; `None` if no fact was applied.
+    #[doc(hidden)]
+    pub fn describe_agreement(&self) -> Option<String> {
+        let n_all = self.n_sets + self.n_against_facts?;
+        let too_few = if 2 * self.n_sets < n_all { ": too few for a verdict" } else { "" };
+        Some(format!(
+            "{} of {n_all} sets of assumptions agree with your minutes{too_few}.",
+            self.n_sets
+        ))
+    }
 }
 
 impl Checker<'_> {
@@ -198,21 +225,15 @@ impl Checker<'_> {
         let paths = ranges.assumptions.iter().map(|it| it.first().path.as_str()).collect();
         let draws = latin_hypercube(size.n_worlds, &Source { seed: self.scenarios[0].seed, paths });
 
+        let facts =
+            KnownFacts::of(&self.scenarios[0], Counter { threads: self.threads, stop: self.stop })?;
         let run_world = |world: u64| {
-            let moved = self.scenarios.iter().enumerate().map(|(set, scenario)| {
-                ranges.world((set, scenario), &draws[world as usize]).map(|moved| (set, moved))
-            });
             let first = FIRST_REPLICATE + world * size.n_runs;
-            let samples = moved.collect::<Result<Vec<_>, _>>().map(|scenarios| {
-                let replicates = first..first + size.n_runs;
-                (self.measure)(&Batch {
-                    scenarios: &scenarios,
-                    metrics: None,
-                    replicates,
-                    threads: 1,
-                })
-            });
-            Some((world as usize, samples))
+            let draws = &draws[world as usize];
+            Some((
+                draws,
+                self.run_world(&ranges, draws, facts.as_ref(), first..first + size.n_runs),
+            ))
         };
 
         let bytes = self.scenarios.iter().map(|it| it.demand.bytes()).fold(0.0, f64::max);
@@ -220,32 +241,57 @@ impl Checker<'_> {
         let pool = Pool::start(self.threads, n_worlds, 2.0 * bytes, self.stop)?;
         let mut runs = Vec::new();
         let mut refusal = None;
-        let n_done = in_order(
-            0..n_worlds,
-            &pool,
-            || run_world,
-            |(world, samples)| {
-                match samples {
-                    Ok(samples) => runs.push((draws[world].clone(), samples?)),
-                    Err(problems) => {
-                        refusal =
-                            refusal.take().or(problems.0.into_iter().next().map(|it| it.message))
-                    }
+        let mut n_against_facts = 0;
+        let take = |(draws, trial): (&Vec<f64>, Result<Trial, Halt>)| {
+            match trial? {
+                Trial::Run(samples) => runs.push((draws.clone(), samples)),
+                Trial::Invalid(Problems(problems)) => {
+                    refusal = refusal.take().or(problems.into_iter().next().map(|it| it.message));
                 }
-                done();
-                Ok::<(), Halt>(())
-            },
-        )?;
+                Trial::AgainstFacts => n_against_facts += 1,
+            }
+            done();
+            Ok::<(), Halt>(())
+        };
+        let n_done = in_order(0..n_worlds, &pool, || run_world, take)?;
         if n_done < n_worlds {
             return Err(Halt::Interruption);
         }
-        Ok(Worlds { ranges, size, runs, refusal })
+
+        let n_against_facts = facts.is_some().then_some(n_against_facts);
+        Ok(Worlds { ranges, size, runs, refusal, n_against_facts })
+    }
+
+    /// Runs every rule set under one set of assumptions, matched to the facts if there are any.
+    fn run_world(
+        &self,
+        ranges: &Ranges,
+        draws: &[f64],
+        facts: Option<&KnownFacts>,
+        replicates: Range<u64>,
+    ) -> Result<Trial, Halt> {
+        let mut scenarios = Vec::new();
+        for (set, scenario) in self.scenarios.iter().enumerate() {
+            match ranges.world((set, scenario), draws) {
+                Ok(moved) => scenarios.push((set, moved)),
+                Err(problems) => return Ok(Trial::Invalid(problems)),
+            }
+        }
+
+        let counter = Counter { threads: 1, stop: self.stop };
+        if let Some(facts) = facts
+            && !facts.match_all(&mut scenarios, replicates.clone(), counter)?
+        {
+            return Ok(Trial::AgainstFacts);
+        }
+        (self.measure)(&Batch { scenarios: &scenarios, metrics: None, replicates, threads: 1 })
+            .map(Trial::Run)
     }
 }
 
 impl Worlds {
     pub(crate) fn coverage(&self) -> Coverage {
-        let n_left_out = self.size.n_worlds - self.runs.len();
+        let n_left_out = self.size.n_worlds - self.runs.len() - self.n_against_facts.unwrap_or(0);
         let warning = self.refusal.as_ref().map(|why| {
             format!(
                 "{n_left_out} of {} sets of assumptions are left out, because a scenario is invalid \
@@ -253,7 +299,12 @@ impl Worlds {
                 self.size.n_worlds
             )
         });
-        Coverage { n_assumptions: self.ranges.assumptions.len(), n_sets: self.runs.len(), warning }
+        Coverage {
+            n_assumptions: self.ranges.assumptions.len(),
+            n_sets: self.runs.len(),
+            warning,
+            n_against_facts: self.n_against_facts,
+        }
     }
 
     /// Returns whether enough worlds are valid for any verdict.
@@ -352,9 +403,11 @@ impl Worlds {
                 is_searched: false,
                 tipping_point: None,
                 text: None,
+                fact_to_count: assumption.fact_to_count.clone(),
             }
         };
-        let mut causes: Vec<_> = self.ranges.assumptions.iter().enumerate().map(cause).collect();
+        let open = self.ranges.assumptions.iter().enumerate().filter(|(_, it)| !it.is_settled);
+        let mut causes: Vec<_> = open.map(cause).collect();
         causes.stable_sort_by(|a, b| b.correlation.abs().total_cmp(&a.correlation.abs()));
         causes.truncate(MAX_CAUSES);
         causes

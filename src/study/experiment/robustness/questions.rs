@@ -123,10 +123,9 @@ pub fn question_about(scenario: &Scenario, path: &str) -> Option<String> {
 
 /// The assumptions that records, minutes or a survey can settle.
 #[rustfmt::skip]
-const OBSERVABLE: [&str; 24] = [
+const OBSERVABLE: [&str; 22] = [
     ".attendance", ".turnout", ".arrivals", ".joins", ".turnover", ".replaced_after", ".arrears", ".paid_up_after",
     ".day_rate", ".optional", ".urgent.share", ".complaints.rate", ".insiders.seats", ".voices", "hours*",
-    "people.*.attention*", "cells.*.people.attention*",
     "cells.*.work.size*", "proposals.*.size*", "people.*.pledge*", "people.*.dues.amount", "treasury.income.amount",
     "treasury.balance", ".special.called",
 ];

@@ -148,6 +148,10 @@ pub struct Cause {
     pub tipping_point: Option<f64>,
     /// The tipping point in a sentence.
     pub text: Option<String>,
+    /// The fact that would settle it, as a question.
+    #[serde(skip)]
+    #[doc(hidden)]
+    pub fact_to_count: Option<String>,
 }
 
 /// A difference under one set of assumptions.
@@ -309,7 +313,7 @@ impl Robustness {
 /// The assumption whose true value would settle the most.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FirstQuestion {
-    /// The assumption, as a question.
+    /// The fact to count, or else the assumption, as a question.
     pub question: String,
     /// Its numbers.
     pub paths: Vec<String>,
@@ -329,7 +333,9 @@ impl FirstQuestion {
             findings
                 .iter()
                 .flat_map(|(name, found)| found.depends_on.iter().map(move |it| (name, it)))
-                .filter(|(_, it)| it.paths.iter().any(|path| is_observable(path)))
+                .filter(|(_, it)| {
+                    it.fact_to_count.is_some() || it.paths.iter().any(|path| is_observable(path))
+                })
         };
         let explained = |cause: &Cause| {
             let same = causes().filter(|(_, it)| it.question == cause.question);
@@ -345,7 +351,7 @@ impl FirstQuestion {
                 .any(|it| it.question == best.question && it.correlation.abs() >= least)
         });
         Some(FirstQuestion {
-            question: best.question.clone(),
+            question: best.fact_to_count.as_ref().unwrap_or(&best.question).clone(),
             paths: best.paths.clone(),
             findings: folkmoot_base::format::distinct(names.map(|(name, _)| name.clone())),
             stands_out,

@@ -63,6 +63,8 @@ pub struct Handout {
     /// Who decides what, the say by seat, and the gains and prices.
     #[doc(hidden)]
     pub overview: super::Overview,
+    /// The rates that the simulation assumes, and whether it agrees with the known ones; may be empty.
+    pub habits: String,
 }
 
 /// A change in the timeline.

@@ -135,6 +135,7 @@ mod tests {
         for n in [2, 4] {
             let page = Handout {
                 heading: evil(),
+                habits: String::new(),
                 find_out_first: evil(),
                 finding: evil(),
                 price: evil(),

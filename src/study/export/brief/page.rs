@@ -40,6 +40,10 @@ pub struct PageOptions {
     pub has_priorities: bool,
     /// Whether to run the named attacks of [`crate::stress`] against each rule set.
     pub tries_thefts: bool,
+    /// What the page says under "Is this you?"; empty to leave that out.
+    pub habits: String,
+    /// Whether the first rule set differs from a stated fact. The lead then warns of that.
+    pub differs_from_facts: bool,
 }
 
 /// Builds the page.
@@ -72,6 +76,9 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
     let mut lead = context.alerts();
     lead.push(finding::lead(context));
     lead.extend(finding::describe_untested_check(context));
+    if options.differs_from_facts {
+        lead.push("The simulation of the present rules differs from your minutes.".to_owned());
+    }
     if !is_same_attack {
         lead.push(DIFFERENT_ATTACKS_NOTE.to_owned());
     }
@@ -82,6 +89,7 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
         price: lead.join(" "),
         choice: finding::describe_choice(context, has_priorities),
         overview: overview::overview(context),
+        habits: options.habits.clone(),
         condition: switch
             .map_or_else(String::new, |it| sensitivity::describe_condition(it, context)),
         common,

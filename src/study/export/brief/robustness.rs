@@ -44,8 +44,9 @@ pub(crate) fn describe_check(context: &Context) -> String {
         return "We did not test other assumptions.".to_owned();
     };
     let warning = coverage.warning.as_ref().map_or_else(String::new, |it| format!(" {it}."));
+    let agreement = coverage.describe_agreement().map_or_else(String::new, |it| format!(" {it}"));
     format!(
-        "Each finding was tried under {} plausible sets of assumptions. It holds if it is true in nine of ten, may vanish if in fewer, and depends if each side is ahead in some.{warning}",
+        "Each finding was tried under {} plausible sets of assumptions. It holds if it is true in nine of ten, may vanish if in fewer, and depends if each side is ahead in some.{agreement}{warning}",
         coverage.n_sets
     )
 }
@@ -87,6 +88,7 @@ pub(crate) fn describe_certainty(context: &Context) -> String {
     let warning = coverage.warning.as_ref().map(|warning| format!("{warning}."));
     [noise.to_owned(), choices]
         .into_iter()
+        .chain(coverage.describe_agreement())
         .chain(tipping)
         .chain(warning)
         .collect::<Vec<_>>()

@@ -139,7 +139,8 @@ fn describe_income(scenario: &Scenario) -> Option<String> {
 fn describe_attack(context: &Context, scenario: &Scenario, is_in_all_figures: bool) -> String {
     let Some(adversary) = &scenario.organisation.adversary else {
         if context.thefts.is_some() {
-            return "Except for the thefts, all figures assume that nobody is dishonest.".to_owned();
+            return "Except for the thefts, all figures assume that nobody is dishonest."
+                .to_owned();
         }
         return "We assume that nobody is dishonest, so fraud was not tested.".to_owned();
     };

@@ -179,7 +179,9 @@ fn paced_thefts(surface: &AttackSurface, sum: Money) -> Vec<Move> {
 
     let periods = surface.daily_totals.iter().map(|total| (sum.0 as f64 / total).ceil());
     let horizon = surface.target.horizon.in_days();
-    let days = distinct(periods.filter(|days| (2.0..horizon).contains(days)).map(|days| days as u64).chain([7]));
+    let days = distinct(
+        periods.filter(|days| (2.0..horizon).contains(days)).map(|days| days as u64).chain([7]),
+    );
     days.into_iter().map(|days| steady_theft(sum, 100, days)).collect()
 }
 

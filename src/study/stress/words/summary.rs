@@ -35,6 +35,8 @@ pub struct Summary {
     pub assessment: Vec<String>,
     /// What was tried, and what was not.
     pub limits: String,
+    /// What follows "Is this you?"; empty until the caller has counted that.
+    pub habits: String,
 }
 
 /// A row of the table of attacks.
@@ -65,6 +67,7 @@ impl Wording<'_> {
             changed_rows: best.map(|it| self.changed_rows(it)).unwrap_or_default(),
             assessment: remedies.map_or_else(Vec::new, |it| self.assess(found, it)),
             limits: self.describe_limits(found),
+            habits: String::new(),
         }
     }
 
@@ -129,6 +132,9 @@ impl Wording<'_> {
         let own = today.filter(|it| it.row == row);
         let way = match (own, today) {
             (Some(attack), _) => self.describe_way(attack),
+            (None, Some(_)) if row == Row::More => {
+                "today, fewer members take at least half of what any ring does".to_owned()
+            }
             (None, Some(_)) => "today, no more than fewer members".to_owned(),
             (None, None) if row != Row::Stranger => "no plan that was tried works".to_owned(),
             (None, None) if found.is_open_to_strangers => {
@@ -145,12 +151,11 @@ impl Wording<'_> {
         // The label says all about a stranger who needs no member.
         let people =
             own.filter(|it| it.row != Row::Stranger || it.n_members > 1).map(|it| it.ring.clone());
-        Some(ShownAttack {
-            label: row_label(row),
-            people: people.unwrap_or_default(),
-            losses: sides.iter().map(loss).collect(),
-            way,
-        })
+        let mut losses: Vec<(String, f64)> = sides.iter().map(loss).collect();
+        if row == Row::More && own.is_none() && today.is_some() {
+            losses[0].0 += " or more";
+        }
+        Some(ShownAttack { label: row_label(row), people: people.unwrap_or_default(), losses, way })
     }
 
     /// Says what the leading thief has when found out, and what the organisation loses besides.

@@ -28,6 +28,8 @@ pub(crate) struct Look<'t> {
     pub event: Option<Comparison<'t>>,
     /// From the baseline to each named proposal.
     pub named: Vec<Comparison<'t>>,
+    /// What follows "Is this you?"; empty before the last look.
+    pub habits: String,
 }
 
 /// Lists have a value for the baseline and, if there is a proposal, for the draft.
@@ -44,6 +46,8 @@ pub struct Summary {
     /// A table with a column for the present rules and for each named proposal; empty without any.
     pub named: Vec<Vec<String>>,
     pub method: String,
+    /// The rates that are assumed, and whether the present rules agree with their facts; may be empty.
+    pub habits: String,
 }
 
 impl Look<'_> {
@@ -64,6 +68,7 @@ impl Look<'_> {
             money: money::chart(self).filter(|_| proposal.is_about_spending()),
             named: self.named_table(),
             method: self.method(),
+            habits: self.habits.clone(),
         }
     }
 

@@ -46,7 +46,7 @@ fn a_minor_lead_that_holds_does_not_win_against_the_choice_in_most_sets() {
         "By your priorities, no option is surely best.",
         "the choice is ‘Board decides’ in",
         "The wait for these requests falls",
-        "Find out first: How many come to a meeting of the board?",
+        "Find out first: What share of last year’s requests passed?",
         "speed comes first, choose ‘Board may object’.",
     ] {
         assert!(text.contains(part), "`{part}` in {text}");

@@ -25,6 +25,7 @@ export function meetingView(meeting, { tools, notes, source, command }) {
     h('div.below.outcome', {},
       !isPresenting && namedView(summary),
       (!isPresenting || showsYear) && watchView(),
+      !isPresenting && summary.habits && h('p.small.habits', {}, h('b', {}, 'Is this you?'), ' ', summary.habits),
       !isPresenting && h('p.small.method', {}, summary.method)),
   ]
   const instead = hidesResults ? ['What do you expect?', 'Press H to reveal the result.'] : [failure ?? 'Running the first trials\u2026']

@@ -56,7 +56,7 @@ export interface Chart {
 }
 export interface Summary {
   revision: number, n: number, is_checked: boolean, headline: string[], figures: Figure[], say: SayRow[], money: Chart | null,
-  named: string[][], method: string,
+  named: string[][], method: string, habits?: string,
 }
 export interface Mark { name: string, lane: number, at: number, decided: number | null, size: number, kind: string, sentence: string }
 export interface Year { revision: number, replicate: number, lanes: string[], months: string[][], marks: Mark[][], note: string }

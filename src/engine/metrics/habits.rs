@@ -1,0 +1,302 @@
+//! Counts what a secretary could count in the minutes: honest requests, their outcomes, turnout,
+//! objections and special meetings. Only scenarios with `[facts]` have these metrics.
+
+use super::{Better, Family, Recorder, Topic, Unit, Value};
+use crate::event::{Event, Outcome};
+use crate::scenario::{Kind, Scenario};
+use crate::world::{Closing, World};
+use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::{Asks, Mechanism, Stage};
+use folkmoot_base::units::{BodyId, ProposalId, Tick, share_of};
+
+const SOURCE: &str = "the minutes of an organisation; see `[facts]`";
+
+const DAYS_PER_YEAR: f64 = 365.0;
+
+/// See the module.
+pub(super) const FAMILIES: &[Family] = &[
+    Family {
+        id: "passed_share_<kind>",
+        name: "<kind> requests accepted",
+        unit: Unit::Share,
+        better: Better::Neither,
+        topic: Topic::Speed,
+        is_headline: false,
+        definition: "Share of the decided honest <kind> proposals that were accepted.",
+        source: SOURCE,
+        value: Value::OfRun(|r, kind| r.habits.as_ref()?.kinds[kind].passed_share()),
+    },
+    Family {
+        id: "lapsed_share_<kind>",
+        name: "<kind> requests lapsed",
+        unit: Unit::Share,
+        better: Better::Down,
+        topic: Topic::Speed,
+        is_headline: false,
+        definition: "Share of the decided honest <kind> proposals that missed a quorum or ran out of time.",
+        source: SOURCE,
+        value: Value::OfRun(|r, kind| r.habits.as_ref()?.kinds[kind].lapsed_share()),
+    },
+    Family {
+        id: "turnout_<kind>",
+        name: "turnout on <kind> requests",
+        unit: Unit::Share,
+        better: Better::Neither,
+        topic: Topic::Speed,
+        is_headline: false,
+        definition: "Mean share of the voting weight that was cast on honest <kind> proposals in the last vote or \
+                     meeting of their route.",
+        source: SOURCE,
+        value: Value::OfRun(|r, kind| r.habits.as_ref()?.kinds[kind].turnout()),
+    },
+    Family {
+        id: "objected_share_<kind>",
+        name: "<kind> requests objected to",
+        unit: Unit::Share,
+        better: Better::Neither,
+        topic: Topic::Speed,
+        is_headline: false,
+        definition: "Share of the honest <kind> proposals that met an objection in the last objection window or \
+                     consent round of their route, of those that reached it.",
+        source: SOURCE,
+        value: Value::OfRun(|r, kind| r.habits.as_ref()?.kinds[kind].objected_share()),
+    },
+    Family {
+        id: "special_meetings_<kind>",
+        name: "special meetings on the route of <kind> requests",
+        unit: Unit::Count,
+        better: Better::Neither,
+        topic: Topic::Speed,
+        is_headline: false,
+        definition: "Special meetings a year of the bodies that decide <kind> proposals at meetings, whatever they \
+                     were called for.",
+        source: SOURCE,
+        value: Value::OfRun(special_meetings_a_year),
+    },
+];
+
+/// Returns [`FAMILIES`] if the scenario states facts.
+pub(super) fn families_of(scenario: &Scenario) -> impl Iterator<Item = &'static Family> + use<> {
+    if scenario.facts.is_empty() { [].iter() } else { FAMILIES.iter() }
+}
+
+fn special_meetings_a_year(record: &Recorder, kind: usize) -> Option<f64> {
+    let counts = record.habits.as_ref()?;
+    let kind = &record.scenario.kinds[kind];
+
+    let mut n = 0;
+    for (body, meetings) in counts.bodies.iter().enumerate() {
+        if meets_on(kind, BodyId::at(body)) {
+            n += meetings.n_special;
+        }
+    }
+    share_of(f64::from(n) * DAYS_PER_YEAR, record.days())
+}
+
+/// Returns whether a body decides some requests of a kind at its meetings.
+pub fn meets_on(kind: &Kind, body: BodyId) -> bool {
+    kind.route.iter().any(|stage| stage.at_meeting && stage.decider == Decider::Body(body))
+}
+
+/// Returns the stage whose turnout is counted. Signatures are no vote: the stage ends when it has enough.
+pub fn vote_stage(kind: &Kind) -> Option<&Stage> {
+    last_stage(kind, |stage| {
+        let is_vote = matches!(stage.mechanism, Mechanism::Vote(_)) || stage.mechanism.is_joint();
+        is_vote || stage.at_meeting && stage.mechanism.asks() == Asks::Ballot
+    })
+}
+
+/// Returns the stage whose objections are counted.
+pub fn objection_stage(kind: &Kind) -> Option<&Stage> {
+    last_stage(kind, |stage| matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent))
+}
+
+/// Returns the last stage of a type; one that only escalations reach, only if there is no other.
+fn last_stage(kind: &Kind, is_of_type: fn(&Stage) -> bool) -> Option<&Stage> {
+    let stages = kind.route.iter().filter(|stage| is_of_type(stage));
+    stages.max_by_key(|stage| !stage.guard.only_escalated)
+}
+
+/// The honest requests of a kind, after the warm-up.
+#[derive(Clone, Debug, Default)]
+pub struct KindCounts {
+    pub n_passed: u32,
+    pub n_lapsed: u32,
+    /// The days from submission to decision, one for each decided request.
+    pub waits: Vec<f64>,
+    /// Their costs together, in major units.
+    pub cost: f64,
+    /// The votes of the [`vote_stage`], and the sum of their turnouts.
+    pub n_votes: u32,
+    turnout_sum: f64,
+    /// The requests that reached the [`objection_stage`], and those that met an objection there.
+    pub n_open_to_objection: u32,
+    n_objected: u32,
+}
+
+impl KindCounts {
+    pub fn n_decided(&self) -> f64 {
+        self.waits.len() as f64
+    }
+
+    pub fn passed_share(&self) -> Option<f64> {
+        share_of(f64::from(self.n_passed), self.n_decided())
+    }
+
+    pub fn lapsed_share(&self) -> Option<f64> {
+        share_of(f64::from(self.n_lapsed), self.n_decided())
+    }
+
+    pub fn turnout(&self) -> Option<f64> {
+        share_of(self.turnout_sum, f64::from(self.n_votes))
+    }
+
+    pub fn objected_share(&self) -> Option<f64> {
+        share_of(f64::from(self.n_objected), f64::from(self.n_open_to_objection))
+    }
+
+    fn add(&mut self, other: &KindCounts) {
+        self.n_passed += other.n_passed;
+        self.n_lapsed += other.n_lapsed;
+        self.waits.extend(&other.waits);
+        self.cost += other.cost;
+        self.n_votes += other.n_votes;
+        self.turnout_sum += other.turnout_sum;
+        self.n_open_to_objection += other.n_open_to_objection;
+        self.n_objected += other.n_objected;
+    }
+}
+
+/// The meetings of a body, after the warm-up.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct MeetingCounts {
+    pub n_regular: u32,
+    pub n_special: u32,
+    last_called_for: Option<Tick>,
+}
+
+/// What has happened to a request in the stage whose objections are counted. A revised request
+/// comes there again, and counts once.
+#[derive(Clone, Copy, Debug, Default)]
+struct Visit {
+    has_ended: bool,
+    has_objection: bool,
+}
+
+/// The counts of one run so far, or of several runs together.
+#[derive(Clone, Debug)]
+pub struct HabitCounts<'s> {
+    pub kinds: Vec<KindCounts>,
+    pub bodies: Vec<MeetingCounts>,
+    /// By kind, the names of the [`vote_stage`] and the [`objection_stage`].
+    counted_stages: Vec<[Option<&'s str>; 2]>,
+    /// By proposal.
+    visits: Vec<Visit>,
+}
+
+impl<'s> HabitCounts<'s> {
+    pub fn new(scenario: &'s Scenario) -> HabitCounts<'s> {
+        let names = |kind: &'s Kind| {
+            [vote_stage(kind), objection_stage(kind)].map(|stage| Some(stage?.name.as_str()))
+        };
+        HabitCounts {
+            kinds: vec![KindCounts::default(); scenario.kinds.len()],
+            bodies: vec![MeetingCounts::default(); scenario.bodies.len()],
+            counted_stages: scenario.kinds.iter().map(names).collect(),
+            visits: Vec::new(),
+        }
+    }
+
+    /// Adds the counts of another run of the same scenario.
+    pub fn add(&mut self, other: &HabitCounts) {
+        for (sum, counts) in self.kinds.iter_mut().zip(&other.kinds) {
+            sum.add(counts);
+        }
+        for (sum, counts) in self.bodies.iter_mut().zip(&other.bodies) {
+            sum.n_regular += counts.n_regular;
+            sum.n_special += counts.n_special;
+        }
+    }
+
+    /// Takes in the tick that has just run.
+    pub fn observe(&mut self, world: &World, events: &[Event]) {
+        let today = Tick(world.now().0 - 1);
+        let counts = today.0 >= world.scenario().warm_up.0;
+
+        for event in events {
+            match *event {
+                Event::MeetingCalled(body, .., day) => {
+                    self.bodies[body.idx()].last_called_for = Some(Tick(day));
+                }
+                Event::Met(body, ..) if counts => {
+                    let meetings = &mut self.bodies[body.idx()];
+                    if meetings.last_called_for == Some(today) {
+                        meetings.n_special += 1;
+                    } else {
+                        meetings.n_regular += 1;
+                    }
+                }
+                Event::Decided(proposal, outcome) if counts && is_honest(world, proposal) => {
+                    self.record_decision(world, proposal, outcome, today);
+                }
+                _ => {}
+            }
+        }
+
+        for closing in world.closings() {
+            if counts && is_honest(world, closing.proposal) {
+                self.record_closing(world, closing);
+            }
+        }
+    }
+
+    fn record_decision(
+        &mut self,
+        world: &World,
+        proposal: ProposalId,
+        outcome: Outcome,
+        today: Tick,
+    ) {
+        let table = world.proposals();
+        let counts = &mut self.kinds[world.kind_of(proposal).idx()];
+
+        counts
+            .waits
+            .push(world.scenario().clock.days(today.since(table.submitted()[proposal.idx()])));
+        counts.cost += table.cost()[proposal.idx()].major();
+        counts.n_passed += u32::from(matches!(outcome, Outcome::Executed | Outcome::Unfunded));
+        counts.n_lapsed += u32::from(outcome == Outcome::Lapsed);
+    }
+
+    fn record_closing(&mut self, world: &World, closing: &Closing) {
+        let kind = world.kind_of(closing.proposal).idx();
+        let stage = Some(world.route_of(closing.proposal)[closing.stage.idx()].name.as_str());
+        let [vote_stage, objection_stage] = self.counted_stages[kind];
+        let counts = &mut self.kinds[kind];
+
+        let turnout =
+            share_of(closing.count.cast().weight.0 as f64, closing.electorate.weight.0 as f64);
+        if let Some(turnout) = turnout
+            && stage == vote_stage
+        {
+            counts.n_votes += 1;
+            counts.turnout_sum += turnout.min(1.0);
+        }
+
+        if stage == objection_stage {
+            let at = closing.proposal.idx();
+            self.visits.resize(self.visits.len().max(at + 1), Visit::default());
+            let visit = &mut self.visits[at];
+            let has_objection = closing.objections.seats > 0;
+
+            counts.n_open_to_objection += u32::from(!visit.has_ended);
+            counts.n_objected += u32::from(has_objection && !visit.has_objection);
+            visit.has_ended = true;
+            visit.has_objection |= has_objection;
+        }
+    }
+}
+
+fn is_honest(world: &World, proposal: ProposalId) -> bool {
+    !world.proposals().adversary()[proposal.idx()]
+}

@@ -1,0 +1,90 @@
+//! Gives all rule sets of a comparison the habits that were matched to the facts of the first.
+
+use super::variant::Alternative;
+use crate::cli::{Failure, habits_text};
+use crate::scenario::Scenario;
+use crate::text::name;
+use folkmoot_base::format::{distinct, list};
+use folkmoot_study::facts::{Habits, carried_values, check_against_rules, match_special_meetings};
+use serde::Serialize;
+use std::num::NonZeroUsize;
+
+/// The habits of a comparison.
+#[derive(Serialize)]
+pub(crate) struct SharedHabits {
+    #[serde(flatten)]
+    habits: Habits,
+    /// What the other rule sets have taken from the first, in sentences.
+    shared: Vec<String>,
+}
+
+impl SharedHabits {
+    /// Edits the rule sets, and counts the habits of the first.
+    ///
+    /// # Errors
+    /// If a fact does not fit the first rule set, an edited one is invalid, or the runs are interrupted.
+    pub(crate) fn apply(
+        variants: &mut [Alternative],
+        max_runs: u64,
+        threads: Option<NonZeroUsize>,
+    ) -> Result<SharedHabits, Failure> {
+        check_against_rules(&variants[0].scenario)?;
+        let mut shared = carry_matched_values(variants)?;
+
+        let edits = match_special_meetings(&scenarios_of(variants), habits_text::counter(threads))
+            .map_err(habits_text::failure)?;
+        if edits.iter().any(|edits| !edits.is_empty()) {
+            shared.push("This assumes that special meetings stay as rare as they were.".to_owned());
+        }
+        for (variant, edits) in variants.iter_mut().zip(edits) {
+            variant.add_edits(edits)?;
+        }
+
+        let habits = habits_text::count(&scenarios_of(variants), max_runs, threads)?;
+        Ok(SharedHabits { habits, shared })
+    }
+
+    pub(crate) fn has_disagreement(&self) -> bool {
+        self.habits.has_disagreement()
+    }
+
+    /// Returns what follows "Is this you?".
+    pub(crate) fn describe(&self) -> String {
+        format!("{} {}", self.habits.describe(), self.shared.join(" ")).trim().to_owned()
+    }
+}
+
+/// Gives the other files the values that `fit` gave the first, and says what came of that. A variant
+/// of the first file has them already, or another value on purpose.
+fn carry_matched_values(variants: &mut [Alternative]) -> Result<Vec<String>, Failure> {
+    let (first, others) = variants.split_at_mut(1);
+    let first = &first[0].scenario;
+    let mut sentences = Vec::new();
+
+    for other in others.iter_mut().filter(|it| !it.is_variant()) {
+        let title = name(&other.title());
+        if first.facts.is_empty() && !other.scenario.facts.is_empty() {
+            sentences.push(format!(
+                "Warning: only \u{201c}{title}\u{201d} states facts, so the rule sets may differ in more than their \
+                 rules. Put that file first."
+            ));
+        }
+
+        let carried = carried_values(first, &other.scenario);
+        if !carried.edits.is_empty() {
+            sentences.push("The other rules take the matched values too.".to_owned());
+        }
+        if !carried.missing.is_empty() {
+            sentences.push(format!(
+                "Warning: \u{201c}{title}\u{201d} has no {}. If that was renamed, copy the matched value.",
+                list(&carried.missing)
+            ));
+        }
+        other.add_edits(carried.edits)?;
+    }
+    Ok(distinct(sentences))
+}
+
+fn scenarios_of(variants: &[Alternative]) -> Vec<&Scenario> {
+    variants.iter().map(|variant| &variant.scenario).collect()
+}

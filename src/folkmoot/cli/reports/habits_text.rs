@@ -1,0 +1,79 @@
+//! "Is this you?" for the terminal: what the simulation assumes, and what is known.
+
+use crate::cli::Failure;
+use crate::cli::number_format::aligned_table;
+use crate::cli::run_options::{self, STOP};
+use crate::cli::trace_text::wrapped;
+use crate::scenario::Scenario;
+use crate::stress::Halt;
+use crate::text::{message_line, visible};
+use folkmoot_base::format::count_of;
+use folkmoot_study::facts::{Counter, Habits};
+use std::num::NonZeroUsize;
+
+/// The table of facts has at most so many rows; those that differ come first.
+const MAX_FACTS: usize = 7;
+
+pub(crate) fn counter(threads: Option<NonZeroUsize>) -> Counter<'static> {
+    Counter { threads: run_options::thread_count(threads), stop: &STOP }
+}
+
+/// Returns the failure of a command whose counting has ended early.
+pub(crate) fn failure(halt: Halt) -> Failure {
+    match halt {
+        Halt::Fault(error) => error.into(),
+        Halt::Interruption => run_options::nothing_written(),
+    }
+}
+
+/// Counts the habits of the first rule set, without facts in at most so many runs.
+///
+/// # Errors
+/// If a fact does not fit the rules, or the runs are interrupted.
+pub(crate) fn count(
+    scenarios: &[&Scenario],
+    max_runs: u64,
+    threads: Option<NonZeroUsize>,
+) -> Result<Habits, Failure> {
+    Habits::of(scenarios, max_runs, counter(threads)).map_err(failure)
+}
+
+/// Renders a text under its question; nothing if it is empty.
+pub(crate) fn render(text: &str) -> String {
+    if text.is_empty() {
+        return String::new();
+    }
+    wrapped(&visible(&format!("Is this you? {text}")), "")
+}
+
+/// Renders the facts beside their simulated values; nothing without any. `fit` is the command that
+/// matches them.
+pub(crate) fn render_facts(habits: &Habits, fit: &str) -> String {
+    if habits.facts.is_empty() {
+        return String::new();
+    }
+
+    let mut facts: Vec<_> = habits.facts.iter().zip(&habits.rows).collect();
+    facts.sort_by_key(|(check, _)| check.agrees != Some(false));
+    let n_hidden = facts.split_off(MAX_FACTS.min(facts.len())).len();
+
+    let mut rows =
+        vec![["Does it match what you know?", "known", "simulated", ""].map(str::to_owned)];
+    for (_, [label, known, simulated, verdict]) in facts {
+        rows.push([
+            format!("  {}", message_line(label)),
+            known.clone(),
+            simulated.clone(),
+            verdict.clone(),
+        ]);
+    }
+
+    let mut text = format!("\n{}", aligned_table(rows));
+    if n_hidden > 0 {
+        text += &format!("  and {}, which --json lists\n", count_of(n_hidden, "more fact"));
+    }
+    if habits.has_disagreement() {
+        text += &format!("To match them, or to see why not: {fit}\n");
+    }
+    text
+}

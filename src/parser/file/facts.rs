@@ -1,0 +1,48 @@
+//! File format of `[facts]`: what an organisation's minutes say of a kind of decision.
+
+use super::{Length, Rate, default_days};
+use crate::edits::Edits;
+use folkmoot_base::units::Ratio;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// What was counted of one kind of decision, under the rules of this file. Facts change no run:
+/// reports say whether the simulation agrees with them, and `fit` matches them.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct FactsFile {
+    /// Length of the period that was counted, above 0. Default: 1 year.
+    #[serde(default = "default_days::<365>")]
+    pub over: Length,
+    /// Number of requests that were decided in that period, whatever the outcome, from 1. It also
+    /// tells how precise the other facts are.
+    pub decided: u32,
+    /// Share of them that were accepted, 0 to 1. Absent: not known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub passed: Option<Ratio>,
+    /// Share of the votes that were cast in the last vote or meeting of the route, weighted as its
+    /// rule weighs them, above 0 and up to 1. Absent: not known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub turnout: Option<Ratio>,
+    /// Share of the decided requests that missed a quorum or ran out of time, 0 to 1. Absent: not
+    /// known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lapsed: Option<Ratio>,
+    /// Median time from submission to decision. Absent: not known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub wait: Option<Length>,
+    /// Share of the requests that met an objection, of those that reached the last objection window
+    /// or consent round of the route, 0 to 1. Absent: not known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub objected: Option<Ratio>,
+    /// How often bodies held a special meeting, by their names, as in `"1 per 5 years"`. Absent: not
+    /// known.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub special_meetings: BTreeMap<String, Rate>,
+    /// Written by `fit`: by quoted path, the old and the new value of each assumption that it moved.
+    /// In a comparison, another rule set takes the new value where it still has the old one.
+    /// Absent: none.
+    #[serde(default, skip_serializing_if = "Edits::is_empty")]
+    pub fitted: Edits,
+}

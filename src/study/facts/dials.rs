@@ -1,0 +1,259 @@
+//! The assumptions that move a fact. No rule is among them.
+
+use super::fact::{Fact, Measure, has_business};
+use super::values::{Movement, NEARLY_ALL, share_of};
+use crate::command_line::Edit;
+use folkmoot_base::format::distinct;
+use folkmoot_base::math::ln;
+use folkmoot_base::rules::Stage;
+use folkmoot_base::units::BodyId;
+use folkmoot_model::metrics::habits::{objection_stage, vote_stage};
+use folkmoot_model::scenario::{Scenario, Source};
+use toml::{Table, Value};
+
+/// The words of the path of a key.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Key(Vec<String>);
+
+impl Key {
+    fn of(words: &[&str]) -> Key {
+        Key(words.iter().map(|word| (*word).to_owned()).collect())
+    }
+
+    fn and(&self, word: &str) -> Key {
+        Key([&self.0[..], &[word.to_owned()]].concat())
+    }
+
+    /// Reads a path as [`Key::path`] writes it.
+    pub(super) fn parse(path: &str) -> Key {
+        let mut words = Vec::new();
+        for (at, part) in path.split('"').enumerate() {
+            if at % 2 == 1 {
+                words.push(part.to_owned());
+            } else {
+                words.extend(part.split('.').filter(|word| !word.is_empty()).map(str::to_owned));
+            }
+        }
+        Key(words)
+    }
+
+    /// Returns the path as `--set` takes it.
+    pub(super) fn path(&self) -> String {
+        let quoted =
+            |word: &String| if word.contains('.') { format!("\"{word}\"") } else { word.clone() };
+        self.0.iter().map(quoted).collect::<Vec<String>>().join(".")
+    }
+}
+
+/// The values of a scenario, with every default written out.
+pub(super) struct Values(Table);
+
+impl Values {
+    pub(super) fn of(scenario: &Scenario) -> Values {
+        Values(scenario.resolved.parse().expect("a resolved scenario is TOML"))
+    }
+
+    pub(super) fn get(&self, key: &Key) -> Option<&Value> {
+        let (first, rest) = key.0.split_first()?;
+        rest.iter().try_fold(self.0.get(first)?, |value, word| value.get(word))
+    }
+
+    /// Returns the edits that move those of these keys that it has.
+    pub(super) fn moved(&self, keys: &[(Key, Movement)], offset: f64) -> Vec<Edit> {
+        if offset.abs() <= 0.0 {
+            return Vec::new();
+        }
+        let edit = |(key, movement): &(Key, Movement)| {
+            Some((key.path(), movement.apply(self.get(key)?, offset)?.to_string()))
+        };
+        keys.iter().filter_map(edit).collect()
+    }
+}
+
+/// The keys that move together to match one fact.
+#[derive(Clone, Debug)]
+pub(super) struct Dial {
+    pub fact: Fact,
+    /// Empty for a fact that is only checked.
+    pub keys: Vec<(Key, Movement)>,
+    /// The least and the largest offset.
+    pub limits: [f64; 2],
+}
+
+impl Dial {
+    /// Returns a dial for each fact. A key that two facts would move belongs to the first.
+    pub(super) fn all_of(scenario: &Scenario, values: &Values, facts: &[Fact]) -> Vec<Dial> {
+        let mut dials: Vec<Dial> = Vec::new();
+        for fact in facts {
+            let mut keys = keys_of(scenario, values, fact.kind, fact.measure);
+            keys.retain(|key| dials.iter().all(|dial| !dial.keys.contains(key)));
+
+            let is_full = |(key, movement): &(Key, Movement)| {
+                *movement == Movement::Odds
+                    && values.get(key).and_then(share_of) >= Some(NEARLY_ALL)
+            };
+            let limits = match fact.measure {
+                Measure::Passed => [-2.5, 2.5],
+                Measure::Objected => [-1.0, 4.0],
+                Measure::SpecialMeetings(_) => [-ln(200.0), ln(200.0)],
+                _ if keys.iter().any(is_full) => [-ln(1_000.0), 0.0],
+                _ => [-ln(10.0), ln(10.0)],
+            };
+            dials.push(Dial { fact: *fact, keys, limits });
+        }
+        dials
+    }
+}
+
+/// Returns the keys that move a measure of a kind.
+pub(super) fn keys_of(
+    scenario: &Scenario,
+    values: &Values,
+    kind: usize,
+    measure: Measure,
+) -> Vec<(Key, Movement)> {
+    let with = |keys: Vec<Key>, movement| keys.into_iter().map(|key| (key, movement)).collect();
+    let mut keys: Vec<(Key, Movement)> = match measure {
+        Measure::Decided => with(stream_keys(scenario, kind, "arrivals"), Movement::Scale),
+        Measure::Passed => with(stream_keys(scenario, kind, "merit"), Movement::Shift),
+        Measure::Turnout | Measure::Lapsed => turnout_keys(scenario, values, kind),
+        Measure::Objected => {
+            let bodies = deciding_bodies(scenario, kind, objection_stage(&scenario.kinds[kind]));
+            with(
+                group_keys(scenario, &bodies).iter().map(|it| it.and("theta")).collect(),
+                Movement::Shift,
+            )
+        }
+        Measure::SpecialMeetings(body) if has_business(scenario, body) => {
+            vec![(meetings_key(scenario, body).and("special").and("called"), Movement::Scale)]
+        }
+        Measure::SpecialMeetings(_) | Measure::Wait => Vec::new(),
+    };
+
+    keys.retain(|(key, movement)| {
+        values.get(key).is_some_and(|it| movement.apply(it, 0.0).is_some())
+    });
+    keys
+}
+
+fn streams(scenario: &Scenario, kind: usize) -> impl Iterator<Item = &Source> {
+    scenario
+        .sources
+        .iter()
+        .filter(move |it| it.kind.idx() == kind && !it.is_motion && !it.is_attack())
+}
+
+/// Returns one key of every honest stream of a kind.
+pub(super) fn stream_keys(scenario: &Scenario, kind: usize, word: &str) -> Vec<Key> {
+    let key = |source: &Source| {
+        if scenario.cells.iter().any(|cell| cell.name == source.name) {
+            Key::of(&["cells", &source.name, "work", word])
+        } else {
+            Key::of(&["proposals", &source.name, word])
+        }
+    };
+    streams(scenario, kind).map(key).collect()
+}
+
+/// Returns the bodies that decide a stage: for a cell's own stage, those of all cells that ask.
+fn deciding_bodies(scenario: &Scenario, kind: usize, stage: Option<&Stage>) -> Vec<BodyId> {
+    distinct(streams(scenario, kind).filter_map(|source| stage?.decider.body(source.own_body)))
+}
+
+fn is_cell(scenario: &Scenario, name: &str) -> bool {
+    scenario.cells.iter().any(|cell| cell.name == name)
+}
+
+/// Returns the tables of the groups that sit in these bodies.
+fn group_keys(scenario: &Scenario, bodies: &[BodyId]) -> Vec<Key> {
+    let groups = distinct(bodies.iter().flat_map(|body| &scenario.bodies[body.idx()].groups));
+    let key = |name: &str| {
+        if is_cell(scenario, name) {
+            Key::of(&["cells", name, "people"])
+        } else {
+            Key::of(&["people", name])
+        }
+    };
+    groups.into_iter().map(|group| key(&scenario.groups[group.idx()].name)).collect()
+}
+
+fn meetings_key(scenario: &Scenario, body: BodyId) -> Key {
+    let name = &scenario.bodies[body.idx()].name;
+    Key::of(&[if is_cell(scenario, name) { "cells" } else { "bodies" }, name, "meets"])
+}
+
+/// Returns the attendance at a meeting; for a vote, each group's turnout, or else its attention.
+fn turnout_keys(scenario: &Scenario, values: &Values, kind: usize) -> Vec<(Key, Movement)> {
+    let stage = vote_stage(&scenario.kinds[kind]);
+    let bodies = deciding_bodies(scenario, kind, stage);
+    if stage.is_some_and(|stage| stage.at_meeting) {
+        // A group's own turnout replaces the attendance, except in an elected body.
+        let open: Vec<BodyId> = bodies
+            .iter()
+            .copied()
+            .filter(|id| scenario.bodies[id.idx()].elected.is_none())
+            .collect();
+        let turnouts = group_keys(scenario, &open).into_iter().map(|group| group.and("turnout"));
+        let attendances = bodies.iter().map(|body| meetings_key(scenario, *body).and("attendance"));
+        return attendances.chain(turnouts).map(|key| (key, Movement::Odds)).collect();
+    }
+
+    let key = |group: &Key| match values.get(&group.and("turnout")) {
+        Some(_) => (group.and("turnout"), Movement::Odds),
+        None => (group.and("attention"), Movement::Scale),
+    };
+    group_keys(scenario, &bodies).iter().map(key).collect()
+}
+
+/// An assumption that a fact would settle.
+pub(crate) struct Countable {
+    /// It covers all numbers below it.
+    pub path: String,
+    /// What to count, as a question.
+    pub question: String,
+    /// Whether the scenario states that fact.
+    pub is_stated: bool,
+}
+
+/// Returns the assumptions of a scenario that a count in its minutes would settle.
+pub(crate) fn countable_keys(scenario: &Scenario) -> Vec<Countable> {
+    let values = Values::of(scenario);
+    let facts = Fact::all_of(scenario);
+    let mut all = Vec::new();
+    let mut add = |keys: Vec<Key>, question: String, is_stated: bool| {
+        all.extend(keys.iter().map(|key| Countable {
+            path: key.path(),
+            question: question.clone(),
+            is_stated,
+        }));
+    };
+
+    for kind in 0..scenario.kinds.len() {
+        let requests = super::words::requests(scenario, kind);
+        for (measure, question) in [
+            (Measure::Decided, format!("How many {requests} were decided last year?")),
+            (Measure::Turnout, format!("What was the turnout when {requests} were last decided?")),
+            (Measure::Passed, format!("What share of last year\u{2019}s {requests} passed?")),
+            (
+                Measure::Objected,
+                format!("What share of last year\u{2019}s {requests} met an objection?"),
+            ),
+        ] {
+            let keys = keys_of(scenario, &values, kind, measure).into_iter().map(|(key, _)| key);
+            let is_stated = facts.iter().any(|it| it.kind == kind && it.measure == measure);
+            add(keys.collect(), question, is_stated);
+        }
+    }
+
+    // An amendment may send business to a body that has none today.
+    for (at, body) in scenario.bodies.iter().enumerate() {
+        let id = BodyId::at(at);
+        let name = scenario.called(&body.name);
+        add(
+            vec![meetings_key(scenario, id).and("special").and("called")],
+            format!("How many special meetings of the {name} were held in recent years?"),
+            facts.iter().any(|it| it.measure == Measure::SpecialMeetings(id)),
+        );
+    }
+    all
+}

@@ -1,0 +1,245 @@
+//! Finds the assumptions under which a scenario agrees with its facts.
+
+use super::dials::{Dial, Key, Values, stream_keys};
+use super::fact::{Check, Fact, Measure};
+use super::search::{Aim, Search, edits_at};
+use super::tally::{Counter, Tally, counted_replicates};
+use super::values::{Movement, are_same};
+use super::words::{self, honest};
+use crate::command_line::{Edit, honest_edits};
+use crate::runs::variants::Halt;
+use folkmoot_base::format::{significant, trimmed};
+use folkmoot_base::math::{exp, ln};
+use folkmoot_model::scenario::Scenario;
+use serde::Serialize;
+
+/// People know their workload to within this factor. Beyond it, the sizes of requests were chosen
+/// for another number of them, and are changed so that the money asked for stays.
+const MAX_FACTOR_OF_KNOWN_SIZES: f64 = 1.5;
+
+/// An assumption that was moved.
+#[derive(Clone, Debug, Serialize)]
+pub struct Move {
+    /// The kind of decision whose facts moved it.
+    pub kind: String,
+    pub path: String,
+    /// The values, as TOML.
+    pub old: String,
+    pub new: String,
+}
+
+/// What a match came to.
+#[derive(Serialize)]
+pub struct Fitted {
+    /// The facts beside the matched scenario.
+    pub facts: Vec<Check>,
+    pub moves: Vec<Move>,
+    /// A sentence on each fact, and on each change that goes with one.
+    pub sentences: Vec<String>,
+}
+
+impl Fitted {
+    pub fn edits(&self) -> Vec<Edit> {
+        self.moves.iter().map(|it| (it.path.clone(), it.new.clone())).collect()
+    }
+}
+
+/// Matches the facts of a scenario. `load` returns that scenario with edits, as its file would be
+/// read with them; `None` if it is invalid.
+///
+/// # Errors
+/// If it is stopped, or the machine has no room for the runs.
+pub fn fit_to_facts(
+    scenario: &Scenario,
+    load: &dyn Fn(&[Edit]) -> Option<Scenario>,
+    counter: Counter,
+) -> Result<Fitted, Halt> {
+    let values = Values::of(scenario);
+    let mut dials = Dial::all_of(scenario, &values, &Fact::all_of(scenario));
+    let first = attempt(scenario, load, &values, &dials, counter)?;
+
+    // A dial that fails would only spoil an assumption, so the others are matched again without it.
+    let has_failed: Vec<bool> =
+        first.facts.iter().map(|check| check.agrees == Some(false)).collect();
+    let mut is_repeated = false;
+    for (dial, _) in dials.iter_mut().zip(&has_failed).filter(|(_, has_failed)| **has_failed) {
+        is_repeated |= !dial.keys.is_empty();
+        dial.keys.clear();
+    }
+    if !is_repeated {
+        return Ok(first);
+    }
+
+    let mut second = attempt(scenario, load, &values, &dials, counter)?;
+    for at in (0..dials.len()).filter(|at| has_failed[*at]) {
+        second.sentences[at].clone_from(&first.sentences[at]);
+    }
+    Ok(second)
+}
+
+/// Searches with these dials. The sentences begin with one for each dial.
+fn attempt(
+    scenario: &Scenario,
+    load: &dyn Fn(&[Edit]) -> Option<Scenario>,
+    values: &Values,
+    dials: &[Dial],
+    counter: Counter,
+) -> Result<Fitted, Halt> {
+    let replicates = counted_replicates(scenario);
+    let stated = honest(scenario);
+    let before = counter.tally(&stated, replicates.clone())?;
+    let (first_edits, notes) = first_changes(&before, values, dials);
+
+    let build = |edits: &[Edit]| load(&[&first_edits, edits, &honest_edits()].concat());
+    let start = build(&[]);
+    let search =
+        Search { dials, values, build: &build, replicates: replicates.clone(), aim: Aim::Close };
+    let offsets = search.run(start.as_ref().unwrap_or(&stated), counter)?.offsets;
+
+    let dial_edits = edits_at(values, dials, &offsets);
+    let matched = build(&dial_edits);
+    let edits =
+        if matched.is_some() { [first_edits.clone(), dial_edits].concat() } else { Vec::new() };
+    let after = counter.tally(matched.as_ref().unwrap_or(&stated), replicates)?;
+    let checks: Vec<Check> = dials.iter().map(|dial| dial.fact.check(&after)).collect();
+
+    let outcomes = checks.iter().zip(dials).zip(offsets);
+    let sentences = outcomes.map(|((check, dial), offset)| describe(scenario, check, dial, offset));
+    Ok(Fitted {
+        sentences: sentences.chain(notes).collect(),
+        moves: edits
+            .into_iter()
+            .filter_map(|edit| move_of(scenario, values, dials, edit))
+            .collect(),
+        facts: checks,
+    })
+}
+
+/// Returns the changes that are made once, before the search, and a sentence on each.
+fn first_changes(before: &Tally, values: &Values, dials: &[Dial]) -> (Vec<Edit>, Vec<String>) {
+    let scenario = before.scenario;
+    let mut edits = Vec::new();
+    let mut notes = Vec::new();
+
+    for Dial { fact, .. } in dials.iter().filter(|dial| !dial.keys.is_empty()) {
+        let Some(gap) = fact.gap(before).filter(|gap| gap.size.abs() > gap.error) else { continue };
+        let requests = words::requests(scenario, fact.kind);
+
+        if fact.measure == Measure::Decided && gap.size.abs() > ln(MAX_FACTOR_OF_KNOWN_SIZES) {
+            let offset = gap.size.clamp(-ln(10.0), ln(10.0));
+            let sizes = stream_keys(scenario, fact.kind, "size")
+                .into_iter()
+                .map(|key| (key, Movement::Scale));
+            if scenario.kinds[fact.kind].pays_out {
+                edits.extend(values.moved(&sizes.collect::<Vec<_>>(), offset));
+                notes.push(format!(
+                    "The {requests} are now {} times as large, so that the money asked for stays. If you know their \
+                     sizes, restore `size`.",
+                    trimmed(exp(offset), 2)
+                ));
+            }
+        }
+
+        if fact.measure == Measure::Passed && gap.size > 0.0 {
+            let mut keys = stream_keys(scenario, fact.kind, "selective");
+            keys.retain(|key| values.get(key).and_then(toml::Value::as_bool) == Some(true));
+            if !keys.is_empty() {
+                edits.extend(keys.iter().map(|key| (key.path(), "false".to_owned())));
+                notes.push(format!("People no longer withhold {requests} that they doubt: your facts count what was submitted."));
+            }
+        }
+    }
+    (edits, notes)
+}
+
+/// Returns `None` for an edit that rounds to the old value.
+fn move_of(
+    scenario: &Scenario,
+    values: &Values,
+    dials: &[Dial],
+    (path, new): Edit,
+) -> Option<Move> {
+    let key = Key::parse(&path);
+    let old = values.get(&key)?;
+    if are_same(old, &new.parse().ok()?) {
+        return None;
+    }
+
+    let owns = |dial: &&Dial| {
+        let of_streams =
+            ["size", "selective"].map(|word| stream_keys(scenario, dial.fact.kind, word));
+        dial.keys.iter().any(|(own, _)| *own == key) || of_streams.concat().contains(&key)
+    };
+    let kind = scenario.kinds[dials.iter().find(owns)?.fact.kind].name.clone();
+    Some(Move { kind, path, old: old.to_string(), new })
+}
+
+fn describe(scenario: &Scenario, check: &Check, dial: &Dial, offset: f64) -> String {
+    let label = words::label(scenario, check);
+    let [known, simulated] = words::levels(check);
+    let has_moved = offset.abs() > 0.0;
+
+    match check.agrees {
+        None => format!(
+            "Not matched here: {label}, because these rules send that body nothing. `compare` and `brief` match it \
+             under an amendment that does."
+        ),
+        Some(true) if has_moved => {
+            format!(
+                "Matched: {label}, {known}; now {simulated} ({}).",
+                describe_offset(dial, offset)
+            )
+        }
+        Some(true) => format!("Agrees as it is: {label}, {known}; simulated {simulated}."),
+        Some(false) => {
+            let limit = if has_moved {
+                format!(", even if {}", describe_offset(dial, offset))
+            } else {
+                String::new()
+            };
+            let question = suggest_cause(check);
+            format!(
+                "Cannot match: {label}, {known}; these rules give {simulated}{limit}. {question}"
+            )
+        }
+    }
+}
+
+fn describe_offset(dial: &Dial, offset: f64) -> String {
+    let factor = significant((100.0 * exp(offset)).round() / 100.0);
+    let rises = offset > 0.0;
+    match dial.fact.measure {
+        Measure::Decided => format!("ideas arrive {factor} times as often"),
+        Measure::Turnout | Measure::Lapsed => {
+            format!("{} members take part", if rises { "more" } else { "fewer" })
+        }
+        Measure::Passed => format!("ideas are {}", if rises { "better" } else { "worse" }),
+        Measure::Objected => {
+            format!("members are {} to object", if rises { "slower" } else { "quicker" })
+        }
+        Measure::SpecialMeetings(_) | Measure::Wait => {
+            format!("people try to call one {} often", if rises { "more" } else { "less" })
+        }
+    }
+}
+
+fn suggest_cause(check: &Check) -> &'static str {
+    let is_too_low = check.simulated < Some(check.known);
+    match check.of.measure {
+        Measure::Wait if is_too_low => {
+            "Is a step missing, such as drafting or a discussion? Or does your figure begin earlier?"
+        }
+        Measure::Wait => "Are decisions also taken between meetings, or is a step often skipped?",
+        Measure::Decided => {
+            "Does a limit, the money or the calendar hold requests back, or do they belong to another kind?"
+        }
+        Measure::Turnout | Measure::Lapsed => {
+            "Are the quorum and the voting weights right, and do proxies count?"
+        }
+        Measure::Passed => "Are the quorum, the majority and the money right?",
+        Measure::Objected => {
+            "Are objections also made on grounds that the simulation lacks, or settled informally?"
+        }
+        Measure::SpecialMeetings(_) => "Are such meetings also called for other business?",
+    }
+}

@@ -1,0 +1,30 @@
+//! Known facts: what the minutes say, whether a simulation agrees, and the assumptions that make it.
+//!
+//! ```text
+//!   [facts] --> Fact --+--> Check: agrees, or differs --> "Is this you?"
+//!   honest runs --> Tally    |
+//!        ^                   v
+//!        +---- edits <---- Dial, one for each fact; rules never move
+//! ```
+//!
+//! # Source
+//! History matching: Craig, Goldstein, Seheult and Smith (1997).
+
+mod dials;
+mod fact;
+mod fitting;
+mod other_rule_sets;
+mod search;
+mod tally;
+mod values;
+mod within_facts;
+mod words;
+
+pub use fact::{Check, check_against_rules};
+pub use fitting::{Fitted, Move, fit_to_facts};
+pub use other_rule_sets::{Carried, carried_values, match_special_meetings};
+pub use tally::Counter;
+pub use words::Habits;
+
+pub(crate) use dials::countable_keys;
+pub(crate) use within_facts::KnownFacts;

@@ -1,0 +1,173 @@
+//! Moves the dials until the simulation agrees with their facts. Every step uses the same replicates.
+
+use super::dials::{Dial, Values};
+use super::fact::{Gap, MAX_ERRORS, Measure};
+use super::tally::Counter;
+use crate::command_line::Edit;
+use crate::runs::variants::Halt;
+use folkmoot_base::math::sqrt;
+use folkmoot_model::scenario::Scenario;
+use std::ops::Range;
+
+/// A dial that has begun to move goes on until its gap is this small, however loose its fact is.
+const MAX_MATCHED_GAP: f64 = 0.2;
+
+/// The first step of a dial that is bisected; each further one before the bracket is half longer.
+const FIRST_STEP: f64 = 0.4;
+
+/// A bracket narrower than this, or one from before another dial moved by more, is forgotten.
+const MIN_BRACKET: f64 = 0.02;
+const MIN_DISTURBANCE: f64 = 0.15;
+
+/// How closely the facts are matched.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Aim {
+    /// Within one error, for a scenario that is written down.
+    Close,
+    /// Until they agree, allowing for the noise of a few runs. Rival explanations stay alive.
+    Agreement,
+}
+
+impl Aim {
+    fn max_evaluations(self) -> usize {
+        match self {
+            Aim::Close => 12,
+            Aim::Agreement => 4,
+        }
+    }
+
+    fn tolerance(self, gap: Gap, has_moved: bool) -> f64 {
+        match self {
+            Aim::Close if has_moved => gap.error.min(MAX_MATCHED_GAP),
+            Aim::Close => gap.error,
+            Aim::Agreement => MAX_ERRORS * sqrt(gap.error * gap.error + gap.noise * gap.noise),
+        }
+    }
+}
+
+/// The best offsets that a search has tried.
+pub(super) struct Setting {
+    /// By dial.
+    pub offsets: Vec<f64>,
+    /// Whether every fact is within the aim, the ones without a dial too.
+    pub agrees: bool,
+}
+
+/// A search from the values of one scenario.
+pub(super) struct Search<'a> {
+    pub dials: &'a [Dial],
+    pub values: &'a Values,
+    /// Returns the scenario with these edits and nobody dishonest; `None` if it is invalid.
+    pub build: &'a dyn Fn(&[Edit]) -> Option<Scenario>,
+    pub replicates: Range<u64>,
+    pub aim: Aim,
+}
+
+/// Returns the edits that move some values by the offset of each dial.
+pub(super) fn edits_at(values: &Values, dials: &[Dial], offsets: &[f64]) -> Vec<Edit> {
+    dials.iter().zip(offsets).flat_map(|(dial, offset)| values.moved(&dial.keys, *offset)).collect()
+}
+
+/// Where a dial stands, and the last offsets at which it was too low and too high.
+#[derive(Clone, Copy, Default)]
+struct Position {
+    offset: f64,
+    bracket: [Option<f64>; 2],
+    n_steps: u32,
+}
+
+impl Position {
+    /// Returns the next offset of a dial with this gap.
+    fn next(&mut self, measure: Measure, gap: f64) -> f64 {
+        let rises = match measure {
+            Measure::Lapsed => return self.offset + gap / 1.5,
+            Measure::Passed => gap < 0.0,
+            Measure::Objected => gap > 0.0,
+            _ => return self.offset - gap,
+        };
+
+        self.bracket[usize::from(!rises)] = Some(self.offset);
+        if let [Some(low), Some(high)] = self.bracket {
+            if high - low > MIN_BRACKET {
+                return f64::midpoint(low, high);
+            }
+            self.bracket = [None; 2];
+            self.n_steps = 0;
+        }
+
+        let step = FIRST_STEP * (1.0 + 0.5 * f64::from(self.n_steps));
+        self.n_steps += 1;
+        if rises { self.offset + step } else { self.offset - step }
+    }
+}
+
+impl Search<'_> {
+    /// Searches from the scenario as it is, which has nobody dishonest.
+    pub(super) fn run(&self, start: &Scenario, counter: Counter) -> Result<Setting, Halt> {
+        let mut positions = vec![Position::default(); self.dials.len()];
+        let mut best = Setting { offsets: vec![0.0; positions.len()], agrees: false };
+        let mut least_excess = f64::INFINITY;
+        let mut moved: Option<Scenario> = None;
+
+        for n_evaluations in 1..=self.aim.max_evaluations() {
+            let tally = counter.tally(moved.as_ref().unwrap_or(start), self.replicates.clone())?;
+            let gaps: Vec<Option<Gap>> =
+                self.dials.iter().map(|dial| dial.fact.gap(&tally)).collect();
+            let excesses: Vec<f64> =
+                gaps.iter().zip(&positions).map(|(gap, at)| self.excess(*gap, at)).collect();
+
+            let agrees = excesses.iter().all(|excess| *excess <= 0.0);
+            let with_dial =
+                excesses.iter().zip(self.dials).filter(|(_, dial)| !dial.keys.is_empty());
+            let excess: f64 = with_dial.map(|(excess, _)| excess).sum();
+            if agrees || excess < least_excess {
+                least_excess = excess;
+                best = Setting { offsets: positions.iter().map(|it| it.offset).collect(), agrees };
+            }
+            if n_evaluations == self.aim.max_evaluations()
+                || !self.step(&mut positions, &gaps, &excesses)
+            {
+                break;
+            }
+
+            let offsets: Vec<f64> = positions.iter().map(|it| it.offset).collect();
+            let Some(next) = (self.build)(&edits_at(self.values, self.dials, &offsets)) else {
+                break;
+            };
+            moved = Some(next);
+        }
+        Ok(best)
+    }
+
+    /// Returns by how much a gap exceeds its tolerance. A fact without any case counts as far off.
+    fn excess(&self, gap: Option<Gap>, position: &Position) -> f64 {
+        let has_moved = position.offset.abs() > 0.0;
+        gap.map_or(10.0, |gap| (gap.size.abs() - self.aim.tolerance(gap, has_moved)).max(0.0))
+    }
+
+    /// Moves each dial whose fact is off, and returns whether any could move.
+    fn step(&self, positions: &mut [Position], gaps: &[Option<Gap>], excesses: &[f64]) -> bool {
+        let mut has_moved = false;
+        let mut is_disturbed = false;
+
+        for (at, (dial, position)) in self.dials.iter().zip(positions).enumerate() {
+            let before = position.offset;
+            if let Some(gap) = gaps[at]
+                && excesses[at] > 0.0
+                && !dial.keys.is_empty()
+            {
+                let [low, high] = dial.limits;
+                position.offset = position.next(dial.fact.measure, gap.size).clamp(low, high);
+            }
+            if is_disturbed {
+                position.bracket = [None; 2];
+            }
+
+            // Turnout moves the share that passes, and merit the share that meets an objection.
+            let step = (position.offset - before).abs();
+            has_moved |= step > 0.0;
+            is_disturbed |= step > MIN_DISTURBANCE && dial.fact.measure != Measure::Decided;
+        }
+        has_moved
+    }
+}

@@ -1,0 +1,63 @@
+//! Keeps the sets of assumptions behind a verdict within what is known.
+
+use super::dials::{Dial, Values};
+use super::fact::Fact;
+use super::search::{Aim, Search, edits_at};
+use super::tally::{Counter, counted_replicates};
+use super::words::honest;
+use crate::command_line::{Edit, honest_edits};
+use crate::runs::variants::{Halt, Variant};
+use folkmoot_model::scenario::Scenario;
+use std::ops::Range;
+
+/// The facts with which the first rule set agrees as it is stated. Others filter nothing.
+pub(crate) struct KnownFacts(Vec<Dial>);
+
+impl KnownFacts {
+    /// Returns `None` if there are none.
+    pub(crate) fn of(scenario: &Scenario, counter: Counter) -> Result<Option<KnownFacts>, Halt> {
+        let mut facts = Fact::all_of(scenario);
+        if facts.is_empty() {
+            return Ok(None);
+        }
+
+        let honest = honest(scenario);
+        let tally = counter.tally(&honest, counted_replicates(scenario))?;
+        facts.retain(|fact| fact.check(&tally).agrees == Some(true));
+
+        let dials = Dial::all_of(scenario, &Values::of(scenario), &facts);
+        Ok((!dials.is_empty()).then_some(KnownFacts(dials)))
+    }
+
+    /// Moves the dials of all rule sets of one set of assumptions alike, until the first agrees with
+    /// the facts. Returns whether it does.
+    pub(crate) fn match_all(
+        &self,
+        scenarios: &mut [(usize, Scenario)],
+        replicates: Range<u64>,
+        counter: Counter,
+    ) -> Result<bool, Halt> {
+        let first = &scenarios[0].1;
+        let build = |edits: &[Edit]| {
+            Some(Variant::new(first, &[edits, &honest_edits()].concat())?.scenario)
+        };
+        let search = Search {
+            dials: &self.0,
+            values: &Values::of(first),
+            build: &build,
+            replicates,
+            aim: Aim::Agreement,
+        };
+        let setting = search.run(&honest(first), counter)?;
+        if !setting.agrees || setting.offsets.iter().all(|offset| offset.abs() <= 0.0) {
+            return Ok(setting.agrees);
+        }
+
+        for (_, scenario) in scenarios {
+            let edits = edits_at(&Values::of(scenario), &self.0, &setting.offsets);
+            let Some(moved) = Variant::new(scenario, &edits) else { return Ok(false) };
+            *scenario = moved.scenario;
+        }
+        Ok(true)
+    }
+}

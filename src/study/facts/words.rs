@@ -1,0 +1,367 @@
+//! "Is this you?": the rates that a simulation assumes, and whether it agrees with the known ones.
+
+use super::fact::{Check, Fact, Measure, check_against_rules, has_business};
+use super::tally::{Counter, Tally, counted_replicates};
+use crate::command_line::without_attack;
+use crate::quantity::duration_words;
+use crate::runs::variants::Halt;
+use folkmoot_base::format::{count, count_of, list, trimmed, whole_percent, with_noun};
+use folkmoot_base::rules::route::{Decider, Stage};
+use folkmoot_base::text::{is_plural, verb_ending_after};
+use folkmoot_base::units::BodyId;
+use folkmoot_model::metrics::habits::{objection_stage, vote_stage};
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::story::authority::AuthorityTable;
+use serde::Serialize;
+use std::borrow::Cow;
+
+const DAYS_PER_YEAR: f64 = 365.0;
+
+/// A warning names so many facts.
+const MAX_NAMED_FACTS: usize = 2;
+
+/// The habits of the first of some rule sets, with nobody dishonest.
+#[derive(Clone, Debug, Default, Serialize)]
+pub struct Habits {
+    /// Each stated fact beside its simulated value.
+    pub facts: Vec<Check>,
+    /// The rates that no fact states, in sentences; may be empty.
+    pub assumed: String,
+    /// Whether the facts agree, in a sentence; empty without any.
+    pub agreement: String,
+    /// By fact: its label, the known and the simulated value, and whether they agree.
+    #[serde(skip)]
+    pub rows: Vec<[String; 4]>,
+}
+
+/// Returns a scenario with nobody dishonest, or as it is if its rules mean nothing then.
+pub(super) fn honest(scenario: &Scenario) -> Cow<'_, Scenario> {
+    if scenario.organisation.adversary.is_none() {
+        return Cow::Borrowed(scenario);
+    }
+    without_attack(scenario).map_or(Cow::Borrowed(scenario), Cow::Owned)
+}
+
+impl Habits {
+    /// Counts the habits. Without facts it takes at most `max_runs`.
+    ///
+    /// # Errors
+    /// If a fact does not fit the first rule set, the runs are stopped, or the machine has no room.
+    pub fn of(scenarios: &[&Scenario], max_runs: u64, counter: Counter) -> Result<Habits, Halt> {
+        check_against_rules(scenarios[0])?;
+        let first = honest(scenarios[0]);
+        let mut replicates = counted_replicates(&first);
+        if first.facts.is_empty() {
+            replicates.end = replicates.end.min(max_runs);
+        }
+
+        let tally = counter.tally(&first, replicates.clone())?;
+        let facts = Fact::all_of(&first);
+        let checks: Vec<Check> = facts.iter().map(|fact| fact.check(&tally)).collect();
+
+        let assumed =
+            Assumed { tally: &tally, facts: &facts, kinds: kinds_at_issue(scenarios, &tally) };
+        let mut special = assumed.describe_special_meetings();
+        for other in scenarios[1..].iter().map(|it| honest(it)) {
+            if let Some(body) = assumed.newly_busy_body(&other)
+                && special.is_none()
+            {
+                let tally = counter.tally(&other, replicates.clone())?;
+                special = describe_meetings(&tally, body)
+                    .map(|it| format!("Under the amendment, the {it}."));
+            }
+        }
+
+        let sentences = [assumed.describe_requests(), assumed.describe_objections(), special];
+        let sentences: Vec<String> = sentences.into_iter().flatten().collect();
+        Ok(Habits {
+            assumed: sentences.join(" "),
+            agreement: describe_agreement(&first, &checks),
+            rows: checks.iter().map(|check| row(&first, check)).collect(),
+            facts: checks,
+        })
+    }
+
+    pub fn has_disagreement(&self) -> bool {
+        self.facts.iter().any(|check| check.agrees == Some(false))
+    }
+
+    /// Returns what follows "Is this you?"; empty if nothing was decided.
+    pub fn describe(&self) -> String {
+        format!("{} {}", self.agreement, self.describe_assumed()).trim().to_owned()
+    }
+
+    /// Returns the rates that are assumed, and how to correct them; empty if there are none.
+    pub fn describe_assumed(&self) -> String {
+        if self.assumed.is_empty() {
+            return String::new();
+        }
+        format!("{} If your minutes differ, give their figures under [facts].", self.assumed)
+    }
+}
+
+/// Returns the kinds whose rows an amendment changes, or else all; first the one that asks for most money.
+fn kinds_at_issue(scenarios: &[&Scenario], tally: &Tally) -> Vec<usize> {
+    let first = scenarios[0];
+    let mut kinds: Vec<usize> = (0..first.kinds.len()).collect();
+    kinds.retain(|kind| tally.counts.kinds[*kind].n_decided() > 0.0);
+
+    if scenarios.len() > 1 {
+        let rows = AuthorityTable::of(scenarios).rows;
+        let is_changed = |kind: &usize| {
+            rows.iter().any(|it| it.is_ever_changed() && it.kind == first.kinds[*kind].name)
+        };
+        if kinds.iter().any(is_changed) {
+            kinds.retain(is_changed);
+        }
+    }
+
+    let weight = |kind: usize| {
+        let counts = &tally.counts.kinds[kind];
+        let money = if first.kinds[kind].pays_out { counts.cost } else { 0.0 };
+        std::cmp::Reverse((money as u64, counts.waits.len()))
+    };
+    kinds.sort_by_key(|kind| weight(*kind));
+    kinds
+}
+
+/// The rates of the first rule set that no fact states.
+struct Assumed<'a> {
+    tally: &'a Tally<'a>,
+    facts: &'a [Fact],
+    kinds: Vec<usize>,
+}
+
+impl Assumed<'_> {
+    fn is_stated(&self, kind: usize, measure: Measure) -> bool {
+        self.facts.iter().any(|fact| fact.kind == kind && fact.measure == measure)
+    }
+
+    fn are_meetings_stated(&self, body: BodyId) -> bool {
+        self.facts.iter().any(|fact| fact.measure == Measure::SpecialMeetings(body))
+    }
+
+    fn describe_requests(&self) -> Option<String> {
+        let kind = *self.kinds.first()?;
+        if self.is_stated(kind, Measure::Passed) {
+            return None;
+        }
+
+        let counts = &self.tally.counts.kinds[kind];
+        let requests = requests(self.tally.scenario, kind);
+        let failed = odds(1.0 - counts.passed_share()?);
+        if self.is_stated(kind, Measure::Decided) {
+            return Some(format!("The simulation refuses {failed} of the {requests}."));
+        }
+
+        let yearly = yearly(self.tally.rate(counts.n_decided(), DAYS_PER_YEAR)?);
+        Some(format!(
+            "The simulation decides about {yearly} {requests} a year, and refuses {failed}."
+        ))
+    }
+
+    fn describe_objections(&self) -> Option<String> {
+        let scenario = self.tally.scenario;
+        let share_of = |kind: usize| self.tally.counts.kinds[kind].objected_share();
+        let kind = *self.kinds.iter().find(|kind| share_of(**kind).is_some())?;
+        if self.is_stated(kind, Measure::Objected) {
+            return None;
+        }
+
+        let who = decider(scenario, objection_stage(&scenario.kinds[kind]));
+        let is_named = self.kinds[0] == kind && self.describe_requests().is_some();
+        let what =
+            if is_named { "those".to_owned() } else { format!("the {}", requests(scenario, kind)) };
+        let (ending, them) = if is_plural(&who) { ("", "them") } else { ("s", "it") };
+        Some(format!(
+            "The {who} object{ending} to {} of {what} that reach {them}.",
+            odds(share_of(kind)?)
+        ))
+    }
+
+    /// Tells of the body with most special meetings, if they outnumber its regular ones.
+    fn describe_special_meetings(&self) -> Option<String> {
+        let bodies = self.tally.counts.bodies.iter().enumerate();
+        let unusual = bodies.filter(|(body, it)| {
+            it.n_regular > 0
+                && it.n_special > it.n_regular
+                && !self.are_meetings_stated(BodyId::at(*body))
+        });
+        let (body, _) = unusual.max_by_key(|(_, it)| it.n_special)?;
+        Some(format!("The {}.", describe_meetings(self.tally, BodyId::at(body))?))
+    }
+
+    /// Returns a body of another rule set that gets business only there, and may be called for it.
+    fn newly_busy_body(&self, other: &Scenario) -> Option<BodyId> {
+        let first = self.tally.scenario;
+        let is_new = |id: &BodyId| {
+            let body = &other.bodies[id.idx()];
+            let own = first.bodies.iter().position(|it| it.name == body.name).map(BodyId::at);
+            body.meets_regularly()
+                && body.meets.as_ref().is_some_and(|it| it.convening.special.is_some())
+                && has_business(other, *id)
+                && own.is_none_or(|own| !has_business(first, own) && !self.are_meetings_stated(own))
+        };
+        (0..other.bodies.len()).map(BodyId::at).find(is_new)
+    }
+}
+
+/// Says `owners hold 7 special meetings a year`; `None` if they hold none.
+fn describe_meetings(tally: &Tally, body: BodyId) -> Option<String> {
+    let n = tally.counts.bodies[body.idx()].n_special;
+    if n == 0 {
+        return None;
+    }
+
+    let name = tally.scenario.called(&tally.scenario.bodies[body.idx()].name);
+    let meetings = with_noun(yearly(tally.rate(f64::from(n), DAYS_PER_YEAR)?), "special meeting");
+    Some(format!("{name} hold{} {meetings} a year", verb_ending_after(&name)))
+}
+
+/// Returns what those who decide a stage are called.
+fn decider(scenario: &Scenario, stage: Option<&Stage>) -> String {
+    match stage.map(|stage| stage.decider) {
+        Some(Decider::Body(body)) => scenario.called(&scenario.bodies[body.idx()].name),
+        _ => "teams".to_owned(),
+    }
+}
+
+fn yearly(rate: f64) -> String {
+    if rate < 3.0 { trimmed(rate, 1) } else { count(rate.round()) }
+}
+
+/// Words a share as people count it: `1 in 7`, `3 in 4`, `none`.
+fn odds(share: f64) -> String {
+    const FRACTIONS: [(f64, f64); 10] = [
+        (1., 4.),
+        (1., 3.),
+        (2., 5.),
+        (1., 2.),
+        (3., 5.),
+        (2., 3.),
+        (3., 4.),
+        (4., 5.),
+        (9., 10.),
+        (19., 20.),
+    ];
+    match share {
+        ..0.0005 => "none".to_owned(),
+        ..0.01 => "under 1 in 100".to_owned(),
+        ..0.22 => format!("1 in {:.0}", 1.0 / share),
+        ..0.975 => {
+            let distance = |(k, n): &(f64, f64)| (k / n - share).abs();
+            let (k, n) = FRACTIONS
+                .into_iter()
+                .min_by(|a, b| distance(a).total_cmp(&distance(b)))
+                .unwrap_or_default();
+            format!("{k} in {n}")
+        }
+        _ => "nearly all".to_owned(),
+    }
+}
+
+/// Returns what the requests of a kind are called; their kind is named only among several.
+pub(super) fn requests(scenario: &Scenario, kind: usize) -> String {
+    if scenario.kinds.len() == 1 {
+        return "requests".to_owned();
+    }
+    format!("{} requests", scenario.called(&scenario.kinds[kind].name))
+}
+
+pub(super) fn label(scenario: &Scenario, check: &Check) -> String {
+    let Fact { kind, measure, days, .. } = check.of;
+    let requests = requests(scenario, kind);
+    let period = if (days - DAYS_PER_YEAR).abs() < 1.0 {
+        "a year".to_owned()
+    } else {
+        format!("in {}", duration_words(days))
+    };
+    match measure {
+        Measure::Decided => format!("{requests} decided {period}"),
+        Measure::Turnout => {
+            format!(
+                "turnout of the {} on {requests}",
+                decider(scenario, vote_stage(&scenario.kinds[kind]))
+            )
+        }
+        Measure::Lapsed => format!("{requests} that lapsed"),
+        Measure::Passed => format!("{requests} that passed"),
+        Measure::Objected => format!("{requests} that met an objection"),
+        Measure::SpecialMeetings(body) => {
+            format!(
+                "special meetings of the {} {period}",
+                scenario.called(&scenario.bodies[body.idx()].name)
+            )
+        }
+        Measure::Wait => format!("median wait of {requests}"),
+    }
+}
+
+/// Returns the known and the simulated value.
+pub(super) fn levels(check: &Check) -> [String; 2] {
+    let level = |value: f64| match check.of.measure {
+        Measure::Decided | Measure::SpecialMeetings(_) => yearly(value),
+        Measure::Wait => with_noun(yearly(value), "day"),
+        _ => whole_percent(value),
+    };
+    [level(check.known), check.simulated.map_or("no case".to_owned(), level)]
+}
+
+fn row(scenario: &Scenario, check: &Check) -> [String; 4] {
+    let [known, simulated] = levels(check);
+    let verdict = match check.agrees {
+        Some(true) => "agrees",
+        Some(false) => "differs",
+        None => "no business",
+    };
+    [label(scenario, check), known, simulated, verdict.to_owned()]
+}
+
+fn describe_agreement(scenario: &Scenario, checks: &[Check]) -> String {
+    let describe = |check: &Check| {
+        let [known, simulated] = levels(check);
+        format!("{} (known: {known}; simulated: {simulated})", label(scenario, check))
+    };
+    let mut differing: Vec<String> =
+        checks.iter().filter(|it| it.agrees == Some(false)).map(describe).collect();
+
+    if differing.len() > MAX_NAMED_FACTS {
+        let n_more = differing.split_off(MAX_NAMED_FACTS).len();
+        differing.push(count_of(n_more, "more fact"));
+    }
+    if !differing.is_empty() {
+        return format!(
+            "Not yet: the simulation differs from your minutes in {}. \u{201c}folkmoot fit\u{201d} matches that, or says why it cannot.",
+            list(&differing)
+        );
+    }
+
+    match checks.iter().filter(|it| it.agrees.is_some()).count() {
+        0 => String::new(),
+        n if n < checks.len() => format!(
+            "The simulation agrees with {n} of {} figures from your minutes; the rest are of a body without business.",
+            checks.len()
+        ),
+        1 => "The simulation agrees with the one figure from your minutes.".to_owned(),
+        n => format!("The simulation agrees with {n} figures from your minutes."),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_share_is_told_as_the_nearest_plain_fraction() {
+        for (share, words) in [
+            (0.0, "none"),
+            (0.004, "under 1 in 100"),
+            (0.14, "1 in 7"),
+            (0.48, "1 in 2"),
+            (0.77, "3 in 4"),
+            (1.0, "nearly all"),
+        ] {
+            assert_eq!(odds(share), words);
+        }
+    }
+}
