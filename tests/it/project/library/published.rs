@@ -52,6 +52,8 @@ pub struct Results {
     inputs: toml::Table,
     summary: Vec<Row>,
     stages: Vec<Row>,
+    /// Each fact of the file beside its simulated value.
+    facts: Vec<serde_json::Value>,
     /// Years observed, summed over the runs.
     years: f64,
 }
@@ -60,26 +62,31 @@ impl Results {
     pub fn of(entry: &Entry, n_runs: u32) -> Results {
         let place = Place::new();
         place.write("file.toml", &entry.text);
-        let line = format!("run file.toml --replicates {n_runs} --plots none --out out");
+        let line = format!("run file.toml --replicates {n_runs} --plots none --out out --json");
         let output = place.folkmoot(&line.split(' ').collect::<Vec<_>>());
         assert_eq!(code(&output), 0, "{}: {}", entry.name, stderr(&output));
+        let report: serde_json::Value = serde_json::from_slice(&output.stdout).expect("it is JSON");
         let scenario = entry.scenario();
         let days = scenario.clock.days(scenario.horizon) - scenario.clock.days(scenario.warm_up);
         Results {
             inputs: entry.text.parse().expect("it is TOML"),
             summary: place.rows("out/summary.csv"),
             stages: place.rows("out/stages.csv"),
+            facts: report["habits"]["facts"].as_array().cloned().unwrap_or_default(),
             years: f64::from(n_runs) * days / 365.0,
         }
     }
 
     /// Returns the value of a measure with its unit, or `None` if it has none. A measure is the id
-    /// of a metric, `input PATH`, or `decided_a_year`, `passed_a_year` or `pass_share` followed by
+    /// of a metric, `input PATH`, `fact KIND.KEY`, or `decided_a_year`, `passed_a_year` or `pass_share` followed by
     /// `KIND.STAGE`. A `STAGE` alone stands for the stages of that name in all kinds.
     pub fn value(&self, measure: &str) -> Option<String> {
         let Some((name, argument)) = measure.split_once(' ') else { return self.metric(measure) };
         if name == "input" {
             return self.input(argument);
+        }
+        if name == "fact" {
+            return self.fact(argument);
         }
         let passed = self.count(argument, "passed")?;
         let decided = self.count(argument, "came_in")? - self.count(argument, "open")?;
@@ -99,6 +106,16 @@ impl Results {
             "days" => format!("{mean:.0} days"),
             _ => format!("{mean:.2}"),
         })
+    }
+
+    /// Returns the simulated value of a fact that the file states, and that must agree.
+    fn fact(&self, path: &str) -> Option<String> {
+        let (kind, key) = path.split_once('.')?;
+        let check = self.facts.iter().find(|it| it["kind"] == kind && it["fact"] == key)?;
+        assert_eq!(check["agrees"], true, "{check}");
+
+        let value = check["simulated"].as_f64()?;
+        Some(if key == "decided" { format!("{value:.0}") } else { percent(value) })
     }
 
     /// Returns an input that is written as a string.
@@ -169,6 +186,7 @@ fn a_measure_has_a_value_only_if_it_names_a_metric_a_stage_or_an_input() {
         inputs: "[people]\nturnout = \"77%\"".parse().expect("it is TOML"),
         summary: table("metric,unit,mean\nwait,days,32.8\nlapsed,share,0.2\nabsent,days,\n"),
         stages: table("kind,stage,came_in,passed,open\na,poll,11,8,1\nb,poll,30,22,0\n"),
+        facts: Vec::new(),
         years: 2.0,
     };
     for (measure, expected) in [

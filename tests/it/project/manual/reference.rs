@@ -254,8 +254,9 @@ fn published_figures_legend() -> String {
          - **check**: both measure the same thing, and no input was set from the figure.\n\
          - **fitted**: an input was set from the figure, so agreement is no evidence.\n\
          - **different measure**: the two are related, but need not agree.\n\n\
-         A simulated figure is the mean of a [metric](metrics.md), an `input` of the file, or counted in `stages.csv` for the \
-         stage named: `decided_a_year`, `passed_a_year`, and their ratio `pass_share`.\n"
+         A simulated figure is the mean of a [metric](metrics.md), an `input` of the file, or a `fact` that the file \
+         [states](../guides/known-facts.md). Facts are about a whole route, so a figure about one stage is counted in \
+         `stages.csv`: `decided_a_year`, `passed_a_year`, and their ratio `pass_share`.\n"
     )
 }
 
