@@ -36,6 +36,14 @@ function assertNear(found, expected, margin) {
   assert.ok(Math.abs(found - expected) <= margin, `${found} is not within ${margin} of ${expected}`)
 }
 
+/** The metrics of the requests that a proposal concerns, by the start of their labels. */
+const SCOPED = {
+  'wait for these requests': 'scope_wait_days',
+  'requests refused': 'scope_refused_share',
+  'weak requests that pass': 'scope_weak_passed_share',
+  'good requests refused': 'scope_good_refused_share',
+}
+
 /** The figures on a page must be the means of `compare`, for this command of the workbench. */
 async function assertAsCompare(bench, page, command, runs, committee = 'Steering committee') {
   const { pairs: [{ metrics, findings }], scenarios } = JSON.parse(bench.shell(`${command} --replicates ${runs} --no-verdicts --json`))
@@ -44,11 +52,11 @@ async function assertAsCompare(bench, page, command, runs, committee = 'Steering
   const shown = Object.entries(await means(page))
   assert.equal(shown.length, 4)
   for (const [id, own] of shown) {
-    // The wait and the refusals are those of the requests that the proposal concerns.
     const label = (await text(page, `[data-figure="${id}"]`)).toLowerCase()
-    const { a, b } = findings.find((it) => it.id.startsWith('scope_') && label.startsWith(it.label)) ?? metrics[id]
-    assertNear(own[0], a, 1e-9 * a)
-    assertNear(own[1], b, 1e-9 * b)
+    const scoped = Object.entries(SCOPED).find(([start]) => label.startsWith(start))?.[1]
+    // A finding on one row pools its requests over the runs, as the table does.
+    const { a, b } = findings.find((it) => it.id === scoped) ?? metrics[scoped ?? id]
+    assert.ok([a, b].every((mean, side) => Math.abs(own[side] - mean) <= 1e-9 * mean), `${label}: ${own} instead of ${[a, b]}`)
   }
 }
 
@@ -111,8 +119,10 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
 
   await moveLimit(page, 2)
   await settled(page)
-  assertNear(number(await headline(), /^The share of requests that teams decide alone rises from [\d.]+ % to (\d+) %/), 38, 3)
-  assert.match(await text(page, '.figures'), /Wait for a decision [\d.]+ days now [\d.]+ days .* Bad requests passed .* that would do harm/)
+  assertNear(number(await headline(), /^The wait for these requests falls from ([\d.]+) days to 0\.\d/), 6.6, 1)
+  assertNear(number(await text(page, '.figures'), /decide alone [\d.]+ % now (\d+) %/), 38, 3)
+  assert.match(await text(page, '.habits'), /^Is this you\? The simulation decides about \d+ .*requests a year/)
+  assert.match(await text(page, '.figures'), /Wait for these requests [\d.]+ days now [\d.]+ days .* Weak requests that pass \d+ of 100 now/)
   await page.getByLabel('A community seat').click()
   await page.waitForSelector('.seats i:nth-child(6).new')
   await settled(page)
