@@ -179,8 +179,11 @@ pub struct MeetingCounts {
 /// comes there again, and counts once.
 #[derive(Clone, Copy, Debug, Default)]
 struct Visit {
+    is_open: bool,
     has_ended: bool,
+    /// Whether somebody has objected, whatever the judges made of it.
     has_objection: bool,
+    is_objection_counted: bool,
 }
 
 /// The counts of one run so far, or of several runs together.
@@ -236,6 +239,15 @@ impl<'s> HabitCounts<'s> {
                         meetings.n_regular += 1;
                     }
                 }
+                Event::StageOpened(proposal, stage) => {
+                    let name = world.route_of(proposal)[stage.idx()].name.as_str();
+                    let [_, objection_stage] = self.counted_stages[world.kind_of(proposal).idx()];
+                    self.visit(proposal).is_open = Some(name) == objection_stage;
+                }
+                Event::Objected(_, proposal, _) => {
+                    let visit = self.visit(proposal);
+                    visit.has_objection |= visit.is_open;
+                }
                 Event::Decided(proposal, outcome) if counts && is_honest(world, proposal) => {
                     self.record_decision(world, proposal, outcome, today);
                 }
@@ -248,6 +260,12 @@ impl<'s> HabitCounts<'s> {
                 self.record_closing(world, closing);
             }
         }
+    }
+
+    fn visit(&mut self, proposal: ProposalId) -> &mut Visit {
+        let at = proposal.idx();
+        self.visits.resize(self.visits.len().max(at + 1), Visit::default());
+        &mut self.visits[at]
     }
 
     fn record_decision(
@@ -284,15 +302,14 @@ impl<'s> HabitCounts<'s> {
         }
 
         if stage == objection_stage {
-            let at = closing.proposal.idx();
-            self.visits.resize(self.visits.len().max(at + 1), Visit::default());
-            let visit = &mut self.visits[at];
-            let has_objection = closing.objections.seats > 0;
-
-            counts.n_open_to_objection += u32::from(!visit.has_ended);
-            counts.n_objected += u32::from(has_objection && !visit.has_objection);
+            let visit = self.visit(closing.proposal);
+            let is_first_ending = !visit.has_ended;
+            let is_first_objection = visit.has_objection && !visit.is_objection_counted;
             visit.has_ended = true;
-            visit.has_objection |= has_objection;
+            visit.is_objection_counted = visit.has_objection;
+
+            self.kinds[kind].n_open_to_objection += u32::from(is_first_ending);
+            self.kinds[kind].n_objected += u32::from(is_first_objection);
         }
     }
 }

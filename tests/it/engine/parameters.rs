@@ -152,7 +152,9 @@ fn search() -> Found {
 #[test]
 #[ignore = "slow: `.ci/run full` runs it"]
 fn every_parameter_of_the_schema_moves_something_somewhere() {
-    let all: BTreeSet<String> = places().into_iter().collect();
+    // Facts are no parameters: `facts_change_no_run_and_add_their_metrics` holds that they move nothing.
+    let is_fact = |place: &String| place.starts_with("FactsFile.") || place == "ScenarioFile.facts";
+    let all: BTreeSet<String> = places().into_iter().filter(|place| !is_fact(place)).collect();
     let listed: BTreeSet<String> = STILL.iter().map(|(place, ..)| (*place).to_owned()).collect();
     let found = search();
     let told = |place: &String| match found.tried.get(place) {

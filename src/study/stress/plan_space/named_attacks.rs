@@ -54,6 +54,7 @@ impl Space {
                         .map(|attack| self.plan_of(surface, &ring, std::slice::from_ref(attack))),
                 );
                 plans.extend(self.with_bought_votes(surface, &ring));
+                plans.extend(self.with_false_names(surface, &ring));
                 plans.extend(self.with_obstruction(surface, &ring));
             }
         }
@@ -133,6 +134,18 @@ impl Space {
             (self.goal.is_theft() && self.row_of(&plan) != Row::Stranger).then_some(plan)
         };
         [12, 52].into_iter().filter_map(with).collect()
+    }
+
+    /// Returns the plans of a member who votes under many names.
+    fn with_false_names(&self, surface: &AttackSurface, ring: &Ring) -> Vec<Plan> {
+        if !self.goal.is_theft() || ring.n_insiders > 1 || !ring.recruits.is_empty() {
+            return Vec::new();
+        }
+
+        let names = surface.sketches.iter().filter(|step| matches!(step, Move::Sybil(_)));
+        names
+            .map(|step| self.plan_of(surface, ring, &[step.clone(), emptying(Length(0))]))
+            .collect()
     }
 
     /// Returns the plan of members who keep honest requests from the money until they have it.

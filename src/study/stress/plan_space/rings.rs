@@ -27,7 +27,13 @@ impl Space {
             || plan.plan.iter().any(needs_seat);
         let joins = plan.plan.iter().any(|step| matches!(step, Move::Join(_)));
 
-        if joins || !has_seat && plan.plan.iter().any(is_purchase) {
+        // A member who spreads a holding of his or her own over false names is still that member.
+        let is_anybody =
+            || self.attack_surface_of(plan).is_none_or(|it| self.stands_for_stranger(it));
+        let buys =
+            |step: &Move| is_purchase(step) && (!matches!(step, Move::Sybil(_)) || is_anybody());
+
+        if joins || !has_seat && plan.plan.iter().any(buys) {
             return Row::Stranger;
         }
         Row::of_members(n_members(plan))

@@ -32,7 +32,7 @@ impl Space {
         plans
     }
 
-    fn stands_for_stranger(&self, surface: &AttackSurface) -> bool {
+    pub(super) fn stands_for_stranger(&self, surface: &AttackSurface) -> bool {
         // Tokens give a vote only to a member of the body in which they count.
         let votes = |it: &AttackSurface| it.bodies.iter().any(|body| it.chambers.contains(body));
         let rivals = self.surfaces.iter().filter(|it| {

@@ -104,6 +104,16 @@ fn the_simulated_facts_are_those_of_the_table_of_stages() {
 }
 
 #[test]
+fn an_objection_counts_even_if_it_stops_nothing() {
+    let scenario = JURY.replace("seats = 1 }", "seats = 10 }, judged_by = \"other_members\"");
+    let place = place_with(&scenario, "[facts.prize]\ndecided = 50\nobjected = \"10%\"");
+    let report = place.json(&words("run now.toml --replicates 12 --plots none"));
+
+    assert!(report["stages"][1]["stopped"].as_u64().unwrap() < 10);
+    assert!(simulated(&report["habits"]["facts"], "objected") > 0.5);
+}
+
+#[test]
 fn a_comparison_warns_of_a_fact_that_differs() {
     let place = place_with(JURY, "[facts.prize]\ndecided = 10\nobjected = \"5%\"");
     let text = printed(&place, "compare now.toml --with four:people.jurors.count=4 --replicates 4");
