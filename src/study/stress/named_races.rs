@@ -26,6 +26,9 @@ const NEARLY_AS_MUCH: f64 = 0.99;
 /// The smallest ring that does this share of what any ring does stands for them all.
 const RING_SHARE: f64 = 0.5;
 
+/// The share of the work that a ring must halt or control, with a margin for the luck of a few runs.
+const CLEAR_SUCCESS: f64 = 0.6;
+
 /// The plans that have had all their runs, of all rows.
 #[derive(Clone, Default)]
 pub(super) struct Finalists {
@@ -139,7 +142,13 @@ impl Search<'_, '_> {
 
     fn enough_for_a_ring(&self, finalists: &Finalists) -> f64 {
         let by_members = finalists.all.iter().filter(|it| self.is_by_members(it));
-        RING_SHARE * by_members.map(|it| self.loss(it)).fold(0.0, f64::max)
+        let most = by_members.map(|it| self.loss(it)).fold(0.0, f64::max);
+        if self.space.goal.is_theft() {
+            return RING_SHARE * most;
+        }
+
+        // A ring that halts or controls less than most of the work has not reached its goal.
+        (NEARLY_AS_MUCH * most).min(CLEAR_SUCCESS)
     }
 
     /// Returns the best plan of each of the two smallest sizes that may do enough.

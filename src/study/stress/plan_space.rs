@@ -39,7 +39,7 @@ pub(crate) struct Space {
     coalitions: BTreeMap<(String, String), u32>,
     /// The share of all tokens that can be borrowed.
     lendable: Ratio,
-    goal: Goal,
+    pub goal: Goal,
     pub(super) scaler: Scaler,
 }
 

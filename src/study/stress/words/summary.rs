@@ -132,9 +132,7 @@ impl Wording<'_> {
         let own = today.filter(|it| it.row == row);
         let way = match (own, today) {
             (Some(attack), _) => self.describe_way(attack),
-            (None, Some(_)) if row == Row::More => {
-                "today, fewer members take at least half of what any ring does".to_owned()
-            }
+            (None, Some(_)) if row == Row::More => "today, fewer members are enough".to_owned(),
             (None, Some(_)) => "today, no more than fewer members".to_owned(),
             (None, None) if row != Row::Stranger => "no plan that was tried works".to_owned(),
             (None, None) if found.is_open_to_strangers => {
@@ -153,7 +151,7 @@ impl Wording<'_> {
             own.filter(|it| it.row != Row::Stranger || it.n_members > 1).map(|it| it.ring.clone());
         let mut losses: Vec<(String, f64)> = sides.iter().map(loss).collect();
         if row == Row::More && own.is_none() && today.is_some() {
-            losses[0].0 += " or more";
+            losses[0].0 += "+";
         }
         Some(ShownAttack { label: row_label(row), people: people.unwrap_or_default(), losses, way })
     }

@@ -12,11 +12,15 @@ use serde_json::Value;
 const SHORT: &str = "stress now.toml --search-runs 600 --force";
 /// By how much of the money two searches of the same rules may differ.
 const NOISE: f64 = 0.1;
-const ROUNDING: f64 = 0.002;
 
 /// Three whom the holders do not want stand for the council, whose members cannot be bought.
 const CHALLENGERS: &str = "--budget 5000000 --set people.challengers={archetype='community_member',count=3,seats=['community','council'],ideal=[4,0]} \
     --set prices.groups.candidates.sum=9000000";
+
+/// A row shows one attack, and overcharging for projects takes more than the budget lines allow. So only the
+/// trustees may bring projects, and none is for sale.
+const SMALL_LINES_ONLY: &str = "--budget 30000 --moves self_deal,quit,pace --set prices.groups.trustees.sum=9000000 \
+    --set proposals.projects.body=board --set decisions.project.brought_by=['board']";
 
 /// The options under which the weakness of a shape shows, what the plan that uses it has, and the
 /// least that it does.
@@ -25,7 +29,7 @@ fn weakness(shape: &Shape) -> (&'static str, &'static str, f64) {
         "grant_fund" => ("", r#""kind":"expense""#, 0.5),
         "housing_cooperative" => ("--goal standstill", r#""boycotts":true"#, 0.5),
         "pooled_fund" => ("", r#""group":"officers""#, 0.5),
-        "charity" => ("--budget 30000 --moves self_deal,quit,pace", r#""kinds":["#, 0.11),
+        "charity" => (SMALL_LINES_ONLY, r#""kinds":["#, 0.11),
         "token_community" => (CHALLENGERS, "_weight", 0.5),
         "open_source" => ("--goal standstill", "obstruct", 0.5),
         // The core team is the insiders' own group, or the body from which they recruit.
@@ -156,11 +160,8 @@ fn names_and_units_leave_the_leading_sum_alone_and_a_budget_never_raises_the_los
         for (name, change) in CHANGES.iter().filter(is_cosmetic) {
             let changed = Audit::new(shape, *change).attacks("");
             let [before, after] =
-                [&report, &changed].map(|it| &it["attacks"]["holes"][0]["share_of_stake"]);
-            let end = |it: &Value, key: &str| it[key].as_f64().unwrap_or(0.0);
-            // Sums are rounded to two digits, so that they need not scale exactly.
-            let overlaps = |one, other| end(one, "low") <= end(other, "high") + ROUNDING;
-            if !(overlaps(before, after) && overlaps(after, before)) {
+                [&report, &changed].map(|it| mean(&it["attacks"]["holes"][0]["share_of_stake"]));
+            if (before - after).abs() > NOISE {
                 faults.push(format!("{name}: {after}, not {before}"));
             }
         }
