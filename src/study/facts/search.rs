@@ -32,7 +32,7 @@ impl Aim {
     fn max_evaluations(self) -> usize {
         match self {
             Aim::Close => 12,
-            Aim::Agreement => 4,
+            Aim::Agreement => 8,
         }
     }
 

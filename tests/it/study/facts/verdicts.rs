@@ -4,7 +4,7 @@ use super::{JURY, library_text, place_with};
 use crate::compatibility::json_keys::words;
 use serde_json::Value;
 
-const COMPARE: &str = "compare matched.toml --with four:people.jurors.count=4 --replicates 100";
+const COMPARE: &str = "compare matched.toml --with one:people.jurors.count=1 --replicates 100";
 
 fn n_sets(report: &Value) -> u64 {
     report["robustness"]["n_sets"].as_u64().expect("it is there")
