@@ -61,11 +61,13 @@ fn the_effect_with_nobody_dishonest_is_that_of_an_honest_run() {
     );
     assert!(!honest.contains("attack"), "{honest}");
 
-    // The block on the attack leaves room for fewer rows of who decides what.
+    // The block on the attack leaves room for fewer rows of both tables.
     let [attacked, honest] = [&attacked, &honest].map(|it| it.split("\n\n").collect::<Vec<_>>());
-    assert_eq!([0, 1, 3, 4].map(|at| attacked[at]), [0, 1, 3, 4].map(|at| honest[at]));
-    let mut rows = attacked[2].lines().filter(|line| !line.contains("Not shown"));
-    assert!(rows.all(|line| honest[2].contains(line)), "{}\n{}", attacked[2], honest[2]);
+    assert_eq!([0, 1, 4].map(|at| attacked[at]), [0, 1, 4].map(|at| honest[at]));
+    for table in [2, 3] {
+        let mut rows = attacked[table].lines().filter(|line| !line.contains(" more"));
+        assert!(rows.all(|line| honest[table].contains(line)), "{attacked:#?}\n{honest:#?}");
+    }
 }
 
 #[test]
