@@ -209,7 +209,8 @@ fn a_comparison_reads_in_plain_words() {
           Under both rule sets the money runs out in month 20 to 22 of 24 (65 % to 70 % of runs).
 
         Is this you? The simulation decides about 52 operational requests a year, and refuses 1 in 14. The
-        stakeholders object to none. If your minutes differ, give their figures under [facts].
+        stakeholders object to 1 in 4 of those that reach them. If your minutes differ, give their figures
+        under [facts].
         20 runs of two years each; not a forecast. Other assumptions were not tried: that takes 100
         replicates.
 
