@@ -151,6 +151,8 @@ instalments = { count = 2, every = "30 days" }
                 text.replace("[bodies.board]\n", "[bodies.board]\nwallet = { amount = 0 }\n")
             } else if pattern.starts_with("treasury.costs.") {
                 format!("{text}\n[treasury.costs]\namount = 1\nevery = \"1 year\"\n")
+            } else if pattern.starts_with("facts.*.") {
+                format!("{text}\n[facts.operational]\ndecided = 1\n")
             } else {
                 text
             };
