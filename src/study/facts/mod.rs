@@ -24,7 +24,7 @@ pub use fact::{Check, check_against_rules};
 pub use fitting::{Fitted, Move, fit_to_facts};
 pub use other_rule_sets::{Carried, carried_values, match_special_meetings};
 pub use tally::Counter;
-pub use words::Habits;
+pub use words::{Habits, Rate};
 
 pub(crate) use dials::countable_keys;
 pub(crate) use within_facts::KnownFacts;

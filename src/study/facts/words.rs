@@ -32,6 +32,24 @@ pub struct Habits {
     /// By fact: its label, the known and the simulated value, and whether they agree.
     #[serde(skip)]
     pub rows: Vec<[String; 4]>,
+    /// The rates at issue, each as a figure that can be corrected.
+    #[serde(skip)]
+    pub rates: Vec<Rate>,
+}
+
+/// A rate that the simulation has, and that `[facts]` could state.
+#[derive(Clone, Debug)]
+pub struct Rate {
+    /// The key of the kind, and the path below its facts.
+    pub kind: String,
+    pub path: String,
+    pub label: String,
+    /// A share, or a count in a year.
+    pub simulated: f64,
+    pub is_share: bool,
+    /// The requests of the kind that are decided in a year.
+    pub n_decided: f64,
+    pub is_stated: bool,
 }
 
 /// Returns a scenario with nobody dishonest, or as it is if its rules mean nothing then.
@@ -72,6 +90,7 @@ impl Habits {
             }
         }
 
+        let rates = assumed.rates();
         let sentences = [assumed.describe_requests(), assumed.describe_objections(), special];
         let sentences: Vec<String> = sentences.into_iter().flatten().collect();
         Ok(Habits {
@@ -79,6 +98,7 @@ impl Habits {
             agreement: describe_agreement(&first, &checks),
             rows: checks.iter().map(|check| row(&first, check)).collect(),
             facts: checks,
+            rates,
         })
     }
 
@@ -139,6 +159,46 @@ impl Assumed<'_> {
 
     fn are_meetings_stated(&self, body: BodyId) -> bool {
         self.facts.iter().any(|fact| fact.measure == Measure::SpecialMeetings(body))
+    }
+
+    fn rates(&self) -> Vec<Rate> {
+        let Some(kind) = self.kinds.first().copied() else { return Vec::new() };
+        let scenario = self.tally.scenario;
+        let counts = &self.tally.counts.kinds[kind];
+        let n_decided = self.tally.rate(counts.n_decided(), DAYS_PER_YEAR);
+
+        let mut measures = vec![
+            (Measure::Decided, n_decided),
+            (Measure::Passed, counts.passed_share()),
+            (Measure::Objected, counts.objected_share()),
+        ];
+        let bodies = self.tally.counts.bodies.iter().enumerate();
+        let called = bodies.filter(|(_, it)| it.n_regular > 0 && it.n_special > 0);
+        if let Some((body, meetings)) = called.max_by_key(|(_, it)| it.n_special) {
+            let yearly = self.tally.rate(f64::from(meetings.n_special), DAYS_PER_YEAR);
+            measures.push((Measure::SpecialMeetings(BodyId::at(body)), yearly));
+        }
+
+        let mut rates = Vec::new();
+        for (measure, simulated) in measures {
+            let Some(simulated) = simulated else { continue };
+            let mut path = measure.key().to_owned();
+            let mut is_stated = self.is_stated(kind, measure);
+            if let Measure::SpecialMeetings(body) = measure {
+                path += &format!(".{}", scenario.bodies[body.idx()].name);
+                is_stated = self.are_meetings_stated(body);
+            }
+            rates.push(Rate {
+                kind: scenario.kinds[kind].name.clone(),
+                path,
+                label: label_of(scenario, kind, measure, DAYS_PER_YEAR),
+                simulated,
+                is_share: matches!(measure, Measure::Passed | Measure::Objected),
+                n_decided: n_decided.unwrap_or(0.0),
+                is_stated,
+            });
+        }
+        rates
     }
 
     fn describe_requests(&self) -> Option<String> {
@@ -269,7 +329,10 @@ pub(super) fn requests(scenario: &Scenario, kind: usize) -> String {
 }
 
 pub(super) fn label(scenario: &Scenario, check: &Check) -> String {
-    let Fact { kind, measure, days, .. } = check.of;
+    label_of(scenario, check.of.kind, check.of.measure, check.of.days)
+}
+
+fn label_of(scenario: &Scenario, kind: usize, measure: Measure, days: f64) -> String {
     let requests = requests(scenario, kind);
     let period = if (days - DAYS_PER_YEAR).abs() < 1.0 {
         "a year".to_owned()
@@ -339,7 +402,7 @@ fn describe_agreement(scenario: &Scenario, checks: &[Check]) -> String {
     match checks.iter().filter(|it| it.agrees.is_some()).count() {
         0 => String::new(),
         n if n < checks.len() => format!(
-            "The simulation agrees with {n} of {} figures from your minutes; the rest are of a body without business.",
+            "The simulation agrees with {n} of {} figures from your minutes; the others concern a body that these rules send no request.",
             checks.len()
         ),
         1 => "The simulation agrees with the one figure from your minutes.".to_owned(),

@@ -12,6 +12,7 @@ mod way;
 
 pub use bodies::BodyLine;
 pub use scope::seat_name;
+pub use way::describe_rule;
 
 use crate::control::{CostBand, bands};
 use crate::scenario::{Kind, Pays, Scenario, Source};
@@ -193,7 +194,8 @@ fn rows_of_kind(sets: &[&Scenario], kind: &str) -> Vec<Row> {
     bands.into_iter().map(row).collect()
 }
 
-fn describe_band(scenario: &Scenario, band: CostBand) -> String {
+/// Words a band of costs: `up to €500`; empty for all costs.
+pub fn describe_band(scenario: &Scenario, band: CostBand) -> String {
     let money = |amount| format::exact_money(&scenario.currency, amount);
     match (band.above, band.at_most) {
         (None | Some(Money(0)), None) => String::new(),

@@ -185,7 +185,7 @@ impl Walker<'_> {
         let stage = &self.route[id.idx()];
         self.visited.push(id);
 
-        let words = self.describe_rule(stage);
+        let words = describe_rule(self.scenario, stage);
         let mut text = match self.name_deciders(stage) {
             Some(who) => format!("{}: {words}", capital(&who)),
             None => capital(&words),
@@ -226,34 +226,35 @@ impl Walker<'_> {
         self.way.own_teams.extend(bodies.iter().map(key));
         Some("own team".to_owned())
     }
+}
 
-    fn describe_rule(&self, stage: &Stage) -> String {
-        let rule = &stage.mechanism;
-        let is_advice = stage.on_block == Next::Continue && rule.asks() != Asks::Nothing;
-        let mut words = if is_advice {
-            "advises".to_owned()
-        } else {
-            with_article(self.scenario, stage, ["", ""], &|article| rule.in_few_words(article))
+/// Words how a stage decides, without its body: `two thirds, not whoever asks`.
+pub fn describe_rule(scenario: &Scenario, stage: &Stage) -> String {
+    let rule = &stage.mechanism;
+    let is_advice = stage.on_block == Next::Continue && rule.asks() != Asks::Nothing;
+    let mut words = if is_advice {
+        "advises".to_owned()
+    } else {
+        with_article(scenario, stage, ["", ""], &|article| rule.in_few_words(article))
+    };
+
+    if rule.counts_weight() && rule.asks() != Asks::Nothing {
+        words += match rule.weighting().basis {
+            Basis::PerSeat => "",
+            Basis::Contribution => ", by money",
+            Basis::Tokens => ", by tokens",
+            Basis::Reputation => ", by reputation",
+            Basis::Mixed(_) => ", by mixed weights",
         };
-
-        if rule.counts_weight() && rule.asks() != Asks::Nothing {
-            words += match rule.weighting().basis {
-                Basis::PerSeat => "",
-                Basis::Contribution => ", by money",
-                Basis::Tokens => ", by tokens",
-                Basis::Reputation => ", by reputation",
-                Basis::Mixed(_) => ", by mixed weights",
-            };
-        }
-
-        let terms = [
-            (stage.recuses_proposer, ", not whoever asks"),
-            (stage.recuses_beneficiaries, ", not whoever benefits"),
-            (stage.is_at_same_meeting, ", at the same meeting"),
-            (stage.optional.is_some(), ", if asked"),
-            (stage.is_skipped_if_urgent, ", unless urgent"),
-        ];
-        words.extend(terms.into_iter().filter(|(applies, _)| *applies).map(|(_, term)| term));
-        words
     }
+
+    let terms = [
+        (stage.recuses_proposer, ", not whoever asks"),
+        (stage.recuses_beneficiaries, ", not whoever benefits"),
+        (stage.is_at_same_meeting, ", at the same meeting"),
+        (stage.optional.is_some(), ", if asked"),
+        (stage.is_skipped_if_urgent, ", unless urgent"),
+    ];
+    words.extend(terms.into_iter().filter(|(applies, _)| *applies).map(|(_, term)| term));
+    words
 }
