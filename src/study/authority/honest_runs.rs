@@ -12,6 +12,7 @@ use folkmoot_model::scenario::Scenario;
 /// The values of some metrics by replicate; NaN stands for no value.
 pub(crate) struct HonestRuns {
     pub scenario: Scenario,
+    #[cfg_attr(not(feature = "plots"), expect(dead_code, reason = "only plots need the columns"))]
     pub metrics: Vec<Column>,
     pub values: Vec<Vec<f64>>,
     pub counts: Counts,
