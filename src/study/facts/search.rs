@@ -80,9 +80,8 @@ impl Position {
     /// Returns the next offset of a dial with this gap.
     fn next(&mut self, measure: Measure, gap: f64) -> f64 {
         let rises = match measure {
-            Measure::Lapsed => return self.offset + gap / 1.5,
             Measure::Passed => gap < 0.0,
-            Measure::Objected => gap > 0.0,
+            Measure::Lapsed | Measure::Objected => gap > 0.0,
             _ => return self.offset - gap,
         };
 
@@ -93,6 +92,11 @@ impl Position {
             }
             self.bracket = [None; 2];
             self.n_steps = 0;
+        }
+
+        // Near a quorum this step can overshoot by far, and the bracket then takes over.
+        if measure == Measure::Lapsed {
+            return self.offset + gap / 1.5;
         }
 
         let step = FIRST_STEP * (1.0 + 0.5 * f64::from(self.n_steps));
@@ -145,6 +149,23 @@ impl Search<'_> {
         gap.map_or(10.0, |gap| (gap.size.abs() - self.aim.tolerance(gap, has_moved)).max(0.0))
     }
 
+    /// Returns whether too few requests pass while more of them lapse than the minutes say. That may
+    /// be within its own error, but no merit makes up for it.
+    fn holds_back_passing(&self, at: usize, gaps: &[Option<Gap>], excesses: &[f64]) -> bool {
+        let fact = self.dials[at].fact;
+        let passes_too_few = |other: usize| {
+            let its = self.dials[other].fact;
+            its.kind == fact.kind
+                && its.measure == Measure::Passed
+                && excesses[other] > 0.0
+                && gaps[other].is_some_and(|gap| gap.size < 0.0)
+        };
+
+        fact.measure == Measure::Lapsed
+            && gaps[at].is_some_and(|gap| gap.size > MAX_MATCHED_GAP)
+            && (0..self.dials.len()).any(passes_too_few)
+    }
+
     /// Moves each dial whose fact is off, and returns whether any could move.
     fn step(&self, positions: &mut [Position], gaps: &[Option<Gap>], excesses: &[f64]) -> bool {
         let mut has_moved = false;
@@ -153,7 +174,7 @@ impl Search<'_> {
         for (at, (dial, position)) in self.dials.iter().zip(positions).enumerate() {
             let before = position.offset;
             if let Some(gap) = gaps[at]
-                && excesses[at] > 0.0
+                && (excesses[at] > 0.0 || self.holds_back_passing(at, gaps, excesses))
                 && !dial.keys.is_empty()
             {
                 let [low, high] = dial.limits;
