@@ -11,6 +11,10 @@ on:
 permissions:
   contents: read
 
+# The address of the published workbench, for the links that every program of a release offers.
+env:
+  FOLKMOOT_SITE: ${{ vars.FOLKMOOT_SITE }}
+
 defaults:
   run:
     shell: bash
@@ -37,18 +41,12 @@ jobs:
       - run: cargo build --release --locked
       - run: .ci/tools python && .ci/python install && .ci/python tests
 
-  # The whole workbench as one page. The repository variable FOLKMOOT_SITE, its address on GitHub Pages, has it published.
+  # The whole workbench as one page.
   site:
     needs: test
     if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     timeout-minutes: 60
-    permissions:
-      contents: read
-      id-token: write
-      pages: write
-    env:
-      FOLKMOOT_SITE: ${{ vars.FOLKMOOT_SITE }}
     steps:
       - uses: actions/checkout@v5
       - run: rustup update --no-self-update stable && rustup default stable
@@ -59,8 +57,47 @@ jobs:
       - uses: actions/upload-pages-artifact@v4
         with:
           path: site
-      - if: vars.FOLKMOOT_SITE != ''
+      - uses: actions/upload-artifact@v6
+        with:
+          name: workbench
+          path: site/index.html
+          if-no-files-found: error
+
+  # The source of Pages must be "GitHub Actions", and the environment must allow the tags `v*`.
+  deploy:
+    needs: site
+    if: vars.FOLKMOOT_SITE != ''
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      id-token: write
+      pages: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    steps:
+      - id: deployment
         uses: actions/deploy-pages@v4
+
+  # Attaches that page to the release of a tag, which is made as a draft if there is none yet.
+  attach:
+    needs: site
+    if: github.ref_type == 'tag'
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    env:
+      GH_REPO: ${{ github.repository }}
+      GH_TOKEN: ${{ github.token }}
+    steps:
+      - uses: actions/download-artifact@v6
+        with:
+          name: workbench
+      - run: |
+          mv index.html folkmoot.html
+          gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "See CHANGELOG.md."
+          gh release upload "$GITHUB_REF_NAME" folkmoot.html --clobber
 
   release:
     needs: [test, python]
