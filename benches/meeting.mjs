@@ -69,5 +69,16 @@ for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight']) {
   times.push(performance.now() - start)
 }
 console.log(`first figures after an edit: ${median(times).toFixed(0)} ms`)
+
+// Both run the named attacks on the present rules, on one thread.
+await page.getByRole('button', { name: 'Take all back' }).click()
+await page.waitForSelector('.findings:not(.stale)[data-runs="200"][data-checked=true]')
+await page.getByRole('button', { name: 'Stress test' }).click()
+const start = performance.now()
+await page.locator('.finding').first().waitFor()
+const inPage = performance.now() - start
 await browser.close()
+const named = 'stress scenarios/partnership.toml --search-runs 1 --no-mitigations --threads 1 --plots none --out'.split(' ')
+const native = timed(() => execFileSync(program, [...named, join(out, 'stress')], { stdio: 'pipe' }))
+console.log(`first rows of the stress test: ${(inPage / 1000).toFixed(1)} s, ${(inPage / native).toFixed(1)} times the native time`)
 rmSync(out, { recursive: true })

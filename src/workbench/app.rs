@@ -6,7 +6,8 @@ use crate::rejection::{Cause, Rejection};
 use crate::results;
 use crate::session::Session;
 use crate::start::{Answers, scenario_text};
-use crate::take_home::Setup;
+use crate::take_home::{Presenter, Setup, describe_contents};
+use folkmoot_study::facts::Counter;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::sync::atomic::AtomicBool;
@@ -18,7 +19,8 @@ const SITE: Option<&str> = option_env!("FOLKMOOT_SITE");
 /// Where the workbench runs.
 pub trait Host {
     /// Whether the pages that it saves have the engine.
-    const HAS_ENGINE: bool;
+    fn has_engine(&self) -> bool;
+    fn threads(&self) -> usize;
 
     fn publish(&self, topic: &'static str, data: &Value);
     /// Replaces the running task with that of a new revision, which may be invalid.
@@ -42,6 +44,23 @@ pub enum Source {
         stem: String,
         setup: Box<Setup>,
     },
+    /// The two tables, as a spreadsheet copies them; empty for some to start from.
+    Tables(String),
+}
+
+/// The body of `POST /api/meeting`, and a part of that of `POST /api/export`.
+#[derive(Default, Deserialize)]
+pub struct Privacy {
+    #[serde(default)]
+    pub leaves_out_names: bool,
+}
+
+/// The body of `POST /api/fact`.
+#[derive(Deserialize)]
+struct Fact {
+    kind: String,
+    path: String,
+    value: String,
 }
 
 #[derive(Default)]
@@ -67,8 +86,21 @@ impl<H: Host> App<H> {
         match action {
             "open" => self.open(parse(body)?),
             "edit" => self.change(|session, selection| {
-                parse::<Operation>(body)?.apply(session, selection).map(|()| json!({}))
+                let operation: Operation = parse(body)?;
+                let notice = operation.notice(session);
+                operation.apply(session, selection)?;
+                Ok(notice.map_or_else(|| json!({}), |notice| json!({ "notice": notice })))
             }),
+            "fact" => self.change(|session, _| {
+                let Fact { kind, path, value } = parse(body)?;
+                let counter = Counter { threads: self.host.threads(), stop };
+                Ok(json!({ "notice": editor::state_fact(session, [&kind, &path], &value, counter)? }))
+            }),
+            "slide" => {
+                let mut presenter = Presenter::new(&self.read(Setup::of)?, self.host.threads())?;
+                Ok(json!(presenter.answer(parse(body)?, stop)?))
+            }
+            "sample" => Ok(json!(Presenter::sample(self.host.threads(), stop)?)),
             "select" => self.change(|_, selection| {
                 parse(body).map(|new| selection.update(new)).map(|()| json!({}))
             }),
@@ -81,7 +113,13 @@ impl<H: Host> App<H> {
                 let pair = self.read(|session| Ok(session.staged()?.pair.clone()))?;
                 results::story(&pair, &parse(body)?, stop)
             }
-            "meeting" => self.read(|session| Ok(json!(Setup::of(session)?))),
+            "meeting" => {
+                let mut setup = self.read(Setup::of)?;
+                if !body.is_empty() && parse::<Option<Privacy>>(body)?.unwrap_or_default().leaves_out_names {
+                    setup.leave_out_names();
+                }
+                Ok(json!(setup))
+            }
             _ => Err(Rejection(Cause::Unknown, "There is no such request.".to_owned())),
         }
     }
@@ -97,12 +135,18 @@ impl<H: Host> App<H> {
                 session.answers = Some(answers);
                 Ok(session)
             }),
-            Source::Meeting { stem, setup } => self.start(&setup.notice()?, |revision| {
-                // No file is written for a meeting that cannot be opened.
-                setup.session(&stem, 0)?;
-                let mut session = self.host.create(&stem, &setup.texts[0], revision)?;
-                setup.put_into(&mut session).and(Ok(session))
+            Source::Tables(tables) => self.start("", |revision| {
+                self.host.create("our-rules", &editor::text_of_tables(&tables)?, revision)
             }),
+            Source::Meeting { stem, setup } => {
+                // No file is written for a meeting that cannot be opened.
+                let notice = setup.notice()?;
+                let lost = setup.describe_lost_events(&setup.session(&stem, 0)?);
+                self.start(format!("{notice} {lost}").trim(), |revision| {
+                    let mut session = self.host.create(&stem, &setup.texts[0], revision)?;
+                    setup.put_into(&mut session).and(Ok(session))
+                })
+            }
             Source::RevisedAnswers(answers) => {
                 self.change(|session, _| revise(session, answers).and(Ok(json!({ "notice": "" }))))
             }
@@ -162,7 +206,10 @@ impl<H: Host> App<H> {
         }
         let mut view = editor::view(session, selection);
         view["answers"] = json!(session.answers);
-        (view["site"], view["has_engine"]) = (json!(SITE), json!(H::HAS_ENGINE));
+        (view["site"], view["has_engine"]) = (json!(SITE), json!(self.host.has_engine()));
+        let sides = session.pair.iter().flat_map(|pair| &pair.sides);
+        view["hidden_contents"] =
+            json!(describe_contents(&sides.map(|it| &it.scenario).collect::<Vec<_>>()));
         self.host.publish("editor", &view);
     }
 }

@@ -3,6 +3,7 @@
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::Problems;
 use folkmoot_study::error::Error;
+use folkmoot_study::stress::Halt;
 
 #[derive(Clone, Copy, Debug)]
 pub enum Cause {
@@ -51,6 +52,22 @@ impl From<Error> for Rejection {
                 capital(&it.hint)
             )),
             other => Rejection(Cause::Failed, capital(&other.to_string().replace("\n  -->", ":"))),
+        }
+    }
+}
+
+/// `None` stands for work that was interrupted.
+impl From<Option<Error>> for Rejection {
+    fn from(error: Option<Error>) -> Rejection {
+        error.map_or(Rejection(Cause::Failed, "It was interrupted.".to_owned()), Rejection::from)
+    }
+}
+
+impl From<Halt> for Rejection {
+    fn from(halt: Halt) -> Rejection {
+        match halt {
+            Halt::Fault(error) => error.into(),
+            Halt::Interruption => None.into(),
         }
     }
 }

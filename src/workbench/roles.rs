@@ -1,5 +1,6 @@
 //! Who is who in a scenario: its funders, its committee, and what to call them in a sentence.
 
+use crate::edit::Tree;
 use folkmoot_base::format;
 use folkmoot_base::power::passes;
 use folkmoot_base::rules::route::{Decider, Next};
@@ -8,6 +9,7 @@ use folkmoot_base::rules::{self, GameForm, Stage};
 use folkmoot_base::text;
 use folkmoot_base::units::{Money, Weight};
 use folkmoot_model::scenario::{Body, Change, Effect, Group, Kind, Scenario};
+use folkmoot_model::story::authority::{self, AuthorityTable};
 use folkmoot_study::export::brief::numbers::duration_words;
 
 /// A stage, and the body that decides it.
@@ -87,29 +89,33 @@ pub(crate) fn is_own_limit(stage: &Stage) -> bool {
     stage.decider == Decider::OwnCell && stage.guard.cost_at_most.is_some()
 }
 
-/// Says how many it takes to decide, if all take part: `any two can stop it`. `None` unless a named body
-/// only advises, or counts several equal seats.
-pub(crate) fn describe_majority(scenario: &Scenario, stage: &Stage) -> Option<String> {
+/// Returns how many members can stop a request, if all take part. `None` unless a named body counts
+/// several equal seats.
+pub(crate) fn fewest_to_stop(scenario: &Scenario, stage: &Stage) -> Option<u32> {
     let n_seats = body_of(scenario, stage)?.seats(&scenario.groups);
-    if stage.on_block == Next::Continue && stage.on_pass == Next::Continue {
-        return Some("only advises".to_owned());
-    }
     let is_counted = n_seats > 1
+        && stage.on_block != Next::Continue
         && stage.mechanism.weighting().basis == Basis::PerSeat
         && matches!(stage.mechanism.play(), Ok(GameForm::Seats));
-    let side = |seats: u32| rules::Side { seats, weight: Weight(seats.into()) };
-    let n_needed = (0..=n_seats)
-        .take_while(|_| is_counted)
-        .find(|n| passes(&*stage.mechanism, side(n_seats), side(*n)))?;
-    let n_stopping = text::count(n_seats - n_needed + 1);
-    match stage.mechanism.key() {
-        "consent" | "vote" if n_needed == n_seats => Some("all must agree".to_owned()),
-        "consent" | "optimistic" if n_needed > 0 => Some(format!("any {n_stopping} can stop it")),
-        "vote" => {
-            Some(format!("{} of {} carry a vote", text::count(n_needed), text::count(n_seats)))
-        }
-        _ => None,
+    if !is_counted {
+        return None;
     }
+
+    let side = |seats: u32| rules::Side { seats, weight: Weight(seats.into()) };
+    let n_needed = (0..=n_seats).find(|n| passes(&*stage.mechanism, side(n_seats), side(*n)))?;
+    (n_needed > 0).then(|| n_seats - n_needed + 1)
+}
+
+/// Returns whether a scenario says that it knows a value, or gives it a range of its own.
+pub(crate) fn is_known(scenario: &Tree, path: &str) -> bool {
+    let covers = |pattern: &str| {
+        let words: Vec<&str> = path.split('.').collect();
+        let patterns: Vec<&str> = pattern.split('.').collect();
+        patterns.len() <= words.len()
+            && patterns.iter().zip(&words).all(|(it, word)| *it == "*" || it == word)
+    };
+    let ranges = scenario.child("ranges").map_or(&[][..], Tree::entries);
+    ranges.iter().any(|(pattern, _)| covers(pattern))
 }
 
 /// Returns the name of a group in a sentence: `the core team`, but `City` for a funder of that name.
@@ -159,4 +165,27 @@ pub fn describe_event(scenario: &Scenario, change: &Change) -> Option<String> {
     let time = duration_words(scenario.clock.days(change.at));
     (is_plain && change.after == Default::default() && !clauses.is_empty())
         .then(|| format!("{} after {time}", format::list(&clauses)))
+}
+
+/// Lists what a proposal changes in the table of who decides what.
+pub(crate) fn describe_changed_rows(scenarios: [&Scenario; 2]) -> Vec<String> {
+    let table = AuthorityTable::of(&scenarios);
+    let rows = table.rows.iter().filter(|row| row.ways[0] != row.ways[1]);
+    let mut lines: Vec<String> = rows
+        .map(|row| format!("{}: {}. Now: {}.", row.label(), way_aloud(row, 1), way_aloud(row, 0)))
+        .collect();
+
+    for body in table.bodies.iter().filter(|body| body.is_changed[1]) {
+        let parts =
+            body.parts[1].iter().filter(|part| part.is_changed).map(|part| part.text.as_str());
+        lines.push(format!("{}: {}.", body.name, parts.collect::<Vec<_>>().join("; ")));
+    }
+    lines.extend(table.differences[1].iter().cloned());
+    format::distinct(lines)
+}
+
+/// Words the way of a row without arrows, which on a slide mean "becomes".
+pub(crate) fn way_aloud(row: &authority::Row, set: usize) -> String {
+    let cells: Vec<&str> = row.ways[set].iter().map(|cell| cell.text.as_str()).collect();
+    cells.join("; then ")
 }

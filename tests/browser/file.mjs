@@ -40,6 +40,7 @@ function task(name, steps) {
 /** Returns all that the meeting view says, and the means behind its figures. */
 async function screen(page) {
   await settled(page)
+  await page.waitForSelector('.lanes')
   return page.evaluate(() => [
     ...['.lede', '.figures', '.charts', '.named', '.lanes', '.funders .part', '.lever'].map((selector) => document.querySelector(selector).textContent),
     ...[...document.querySelectorAll('.figure')].map(({ dataset }) => dataset.means),
@@ -101,7 +102,7 @@ task('a meeting is the same under serve, on a host, by link, after a reload and 
   const twice = await saveAs(tools(second), 'twice.html')
   await second.close()
   assert.deepEqual(await screen(await open(twice)), expected)
-  assert.ok([file, twice].every((it) => statSync(it).size < 5_000_000), `${statSync(twice).size} bytes`)
+  assert.ok([file, twice].every((it) => statSync(it).size < 5_500_000), `${statSync(twice).size} bytes`)
   shown = { expected, link, saved }
   await bench.click('Folkmoot')
   bench.page.once('dialog', (question) => question.accept())
@@ -169,6 +170,61 @@ task('a meeting that 0.3.0 kept in the browser is continued', async (open) => {
 
   await page.getByText('Continue our-rules').click()
   await assertShowsStoredMeeting(page)
+})
+
+task('a full storage is announced, and its older copy is not taken for the latest', async (open) => {
+  const page = await open(site)
+  await tools(page).click('Show what happens')
+  await page.getByLabel('Twice the requests').waitFor()
+  await page.evaluate(() => {
+    for (let [size, n] = [1 << 20, 0]; size > 30; n++) {
+      try {
+        localStorage.setItem(`other ${n}`, 'x'.repeat(size))
+      } catch {
+        size >>= 1
+      }
+    }
+    // Room for a longer name, but not for a further proposal.
+    const others = Object.keys(localStorage).filter((key) => key.startsWith('other'))
+    const smallest = others.sort((a, b) => localStorage[a].length - localStorage[b].length)[0]
+    localStorage.setItem(smallest, localStorage[smallest].slice(30))
+  })
+  await page.getByLabel('Meet twice as often').click()
+  await tools(page).click('Keep this proposal')
+  await page.getByLabel('Name', { exact: true }).fill('Often')
+  await tools(page).click('Keep')
+
+  await page.getByText('storage is full').waitFor()
+  await tools(page).click('Folkmoot')
+  await page.getByText('Continue our-rules, earlier').waitFor()
+})
+
+test('Firefox takes pasted bylaws, and presents their amendment', async (context) => {
+  const firefox = await launchFirefox()
+  context.after(() => firefox.close())
+  const page = await firefox.newPage()
+  page.setDefaultTimeout(WAIT_MS)
+  const click = (name) => page.locator(`button::-p-text(${name})`).click()
+  await page.goto(pathToFileURL(file).href)
+
+  await click('From your bylaws')
+  await click('Paste from a spreadsheet')
+  const tables = readFileSync('tests/it/workbench/bylaws/makerspace.tsv', 'utf8')
+  await (await page.waitForSelector('textarea')).evaluate((area, pasted) => (area.value = pasted), tables)
+  await click('Use them')
+  await page.waitForSelector('[aria-label="Change: Members"]')
+  await click('Proposed')
+  await page.waitForSelector('.sides [aria-pressed=true] .s1')
+  await page.select('[aria-label="Purchase, above £50: Directors"]', 'majority')
+  await page.waitForSelector('.now::-p-text(three sign)')
+
+  await click('Show what happens')
+  await page.locator('#present').click()
+  for (const title of ['Who decides what', 'Today', 'Today', 'The proposal']) {
+    await page.waitForSelector(`.slide[aria-busy=false][data-slide="${title}"]`)
+    await page.keyboard.press('ArrowRight')
+  }
+  await page.waitForSelector('h1::-p-text(come later)')
 })
 
 task('the cards of a stress test and the brief are those of the server', async (open) => {

@@ -1,4 +1,5 @@
 // Starts a workbench in a temporary folder and opens it in Chromium. FOLKMOOT_PROGRAM names the program.
+import assert from 'node:assert/strict'
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -17,7 +18,7 @@ const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8')
 
 /** The limits only end a test that hangs: one wait, and a whole test, which a job may take nearly all of. */
 export const WAIT_MS = Number(process.env.FOLKMOOT_WAIT_MS ?? 180_000)
-const TEST_MS = Math.max(300_000, WAIT_MS)
+const TEST_MS = Math.max(600_000, WAIT_MS)
 export const JOB_WAIT = { timeout: TEST_MS }
 
 /** Node would wait for ever for the server of a test that has failed to close it. A benchmark's server has no limit. */
@@ -159,4 +160,57 @@ export function loadEngine() {
     return error ? { error } : answer
   }
   return { module, ask }
+}
+
+/** Nothing scrolls, no type is below 20 px, and no two texts overlap. */
+export async function assertFitsTheScreen(page) {
+  const faults = await page.evaluate(() => {
+    const scrolling = [document.documentElement, ...document.querySelectorAll('.choices, .slide')]
+      .filter((it) => it.scrollHeight > it.clientHeight || it.scrollWidth > it.clientWidth)
+    const [walker, texts] = [document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT), []]
+    for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+      const range = new Range()
+      range.selectNode(node)
+      if (node.data.trim() && !node.parentElement.matches('.stacks i')) texts.push(...[...range.getClientRects()].map((box) => [node, box]))
+    }
+    // A line's box is taller than its letters.
+    const overlap = (one, other) => one.left + 1 < other.right && other.left + 1 < one.right && one.top + 10 < other.bottom && other.top + 10 < one.bottom
+    return [
+      ...scrolling.map((it) => `${it.className} scrolls by ${it.scrollWidth - it.clientWidth}, ${it.scrollHeight - it.clientHeight}`),
+      ...texts.filter(([node]) => parseFloat(getComputedStyle(node.parentElement).fontSize) < 20).map(([node]) => `small: ${node.data}`),
+      ...texts.flatMap(([node, box], at) => texts.slice(0, at).filter(([other, its]) => other !== node && overlap(box, its)).map(() => `hit: ${node.data}`)),
+    ]
+  })
+  assert.deepEqual(faults, [], await page.locator('h1').innerText())
+}
+
+/** Steps through a presentation with the arrow key, and returns the title, the question and the sentence of each slide. */
+export async function walkThroughDeck(report, page, view) {
+  const words = async (selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ')
+  const [before, slides] = [page.viewportSize(), []]
+  await page.getByRole('button', { name: 'Present', exact: true }).click()
+  await page.setViewportSize({ width: 1280, height: 720 })
+
+  for (let [at, n] = [1, 1]; at <= n; at++) {
+    await page.locator('.slide[aria-busy=false] .topic', { hasText: `${at} of ` }).waitFor(JOB_WAIT)
+    n = Number((await words('.topic')).match(/\d+$/)[0])
+    const isHidden = await page.getByText('→ reveal').isVisible()
+    const question = isHidden ? await words('h1') : null
+    if (isHidden) {
+      assert.equal(await page.locator('.slide :is(.stacks, .chart, .attacks, .results-of-slide)').count(), 0)
+      await assertFitsTheScreen(page)
+      if (process.env.FOLKMOOT_PICTURES) await page.screenshot({ path: `${process.env.FOLKMOOT_PICTURES}/${view}-${at}-question.png` })
+      await page.keyboard.press('ArrowRight')
+      await page.getByText('→ next').waitFor()
+    }
+
+    slides.push({ title: await words('.topic b'), question, sentence: await words('h1') })
+    await inspect(report, page, `${view}-${at}`, at === 2 ? [[1280, 720], [390, 844]] : [[1280, 720]])
+    await assertFitsTheScreen(page)
+    await page.keyboard.press('ArrowRight')
+  }
+
+  await page.keyboard.press('Escape')
+  await page.setViewportSize(before)
+  return slides
 }

@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { after } from 'node:test'
-import { JOB_WAIT, PARTNERSHIP, describeValley, inspect, launchBrowser, openFile, openWorkbench, test } from './harness.mjs'
+import { JOB_WAIT, PARTNERSHIP, describeValley, inspect, launchBrowser, openFile, openWorkbench, test, walkThroughDeck } from './harness.mjs'
 
 const browser = await launchBrowser()
 after(() => browser.close())
@@ -85,12 +85,12 @@ async function addAndRemove({ page, click }, noun, name, check) {
   await page.getByLabel('Name', { exact: true }).fill(name)
   if (noun === 'funder') await page.getByLabel('Amount').fill('100 000')
   await click('Add')
-  await page.locator('.map').getByText(name).waitFor()
+  await page.locator('.map .part').getByText(name).waitFor()
   await settled(page, 200, '')
   await check()
-  await page.locator('.map').getByText(name).click()
+  await page.locator('.map .part').getByText(name).click()
   await click('Remove')
-  await page.locator('.map').getByText(name).waitFor({ state: 'detached' })
+  await page.locator('.map .part').getByText(name).waitFor({ state: 'detached' })
   await settled(page)
 }
 
@@ -121,7 +121,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await settled(page)
   assertNear(number(await headline(), /^The wait for these requests falls from ([\d.]+) days to 0\.\d/), 6.6, 1)
   assertNear(number(await text(page, '.figures'), /decide alone [\d.]+ % now (\d+) %/), 38, 3)
-  assert.match(await text(page, '.habits'), /^Is this you\? The simulation decides about \d+ .*requests a year/)
+  assert.match(await text(page, '.habits'), /^Is this you\? .*equests decided a year/)
   assert.match(await text(page, '.figures'), /Wait for these requests [\d.]+ days now [\d.]+ days .* Weak requests that pass \d+ of 100 now/)
   await page.getByLabel('A community seat').click()
   await page.waitForSelector('.seats i:nth-child(6).new')
@@ -155,23 +155,21 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   assert.doesNotMatch(await text(page, 'dialog'), /\bcore\b|seed|replicate/)
   await bench.click('Close')
 
-  await bench.click('Present')
-  await page.setViewportSize({ width: 1280, height: 720 })
-  await assertFitsTheScreen(page)
-  await inspect(bench, page, 'present', [[1280, 720]])
-  await bench.click('Y one year')
-  await assertFitsTheScreen(page)
-  await inspect(bench, page, 'present-year', [[1280, 720]])
-  await bench.click('H hide')
-  assert.doesNotMatch(await text(page, '.findings'), /\d/)
-  await bench.click('Esc leave')
+  // The printout has what was ticked and nothing else, on one sheet.
+  await page.emulateMedia({ media: 'print' })
+  const ticked = new RegExp(`^Proposal: A team .* Proposal: A community seat .* Event: ${NOTICE}\\. Printed on \\d+ \\w+ \\d{4}\\.$`)
+  assert.match(await text(page, '.printed'), ticked)
+  assert.doesNotMatch(await text(page, 'main'), /pays half|stays away|Click a part/)
+  if (process.env.FOLKMOOT_PICTURES) await page.screenshot({ path: `${process.env.FOLKMOOT_PICTURES}/printout.png`, fullPage: true })
+  assert.equal((await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g).length, 1)
+  await page.emulateMedia({ media: null })
 
   const home = await takeHome(bench)
   await moveLimit(page, 3)
   await page.locator('.passage ins').getByText('6 000').waitFor()
   const atSixThousand = await page.locator('.findings').getAttribute('data-command')
   await page.getByLabel('Meet twice as often').click()
-  await page.locator('.map').getByText('every seven days').waitFor()
+  await page.locator('.map').getByText('every 7 days').waitFor()
   const unprepared = await page.locator('.findings').getAttribute('data-command')
   for (let n = 0; n < 2; n++) await bench.click('Undo')
   await page.locator('.passage ins').getByText('4 000').waitFor()
@@ -188,7 +186,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await once(bench.server, 'exit')
   bench.write('our-rules.toml', original)
 
-  assert.ok(statSync(home).size < 5_000_000)
+  assert.ok(statSync(home).size < 5_500_000)
   const phone = await openFile(browser, home, bench.faults, PHONE)
   context.after(() => phone.context().close())
   await settled(phone)
@@ -196,6 +194,10 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   assert.match(await text(phone, '.source:not(:empty)'), HAS_ENGINE ? /runs in this browser/ : /holds prepared settings/)
   await assertAsCompare(bench, phone, command, 200)
   await inspect(bench, phone, 'home')
+  const slides = await walkThroughDeck(bench, phone, 'slide')
+  assert.deepEqual(slides.map((slide) => slide.title), ['Who decides what', 'Today', 'The proposal', NOTICE, 'The worst attack', 'Side by side'])
+  assert.match(slides[2].sentence, /^The say of the teams rises from \d+ % to \d+ %$/)
+  assert.match(slides[4].sentence, /^Today .* could take €\d/)
   await moveLimit(phone, 3)
   await phone.locator('.passage ins').getByText('6 000').waitFor()
   await settled(phone, 200, '')
@@ -203,7 +205,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   assert.equal(await phone.getByLabel('Meet twice as often').isEnabled(), HAS_ENGINE)
   if (HAS_ENGINE) {
     await phone.getByLabel('Meet twice as often').click()
-    await phone.locator('.map').getByText('every seven days').waitFor()
+    await phone.locator('.map').getByText('every 7 days').waitFor()
     await settled(phone, 200)
     await assertAsCompare(bench, phone, unprepared, 200)
   }
@@ -213,28 +215,6 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   assert.ok(await preview.getByLabel(NOTICE).isDisabled() && await preview.getByLabel(NOTICE).isChecked())
   if (process.env.FOLKMOOT_PICTURES) await preview.screenshot({ path: `${process.env.FOLKMOOT_PICTURES}/no-scripts.png`, fullPage: true })
 })
-
-/** Nothing scrolls, no type is below 20 px, and no two texts overlap. */
-async function assertFitsTheScreen(page) {
-  const faults = await page.evaluate(() => {
-    const scrolling = [document.documentElement, ...document.querySelectorAll('.choices, .findings')]
-      .filter((it) => it.scrollHeight > it.clientHeight || it.scrollWidth > it.clientWidth)
-    const [walker, texts] = [document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT), []]
-    for (let node = walker.nextNode(); node; node = walker.nextNode()) {
-      const range = new Range()
-      range.selectNode(node)
-      if (node.data.trim()) texts.push(...[...range.getClientRects()].map((box) => [node, box]))
-    }
-    // A line's box is taller than its letters.
-    const overlap = (one, other) => one.left + 1 < other.right && other.left + 1 < one.right && one.top + 10 < other.bottom && other.top + 10 < one.bottom
-    return [
-      ...scrolling.map((it) => `${it.className} scrolls by ${it.scrollWidth - it.clientWidth}, ${it.scrollHeight - it.clientHeight}`),
-      ...texts.filter(([node]) => parseFloat(getComputedStyle(node.parentElement).fontSize) < 20).map(([node]) => `small: ${node.data}`),
-      ...texts.flatMap(([node, box], at) => texts.slice(0, at).filter(([other, its]) => other !== node && overlap(box, its)).map(() => `hit: ${node.data}`)),
-    ]
-  })
-  assert.deepEqual(faults, [])
-}
 
 const MARKUP = '</script><b>'
 
@@ -272,7 +252,7 @@ task('start: by keyboard alone, with markup for a name, and the answers can be r
   assert.match(await text(page, '.map'), /^Our partnership .*<\/script><b> €1 200 000 .* above €4 000 .*Clean energy/)
   assert.equal(bench.shell('ls'), 'our-rules.toml\n')
   await press(button('Present'), 'Enter')
-  await page.waitForSelector('.present input:focus')
+  await page.waitForSelector('.present .slide:focus')
   await page.keyboard.press('Escape')
   await page.waitForSelector('#present:focus')
 
@@ -339,15 +319,18 @@ task('shapes: a fund of five donors with an advisory board, by mouse', null, asy
   await bench.click('Add a body')
   await answer(page, { Name: 'Advisory Board' })
   await bench.click('Add')
-  await page.locator('.map').getByText('Advisory Board').click()
-  await page.getByLabel('How it decides').selectOption('It only advises')
+  await page.locator('.map .part').getByText('Advisory Board').click()
   await page.getByRole('group', { name: 'Who sits here' }).getByLabel('Northland').click()
-  await bench.click('Earlier')
   await inspect(bench, page, 'body')
-  await bench.click('Close')
+  await bench.click('Change what it decides, and how')
+  await page.getByLabel(/above \$500\s000: Advisory Board/).selectOption('advises')
+  await bench.click('Advisory Board: decide earlier')
+  await page.waitForSelector('.tables[aria-busy=false]')
+  await inspect(bench, page, 'tables-of-a-fund')
+  await bench.click('Show what happens')
   await page.getByLabel('Funders must approve').click()
   await assertProposalAsCompare(bench, page, 'Secretariat')
-  assert.match(await text(page, '.map'), /three of five carry a vote.* now: any two can stop it.* Advisory Board only advises.* Secretariat/)
+  assert.match(await text(page, '.map'), /majority.* now: two can object.* Advisory Board advises.* Secretariat/)
 })
 
 task('shapes: a co-operative of sixty households, by mouse', null, async (bench, page) => {
@@ -358,7 +341,7 @@ task('shapes: a co-operative of sixty households, by mouse', null, async (bench,
     'Typical cost of a request': '2 500', 'Most that a team spends alone': '500', 'Cost above which a request is large': '5 000',
   }, ['in monthly parts', 'A majority decides', 'They vote at meetings', 'No'])
   await bench.click('Show what happens')
-  await page.locator('.map').getByText('Funders’ meeting').click()
+  await page.locator('.map .part').getByText('Funders’ meeting').click()
   await answer(page, { Name: 'General meeting' })
   for (const [key, value] of [['every', '3 months'], ['attendance', '30%'], ['quorum', '25%']]) {
     await page.locator(`[id="bodies.funders.meets.${key}"]`).fill(value).then(() => page.keyboard.press('Tab'))

@@ -261,11 +261,11 @@ task('jobs: a stress test shows each answer when it is known, and keeps them whe
   assert.match(bench.shell('cat output/workbench/*/stress/attacks.csv'), /attack-1\.toml[^]*remedy-attack-1\.toml/)
 })
 
-task('jobs: the search for tactics shows a bloc and a threat as cards', readFileSync('scenarios/parts/scarce_money.toml', 'utf8'), async (bench, page) => {
+task('jobs: a bloc that gains by refusing is a card, and no threat', readFileSync('scenarios/parts/scarce_money.toml', 'utf8'), async (bench, page) => {
   await bench.click('Tactics')
   await page.waitForSelector('.job[data-state=done]', JOB_WAIT)
   await bench.click('Show')
-  assert.match(await page.locator('dialog').innerText(), /Tactics that pay[^]*can gain \d+[^]*Threats[^]*could stop/)
+  assert.match(await page.locator('dialog').innerText(), /Tactics that pay[^]*can gain \d+[^]*Threats\s+No bloc/)
 })
 
 task('jobs: none outlives a killed server', PARTNERSHIP, async (bench, page) => {

@@ -231,7 +231,9 @@ fn write_meeting_view(args: &Args) -> Result<ExitCode, Failure> {
     let stale = printing::PRINTED_FILES.iter().chain(&["authority.csv", "say.csv", "trials.csv"]);
     let file = args.out.join("brief.html");
     stale.fold(output, |output, name| output.file(name, Vec::new())).deliver(&args.out, &file)?;
-    if !args.interactive {
+    if args.interactive {
+        take_home::tell_contents(&variants.iter().map(|it| &it.scenario).collect::<Vec<_>>());
+    } else {
         printing::print(&browsers, &file, usize::MAX)?;
     }
     Ok(ExitCode::SUCCESS)

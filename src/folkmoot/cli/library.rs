@@ -7,8 +7,16 @@ use folkmoot_workbench::edit::Tree;
 use folkmoot_workbench::start::{Answers, describe_questions};
 use serde_json::{Value, json};
 
-/// The examples that get a card.
-const FEATURED: [&str; 4] = ["partnership", "funder_control", "board_approval", "token_vote"];
+/// The examples that get a card, and what it says.
+const FEATURED: [(&str, &str); 4] = [
+    (
+        "housing_cooperative",
+        "A members\u{2019} organisation: dues, an elected committee and a general meeting.",
+    ),
+    ("partnership", "A core team decides, and funders can object to large requests."),
+    ("funder_control", "The funders approve requests, with votes that follow their money."),
+    ("token_vote", "Whoever holds tokens votes on every request."),
+];
 
 /// Returns the library with the text of each example, for a page that has no server to ask.
 pub(crate) fn library_with_texts() -> Value {
@@ -26,11 +34,14 @@ pub(crate) fn library() -> Value {
     let sections = sections.map(|(folder, _, heading)| {
         json!([heading.replace('`', ""), shipped::in_folder(folder).map(entry).collect::<Value>()])
     });
-    let featured = FEATURED.into_iter().filter_map(shipped::find_by_name).map(|file| {
+    let featured = FEATURED.into_iter().filter_map(|(name, about)| {
+        let file = shipped::find_by_name(name)?;
         let mut card = entry(&file.preset);
+        // Several of them ask one question, so a card says what the rules are.
+        card["about"] = about.into();
         card["steps"] = Scenario::parse(file.preset.name, file.preset.text)
             .map_or(Value::Null, |scenario| main_steps(&scenario));
-        card
+        Some(card)
     });
     json!({ "featured": featured.collect::<Value>(), "sections": sections.collect::<Value>(), "questions": describe_questions(), "answers": Answers::first() })
 }

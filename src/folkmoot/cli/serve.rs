@@ -50,6 +50,7 @@ pub(crate) struct Args {
 #[cfg(feature = "serve")]
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let threads = super::run_options::thread_count(args.threads);
+    super::take_home::load_engine()?;
     if let Some(out) = &args.out {
         return write_page(args, out, threads);
     }
@@ -67,7 +68,7 @@ fn write_page(args: &Args, out: &std::path::Path, threads: usize) -> Result<Exit
     let shell = take_home::shell();
     let name = out.display().to_string();
     if shell.engine.is_empty() {
-        let hint = "build with `FOLKMOOT_WEB_ENGINE=$(src/web/build.sh)`; `folkmoot brief --interactive` writes a page without it";
+        let hint = "in a clone, `src/web/build.sh folkmoot.html` builds it and writes the file; `folkmoot brief --interactive` writes a page without it";
         return Err(Failure::wrong("--out", "a build without it", "the engine for browsers", hint));
     }
     if !is_page(out) {
@@ -97,6 +98,9 @@ fn write_page(args: &Args, out: &std::path::Path, threads: usize) -> Result<Exit
             Some(Setup::new([&text, &text], Vec::new()))
         }
     };
+    if let Some(setup) = &setup {
+        take_home::tell_contents(&[&crate::scenario::Scenario::parse(&name, &setup.texts[0])?]);
+    }
     run_options::install_handlers();
     let page = setup
         .map(|setup| Page::new(setup, USUAL_EXTENT, &shell, threads, &run_options::STOP))

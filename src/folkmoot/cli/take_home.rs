@@ -2,17 +2,19 @@
 
 use super::library::library_with_texts;
 use super::run_options::STOP;
+use super::terminal::environment_variable;
 use super::variant::Alternative;
-use super::{Failure, run_options};
-use crate::scenario::{Problem, Problems, portable, unreadable};
+use super::{Failure, messages, run_options};
+use crate::scenario::{Problem, Problems, Scenario, portable, unreadable};
 use folkmoot_model::input::{Limit, decode};
 use folkmoot_workbench::edit::{TextFile, apply};
 use folkmoot_workbench::editor::MAX_NAMED_PROPOSALS;
 use folkmoot_workbench::rejection::Rejection;
 use folkmoot_workbench::results::MAX_TRIALS;
-use folkmoot_workbench::take_home::{Extent, Page, Setup, Shell, read_page};
+use folkmoot_workbench::take_home::{Extent, Page, Setup, Shell, describe_contents, read_page};
 use std::io;
 use std::path::Path;
+use std::sync::OnceLock;
 use std::sync::atomic::Ordering;
 
 macro_rules! embedded {
@@ -25,11 +27,41 @@ pub(crate) const FILES: &[(&str, &str)] = &embedded![
     "base.css", "editor.css", "results.css", "pages.css", "meeting.css", "main.js", "api.js", "dom.js", "store.js", "controls.js",
     "editor.js", "route.js", "results.js", "panels.js", "story.js", "toolbar.js", "dialogs.js", "start.js", "meeting.js", "map.js",
     "what_ifs.js", "figures.js", "watch.js", "forms.js", "jobs.js", "link.js", "memory.js", "refusal.js", "offline.js", "page.js",
-    "stored.js", "workers.js"
+    "stored.js", "workers.js", "tables.css", "tables.js", "slides.css", "slides.js"
 ];
 
 /// The WebAssembly module, compressed with gzip; empty if the build has none.
-pub(crate) const ENGINE: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/engine.wasm.gz"));
+const BUILT_ENGINE: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/engine.wasm.gz"));
+
+const ENGINE_VARIABLE: &str = "FOLKMOOT_WEB_ENGINE";
+
+/// The module that the variable names when the program runs.
+static GIVEN_ENGINE: OnceLock<Vec<u8>> = OnceLock::new();
+
+/// Reads the module that the variable names, if it is set.
+///
+/// # Errors
+/// When that is no such module.
+pub(crate) fn load_engine() -> Result<(), Failure> {
+    const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
+    let Some(path) = environment_variable(ENGINE_VARIABLE) else { return Ok(()) };
+
+    let bytes = Limit::STORED.read(Path::new(&path)).unwrap_or_default();
+    if !bytes.starts_with(&GZIP_MAGIC) {
+        return Err(Failure::wrong(
+            ENGINE_VARIABLE,
+            &format!("`{}`", path.to_string_lossy()),
+            "the path that `src/web/build.sh` prints",
+            "run that script again, or unset the variable",
+        ));
+    }
+    GIVEN_ENGINE.get_or_init(|| bytes);
+    Ok(())
+}
+
+pub(crate) fn engine() -> &'static [u8] {
+    GIVEN_ENGINE.get().map_or(BUILT_ENGINE, Vec::as_slice)
+}
 
 pub(crate) fn shell() -> Shell {
     let with_ending =
@@ -39,7 +71,7 @@ pub(crate) fn shell() -> Shell {
         (name, if name == "api.js" { "export * from './offline.js'" } else { text })
     });
     let style: String = with_ending(".css").map(|(_, text)| text).collect();
-    Shell::new(&style, &modules.collect::<Vec<_>>(), ENGINE, &library_with_texts)
+    Shell::new(&style, &modules.collect::<Vec<_>>(), engine(), &library_with_texts)
 }
 
 /// Returns the meeting of a saved page.
@@ -94,6 +126,7 @@ pub(crate) fn of_variants(
             "omit the option",
         ));
     }
+    load_engine()?;
     let texts = variants.iter().map(own_text).collect::<Result<Vec<String>, _>>()?;
     let others = variants
         .iter()
@@ -105,6 +138,15 @@ pub(crate) fn of_variants(
     run_options::install_handlers();
     Page::new(setup, extent, &shell(), threads, &STOP)
         .map_err(|rejection| failure(&variants[0].label, rejection))
+}
+
+/// Says what a reader can unpack from the page of these rule sets, if they list their members.
+pub(crate) fn tell_contents(scenarios: &[&Scenario]) {
+    if let Some(contents) = describe_contents(scenarios) {
+        messages::say(&format!(
+            "{contents} For a copy without the names, open it with `folkmoot serve`, and save the meeting."
+        ));
+    }
 }
 
 /// Returns the author's text with the edits, and with its tables of members written out.

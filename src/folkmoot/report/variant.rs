@@ -44,6 +44,7 @@ impl Alternative {
         edits: &[Edit],
         is_version: bool,
     ) -> Result<(Alternative, Vec<Problem>), Problems> {
+        folkmoot_workbench::edit::refuse_page(&path)?;
         let (scenario, warnings) = Scenario::load_with(&path, edits)?;
         let edits = edits.iter().filter(|(path, _)| path != "seed").cloned().collect();
         Ok((Alternative { label, scenario, path, edits, is_derived: is_version }, warnings))

@@ -3,7 +3,7 @@
 use super::{NEVER, Publish};
 use crate::export::USUAL_EXTENT;
 use crate::jobs::{JobKind, brief_files, goal};
-use crate::rejection::{Cause, Rejection};
+use crate::rejection::Rejection;
 use crate::session::Session;
 use crate::take_home::{Extent, Page, Setup, Shell};
 use folkmoot_model::scenario::Scenario;
@@ -14,7 +14,9 @@ use folkmoot_study::export::brief::report::{BriefReport, PageOptions};
 use folkmoot_study::facts::{Counter, Habits};
 use folkmoot_study::stress::tactics::find_tactics;
 use folkmoot_study::stress::words::{Wording, tactics};
-use folkmoot_study::stress::{Halt, PlanEvaluator, SearchOptions, find_attacks, remedies};
+use folkmoot_study::stress::{
+    Halt, PlanEvaluator, SearchOptions, Step, find_attacks_in_steps, remedies,
+};
 use serde_json::{Value, json};
 
 /// The runs of each rule set in a brief.
@@ -36,18 +38,7 @@ pub(super) fn run(
         JobKind::Tactics => search_tactics(draft, &report),
         JobKind::Suggest => suggest(baseline, &report),
     };
-    searched.map(|()| json!({})).map_err(rejection)
-}
-
-fn rejection(halt: Halt) -> Rejection {
-    match halt {
-        Halt::Fault(error) => error.into(),
-        Halt::Interruption => interrupted(),
-    }
-}
-
-fn interrupted() -> Rejection {
-    Rejection(Cause::Failed, "It was interrupted.".to_owned())
+    searched.map(|()| json!({})).map_err(Rejection::from)
 }
 
 fn stress(scenario: &Scenario, report: &dyn Fn(&str, Value)) -> Result<(), Halt> {
@@ -55,7 +46,11 @@ fn stress(scenario: &Scenario, report: &dyn Fn(&str, Value)) -> Result<(), Halt>
     terms.check(scenario)?;
     let words = Wording { scenario, terms };
     let lab = &mut PlanEvaluator::new(scenario, 1, &NEVER, &|_| ())?;
-    let attacks = find_attacks(lab, scenario, terms)?;
+    let attacks = find_attacks_in_steps(lab, scenario, terms, &|step| {
+        if let Step::NamedAttacks(found) = step {
+            report("attacks", words.attack_cards(found));
+        }
+    })?;
     report("attacks", words.attack_cards(&attacks));
     if let Some(found) = remedies(lab, scenario, terms, &attacks)? {
         report("changes", words.remedy_cards(&attacks, &found));
@@ -97,8 +92,7 @@ fn brief(session: &Session, shell: &Shell, date: &str) -> Result<Value, Rejectio
     let scenarios = &scenarios.collect::<Result<Vec<_>, _>>()?;
     let organisation = scenarios[0].names.get("organisation").map(|name| format!("{name} \u{b7} "));
     let counter = Counter { threads: 1, stop: &NEVER };
-    let habits = Habits::of(&scenarios.iter().collect::<Vec<_>>(), BRIEF_RUNS, counter);
-    let habits = habits.map_err(rejection)?;
+    let habits = Habits::of(&scenarios.iter().collect::<Vec<_>>(), BRIEF_RUNS, counter)?;
     let options = PageOptions {
         habits: habits.describe(),
         differs_from_facts: habits.has_disagreement(),
@@ -124,7 +118,7 @@ fn brief(session: &Session, shell: &Shell, date: &str) -> Result<Value, Rejectio
         &NEVER,
         &mut |_| (),
     )?;
-    let page = report.ok_or_else(interrupted)?.page;
+    let page = report.ok_or(Halt::Interruption)?.page;
     Ok(
         json!({ "output": ([&page.finding, &page.price, &page.sure].map(String::as_str).join("\n")), "html": html(&page) }),
     )

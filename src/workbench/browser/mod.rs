@@ -18,7 +18,7 @@ use crate::jobs::{JobKind, first_status};
 use crate::rejection::Rejection;
 use crate::results::{Runner, Step};
 use crate::session::Session;
-use crate::take_home::{Setup, Shell, is_page, metrics, read_page};
+use crate::take_home::{Presenter, Setup, Shell, SlideRequest, is_page, metrics, read_page};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use folkmoot_base::format::count;
 use folkmoot_model::input::decode;
@@ -79,6 +79,13 @@ enum Request {
         setup: Setup,
         shell: Shell,
     },
+    /// A slide of the presentation.
+    Slide {
+        setup: Setup,
+        request: SlideRequest,
+    },
+    /// Every metric of the first run of the draft.
+    FirstRun(Setup),
     /// Every metric of one run.
     Metrics {
         text: String,
@@ -89,7 +96,13 @@ enum Request {
 struct Page(Publish);
 
 impl Host for Page {
-    const HAS_ENGINE: bool = true;
+    fn has_engine(&self) -> bool {
+        true
+    }
+
+    fn threads(&self) -> usize {
+        1
+    }
 
     fn publish(&self, topic: &'static str, data: &Value) {
         (self.0)(topic, data);
@@ -97,7 +110,7 @@ impl Host for Page {
 
     fn simulate(&self, session: &Session) {
         let stem = session.path.file_stem().unwrap_or_default().to_string_lossy();
-        let task = json!({ "revision": session.revision, "stem": stem, "text": session.texts[1], "setup": Setup::of(session).ok() });
+        let task = json!({ "revision": session.revision, "stem": stem, "text": session.texts[1], "setup": Setup::of(session).ok().map(|it| it.packed()) });
         self.publish("task", &task);
     }
 
@@ -168,6 +181,10 @@ impl Worker {
                 let bytes = Snapshot::of(&setup.session("rules.toml", 0)?)?.download(format, || shell, 1, &NEVER)?;
                 Ok(String::from_utf8_lossy(&bytes).into())
             }
+            Request::Slide { setup, request } => {
+                Ok(json!(Presenter::new(&setup, 1)?.answer(request, &NEVER)?))
+            }
+            Request::FirstRun(setup) => metrics(&setup.texts[1], 0),
             Request::Metrics { text, replicate } => metrics(&text, replicate),
         }
     }

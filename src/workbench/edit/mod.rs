@@ -18,7 +18,8 @@ pub use amounts::{amount_as_toml, read_amount};
 pub(crate) use comments::without_comments;
 pub use preview::Preview;
 pub(crate) use routes::{adjoining_limit, kind_path, route_path, stage_path};
-pub use text_file::TextFile;
+pub use text_file::{TextFile, is_page, refuse_page};
+pub(crate) use tree::key_of;
 pub use tree::{Difference, Tree, differences, join, quoted};
 
 use folkmoot_model::scenario::{Problem, Problems, edited};

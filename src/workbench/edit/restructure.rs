@@ -78,7 +78,7 @@ fn value_span(text: &str, difference: &Difference) -> Option<(std::ops::Range<us
 /// Converts a new value; a table gets a header if `has_header`.
 fn item(new: &Tree, has_header: bool) -> Option<Item> {
     let (Tree::Table(entries), true) = (new, has_header) else {
-        return new.inline().parse().ok().map(Item::Value);
+        return in_lines(new).parse().ok().map(Item::Value);
     };
     let mut table = Table::new();
     let is_section =
@@ -88,6 +88,16 @@ fn item(new: &Tree, has_header: bool) -> Option<Item> {
         table.insert(key, item(value, is_section)?);
     }
     Some(Item::Table(table))
+}
+
+/// Writes a value as TOML: a list of named tables, such as a route, with a line for each.
+fn in_lines(value: &Tree) -> String {
+    let elements = value.elements().unwrap_or_default();
+    if elements.is_empty() || elements.iter().any(|element| element.name().is_none()) {
+        return value.inline();
+    }
+    let lines = elements.iter().map(|element| format!("  {},\n", element.inline()));
+    format!("[\n{}]", lines.collect::<String>())
 }
 
 fn set_inline(table: &mut InlineTable, key: &str, new: Option<&Tree>) -> Option<()> {

@@ -3,12 +3,34 @@
 use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use folkmoot_model::input::interrupted::read_whole;
 use folkmoot_model::input::{Limit, read_toml};
-use folkmoot_model::scenario::{Problems, unreadable};
+use folkmoot_model::scenario::{Problem, Problems, unreadable};
 use folkmoot_study::error::{Error, refusal};
 use folkmoot_study::folder::{Existing, Writer, folder_and_name};
 use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
+
+pub fn is_page(path: &Path) -> bool {
+    path.extension()
+        .is_some_and(|it| it.eq_ignore_ascii_case("html") || it.eq_ignore_ascii_case("htm"))
+}
+
+/// Refuses a page where a scenario is expected, and says what opens it.
+pub fn refuse_page(path: &Path) -> Result<(), Problems> {
+    if !is_page(path) || !path.is_file() {
+        return Ok(());
+    }
+
+    let name = path.display().to_string();
+    let problem =
+        Problem::of_file(&name, "expected a scenario file, found a page, such as a saved meeting");
+    let command = format!("folkmoot serve {}", folkmoot_base::text::quoted(&name));
+    Err(problem
+        .hint(format!(
+            "`{command}` opens a meeting, and writes its present rules into a scenario file"
+        ))
+        .into())
+}
 
 /// A scenario file as it was read.
 pub struct TextFile {
@@ -21,6 +43,7 @@ impl TextFile {
     /// # Errors
     /// When the file is missing, too large or no text.
     pub fn read(path: &Path) -> Result<TextFile, Problems> {
+        refuse_page(path)?;
         let read = || {
             Ok(TextFile {
                 bytes: Limit::of_toml(path).read(path)?,

@@ -104,6 +104,26 @@ impl Tree {
         self.put_at(&split_path(path).map(|(_, word)| word).collect::<Vec<_>>(), value);
     }
 
+    /// Sets a key to a value that is written as TOML, and adds the tables on its way.
+    pub(crate) fn set(&mut self, path: &str, toml: &str) {
+        let value =
+            Tree::parse("", &format!("it = {toml}")).ok().and_then(|it| it.child("it").cloned());
+
+        let mut tree = self;
+        for (_, word) in split_path(path) {
+            if !matches!(tree, Tree::Table(_)) {
+                *tree = Tree::Table(Vec::new());
+            }
+            let Tree::Table(entries) = tree else { return };
+            let at = entries.iter().position(|(key, _)| key == word).unwrap_or_else(|| {
+                entries.push((word.to_owned(), Tree::Table(Vec::new())));
+                entries.len() - 1
+            });
+            tree = &mut entries[at].1;
+        }
+        *tree = value.expect("callers write TOML");
+    }
+
     fn put_at(&mut self, words: &[&str], value: Option<Tree>) {
         let Some((at, rest)) =
             words.split_first().and_then(|(word, rest)| Some((self.position(word)?, rest)))
@@ -183,6 +203,11 @@ pub fn join(path: &str, word: &str) -> String {
     let dot = if path.is_empty() { "" } else { "." };
     let quote = if word.contains('.') { "\"" } else { "" };
     format!("{path}{dot}{quote}{word}{quote}")
+}
+
+/// Returns the last word of a dotted path.
+pub(crate) fn key_of(path: &str) -> &str {
+    split_path(path).last().map_or("", |(_, word)| word)
 }
 
 /// A place where two trees differ: in a leaf, in a key that only one has, or in the elements of a

@@ -1,25 +1,23 @@
 //! The map: who gives the money, which bodies a request passes, and who asks.
 
 use super::condition;
-use super::values::mechanism;
+use super::guesses::{Guess, guesses};
 use crate::edit::join;
-use crate::roles::{
-    body_of, describe_majority, funders, gives_money, is_own_limit, is_team, main_kind, pledged,
-    with_article,
-};
-use crate::session::{Pair, Side};
+use crate::roles::{body_of, funders, gives_money, is_own_limit, is_team, main_kind, pledged};
+use crate::session::Pair;
 use folkmoot_base::format;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::Decider;
-use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::text::capital;
-use folkmoot_model::scenario::{Body, Group, Kind, Scenario};
-use folkmoot_study::export::brief::numbers::duration_words;
+use folkmoot_model::scenario::{Body, Group, Scenario};
+use folkmoot_model::story::authority::{AuthorityTable, describe_rule};
 use serde::Serialize;
 
 /// A row shows so many parts before it folds, and a body so many seats as dots.
 const MAX_IN_ROW: usize = 8;
 const MAX_DOTS: u32 = 12;
+
+const MAX_OTHER_ROWS: usize = 4;
 
 #[derive(Serialize)]
 pub struct Map {
@@ -28,8 +26,9 @@ pub struct Map {
     /// The last step first.
     pub steps: Vec<Step>,
     pub teams: Row,
-    /// A sentence on each other kind of decision; beside a main kind that pays somebody, only on those that do too.
+    /// The rows of the other kinds of decision, each with its way.
     pub other_kinds: Vec<String>,
+    pub guesses: Vec<Guess>,
 }
 
 #[derive(Serialize)]
@@ -72,7 +71,9 @@ impl Row {
     }
 }
 
-pub(crate) fn map(pair: &Pair) -> Map {
+/// Returns the map of a pair, which may be one that the form `has_written`.
+pub(crate) fn map(pair: &Pair, has_written: bool) -> Map {
+    let table = AuthorityTable::of(&pair.scenarios());
     let scenario = &pair.sides[1].scenario;
     let part = |table: &str, key: &str, detail: String, bar| Part {
         path: Some(join(table, key)),
@@ -88,7 +89,7 @@ pub(crate) fn map(pair: &Pair) -> Map {
     };
     let route = main_kind(scenario).map_or(&[][..], |kind| &kind.route[..]);
     let steps = route.iter().filter(|stage| !is_own_limit(stage)).enumerate();
-    let mut steps: Vec<_> = steps.map(|(at, stage)| step(pair, stage, at)).collect();
+    let mut steps: Vec<_> = steps.map(|(at, stage)| step(pair, &table, stage, at)).collect();
     steps.reverse();
     let cells = scenario.cells.iter().map(|cell| part("cells", &cell.name, String::new(), None));
     let sources = scenario.sources.iter().filter(|it| !it.is_motion && scenario.cells.is_empty());
@@ -101,36 +102,22 @@ pub(crate) fn map(pair: &Pair) -> Map {
         funders: Row::new(givers.map(giver).collect(), largest > 0.0),
         steps,
         teams: Row::new(cells.chain(askers).collect(), !scenario.cells.is_empty()),
-        other_kinds: describe_other_kinds(&pair.sides[1]),
+        other_kinds: other_kinds(scenario, &table),
+        guesses: guesses(&pair.sides[0], has_written),
     }
 }
 
-fn describe_other_kinds(side @ Side { scenario, .. }: &Side) -> Vec<String> {
-    let Some(main) = main_kind(scenario) else { return Vec::new() };
-    let is_shown = |kind: &&Kind| kind.name != main.name && (kind.pays_out || !main.pays_out);
-    let others = scenario.kinds.iter().filter(is_shown);
-    let stop = |stage: &Stage| {
-        let mut who = body_of(scenario, stage).map_or_else(
-            || "those who ask".to_owned(),
-            |body| with_article(&scenario.called(&body.name)),
-        );
-        let mut on_map = main.route.iter().filter(|it| it.decider == stage.decider).peekable();
-        if on_map.peek().is_some() && on_map.all(|it| it.mechanism.key() != stage.mechanism.key()) {
-            who += &format!(" ({})", describe_rule(side, stage));
-        }
-        format!("{who} {}", condition(stage, &scenario.currency)).trim_end().to_owned()
-    };
-    let decides = |stage: &&Stage| stage.decider != Decider::Nobody;
-    others
-        .map(|kind| {
-            let stops: Vec<_> = kind.route.iter().filter(decides).map(stop).collect();
-            let way = if stops.is_empty() { "nobody".to_owned() } else { stops.join(", then ") };
-            format!(
-                "Requests of the kind \u{2018}{}\u{2019} go to {way}.",
-                scenario.called(&kind.name)
-            )
-        })
-        .collect()
+fn other_kinds(scenario: &Scenario, table: &AuthorityTable) -> Vec<String> {
+    let main = main_kind(scenario).map(|kind| &kind.name);
+    let rows = table.rows.iter().filter(|row| Some(&row.kind) != main);
+    let mut lines: Vec<String> =
+        rows.map(|row| format!("{}: {}.", row.label(), row.way_in_words(1))).collect();
+
+    if lines.len() > MAX_OTHER_ROWS {
+        let n_more = lines.split_off(MAX_OTHER_ROWS - 1).len();
+        lines.push(format!("The table has {n_more} more rows."));
+    }
+    lines
 }
 
 fn describe_gift(scenario: &Scenario, group: &Group) -> String {
@@ -143,9 +130,9 @@ fn describe_gift(scenario: &Scenario, group: &Group) -> String {
     }
 }
 
-fn step(pair: &Pair, stage: &Stage, at: usize) -> Step {
+fn step(pair: &Pair, table: &AuthorityTable, stage: &Stage, at: usize) -> Step {
     let [baseline, scenario] = pair.scenarios();
-    let detail = describe_rule(&pair.sides[1], stage);
+    let detail = describe_step(scenario, stage, (table, 1));
     let route = main_kind(baseline).into_iter().flat_map(|kind| kind.route.iter());
     let earlier = route.into_iter().find(|other| other.name == stage.name);
     let arrow = |stage: &Stage| match (at, condition(stage, &scenario.currency)) {
@@ -167,7 +154,7 @@ fn step(pair: &Pair, stage: &Stage, at: usize) -> Step {
     let path = body.map(|it| join(if is_cell(&it) { "cells" } else { "bodies" }, &it.name));
     Step {
         earlier_rule: earlier
-            .map(|it| describe_rule(&pair.sides[0], it))
+            .map(|it| describe_step(baseline, it, (table, 0)))
             .filter(|old| *old != detail),
         part: Part { path, name: capital(&name), detail, bar: None },
         dots: if n_seats <= MAX_DOTS { [n_seats, n_new] } else { [0, 0] },
@@ -181,36 +168,26 @@ fn step(pair: &Pair, stage: &Stage, at: usize) -> Step {
     }
 }
 
-fn describe_rule(Side { scenario, resolved, .. }: &Side, stage: &Stage) -> String {
-    let time = |ticks| duration_words(scenario.clock.days(ticks));
-    let clock = stage.mechanism.clock().filter(|clock| clock.0 > 0 && !stage.at_meeting);
-    let rule = describe_majority(scenario, stage).unwrap_or_else(|| {
-        match (stage.mechanism.key(), stage.mechanism.weighting().basis) {
-            ("consent", _) => "must agree".to_owned(),
-            ("optimistic", _) => "can object".to_owned(),
-            ("vote", Basis::Contribution) => "votes follow money".to_owned(),
-            ("vote", Basis::Tokens) => "votes follow tokens".to_owned(),
-            ("vote", _) => "a vote".to_owned(),
-            (key, _) => mechanism(key).map_or(key, |term| &term.label).to_lowercase(),
-        }
-    });
-    let special = body_of(scenario, stage)
-        .and_then(|body| resolved.at(&(join("bodies", &body.name) + ".meets.special")));
-    let when_needed = if special.is_some() { ", and when needed" } else { "" };
-    let meets = body_of(scenario, stage).and_then(|body| body.meets.as_ref());
-    let how = match (meets.filter(|meets| stage.at_meeting && meets.every.0 > 0), clock) {
-        (Some(meets), _) => {
-            format!(
-                "{rule}; meets every {}{when_needed}",
-                time(meets.every).trim_start_matches("one ")
-            )
-        }
-        (None, Some(clock)) => format!("{rule}, for {}", time(clock)),
-        (None, None) => rule,
-    };
-    let Some(election) = body_of(scenario, stage).and_then(|body| body.elected.as_ref()) else {
-        return how;
-    };
-    let voters = scenario.called(&scenario.bodies[election.by.idx()].name);
-    format!("{how}; elected by {}", with_article(&voters))
+/// Words a stage as its cell in the table of a rule set, with the line of its body if it waits for a meeting.
+fn describe_step(
+    scenario: &Scenario,
+    stage: &Stage,
+    (table, set): (&AuthorityTable, usize),
+) -> String {
+    let mut parts = vec![describe_rule(scenario, stage)];
+    let Some(body) = body_of(scenario, stage) else { return parts.concat() };
+
+    if stage.at_meeting {
+        let line = table.bodies.iter().find(|line| line.body == body.name);
+        // The first part says who sits there, as the map does.
+        let terms = line.into_iter().flat_map(|line| line.parts[set].iter().skip(1));
+        parts.extend(terms.map(|cell| cell.text.clone()));
+    }
+    if let Some(election) = &body.elected {
+        parts.push(format!(
+            "elected by the {}",
+            scenario.called(&scenario.bodies[election.by.idx()].name)
+        ));
+    }
+    parts.join("; ")
 }

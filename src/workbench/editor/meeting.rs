@@ -6,6 +6,7 @@ use super::map::{Map, map};
 use super::parts::checked_name;
 use crate::edit::{Tree, apply};
 use crate::rejection::Rejection;
+use crate::roles::describe_changed_rows;
 use crate::session::{NamedProposal, Pair, Session, Settings};
 use folkmoot_study::command_line::Edit;
 use serde::Serialize;
@@ -16,11 +17,15 @@ pub const MAX_NAMED_PROPOSALS: usize = 3;
 pub struct Meeting {
     pub map: Map,
     pub what_ifs: Vec<Choice>,
+    /// The chosen ones as sentences, for the printout.
+    pub ticked: Vec<String>,
     pub settings: Settings,
     /// All that the draft changes, in words.
     pub changes: Vec<String>,
     /// Whether some of that is no what-if.
     pub has_other_changes: bool,
+    /// If so, the whole proposal in the words of the table of who decides what, as far as that shows it.
+    pub proposal: String,
     /// The name of each proposal, and whether it is the draft.
     named: Vec<(String, bool)>,
 }
@@ -33,15 +38,35 @@ impl Meeting {
             let content = proposal.applied_to(&baseline.text).and_then(|it| Tree::parse("", &it));
             content.is_ok_and(|content| content == draft.authored)
         };
+        let what_ifs = choices(pair, &settings);
+        let describe = |choice: &Choice| {
+            format!("{}: {}.", if choice.is_event { "Event" } else { "Proposal" }, choice.label)
+        };
+        let has_other_changes = has_other_changes(pair, &settings);
+        let changes: Vec<String> = changes(pair).into_iter().map(|change| change.text).collect();
         Meeting {
-            map: map(pair),
-            what_ifs: choices(pair, &settings),
-            has_other_changes: has_other_changes(pair, &settings),
+            proposal: if has_other_changes {
+                describe_proposal(pair, &changes)
+            } else {
+                String::new()
+            },
+            map: map(pair, session.answers.is_some()),
+            ticked: what_ifs.iter().filter(|it| it.is_chosen).map(describe).collect(),
+            what_ifs,
+            has_other_changes,
             settings,
-            changes: changes(pair).into_iter().map(|change| change.text).collect(),
+            changes,
             named: session.named.iter().map(|it| (it.name.clone(), is_draft(it))).collect(),
         }
     }
+}
+
+fn describe_proposal(pair: &Pair, changes: &[String]) -> String {
+    let rows = describe_changed_rows(pair.scenarios());
+    if rows.is_empty() {
+        return format!("The proposal: {}.", changes.join("; "));
+    }
+    format!("The proposal: {}", rows.join(" "))
 }
 
 /// Keeps the draft under a name, in place of any proposal of that name.

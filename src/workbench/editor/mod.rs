@@ -1,11 +1,14 @@
 //! The left half of the page: the map and the what-ifs, or the route diagram and the sections of
 //! settings; and the problems of the draft.
 
+mod authority;
 mod bodies;
 mod card;
 mod changes;
 mod choices;
 mod controls;
+mod facts;
+mod guesses;
 mod map;
 mod meeting;
 mod operations;
@@ -13,8 +16,10 @@ mod parts;
 mod problems;
 mod values;
 
+pub(crate) use authority::scenario_text as text_of_tables;
 pub use changes::changes;
 pub use choices::{Choice, choose_all};
+pub(crate) use facts::state_fact;
 pub use meeting::{MAX_NAMED_PROPOSALS, Meeting};
 pub use operations::Operation;
 pub(crate) use parts::{checked_name, correct, free_key};
@@ -50,6 +55,18 @@ pub struct Selection {
     is_presenting: Option<bool>,
     /// The path of the part of the map that is open; empty for none.
     part: Option<String>,
+    tables: Option<TablesOf>,
+    #[serde(skip)]
+    unwritten: authority::Unwritten,
+}
+
+/// The rule set whose two tables are shown.
+#[derive(Clone, Copy, PartialEq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum TablesOf {
+    None,
+    Now,
+    Proposed,
 }
 
 #[derive(Clone, Deserialize, serde::Serialize)]
@@ -64,6 +81,7 @@ impl Selection {
         self.section = new.section.or(self.section.take());
         self.is_presenting = new.is_presenting.or(self.is_presenting);
         self.part = new.part.or(self.part.take());
+        self.tables = new.tables.or(self.tables);
     }
 }
 
@@ -110,6 +128,10 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
     view["is_presenting"] = is_presenting.into();
     view["meeting"] = json!(Meeting::of(session, pair));
     view["card"] = json!(selection.part.as_ref().and_then(|path| card::card(pair, path)));
+    if let Some(side) = selection.tables.filter(|side| *side != TablesOf::None) {
+        let is_proposed = side == TablesOf::Proposed;
+        view["tables"] = json!(authority::view(session, pair, &selection.unwritten, is_proposed));
+    }
     view["rules"] = json!({
         "fingerprint": fingerprint(pair),
         "changes": changes(pair),

@@ -1,5 +1,6 @@
 //! The edits that the page can make.
 
+use super::authority::{self, TableEdit};
 use super::bodies::{self, BodyRule};
 use super::controls::{Scope, is_circumstance};
 use super::parts::{self, PartKind};
@@ -7,6 +8,8 @@ use super::values::{example, from_typed, mechanism, term_at};
 use super::{Section, Selection, choices, meeting};
 use crate::edit::{Tree, adjoining_limit, apply, join, rewrite, route_path, stage_path};
 use crate::rejection::Rejection;
+use crate::roles::funders_step;
+use crate::session::what_ifs::usual_objections;
 use crate::session::{Session, Settings};
 use folkmoot_model::scenario::{MECHANISMS, Problems, quantity, split_path};
 use folkmoot_study::command_line::Edit;
@@ -54,6 +57,13 @@ pub enum Operation {
     MoveBody {
         path: String,
         is_earlier: bool,
+    },
+    /// Edits the two tables: in the draft if it is proposed, and otherwise on both sides.
+    Tables {
+        #[serde(default)]
+        is_proposed: bool,
+        #[serde(flatten)]
+        edit: TableEdit,
     },
     /// Chooses a what-if with the values of its fields, or without any takes it back.
     WhatIf {
@@ -113,6 +123,17 @@ pub enum Operation {
 }
 
 impl Operation {
+    /// Returns what its sender should know: a line of settings of 0.2.0 meant one objection.
+    pub(crate) fn notice(&self, session: &Session) -> Option<&'static str> {
+        let Operation::Settings { settings } = self else { return None };
+        let scenario = &session.pair.as_ref()?.sides[0].scenario;
+        let n_funders = funders_step(scenario)?.1.seats(&scenario.groups);
+        (settings.contains_key("funders_only_object") && usual_objections(n_funders) > 1).then_some(
+            "\u{2018}Funders only object\u{2019} now needs two objections, where version 0.2.0 needed one. \
+             Change that in the tables.",
+        )
+    }
+
     pub fn apply(self, session: &mut Session, selection: &mut Selection) -> Result<(), Rejection> {
         let attack =
             |session: &Session| session.pair.as_ref()?.sides[1].resolved.at("adversary").cloned();
@@ -144,6 +165,9 @@ impl Operation {
             Operation::Seat { path, group, sits } => bodies::seat(session, &path, &group, sits)?,
             Operation::MoveBody { path, is_earlier } => {
                 bodies::move_step(session, &path, is_earlier)?
+            }
+            Operation::Tables { is_proposed, edit } => {
+                authority::apply(session, &mut selection.unwritten, &edit, is_proposed)?;
             }
             Operation::WhatIf { id, values } => choices::choose(session, &id, values)?,
             Operation::Settings { settings } => choices::choose_all(session, &settings)?,
@@ -250,10 +274,26 @@ fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Reject
         let in_force = side.resolved.at(path).and_then(|it| quantity(it.plain()));
         let is_in_force = in_force.is_some() && in_force == value.and_then(quantity);
         match side.resolved.at(&part).filter(|_| !is_proposal && !is_in_force) {
-            Some(_) => write_value(&name, &side.text, path, value, &side.resolved),
+            Some(_) => {
+                let text = write_value(&name, &side.text, path, value, &side.resolved)?;
+                if path.ends_with(".meets.attendance") {
+                    marked_as_known(&text, path)
+                } else {
+                    Ok(text)
+                }
+            }
             None => Ok(side.text.clone()),
         }
     })
+}
+
+/// Says that a value is no guess, unless the text gives it a range.
+fn marked_as_known(text: &str, path: &str) -> Result<String, Problems> {
+    let mut tree = Tree::parse("", text)?;
+    if tree.at(&join("ranges", path)).is_none() {
+        tree.set(&join("ranges", path), "\"known\"");
+    }
+    rewrite("", text, tree)
 }
 
 /// Copies a value from one side to the other. The baseline must stay valid.
@@ -331,7 +371,7 @@ fn change_route(
 }
 
 /// Removes a stage, and every escalation to it.
-fn remove_stage(route: &mut Vec<Tree>, index: usize) {
+pub(super) fn remove_stage(route: &mut Vec<Tree>, index: usize) {
     let removed = route.remove(index);
     for stage in route {
         for key in ["on_pass", "on_block", "on_lapse"] {

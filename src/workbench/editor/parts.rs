@@ -127,7 +127,7 @@ fn copy(side: &Side, table: &str, [model, key]: [&str; 2], dropped: &[&str]) -> 
 }
 
 /// Returns the paths of the lists that name groups or bodies.
-fn name_lists(tree: &Tree) -> Vec<String> {
+pub(super) fn name_lists(tree: &Tree) -> Vec<String> {
     let places = [("people", "seats"), ("cells", "seats"), ("decisions", "brought_by")];
     let paths = places.into_iter().flat_map(|(table, key)| {
         entries(tree, table).iter().map(move |(name, _)| format!("{}.{key}", join(table, name)))
@@ -226,12 +226,14 @@ pub(crate) fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String
     let mut also = Vec::new();
     let mut gone = vec![key];
     tree.put(&join(table, key), None);
+    remove_ranges_of(&mut tree, &join(table, key));
     let sits_only_here = |name: &str| {
         let seats = authored.at(&(join("people", name) + ".seats")).and_then(Tree::elements);
         table == "bodies" && matches!(seats, Some([only]) if only.plain() == key)
     };
     for group in scenario.groups.iter().filter(|it| sits_only_here(&it.name) && !gives_money(it)) {
         tree.put(&join("people", &group.name), None);
+        remove_ranges_of(&mut tree, &join("people", &group.name));
         also.push(if group.name == key {
             "its members".to_owned()
         } else {
@@ -270,8 +272,20 @@ pub(crate) fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String
     (tree, also)
 }
 
+/// Removes the ranges of the values of a part.
+pub(super) fn remove_ranges_of(tree: &mut Tree, part: &str) {
+    let paths = entries(tree, "ranges").iter().map(|(path, _)| path.clone());
+    let own: Vec<String> =
+        paths.filter(|path| format!("{path}.").starts_with(&format!("{part}."))).collect();
+    own.iter().for_each(|path| tree.put(&join("ranges", path), None));
+}
+
 /// Removes elements from the list at a path, if there is one, and returns them.
-fn remove_elements(tree: &mut Tree, path: &str, is_gone: &dyn Fn(&Tree) -> bool) -> Vec<Tree> {
+pub(super) fn remove_elements(
+    tree: &mut Tree,
+    path: &str,
+    is_gone: &dyn Fn(&Tree) -> bool,
+) -> Vec<Tree> {
     let Some(list) = tree.at(path).and_then(Tree::elements) else { return Vec::new() };
     let (removed, kept) = list.iter().cloned().partition(is_gone);
     tree.put(path, Some(Tree::List(kept)));

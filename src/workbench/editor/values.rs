@@ -76,6 +76,9 @@ pub(crate) fn example(term: &Term, path: &str, scenario: &Scenario) -> String {
             format!("{{ {} }}", entries.collect::<Vec<_>>().join(", "))
         }
         (_, Some(option)) if !term.is_random() => option_example(option, path, scenario),
+        ("COUNT", _) if term.name == "seats" => {
+            present_seats(path, scenario).unwrap_or(1).to_string()
+        }
         ("COUNT", _) => "1".to_owned(),
         ("NUMBER", _) => middle.unwrap_or(if is_money(term) { "10_000" } else { "1" }).to_owned(),
         ("TIME" | "SHARE" | "RATE", _) => quoted(middle.unwrap_or("1 per 30 days")),
@@ -84,6 +87,13 @@ pub(crate) fn example(term: &Term, path: &str, scenario: &Scenario) -> String {
         _ => quoted(names(term, path, scenario).first().map_or("", String::as_str)),
     };
     if form(term).starts_with('[') { format!("[{value}]") } else { value }
+}
+
+/// Returns the size of the body whose election this is the path of.
+fn present_seats(path: &str, scenario: &Scenario) -> Option<u32> {
+    let mut bodies = scenario.bodies.iter();
+    let body = bodies.find(|body| crate::edit::join("bodies", &body.name) + ".elected" == path)?;
+    Some(body.seats(&scenario.groups))
 }
 
 /// Returns the value that chooses an option.

@@ -43,6 +43,16 @@ pub(crate) fn row_of(finding: &Finding) -> Option<Criterion> {
     Criterion::EVERY.iter().copied().find(is_it)
 }
 
+/// Returns whether a finding is worth a headline. What teams decide alone only repeats the rule that was set.
+pub(crate) fn is_outcome(finding: &Finding) -> bool {
+    row_of(finding) != Some(Criterion::Autonomy)
+}
+
+/// Returns what the meeting view calls a criterion.
+pub(crate) fn label_of(row: Criterion) -> &'static str {
+    if row == Criterion::Harmful { "Share of weak requests that get through" } else { row.label() }
+}
+
 /// Formats the level of a criterion on one side, as the sentences give it.
 pub(crate) fn level(
     trials: &Trials,

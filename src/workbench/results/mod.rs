@@ -14,6 +14,7 @@ mod table;
 
 pub use findings::MAX_TRIALS;
 pub use meeting::Summary;
+pub(crate) use meeting::slides;
 pub(crate) use story::story;
 pub(crate) use table::trials_csv;
 
@@ -27,7 +28,7 @@ use folkmoot_study::experiment::brief::RangeRunner;
 use folkmoot_study::experiment::robustness::Worlds;
 use folkmoot_study::facts::{Counter, Habits};
 use folkmoot_study::stress::Halt as CountHalt;
-use meeting::{Comparison, Look};
+use meeting::{Comparison, Look, Rates};
 use serde_json::{Value, json};
 use std::collections::VecDeque;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -44,7 +45,7 @@ pub struct Runner {
     /// The latest pairs of rule sets that were run under other assumptions, with those runs.
     checked: VecDeque<([String; 2], Worlds)>,
     /// The latest pair of rule sets whose habits were counted, and those in words.
-    habits: ([String; 2], String),
+    habits: ([String; 2], Rates),
     threads: usize,
 }
 
@@ -130,7 +131,7 @@ impl Runner {
             // The meeting view stops where a saved page does, so that their figures agree.
             if n <= TRIALS_BEFORE_CHECK || !matches!(step, Step::Look(_)) {
                 let look = self.look(task, n.min(TRIALS_BEFORE_CHECK), stop)?;
-                publish("meeting", json!(look.summary()));
+                publish("meeting", json!(Look { is_checking: !is_check, ..look }.summary()));
             }
             // For other clients of the server, the same goes on to the last run.
             if !cfg!(target_family = "wasm") {
@@ -180,6 +181,16 @@ impl Runner {
         Ok((summary, meeting::years(scenarios, &self.cache.logs(scenarios, stop)?)))
     }
 
+    /// Returns all comparisons of a task from so many runs, of which no more follow.
+    pub(crate) fn last_look<'t>(
+        &mut self,
+        task: &'t Staged,
+        n: usize,
+        stop: &AtomicBool,
+    ) -> Result<Look<'t>, Halt> {
+        Ok(Look { is_last: true, ..self.comparisons(task, n, stop)? })
+    }
+
     /// Runs the proposal and the events under other assumptions, and returns whether that was new.
     pub fn check(&mut self, task: &Staged, stop: &AtomicBool) -> Result<bool, Halt> {
         let [baseline, draft] = task.pair.scenarios();
@@ -206,7 +217,7 @@ impl Runner {
         task: &Staged,
         n: usize,
         stop: &AtomicBool,
-    ) -> Result<String, Halt> {
+    ) -> Result<Rates, Halt> {
         let mut scenarios = task.pair.scenarios();
         if let Some(reference) = &task.reference {
             scenarios[0] = &reference.scenario;
@@ -218,15 +229,13 @@ impl Runner {
 
         let words = match Habits::of(&scenarios, n as u64, Counter { threads: self.threads, stop })
         {
-            Ok(habits) => habits.describe(),
+            Ok(habits) => Rates::of(&habits, scenarios[0]),
             Err(CountHalt::Interruption) => return Err(None),
             // Pinning a proposal may remove the step that a fact is about.
-            Err(CountHalt::Fault(Error::Refused(refusal))) => {
-                format!(
-                    "The facts do not fit these rules: expected {}, found {}.",
-                    refusal.expected, refusal.found
-                )
-            }
+            Err(CountHalt::Fault(Error::Refused(refusal))) => Rates::none(format!(
+                "The facts do not fit these rules: expected {}, found {}.",
+                refusal.expected, refusal.found
+            )),
             Err(CountHalt::Fault(error)) => return Err(Some(error)),
         };
         self.habits = (texts, words.clone());
@@ -255,11 +264,20 @@ impl Runner {
         n: usize,
         stop: &AtomicBool,
     ) -> Result<Look<'t>, Halt> {
-        let scenarios @ [baseline, _] = task.pair.scenarios();
         // The first figures do not wait for the habits.
         let is_last = n >= TRIALS_BEFORE_CHECK;
-        let habits = if is_last { self.describe_habits(task, n, stop)? } else { String::new() };
+        let habits = if is_last { self.describe_habits(task, n, stop)? } else { Rates::default() };
 
+        Ok(Look { is_last, habits, ..self.comparisons(task, n, stop)? })
+    }
+
+    fn comparisons<'t>(
+        &mut self,
+        task: &'t Staged,
+        n: usize,
+        stop: &AtomicBool,
+    ) -> Result<Look<'t>, Halt> {
+        let scenarios @ [baseline, _] = task.pair.scenarios();
         let proposal = self.compare(scenarios, n, stop)?;
         let event =
             task.reference.as_ref().map(|it| self.compare([&it.scenario, baseline], n, stop));
@@ -267,8 +285,9 @@ impl Runner {
             task.named.iter().map(|(_, it)| self.compare([baseline, &it.scenario], n, stop));
         Ok(Look {
             task,
-            is_last,
-            habits,
+            is_last: false,
+            is_checking: false,
+            habits: Rates::default(),
             proposal,
             event: event.transpose()?,
             named: named.collect::<Result<_, _>>()?,

@@ -3,13 +3,36 @@
 use super::Side;
 use super::what_ifs::Field;
 use crate::edit::{Tree, amount_as_toml, join, quoted};
-use crate::roles::{funders, groups_of, is_team, pledged, usual_steps, with_verb};
+use crate::roles::{funders, gives_money, groups_of, is_team, pledged, usual_steps, with_verb};
 use folkmoot_base::format;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::{Group, Scenario};
 use folkmoot_study::command_line::Edit;
 use folkmoot_study::export::brief::numbers::duration_words;
+
+/// From so many on, those who pay are members, who do not act as one funder would.
+pub(super) const MANY_MEMBERS: u32 = 20;
+
+pub(super) fn are_all_funders_members(Side { scenario, .. }: &Side) -> bool {
+    funders(scenario).all(|group| group.count >= MANY_MEMBERS)
+}
+
+/// A tenth of each large group that pays gives notice, when a quarter of the time has passed.
+pub(super) fn members_leave(side: &Side, _: &[String]) -> Option<Vec<Edit>> {
+    let scenario = &side.scenario;
+    let groups = scenario.groups.iter().filter(|it| gives_money(it) && it.count >= MANY_MEMBERS);
+    let effect = |group: &Group| {
+        let name = quoted(&group.name);
+        format!("{{ leaves = {{ group = {name}, count = {}, notice = true }} }}", group.count / 10)
+    };
+    let effects: Vec<String> = groups.map(effect).collect();
+
+    let path = "changes.what_if_members_leave".to_owned();
+    let days = (scenario.clock.days(scenario.horizon) / 4.0).ceil();
+    let change = format!("{{ at = \"{days} days\", does = [{}] }}", effects.join(", "));
+    (!effects.is_empty() && side.resolved.at(&path).is_none()).then(|| vec![(path, change)])
+}
 
 pub(super) fn funder_field(Side { scenario, .. }: &Side, label: &'static str) -> Field {
     let named = funders(scenario).map(|it| [it.name.clone(), capital(&scenario.called(&it.name))]);

@@ -1,6 +1,7 @@
 //! The edits of the what-ifs that propose a change of the rules.
 
 use super::Side;
+use super::events::MANY_MEMBERS;
 use super::what_ifs::Field;
 use crate::edit::{adjoining_limit, amount_as_toml, join, quoted, read_amount, stage_path};
 use crate::roles::{Step, committee, funders_step, groups_of, main_kind, pledged, usual_steps};
@@ -181,6 +182,11 @@ pub(super) fn quorum(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
 pub(super) fn funders_only_object(side: &Side, _: &[String]) -> Option<Vec<Edit>> {
     let step = funders_step(&side.scenario).filter(|(stage, _)| stage.mechanism.key() == "vote")?;
     replace_rule(side, step, &objection_rule(&side.scenario, step.1))
+}
+
+/// Among many, two objections would stop nearly everything.
+pub(super) fn has_few_funders(Side { scenario, .. }: &Side) -> bool {
+    funders_step(scenario).is_some_and(|(_, body)| body.seats(&scenario.groups) < MANY_MEMBERS)
 }
 
 pub(super) fn funders_approve(side: &Side, _: &[String]) -> Option<Vec<Edit>> {

@@ -71,6 +71,12 @@ impl Session {
         Ok(())
     }
 
+    /// Replaces the events with those of these that fit the rules.
+    pub(crate) fn set_fitting_events(&mut self, events: Settings) {
+        self.events = events;
+        self.load();
+    }
+
     /// Chooses the scenario's own attack as an event, or takes it back.
     pub(crate) fn show_assumed_attack(&mut self, is_shown: bool) {
         if self.events.contains_key(ASSUMED_ATTACK) != is_shown {

@@ -75,7 +75,7 @@ const fn proposal(id: &'static str, label: &'static str, edits: Edits) -> WhatIf
     }
 }
 
-pub static WHAT_IFS: [WhatIf; 18] = [
+pub static WHAT_IFS: [WhatIf; 19] = [
     WhatIf {
         fields: proposals::limit_field,
         ..proposal(LIMIT, "A team may spend alone", proposals::team_limit)
@@ -85,7 +85,10 @@ pub static WHAT_IFS: [WhatIf; 18] = [
         has_effect: proposals::has_unequal_funders,
         ..proposal("votes_follow_money", "Votes follow money", proposals::votes_follow_money)
     },
-    proposal("funders_only_object", "Funders only object", proposals::funders_only_object),
+    WhatIf {
+        has_effect: proposals::has_few_funders,
+        ..proposal("funders_only_object", "Funders only object", proposals::funders_only_object)
+    },
     proposal("funders_approve", "Funders must approve", proposals::funders_approve),
     proposal("meet_twice", "Meet twice as often (BODY)", proposals::meet_twice),
     WhatIf {
@@ -112,8 +115,12 @@ pub static WHAT_IFS: [WhatIf; 18] = [
             let who = with_verb(&side.scenario, &values[0], ["gives", "give"]);
             format!("{who} notice after {time}")
         }),
-        has_effect: events::funders_matter,
+        has_effect: |side| events::funders_matter(side) && !events::are_all_funders_members(side),
         ..proposal(NOTICE, "{} gives notice after {}", events::funder_leaves)
+    },
+    WhatIf {
+        clause: Some(|_, _| "a tenth of the members leave".to_owned()),
+        ..proposal("members_leave", "A tenth of the members leave", events::members_leave)
     },
     WhatIf {
         fields: |side| vec![events::funder_field(side, "Funder who pays half")],

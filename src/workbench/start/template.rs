@@ -10,7 +10,8 @@ use folkmoot_base::format;
 use folkmoot_model::scenario::Scenario;
 
 const TEMPLATE: &str = include_str!("template.toml");
-const TEMPLATE_KEYS: [&str; 5] = ["core", "funders", "small", "large", "operational"];
+const TEMPLATE_KEYS: [&str; 6] =
+    ["organisation", "core", "funders", "small", "large", "operational"];
 const ROUTE: &str = "decisions.operational.route";
 const MAX_AMOUNT: f64 = 1e11;
 const YEARS: std::ops::RangeInclusive<f64> = 0.25..=30.0;
@@ -70,19 +71,12 @@ pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
         names.push((free_key(name, noun, &is_taken), name));
     }
     let (funder_keys, team_keys) = names.split_at(funders.len());
-    let largest = funders.iter().map(|it| it.pledge).fold(0.0, f64::max);
-    let first_largest = funders.iter().position(|it| it.pledge >= largest);
     let tranches = tranches(answers)?;
     let funder_table = |(at, Funder { count, pledge, .. }): (usize, &Funder)| {
-        let kind = if Some(at) == first_largest {
-            "\"hands_off_funder\"    "
-        } else {
-            "\"institutional_funder\""
-        };
         let key = &funder_keys[at].0;
         let pledge = amount_as_toml(*pledge);
         format!(
-            "[people.{key}]\narchetype = {kind}      # assumed\ncount     = {count}\nseats     = [\"funders\"]\npledge    = {pledge}{tranches}"
+            "[people.{key}]\narchetype = \"institutional_funder\"      # assumed\ncount     = {count}\nseats     = [\"funders\"]\npledge    = {pledge}{tranches}"
         )
     };
     let money = funders.iter().map(|it| f64::from(it.count) * it.pledge).sum();
@@ -151,7 +145,9 @@ fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>
     set("currency", &quoted(&format!("{currency}{gap}")));
     set("horizon", &format!("{} days", (365.0 * answers.number("years", YEARS)?).round()));
     set("people.core.count", &core.to_string());
-    for (id, path) in [("title", "title"), ("committee", "names.core")] {
+    for (id, path) in
+        [("title", "title"), ("title", "names.organisation"), ("committee", "names.core")]
+    {
         if answers.has(id) {
             set(path, &quoted(&answers.name(id)?));
         }

@@ -17,8 +17,6 @@ use folkmoot_base::format::{distinct, with_unbroken_numbers};
 use folkmoot_base::text::visible;
 use folkmoot_model::scenario::{Problem, Problems};
 use folkmoot_study::export::brief::FONTS;
-use std::path::Path;
-
 use serde_json::{Value, json};
 use std::io::{Read, Write};
 use std::sync::atomic::AtomicBool;
@@ -132,24 +130,29 @@ impl Page {
                 _ => states.extend(state.ok().filter(|state| state.meeting.settings == *settings)),
             }
         }
+        for proposal in setup.named.iter().filter(|_| stores_more) {
+            states.push(presenter.state_of_proposal(proposal, (n, has_verdicts), stop)?);
+        }
+
+        let n_slides = if is_interactive { presenter.outline(has_verdicts)?.len() } else { 0 };
+        let slides = (0..n_slides).map(|at| presenter.slide(at, (n, has_verdicts), stop));
+        let slides = slides.collect::<Result<Vec<_>, _>>()?;
+
         let title = Tree::parse("", &setup.texts[0])?
             .at("title")
             .map(|it| it.plain().to_owned())
             .filter(|it| !it.is_empty());
         let title = title.unwrap_or_else(|| "Our rules".to_owned());
         let first_run = metrics(&setup.texts[1], 0)?;
-        let data = json!({ "setup": Setup::of(&setup.session("rules.toml", 0)?)?, "states": states, "first_run": first_run });
+        let packed = Setup::of(&setup.session("rules.toml", 0)?)?.packed();
+        let data =
+            json!({ "setup": packed, "states": states, "slides": slides, "first_run": first_run });
         let data = Shell::packed(data.to_string().as_bytes());
         let first = states.swap_remove(0);
         let html = PageTemplate { title: &title, state: Some(&first), shell, is_interactive, data }
             .to_string();
         Ok(Page { summary: first.summary, html })
     }
-}
-
-pub fn is_page(path: &Path) -> bool {
-    path.extension()
-        .is_some_and(|it| it.eq_ignore_ascii_case("html") || it.eq_ignore_ascii_case("htm"))
 }
 
 /// Returns the meeting in the text of the page `name`.
@@ -170,20 +173,31 @@ pub fn read_page(name: &str, html: &str) -> Result<Setup, Problems> {
         )
     };
     let (_, element) = html.split_once("id=\"data\"").ok_or_else(none)?;
-    let data = || {
-        let (packed, _) = element.split_once('>')?.1.split_once("</script")?;
-        let packed = STANDARD.decode(packed.split_whitespace().collect::<String>()).ok()?;
-        let mut bytes = Vec::new();
-        GzDecoder::new(&packed[..]).take(MAX_DATA_BYTES).read_to_end(&mut bytes).ok()?;
-        serde_json::from_slice::<Data>(&bytes).ok()
-    };
-    let data = data().ok_or_else(|| {
+    let damaged = || {
         refused(
             "one that is cut off, damaged or of a later version",
             "ask its sender for the file again",
         )
-    })?;
+    };
+
+    let bytes = unpacked(element).ok_or_else(damaged)?;
+    if bytes.len() as u64 > MAX_DATA_BYTES {
+        let found =
+            format!("one of more than {} MB when it is unpacked", MAX_DATA_BYTES / 1_000_000);
+        return Err(refused(&found, "ask its sender for the scenario and its tables"));
+    }
+    let data: Data = serde_json::from_slice(&bytes).map_err(|_| damaged())?;
     data.setup.ok_or_else(none)
+}
+
+/// Returns the content of the rest of a script element, up to one byte beyond the limit.
+fn unpacked(element: &str) -> Option<Vec<u8>> {
+    let (packed, _) = element.split_once('>')?.1.split_once("</script")?;
+    let packed = STANDARD.decode(packed.split_whitespace().collect::<String>()).ok()?;
+
+    let mut bytes = Vec::new();
+    GzDecoder::new(&packed[..]).take(MAX_DATA_BYTES + 1).read_to_end(&mut bytes).ok()?;
+    Some(bytes)
 }
 
 /// Returns the settings to store besides the chosen ones: each stop of the slider with each

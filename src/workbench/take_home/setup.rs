@@ -3,17 +3,27 @@
 //! # Why
 //! It is made to be sent to others. So it holds no comment, and nothing that was removed or replaced.
 
-use crate::edit::{Tree, differences, without_comments};
+use super::members::{with_lists, without_lists, without_names};
+use crate::edit::{Difference, Tree, differences, without_comments};
+use crate::editor::MAX_NAMED_PROPOSALS;
 use crate::rejection::Rejection;
 use crate::session::{NamedProposal, Session, Settings, Side};
 use crate::start::{Answers, scenario_text};
+use folkmoot_base::format::list;
+use folkmoot_base::text::visible;
 use folkmoot_model::scenario::{Problems, portable};
 use folkmoot_study::runs::MODEL_VERSION;
 use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 
-const FORMAT: u32 = 1;
+/// The format in which each text is whole, as requests and links have it.
+const PLAIN_FORMAT: u32 = 1;
+
+/// The format of pages and of the browser's storage, which holds each list of members once.
+const PACKED_FORMAT: u32 = 2;
 
 #[derive(Clone, Deserialize, Serialize)]
+#[serde(from = "Stored")]
 pub struct Setup {
     /// The baseline and the draft, which need no other file.
     pub texts: [String; 2],
@@ -23,6 +33,60 @@ pub struct Setup {
     /// The pages of 0.2.0 have neither.
     format: Option<u32>,
     model_version: Option<String>,
+}
+
+/// A meeting in any format.
+#[derive(Deserialize, Serialize)]
+struct Stored {
+    texts: [String; 2],
+    /// The lists of members, to which the packed texts refer by their places.
+    #[serde(default)]
+    tables: Vec<String>,
+    events: Settings,
+    named: Vec<StoredProposal>,
+    answers: Option<Answers>,
+    format: Option<u32>,
+    model_version: Option<String>,
+}
+
+#[derive(Deserialize, Serialize)]
+#[serde(untagged)]
+enum StoredProposal {
+    Plain(NamedProposal),
+    /// Its baseline is that of the meeting.
+    Packed {
+        name: String,
+        text: String,
+    },
+}
+
+/// Returns whether the rules differ from the answers in more than what earlier forms wrote otherwise.
+fn contradicts_an_answer(difference: &Difference) -> bool {
+    let path = difference.path();
+    let is_of_the_form = path.ends_with(".archetype")
+        || ["names.organisation", "names.large", "names.operational"].contains(&path.as_str());
+    difference.old.is_some() && !is_of_the_form
+}
+
+impl From<Stored> for Setup {
+    fn from(
+        Stored { texts, tables, events, named, answers, format, model_version }: Stored,
+    ) -> Setup {
+        let is_packed = format == Some(PACKED_FORMAT);
+        let whole = |text: String| if is_packed { with_lists(&text, &tables) } else { text };
+        let texts = texts.map(whole);
+
+        let proposal = |stored| match stored {
+            StoredProposal::Plain(proposal) => proposal,
+            StoredProposal::Packed { name, text } => {
+                NamedProposal { name, texts: [texts[0].clone(), whole(text)] }
+            }
+        };
+        // One more than is allowed shows that there are too many.
+        let named = named.into_iter().take(MAX_NAMED_PROPOSALS + 1).map(proposal).collect();
+        let format = if is_packed { Some(PLAIN_FORMAT) } else { format };
+        Setup { texts, events, named, answers, format, model_version }
+    }
 }
 
 impl Setup {
@@ -38,7 +102,7 @@ impl Setup {
             texts,
             events: Settings::new(),
             answers: None,
-            format: Some(FORMAT),
+            format: Some(PLAIN_FORMAT),
             model_version: Some(MODEL_VERSION.to_owned()),
         }
     }
@@ -55,7 +119,7 @@ impl Setup {
             let described =
                 scenario_text(answers).ok().and_then(|text| Tree::parse("", &text).ok());
             described.is_some_and(|it| {
-                differences(&it, &baseline.authored).iter().all(|it| it.old.is_none())
+                differences(&it, &baseline.authored).iter().all(|it| !contradicts_an_answer(it))
             })
         };
         Ok(Setup {
@@ -65,12 +129,44 @@ impl Setup {
         })
     }
 
+    /// Returns it in the format of pages and of the browser's storage.
+    pub fn packed(&self) -> Value {
+        let Setup { texts, events, named, answers, format: _, model_version } = self.clone();
+        let mut tables = Vec::new();
+        let texts = texts.map(|text| without_lists(&text, &mut tables));
+        let packed = |NamedProposal { name, texts: [_, text] }| StoredProposal::Packed {
+            name,
+            text: without_lists(&text, &mut tables),
+        };
+        let named = named.into_iter().map(packed).collect();
+        json!(Stored {
+            texts,
+            tables,
+            events,
+            named,
+            answers,
+            format: Some(PACKED_FORMAT),
+            model_version
+        })
+    }
+
+    /// Numbers the members of every list instead of naming them. No result depends on their names.
+    pub fn leave_out_names(&mut self) {
+        let kept = self.named.iter_mut().flat_map(|proposal| &mut proposal.texts);
+        self.texts.iter_mut().chain(kept).for_each(|text| *text = without_names(text));
+    }
+
     /// Refuses the format of a later version, and otherwise returns what a reader should know.
     pub fn notice(&self) -> Result<String, Rejection> {
-        if let Some(format) = self.format.filter(|format| *format > FORMAT) {
+        if let Some(format) = self.format.filter(|format| *format > PACKED_FORMAT) {
             return Err(Rejection::invalid(format!(
-                "Expected a meeting of format {FORMAT}, found format {format}. Open it with a newer Folkmoot."
+                "Expected a meeting of format {PACKED_FORMAT}, found format {format}. Open it with a newer Folkmoot."
             )));
+        }
+        if self.named.len() > MAX_NAMED_PROPOSALS {
+            return Err(Rejection::invalid(
+                "Expected a meeting with up to three kept proposals, found more. Ask its sender for the file again.",
+            ));
         }
         Ok(if self.model_version.as_deref() == Some(MODEL_VERSION) {
             String::new()
@@ -88,6 +184,16 @@ impl Setup {
         Ok(session)
     }
 
+    /// Says which of its events a session has had to leave out; empty for none.
+    pub(crate) fn describe_lost_events(&self, session: &Session) -> String {
+        let lost = self.events.keys().filter(|id| !session.events.contains_key(*id));
+        let lost: Vec<String> = lost.map(|id| format!("\u{2018}{}\u{2019}", visible(id))).collect();
+        if lost.is_empty() {
+            return String::new();
+        }
+        format!("It is opened without the event {}, which does not fit its rules.", list(&lost))
+    }
+
     /// Gives a session these texts, proposals and events.
     pub(crate) fn put_into(&self, session: &mut Session) -> Result<(), Rejection> {
         self.notice()?;
@@ -98,7 +204,7 @@ impl Setup {
             return Err(Problems(session.errors.clone()).into());
         }
         (session.named, session.answers) = (self.named.clone(), self.answers.clone());
-        session.set_events(self.events.clone())?;
+        session.set_fitting_events(self.events.clone());
         // A page of 0.2.0 always showed its rules with their attack.
         if self.format.is_none()
             && session.valid_pair()?.sides[0].resolved.at("adversary").is_some()

@@ -2,9 +2,9 @@
 
 use super::Setup;
 use crate::editor::{Meeting, choose_all};
-use crate::rejection::{Cause, Rejection};
-use crate::results::{Halt, Runner, Summary};
-use crate::session::{Session, Settings};
+use crate::rejection::Rejection;
+use crate::results::{Runner, Summary};
+use crate::session::{NamedProposal, Session, Settings};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::runs::Worker;
 use serde::Serialize;
@@ -21,38 +21,66 @@ pub struct State {
 
 /// Tries the what-ifs of one meeting, and keeps the runs of earlier ones.
 pub struct Presenter {
-    runner: Runner,
-    session: Session,
-    texts: [String; 2],
+    pub(super) runner: Runner,
+    pub(super) session: Session,
+    /// The meeting as it was opened.
+    pub(super) setup: Setup,
+    pub(super) threads: usize,
 }
 
 impl Presenter {
     pub fn new(setup: &Setup, threads: usize) -> Result<Presenter, Rejection> {
-        Ok(Presenter {
-            runner: Runner::new(threads),
-            session: setup.session("rules.toml", 0)?,
-            texts: setup.texts.clone(),
-        })
+        let session = setup.session("rules.toml", 0)?;
+        let mut setup = setup.clone();
+        setup.events.clone_from(&session.events);
+        Ok(Presenter { runner: Runner::new(threads), session, setup, threads })
+    }
+
+    /// Returns to the meeting as it was opened, so that no result depends on those before it.
+    pub(super) fn reset(&mut self) {
+        self.session.named.clone_from(&self.setup.named);
+        self.session.change(self.setup.texts.clone(), None);
+        self.session.set_fitting_events(self.setup.events.clone());
     }
 
     /// Returns the state with these settings or the meeting's own, from so many runs, with its verdicts or without.
     pub fn state(
         &mut self,
         settings: Option<&Settings>,
+        extent: (usize, bool),
+        stop: &AtomicBool,
+    ) -> Result<State, Rejection> {
+        self.reset();
+        if let Some(settings) = settings {
+            choose_all(&mut self.session, settings)?;
+        }
+        self.present_state(extent, stop)
+    }
+
+    /// Returns the state in which a kept proposal is the draft.
+    pub(super) fn state_of_proposal(
+        &mut self,
+        proposal: &NamedProposal,
+        extent: (usize, bool),
+        stop: &AtomicBool,
+    ) -> Result<State, Rejection> {
+        self.reset();
+        let baseline = self.setup.texts[0].clone();
+        let draft = proposal.applied_to(&baseline)?;
+        self.session.change([baseline, draft], None);
+        self.present_state(extent, stop)
+    }
+
+    fn present_state(
+        &mut self,
         (n, checks): (usize, bool),
         stop: &AtomicBool,
     ) -> Result<State, Rejection> {
-        let Presenter { runner, session, texts } = self;
-        // The result must not depend on the settings that came before.
-        session.change(texts.clone(), None);
-        settings.into_iter().try_for_each(|settings| choose_all(session, settings))?;
-        let halted = |halt: Halt| {
-            halt.map_or(Rejection(Cause::Failed, "It was interrupted.".to_owned()), Rejection::from)
-        };
+        let Presenter { runner, session, .. } = self;
         if checks {
-            runner.check(session.staged()?, stop).map_err(halted)?;
+            runner.check(session.staged()?, stop)?;
         }
-        let (summary, year) = runner.meeting(session.staged()?, n, stop).map_err(halted)?;
+        let (summary, year) = runner.meeting(session.staged()?, n, stop)?;
         Ok(State { meeting: Meeting::of(session, session.valid_pair()?), summary, year })
     }
 }

@@ -80,9 +80,9 @@ fn card(session: &Session, path: &str) -> Value {
 fn a_small_share_of_the_say_comes_with_what_the_group_can_stop() {
     let found = headline_of(&cooperative(""), json!({}));
     assert!(found.contains("together can stop every request above £5 000"), "{found}");
-    assert!(steps(&cooperative("rule=1"))[1].contains("four of seven carry a vote"));
+    assert!(steps(&cooperative("rule=1"))[1].contains("majority; meetings every 30 days"));
     let found = headline_of(&fund(""), json!({ "funders_approve": [] }));
-    assert!(found.contains("‘any two can stop it’ to ‘three of five carry a vote’"), "{found}");
+    assert!(found.contains("three can then stop a request instead of two"), "{found}");
 }
 
 #[test]
@@ -117,13 +117,11 @@ fn the_map_seats_orders_and_sets_the_rule_of_a_body_on_both_sides() {
     ] {
         edit(&mut session, operation).unwrap();
     }
-    assert_eq!(steps(&session)[1], "Advisers: four of six carry a vote; meets every month");
+    assert_eq!(steps(&session)[1], "Advisers: majority; meetings every 30 days");
     let before = session.texts.clone();
-    for (rule, words) in [
-        ("advises", "only advises"),
-        ("all_agree", "all must agree"),
-        ("can_object", "any two can stop it"),
-    ] {
+    for (rule, words) in
+        [("advises", "advises"), ("all_agree", "all agree"), ("can_object", "two can object")]
+    {
         edit(&mut session, json!({ "op": "set_rule", "path": path, "rule": rule })).unwrap();
         assert!(
             steps(&session)[1].contains(words) && card(&session, path)["body"]["rule"] == rule,
@@ -226,7 +224,8 @@ fn the_map_and_the_what_ifs_fit_other_shapes() {
     assert!(offers(&shape("pooled_fund"), "more_meetings"));
     assert!(!offers(&shape("charity"), "more_meetings"));
     let without_money = open("scenarios/library/organisations/apache.toml");
-    assert!(meeting(&without_money).map.other_kinds[0].contains("management committee (a vote"));
+    let other_kinds = meeting(&without_money).map.other_kinds;
+    assert!(other_kinds[0].contains("committee: majority"), "{other_kinds:?}");
     assert!(!offers(&without_money, "funder_pays_half"));
     assert!(offers(&shape("charity"), "funder_pays_half"));
 }
@@ -252,4 +251,28 @@ fn the_last_body_that_decides_cannot_be_removed() {
         assert!(refusal.unwrap_err().starts_with("The rules need this part."));
         assert_eq!(session.texts[1], text);
     }
+}
+
+#[test]
+fn an_election_that_is_switched_on_keeps_the_size_of_the_body() {
+    let section = json!({ "section": { "path": "bodies.core", "scope": "all" } });
+    let mut selection = serde_json::from_value(section).unwrap();
+    let controls = view(&cooperative(""), &mut selection)["rules"]["controls"].take();
+
+    let switch = controls.as_array().unwrap().iter().find(|it| it["path"] == "bodies.core.elected");
+    assert!(switch.unwrap()["choices"].to_string().contains("seats = 7"), "{switch:?}");
+}
+
+#[test]
+fn the_map_gives_the_quorum_and_lists_a_guess_until_it_is_corrected() {
+    let mut session = cooperative("");
+    let guesses = |session: &Session| {
+        meeting(session).map.guesses.into_iter().map(|it| it.text).collect::<Vec<_>>().join(" ")
+    };
+    assert!(steps(&session)[0].ends_with("half must come"), "{:?}", steps(&session));
+    assert!(guesses(&session).contains("60 % come"));
+
+    let path = "bodies.funders.meets.attendance";
+    edit(&mut session, json!({ "op": "set_fact", "path": path, "value": "25%" })).unwrap();
+    assert_eq!(guesses(&session), "The Management committee: 80 % come.");
 }

@@ -4,4 +4,6 @@ mod map;
 mod saved_meetings;
 #[cfg(all(unix, feature = "serve"))]
 mod serve;
+mod slides;
+mod tables;
 mod what_ifs;

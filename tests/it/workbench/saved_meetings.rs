@@ -3,7 +3,7 @@
 use super::map::{described, post};
 use crate::support::{Place, code, stderr, stdout};
 use folkmoot_workbench::browser::Worker;
-use folkmoot_workbench::take_home::read_page;
+use folkmoot_workbench::take_home::{Setup, metrics, read_page};
 use serde_json::{Value, json};
 
 const RELEASED_PAGE: &str = include_str!("../../releases/8ca13560/workbench/take-home.html");
@@ -40,7 +40,7 @@ fn a_meeting_opens_as_it_was_saved() {
     let (mut worker, answer) = opened(&setup).unwrap();
     assert!(answer["notice"] == "" && edited(&mut worker, json!([])) == setup);
     let mut later = setup.clone();
-    later["format"] = 2.into();
+    later["format"] = 3.into();
     assert!(opened(&later).is_err_and(|message| message.contains("a newer Folkmoot")));
 }
 
@@ -93,5 +93,76 @@ fn check_reads_a_finished_page_and_refuses_a_spoilt_one() {
             let output = place.folkmoot(&[command, "spoilt.html"]);
             assert!(code(&output) == 2 && stderr(&output).contains(found), "{}", stderr(&output));
         }
+    }
+}
+
+/// Returns a meeting with two kept proposals, whose rules list their members.
+fn with_members() -> Setup {
+    let text = r#"
+        schema = 1
+        question = "Who decides?"
+        horizon = "1 year"
+        bodies.owners = { kind = "stakeholder_group" }
+        proposals.repairs = { body = "owners", kind = "repair", pays = "at_once", arrivals = "2 per month", size = 100 }
+        decisions.repair.route = [{ vote = { body = "owners", period = "7 days" } }]
+
+        [people.owners]
+        archetype = "community_representative"
+        seats = ["owners"]
+        members = [{ name = "Flat 1a", pledge = 900 }, { name = "Flat 2b", pledge = 500 }, { name = "Flat 3c", pledge = 70 }]
+    "#;
+    let kept =
+        ["3 days", "9 days"].map(|period| (period.to_owned(), text.replace("7 days", period)));
+    Setup::new([text, &kept[0].1], kept.to_vec())
+}
+
+#[test]
+fn a_packed_meeting_holds_its_members_once_and_opens_whole() {
+    let setup = with_members();
+    let packed = setup.packed();
+    assert_eq!(packed.to_string().matches("Flat 2b").count(), 1);
+
+    let (mut worker, _) = opened(&packed).unwrap();
+    assert_eq!(edited(&mut worker, json!([])), json!(setup));
+}
+
+#[test]
+fn a_copy_without_names_has_none_and_gives_the_same_run() {
+    let setup = with_members();
+    let (mut worker, _) = opened(&json!(setup)).unwrap();
+    let copy = post(&mut worker, "meeting", json!({ "leaves_out_names": true })).unwrap();
+
+    assert!(!copy.to_string().contains("Flat"), "{copy}");
+    let run = |text: &str| metrics(text, 0).unwrap();
+    assert_eq!(run(copy["texts"][1].as_str().unwrap()), run(&setup.texts[1]));
+}
+
+#[test]
+fn a_meeting_opens_without_an_event_that_does_not_fit_and_says_so() {
+    let mut setup = json!(with_members());
+    setup["events"] = json!({ "half_stay_away": [], "twice_the_requests": [] });
+    let (mut worker, answer) = opened(&setup).unwrap();
+
+    assert!(answer["notice"].as_str().unwrap().contains("without the event ‘half_stay_away’"));
+    assert_eq!(edited(&mut worker, json!([]))["events"], json!({ "twice_the_requests": [] }));
+}
+
+#[test]
+fn a_meeting_with_more_than_three_kept_proposals_is_refused() {
+    let mut setup = json!(with_members());
+    setup["named"] = json!(vec![setup["named"][0].clone(); 4]);
+    assert!(opened(&setup).is_err_and(|message| message.contains("up to three kept proposals")));
+}
+
+#[test]
+fn a_command_that_needs_a_scenario_says_what_opens_a_page() {
+    let place = Place::new();
+    place.write("home.html", RELEASED_PAGE);
+    for command in ["run", "explain", "brief", "stress"] {
+        let output = place.folkmoot(&[command, "home.html"]);
+        assert!(
+            code(&output) == 2 && stderr(&output).contains("folkmoot serve home.html"),
+            "{command}"
+        );
     }
 }

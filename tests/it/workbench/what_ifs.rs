@@ -39,7 +39,7 @@ pub(super) fn headline(presenter: &mut Presenter, settings: Value, n: usize) -> 
     summary.headline
 }
 
-fn scenarios_below(folder: &Path) -> Vec<PathBuf> {
+pub(super) fn scenarios_below(folder: &Path) -> Vec<PathBuf> {
     let paths = folder.read_dir().expect("it is a folder").flatten().map(|entry| entry.path());
     let files =
         paths.flat_map(|path| if path.is_dir() { scenarios_below(&path) } else { vec![path] });
@@ -213,7 +213,7 @@ fn the_headline_answers_the_question_of_the_what_if() {
             json!({ "funder_pays_half": ["lead_funder"] }),
             "If the lead funder pays half, the money runs out in month ",
         ),
-        (json!({ "team_limit": ["6000"] }), "requests that teams decide alone rises"),
+        (json!({ "team_limit": ["6000"] }), "The say of the top member falls"),
     ] {
         let [title, ..] = headline(&mut presenter, settings.clone(), 60);
         assert!(title.contains(part), "{settings}: {title}");

@@ -123,6 +123,7 @@ pub(crate) fn edit(text: &str) -> Result<Edit, String> {
 /// # Errors
 /// What is wrong with it, with place and hint.
 pub(crate) fn load(path: &Path, edits: &[Edit]) -> Result<Scenario, Failure> {
+    folkmoot_workbench::edit::refuse_page(path)?;
     let (scenario, warnings) = Scenario::load_with(path, edits)?;
     warn(&warnings);
     Ok(scenario)

@@ -9,7 +9,7 @@ use crate::cli::run_options::STOP;
 use crate::cli::{Failure, take_home};
 use crate::error::Error;
 use crate::scenario::Scenario;
-use folkmoot_workbench::app::{App, Host, Source, parse};
+use folkmoot_workbench::app::{App, Host, Privacy, Source, parse};
 use folkmoot_workbench::editor;
 use folkmoot_workbench::export::{Format, Snapshot};
 use folkmoot_workbench::jobs::JobKind;
@@ -52,6 +52,8 @@ struct Save {
 #[derive(Deserialize)]
 struct Export {
     format: Format,
+    #[serde(flatten)]
+    privacy: Privacy,
 }
 
 #[derive(Deserialize)]
@@ -70,10 +72,17 @@ pub(crate) struct Server {
     /// Drafting checks make pilot runs that cannot be cancelled, so they have a thread of their
     /// own.
     checks: Worker<Pair>,
+    threads: usize,
 }
 
 impl Host for Server {
-    const HAS_ENGINE: bool = !take_home::ENGINE.is_empty();
+    fn has_engine(&self) -> bool {
+        !take_home::engine().is_empty()
+    }
+
+    fn threads(&self) -> usize {
+        self.threads
+    }
 
     fn publish(&self, topic: &'static str, data: &Value) {
         self.board.publish(topic, data);
@@ -116,7 +125,7 @@ impl Workbench {
             runner.run(&task, stop, &|topic, data| results.publish(topic, &data));
         });
         let jobs = Jobs::new(board.clone(), program, threads);
-        Workbench { app: App::new(Server { board, trials, checks }), jobs, threads }
+        Workbench { app: App::new(Server { board, trials, checks, threads }), jobs, threads }
     }
 
     /// Opens a scenario, or a saved meeting with a copy of its present rules.
@@ -149,7 +158,7 @@ impl Workbench {
             ["save"] => {
                 self.app.change(|session, _| session.save(parse::<Save>(body)?.receipt.as_deref()))
             }
-            ["export"] => return self.download(parse::<Export>(body)?.format).map(Reply::File),
+            ["export"] => return self.download(&parse(body)?).map(Reply::File),
             ["jobs"] => {
                 let kind = parse::<NewJob>(body)?.kind;
                 self.app
@@ -162,8 +171,17 @@ impl Workbench {
         answer.map(Reply::Json)
     }
 
-    fn download(&self, format: Format) -> Result<Vec<u8>, Rejection> {
-        let snapshot = self.app.read(Snapshot::of)?;
+    fn download(&self, Export { format, privacy }: &Export) -> Result<Vec<u8>, Rejection> {
+        let mut snapshot = self.app.read(Snapshot::of)?;
+        if privacy.leaves_out_names {
+            if !matches!(format, Format::TakeHome) {
+                return Err(Rejection::invalid(
+                    "Only a saved meeting can leave out the names of members.",
+                ));
+            }
+            snapshot.leave_out_names();
+        }
+
         let brief = match format {
             Format::BriefHtml => {
                 Some(job_folder(JobKind::Brief, &snapshot.pair)?.join("brief.html"))
@@ -173,7 +191,7 @@ impl Workbench {
         };
         match brief.filter(|path| folder::contains(path) && path.is_file()) {
             Some(path) => Ok(std::fs::read(&path).map_err(Error::io("read", &path))?),
-            None => snapshot.download(format, take_home::shell, self.threads, &STOP),
+            None => snapshot.download(*format, take_home::shell, self.threads, &STOP),
         }
     }
 }

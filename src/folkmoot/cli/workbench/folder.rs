@@ -6,11 +6,16 @@ pub(crate) use folkmoot_workbench::opened_folder::contains;
 use crate::cli::Failure;
 use crate::cli::result_folders::report_set_aside;
 use crate::error::Error;
-use crate::folder::{Existing, Writer};
+use crate::folder::{Existing, WRITTEN, Writer};
+use folkmoot_model::input::Limit;
+use folkmoot_study::runs::sha256;
 use folkmoot_workbench::rejection::Rejection;
 use folkmoot_workbench::take_home::is_page;
 use std::fs;
 use std::path::{Path, PathBuf};
+
+/// The limit of a scenario that a user has written.
+const MAX_SCENARIO_BYTES: usize = 2_000_000;
 
 /// Changes to the folder, or to that of the file, and returns the name of the file.
 ///
@@ -78,6 +83,9 @@ pub(crate) fn scenarios() -> Vec<PathBuf> {
 /// Writes a new scenario as `STEM.toml`, or with a number if that name is taken. A file that has
 /// this text already is reused.
 pub(crate) fn create(stem: &str, text: &str) -> Result<PathBuf, Error> {
+    // Only a file that is listed as Folkmoot's own may be that large, and a space would split its entry.
+    let is_large = text.len() > MAX_SCENARIO_BYTES;
+    let stem = if is_large { stem.replace(' ', "-") } else { stem.to_owned() };
     let names = (1..).map(|n| {
         PathBuf::from(if n == 1 { format!("{stem}.toml") } else { format!("{stem}-{n}.toml") })
     });
@@ -97,6 +105,11 @@ pub(crate) fn create(stem: &str, text: &str) -> Result<PathBuf, Error> {
     let path = choose();
     if is_free(&path) {
         writer.put(&path, text.as_bytes(), Existing::SetAside)?;
+        if is_large {
+            let listed = Limit::SMALL.read_text(Path::new(WRITTEN)).unwrap_or_default();
+            let entry = format!("{}  {}\n", sha256(text.as_bytes()), path.display());
+            writer.put(Path::new(WRITTEN), (listed + &entry).as_bytes(), Existing::Overwrite)?;
+        }
     }
     report_set_aside(&writer.commit()?);
     Ok(path)

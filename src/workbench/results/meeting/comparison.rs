@@ -8,6 +8,7 @@ use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, last_month};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::experiment::brief::{Criterion, Trials};
 use folkmoot_study::experiment::finding::{Finding, Findings};
+use folkmoot_study::experiment::robustness::Verdict;
 use folkmoot_study::export::brief::alerts::describe_money_running_out;
 use folkmoot_study::export::brief::numbers::money;
 use std::sync::Arc;
@@ -61,27 +62,6 @@ impl<'s> Comparison<'s> {
         self.trials.power_balance(0, self.scenarios[0]).is_about_spending
     }
 
-    /// Says what funders take back in the first rule set, if that is a noticeable part of the money.
-    pub(crate) fn describe_withdrawals(&self) -> Option<String> {
-        let (mean, half) = self.estimate(0, |course| course.withdrawn)?;
-        let amount = money(&self.scenarios[0].currency, mean, half);
-        (mean > 0.02 * self.trials.paid_in(0)).then(|| {
-            format!("funders leave of their own accord, and take back {amount} on average.")
-        })
-    }
-
-    /// Says how many funders leave under the first rule set, even if they take nothing back; `None` if few do.
-    pub(crate) fn describe_leavers(&self) -> Option<String> {
-        let leave =
-            self.trials.typical(0, Criterion::Left) > Some(self.trials.matters(Criterion::Left));
-        leave.then(|| {
-            format!(
-                "On average, {} of the funders stop taking part.",
-                self.level(0, Criterion::Left)
-            )
-        })
-    }
-
     pub(crate) fn spent_text(&self, side: usize) -> String {
         let text = |(mean, half)| money(&self.scenarios[side].currency, mean, half);
         self.estimate(side, |course| course.spent).map_or(NO_VALUE.to_owned(), text)
@@ -118,7 +98,7 @@ impl<'s> Comparison<'s> {
 
     /// Says in a few words what a difference is worth.
     pub(crate) fn verdict(&self, finding: &Finding) -> String {
-        let side = if finding.is_gain() == Some(true) { "gain" } else { "price" };
+        let side = if finding.is_gain() == Some(true) { "better" } else { "worse" };
         match (
             finding.describe_missing_credit(["the present rule set", "the proposal"]),
             finding.remark(),
@@ -128,8 +108,10 @@ impl<'s> Comparison<'s> {
             }
             (_, remark) if !finding.counts() => remark,
             (Some(why), _) => format!("not counted: {why}"),
-            (_, remark) if remark.is_empty() => format!("a {side}, not yet checked"),
-            (_, remark) => format!("a {side}: {remark}"),
+            (_, remark) if remark.is_empty() => format!("{side}, not yet checked"),
+            (_, remark) if finding.verdict() == Some(Verdict::Depends) => remark,
+            (_, remark) if !finding.may_hold() => format!("probably {side}: {remark}"),
+            (_, remark) => format!("{side}: {remark}"),
         }
     }
 }

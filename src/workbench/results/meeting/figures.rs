@@ -2,7 +2,7 @@
 
 use super::Look;
 use crate::results::course::Course;
-use crate::results::findings::{finding_on, row_of};
+use crate::results::findings::{finding_on, label_of, row_of};
 use folkmoot_base::format;
 use folkmoot_base::text::capital;
 use folkmoot_study::experiment::brief::Criterion;
@@ -117,6 +117,6 @@ impl Look<'_> {
         let note = unit.to_owned() + &before.unwrap_or_default();
         let verdict =
             found.differs.then(|| finding.map_or_else(String::new, |it| found.verdict(it)));
-        Figure { verdict, ..Figure::new(row.id(), row.label(), sides.collect(), note) }
+        Figure { verdict, ..Figure::new(row.id(), label_of(row), sides.collect(), note) }
     }
 }

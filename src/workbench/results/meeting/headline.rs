@@ -4,15 +4,16 @@
 use super::comparison::{Comparison, RunOut};
 use super::{Look, say};
 use crate::results::TRIALS_BEFORE_CHECK;
-use crate::results::findings::{answer, finding_on, row_of};
+use crate::results::findings::{answer, finding_on, is_outcome, row_of};
 use crate::roles::is_plural;
 use folkmoot_base::format::{fixed, whole_percent};
 use folkmoot_base::text::capital;
 use folkmoot_model::story::indirect_leader;
 use folkmoot_study::experiment::brief::Criterion;
-use folkmoot_study::experiment::finding::Finding;
+use folkmoot_study::experiment::finding::{Finding, Findings};
 use folkmoot_study::export::brief::alerts::describe_alerts;
 
+const CHECKING: &str = "Checking other assumptions\u{2026}";
 const OTHER_PLANS: &str = "Another plan may take more: the stress test searches for one.";
 
 pub(crate) fn headline(look: &Look, say: &[say::Row]) -> [String; 3] {
@@ -95,7 +96,7 @@ fn of_event(look: &Look, event: &Comparison) -> [String; 3] {
         ];
     };
     let title = format!("{condition}, {}", loss.clause());
-    let assurance = loss.assurance();
+    let assurance = if look.is_checking && !loss.is_checked { CHECKING } else { loss.assurance() };
     let assurance = if is_theft {
         let run_out = event.sooner_run_out(1).map(|it| format!("{}. ", capital(&describe(it))));
         format!("{assurance} {}{OTHER_PLANS}", run_out.unwrap_or_default())
@@ -126,8 +127,8 @@ fn effect_on_run_out(proposal: &Comparison) -> String {
 
 /// Returns the proposal's finding as one sentence; empty if it has none.
 fn in_brief(proposal: &Comparison) -> String {
-    let main =
-        proposal.findings.quotable().next().filter(|it| row_of(it) != Some(Criterion::RunsOut));
+    let main = proposal.findings.quotable().find(|it| is_outcome(it));
+    let main = main.filter(|it| row_of(it) != Some(Criterion::RunsOut));
     main.map_or_else(String::new, |it| with_proposal(proposal, it))
 }
 
@@ -140,13 +141,17 @@ fn with_proposal(proposal: &Comparison, finding: &Finding) -> String {
 fn of_proposal(look: &Look, shift: Option<String>) -> [String; 3] {
     let proposal = &look.proposal;
     let n = look.proposal.trials.n();
-    let has_finding = proposal.findings.quotable().next().is_some();
+    let outcomes: Findings =
+        proposal.findings.iter().filter(|it| is_outcome(it)).cloned().collect();
+    let has_finding = outcomes.quotable().next().is_some();
     let is_too_few = look.is_last && n < TRIALS_BEFORE_CHECK && !has_finding;
     let [title, lead, rest] = if is_too_few {
         ["No clear difference".to_owned(), format!("{n} runs are too few to tell."), String::new()]
     } else {
-        answer(&proposal.findings, look.is_last)
+        answer(&outcomes, look.is_last)
     };
+    let is_checking = look.is_checking && has_finding && proposal.trials.coverage().is_none();
+    let lead = if is_checking { CHECKING.to_owned() } else { lead };
     let reason = say::describe_reason(proposal.scenarios).unwrap_or_default();
     match shift.map(|shift| capital(&shift)) {
         Some(shift) if has_finding => [title, lead, format!("{rest} {shift}. {reason}")],
@@ -186,14 +191,7 @@ fn of_say(found: &Comparison, rows: &[say::Row]) -> [String; 3] {
     });
     let is_attacked = found.scenarios[0].organisation.adversary.is_some();
     let theft = format!("In the assumed attack, {} is lost.", found.level(0, Criterion::Taken));
-    let rest = [
-        Some(indirect),
-        is_attacked.then_some(theft),
-        found
-            .describe_withdrawals()
-            .map(|it| format!("Some {it}"))
-            .or_else(|| found.describe_leavers()),
-    ];
+    let rest = [Some(indirect), is_attacked.then_some(theft)];
     let rest = rest.into_iter().flatten().collect::<Vec<_>>().join(" ");
     [capital(&format!("{} {}", strongest.subject, holds(strongest))), lead, rest]
 }

@@ -4,12 +4,16 @@ mod comparison;
 mod figures;
 mod headline;
 mod money;
+mod rates;
 mod say;
+pub(crate) mod slides;
 mod year;
 
 pub(crate) use comparison::Comparison;
+pub(crate) use rates::Rates;
 pub(crate) use year::years;
 
+use super::findings::{label_of, row_of};
 use super::frame::assumption;
 use crate::session::Staged;
 use folkmoot_base::format;
@@ -28,8 +32,10 @@ pub(crate) struct Look<'t> {
     pub event: Option<Comparison<'t>>,
     /// From the baseline to each named proposal.
     pub named: Vec<Comparison<'t>>,
+    /// Whether other assumptions are about to be run.
+    pub is_checking: bool,
     /// What follows "Is this you?"; empty before the last look.
-    pub habits: String,
+    pub habits: Rates,
 }
 
 /// Lists have a value for the baseline and, if there is a proposal, for the draft.
@@ -42,12 +48,16 @@ pub struct Summary {
     pub headline: [String; 3],
     pub figures: Vec<figures::Figure>,
     pub say: Vec<say::Row>,
+    pub stacks: Vec<say::Stack>,
     pub money: Option<money::Chart>,
     /// A table with a column for the present rules and for each named proposal; empty without any.
     pub named: Vec<Vec<String>>,
     pub method: String,
     /// The rates that are assumed, and whether the present rules agree with their facts; may be empty.
     pub habits: String,
+    /// Those rates, to be corrected, and whether the stated ones agree.
+    rates: Vec<rates::Rate>,
+    agreement: String,
 }
 
 impl Look<'_> {
@@ -64,11 +74,14 @@ impl Look<'_> {
             is_checked: is_checked(proposal) && event.iter().all(is_checked),
             headline: headline::headline(self, &say),
             figures: self.figures(),
+            stacks: say::stacks(&say),
             say,
             money: money::chart(self).filter(|_| proposal.is_about_spending()),
             named: self.named_table(),
             method: self.method(),
-            habits: self.habits.clone(),
+            habits: self.habits.words.clone(),
+            rates: self.habits.rates.clone(),
+            agreement: self.habits.agreement.clone(),
         }
     }
 
@@ -85,12 +98,16 @@ impl Look<'_> {
         let levels = [
             Criterion::Autonomy,
             Criterion::WaitByMoney,
-            Criterion::Long,
             Criterion::StoppedByMoney,
             Criterion::Harmful,
             Criterion::Power,
         ];
-        let levels = levels.map(|of| row(of.label(), &|found, side| found.level(side, of)));
+        let quoted = self.named.iter().flat_map(|found| found.findings.quotable());
+        let prices = quoted.filter(|it| it.is_gain() == Some(false)).filter_map(row_of);
+        let levels = format::distinct(levels.into_iter().chain(prices)).into_iter();
+        let levels =
+            levels.filter(|of| self.named.iter().any(|it| it.trials.typical(1, *of).is_some()));
+        let levels = levels.map(|of| row(label_of(of), &|found, side| found.level(side, of)));
         let names = self.task.named.iter().map(|(name, _)| name.as_str());
         let head = ["Kept proposals", "Now"].into_iter().chain(names).map(str::to_owned).collect();
         let currency = first.scenarios[0].currency.as_str();

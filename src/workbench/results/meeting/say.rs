@@ -3,18 +3,19 @@
 
 use super::Comparison;
 use crate::roles::{
-    committee, describe_majority, gives_money, groups_of, in_sentence, is_team, main_kind, pledged,
+    committee, fewest_to_stop, gives_money, groups_of, in_sentence, is_team, main_kind, pledged,
     usual_steps, with_article,
 };
 use folkmoot_base::format;
 use folkmoot_base::power::passes;
 use folkmoot_base::rules::route::{Decider, Judge, Next};
 use folkmoot_base::rules::{GameForm, Side, Stage};
-use folkmoot_base::text::capital;
+use folkmoot_base::text::{capital, count};
 use folkmoot_base::units::{Money, StageId};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::metrics::{GroupBalance, PowerBalance};
 use folkmoot_model::scenario::{Body, Group, Scenario};
+use folkmoot_model::story::authority::AuthorityTable;
 use folkmoot_model::world::World;
 use folkmoot_study::experiment::authority::Segment;
 use folkmoot_study::experiment::brief::Criterion;
@@ -169,18 +170,76 @@ fn describe_veto(scenario: &Scenario, world: &World, groups: &[&Group]) -> Optio
     Some(format!("{together}can stop every request{above}"))
 }
 
-/// Gives the reason for a shift of the say, if exactly one step needs another majority.
-pub(super) fn describe_reason([baseline, draft]: [&Scenario; 2]) -> Option<String> {
+/// Gives the reason for a shift of the say, if all that changes is how many can stop a request at one step.
+pub(super) fn describe_reason(scenarios @ [baseline, draft]: [&Scenario; 2]) -> Option<String> {
     let changed = usual_steps(draft).filter_map(|(stage, body)| {
         let (old, _) = usual_steps(baseline).find(|(it, _)| it.name == stage.name)?;
-        let old = describe_majority(baseline, old)?;
-        let new = describe_majority(draft, stage)?;
-        let name = with_article(&draft.called(&body.name));
-        (old != new).then(|| {
-            format!("The rule of {name} goes from \u{2018}{old}\u{2019} to \u{2018}{new}\u{2019}.")
-        })
+        let counts = [fewest_to_stop(baseline, old)?, fewest_to_stop(draft, stage)?];
+        (counts[0] != counts[1]).then_some((body, counts))
     });
-    <[String; 1]>::try_from(changed.collect::<Vec<_>>()).ok().map(|[only]| only)
+    let [(body, [before, after])] = changed.collect::<Vec<_>>()[..] else { return None };
+
+    let table = AuthorityTable::of(&scenarios);
+    let has_other_cause =
+        table.rows.iter().any(|it| it.is_changed[1] && !it.bodies.contains(&body.name));
+    let name = with_article(&draft.called(&body.name));
+    (!has_other_cause).then(|| {
+        format!("In {name}, {} can then stop a request instead of {}.", count(after), count(before))
+    })
+}
+
+/// One of the bars of who pays and who decides.
+#[derive(Serialize)]
+pub struct Stack {
+    pub label: &'static str,
+    pub segments: Vec<StackSegment>,
+}
+
+#[derive(Serialize)]
+pub struct StackSegment {
+    pub name: String,
+    pub text: String,
+    pub share: f64,
+    /// The same for a name in every bar.
+    pub colour: usize,
+}
+
+/// The colours of the brief.
+const N_COLOURS: usize = 8;
+
+/// Returns who pays, who decides, and who would. Funders are named as long as the colours last.
+pub(super) fn stacks(rows: &[Row]) -> Vec<Stack> {
+    let mut parts: Vec<&Row> = Vec::new();
+    for row in rows {
+        let has_room = rows.len() + row.groups.len() <= N_COLOURS + 1 && parts.len() < rows.len();
+        if row.money.bar > 0.0 && !row.groups.is_empty() && has_room {
+            parts.extend(&row.groups);
+        } else {
+            parts.push(row);
+        }
+    }
+
+    let stack = |label, share: &dyn Fn(&Row) -> &Share| {
+        let segment = |(at, row): (usize, &&Row)| StackSegment {
+            name: row.label.clone(),
+            text: share(row).text.clone(),
+            share: share(row).bar,
+            colour: at % N_COLOURS,
+        };
+        let segments = parts.iter().enumerate().map(segment).filter(|it| it.share > 0.0);
+        Stack { label, segments: segments.collect() }
+    };
+
+    let has_proposal = rows.iter().any(|row| row.say.len() > 1);
+    let mut stacks = vec![stack("Who pays", &|row| &row.money)];
+    stacks.push(stack(if has_proposal { "Who decides now" } else { "Who decides" }, &|row| {
+        &row.say[0]
+    }));
+    if has_proposal {
+        stacks.push(stack("As proposed", &|row| &row.say[1]));
+    }
+    stacks.retain(|stack| !stack.segments.is_empty());
+    stacks
 }
 
 /// Returns `the say of the funders rises from 3 % to 14 %` for the row that a proposal raises most, or

@@ -9,7 +9,7 @@ export const HOST = 'server'
 export const isOffered = () => true
 
 /** Requests that may fit a record or run a simulation. */
-const SLOW = ['open', 'import', 'export', 'story']
+const SLOW = ['open', 'import', 'export', 'story', 'fact', 'slide']
 
 /**
  * @param {string} path
@@ -115,7 +115,8 @@ async function readStream(receive, signal) {
 /**
  * @param {string} format
  * @param {string} name
+ * @param {object} [privacy] What to leave out.
  */
-export async function download(format, name) {
-  offerFile(await (await request('export', { format })).blob(), name)
+export async function download(format, name, privacy) {
+  offerFile(await (await request('export', { format, ...privacy })).blob(), name)
 }

@@ -4,11 +4,12 @@
 /** @import { Child } from './dom.js' */
 import { download } from './api.js'
 import { SIDES, button, closeDialog as close, h, mark } from './dom.js'
-import { addContent, homeContent, keepContent, partContent } from './forms.js'
+import { addContent, copyContent, homeContent, keepContent, partContent } from './forms.js'
 import { isCurrentJob, jobContent } from './jobs.js'
 import { openKind } from './route.js'
 import { attempt, change, send, state, waitingText } from './store.js'
 import { laneView } from './story.js'
+import { pasteContent, rowContent } from './tables.js'
 import { save } from './toolbar.js'
 
 /**
@@ -39,6 +40,9 @@ function content(dialog, editor) {
     case 'steps': return stepsContent(editor)
     case 'part': return partContent(dialog.path, editor)
     case 'add': return addContent(dialog.part)
+    case 'row': return rowContent(dialog)
+    case 'paste': return pasteContent()
+    case 'copy': return copyContent(dialog.text)
     case 'keep': return keepContent()
     case 'home': return homeContent(stemOf(editor), editor)
     default: return jobContent(dialog.kind)

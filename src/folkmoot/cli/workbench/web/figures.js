@@ -1,9 +1,9 @@
 // The results of the meeting view. `templates/meeting.html` of the crate `folkmoot-workbench` has the same markup for readers without scripts.
 
-/** @import { Chart, Figure, Label, SayRow, Summary } from './types' */
+/** @import { Chart, Figure, Label, SayRow, Stack, Summary } from './types' */
 /** @import { Child } from './dom.js' */
-import { bar, button, h, mark } from './dom.js'
-import { state, toggleUnfolded } from './store.js'
+import { bar, button, h, mark, withValue } from './dom.js'
+import { change, send, state, toggleUnfolded } from './store.js'
 
 /** @param {string[]} headline */
 export function ledeView([title, lead, rest]) {
@@ -26,6 +26,35 @@ function figureView({ id, label, values, means, n_letters, note, verdict }) {
     verdict && h('small.judged', {}, verdict))
 }
 
+/**
+ * Who pays above who decides.
+ * @param {Stack[]} stacks
+ */
+export function stacksView(stacks) {
+  const segment = (/** @type {Stack['segments'][0]} */ { name, text, share, colour }) =>
+    h(`span.c${colour}`, { title: `${name} ${text}`, vars: { size: share } }, h('span', {}, h('i', {}, name), text))
+  const parts = new Map(stacks.flatMap(({ segments }) => segments.map(({ name, colour }) => [name, colour])))
+  return h('div.stacks.outcome', {},
+    stacks.map(({ label, segments }) => [h('b', {}, label), h('p', {}, segments.map(segment))]),
+    h('small.legend', {}, [...parts].map(([name, colour]) => h('span', {}, h(`i.c${colour}`), name))))
+}
+
+/**
+ * The assumed rates. Correcting one states a fact, and the workbench matches it.
+ * @param {Summary} summary
+ */
+export function habitsView({ habits, rates, agreement }) {
+  const correct = async (/** @type {object} */ fact) => {
+    const answer = await send('fact', fact)
+    if (answer) change({ notice: answer.notice })
+  }
+  const rate = (/** @type {Summary['rates'][0]} */ { kind, path, label, text, simulated, is_guess }) => {
+    const props = { class: is_guess && 'guess', disabled: state.isLocked, onchange: withValue((value) => correct({ kind, path, value })) }
+    return h('label', {}, label, h('input', { type: 'text', value: text, ...props }), simulated && ` (simulated: ${simulated})`)
+  }
+  return habits && h('p.small.habits', {}, h('b', {}, 'Is this you?'), rates.map(rate), h('span', {}, agreement))
+}
+
 /** @param {Summary} summary */
 export function chartsView({ say, money, figures }) {
   const key = figures[0].values.length > 1 && h('small.key', {}, mark(0), 'Now', mark(1), 'Proposed')
@@ -45,13 +74,13 @@ export function chartsView({ say, money, figures }) {
  * @returns {Child}
  */
 function sayRows({ label, money, say, can, groups }, isInner) {
-  const canUnfold = groups.length > 0 && !state.isPresenting
+  const canUnfold = groups.length > 0
   const isOpen = canUnfold && state.unfolded.includes(label)
   return [
     h('tr', { class: isInner && 'inner', 'data-say': label },
       h('th', { scope: 'row' },
         canUnfold ? button(label, () => toggleUnfolded(label), { class: 'fold', 'aria-expanded': isOpen }) : label,
-        can && !state.isPresenting && h('small', {}, can)),
+        can && h('small', {}, can)),
       h('td', {}, h('p.share', {}, h('i.bar.money', { vars: { size: money.bar } }), money.text)),
       h('td', {}, say.map((share, side) => h('p.share', { class: side < say.length - 1 && 'before' }, bar(side, share.bar), share.text)))),
     isOpen && groups.map((group) => sayRows(group, true)),
@@ -59,11 +88,12 @@ function sayRows({ label, money, say, can, groups }, isInner) {
 }
 
 /** @param {Chart} chart */
-function moneyView({ description, caption, n_letters, lines, band, reference, amounts, months, run_out }) {
+export function moneyView({ description, caption, n_letters, lines, band, reference, amounts, months, run_out }) {
   const label = (/** @type {string} */ selector) => (/** @type {Label} */ { at, text }) => h(selector, { vars: { at } }, text)
-  const key = [!(reference && state.isPresenting) && 'band: nine runs in ten', reference && `dashed: ${reference[1]}`].filter(Boolean)
+  const key = ['band: nine runs in ten', reference && `dashed: ${reference[1]}`].filter(Boolean)
+  const sides = state.isPresenting && lines.length > 1 && h('small.key', {}, mark(0), 'Now', mark(1), 'Proposed')
   return h('section.money-left', {},
-    h('div.head', {}, h('h2', {}, 'Money left'), h('small', {}, key.join('; '))),
+    h('div.head', {}, h('h2', {}, 'Money left'), sides, h('small', {}, key.join('; '))),
     h('div.chart', { role: 'img', 'aria-label': description, vars: { letters: n_letters } },
       amounts.map(label('span.y')),
       h('svg', { viewBox: '0 0 1000 300', preserveAspectRatio: 'none' },

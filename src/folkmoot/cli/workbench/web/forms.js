@@ -4,15 +4,34 @@
 /** @import { Content } from './dialogs.js' */
 import { HOST, call, download } from './api.js'
 import { factView } from './controls.js'
-import { button, closeDialog, h, withValue } from './dom.js'
+import { button, closeDialog, h, link, withValue } from './dom.js'
 import { MAX_LINK_LENGTH, linkTo } from './link.js'
 import { attempt, change, send, state } from './store.js'
+import { showTables } from './tables.js'
+
+/**
+ * Copies a text, or shows it where the browser refuses that.
+ * @param {string} text
+ */
+export async function copyText(text) {
+  const isCopied = await navigator.clipboard?.writeText(text).then(() => true, () => false)
+  change(isCopied ? { notice: 'Copied.' } : { dialog: { kind: 'copy', text } })
+}
+
+/**
+ * @param {string} text
+ * @returns {Content}
+ */
+export function copyContent(text) {
+  const mounted = (/** @type {HTMLTextAreaElement} */ area) => area.select()
+  return ['Copy this', h('textarea', { value: text, rows: 10, readonly: true, autofocus: true, mounted, 'aria-label': 'Text to copy' })]
+}
 
 /**
  * @param {string} label
  * @param {object} props
  */
-function field(label, props) {
+export function field(label, props) {
   return h('label.field', {}, label, h('input', { type: 'text', autocomplete: 'off', ...props }))
 }
 
@@ -32,26 +51,24 @@ export function partContent(path, { card }) {
     card.notes.map((note) => h('p.small', {}, note)),
     h('p.small', {}, 'An edit here corrects a fact, so it changes the present rules and the proposal. ', card.removal),
   ]
-  return [card.name, body, button('Remove', remove)]
+  return [card.name, [body, link('Remove', remove)]]
 }
 
 /**
  * @param {string} path
  * @param {BodyCard} body
  */
-function bodyView(path, { seats, rules, rule, can_move: [canBeEarlier, canBeLater] }) {
-  const edit = (/** @type {object} */ operation) => send('edit', { path, ...operation })
+function bodyView(path, { seats }) {
   const seat = (/** @type {BodyCard['seats'][0]} */ [group, name, sits]) =>
-    h('label', {}, h('input', { type: 'checkbox', checked: sits, onchange: () => edit({ op: 'seat', group, sits: !sits }) }), name)
-  const options = [!rule && h('option', { value: '' }, 'In another way'), rules.map(([value, label]) => h('option', { value }, label))]
-  const select = h('select', { id: 'rule', value: rule ?? '', onchange: withValue((chosen) => edit({ op: 'set_rule', rule: chosen })) }, options)
-  const move = (/** @type {string} */ label, /** @type {boolean} */ isEarlier, /** @type {boolean} */ can) =>
-    button(label, () => edit({ op: 'move_body', is_earlier: isEarlier }), { disabled: !can })
-  const line = (/** @type {import('./dom.js').Children} */ ...parts) => h('div.control', {}, h('div.line', {}, parts))
+    h('label', {}, h('input', { type: 'checkbox', checked: sits, onchange: () => send('edit', { op: 'seat', path, group, sits: !sits }) }), name)
+  const boxes = h('span.boxes', { role: 'group', 'aria-label': 'Who sits here' }, seats.map(seat))
+  const openTables = () => {
+    closeDialog()
+    showTables('now')
+  }
   return [
-    rules.length > 0 && line(h('label', { for: 'rule' }, 'How it decides'), select),
-    line(h('label', {}, 'Who sits here'), h('span.boxes', { role: 'group', 'aria-label': 'Who sits here' }, seats.map(seat))),
-    (canBeEarlier || canBeLater) && line(h('label', {}, 'Its place on the way'), move('Earlier', true, canBeEarlier), move('Later', false, canBeLater)),
+    h('div.control', {}, h('div.line', {}, h('label', {}, 'Who sits here'), boxes)),
+    h('p', {}, link('Change what it decides, and how', openTables)),
   ]
 }
 
@@ -63,7 +80,7 @@ function bodyView(path, { seats, rules, rule, can_move: [canBeEarlier, canBeLate
  * @param {string} action
  * @returns {Content}
  */
-function form(title, edit, fields, action) {
+export function form(title, edit, fields, action) {
   const onsubmit = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault()
     if (await send('edit', { ...edit, ...Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target))) })) closeDialog()
@@ -98,28 +115,31 @@ export function keepContent() {
  * @param {Editor} editor
  * @returns {Content}
  */
-export function homeContent(stem, { site: builtFor, has_engine: hasEngine }) {
+export function homeContent(stem, { site: builtFor, has_engine: hasEngine, hidden_contents: hidden }) {
+  const privacy = { leaves_out_names: state.leavesOutNames }
   const site = HOST === 'workers' && location.protocol !== 'file:' ? location.href.split('#')[0] : builtFor
   const write = async () => {
     change({ isExporting: true })
-    const isWritten = await attempt(download('take_home', `${stem}.html`).then(() => true))
+    const isWritten = await attempt(download('take_home', `${stem}.html`, privacy).then(() => true))
     change({ isExporting: false })
     if (isWritten) closeDialog()
   }
   const copy = async () => {
-    const address = await linkTo(site ?? '', { stem, setup: await call('meeting', {}) })
+    const address = await linkTo(site ?? '', { stem, setup: await call('meeting', privacy) })
     if (address.length > MAX_LINK_LENGTH) return change({ notice: 'This meeting is too large for a link. Download the file instead.' })
-    const isCopied = await navigator.clipboard?.writeText(address).then(() => true, () => false)
-    if (isCopied) change({ notice: 'Copied.' })
-    else prompt('Copy this link:', address)
+    await copyText(address)
   }
   const body = [
     h('p', {}, 'One file with the rules, the proposals and the events. It opens in a browser, also on a phone and offline, and in the workbench.'),
-    !hasEngine && h('p', {}, 'This build has no engine for browsers, so readers can try only one further what-if at a time.'),
+    !hasEngine && h('p', {}, 'This build has no engine for browsers, so readers can present the meeting, but try only one further what-if at a time.'),
     h('p', {},
       h('b', {}, `${site ? 'The file and the link contain' : 'It contains'} all names and amounts`), ', and the text of the rules without its comments. ',
       'That text still has the first name of anything that you have renamed.'),
-    h('p.small', { role: 'status' }, state.isExporting ? 'Preparing the results, which can take a minute\u2026' : ''),
+    hidden && h('p', {}, state.leavesOutNames ? 'A reader can still unpack each member\u2019s pledge and tokens, in the order of your table.' : hidden),
+    hidden && h('label.line', {},
+      h('input', { type: 'checkbox', checked: state.leavesOutNames, onchange: () => change({ leavesOutNames: !state.leavesOutNames }) }),
+      'Leave out the names of members'),
+    h('p.small', { role: 'status' }, state.isExporting ? 'Preparing the results, which can take some minutes\u2026' : ''),
   ]
   const printView = () => {
     closeDialog()

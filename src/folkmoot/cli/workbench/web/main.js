@@ -5,13 +5,15 @@ import { HOST, listen, logIn } from './api.js'
 import { dialogView } from './dialogs.js'
 import { h, update } from './dom.js'
 import { editorView } from './editor.js'
-import { KEYS, meetingView } from './meeting.js'
+import { meetingView } from './meeting.js'
 import { noted } from './memory.js'
 import { Refusal } from './refusal.js'
 import { resultsView } from './results.js'
+import { KEYS, presentationView } from './slides.js'
 import { showStart, startView } from './start.js'
 import { change, fileState, noticeView, onChange, send, showDetails, state } from './store.js'
-import { conflictView, footerView, headerView, logo, proposalTools, setPresenting, warningsView } from './toolbar.js'
+import { tablesView } from './tables.js'
+import { conflictView, footerView, headerView, logo, proposalTools, unkeptView, warningsView } from './toolbar.js'
 
 const SOURCES = {
   server: '',
@@ -24,9 +26,11 @@ function page() {
   const plainHeader = h('header', {}, h('span.logo', {}, logo()), h('span.spacer'), h('small', {}, 'Runs on this computer. Nothing is sent anywhere.'))
   if (state.disconnected) return [plainHeader, h('main.start', {}, h('h1', {}, 'Not connected'), h('p.lead', {}, state.disconnected))]
   if (state.isAtStart || !editor) return [plainHeader, state.isAtStart && startView()]
-  if (editor.meeting && (!state.showsDetails || state.isPresenting)) {
+  if (editor.meeting && state.isPresenting) return presentationView(editor.meeting)
+  if (editor.tables && editor.is_valid && !state.showsDetails) return tablesView(editor, editor.tables)
+  if (editor.meeting && !state.showsDetails) {
     const extras = { tools: proposalTools(editor.meeting), source: SOURCES[HOST], notes: warningsView(editor), command: editor.rules?.command }
-    return [!state.isPresenting && headerView(editor), meetingView(editor.meeting, extras)]
+    return [headerView(editor), meetingView(editor.meeting, extras)]
   }
   const bench = h('main.bench', { key: editor.file }, conflictView(editor), editorView(editor), resultsView(editor))
   return [headerView(editor), bench, footerView(editor)]
@@ -37,10 +41,10 @@ onChange(() => {
   const { dialog, topics: { editor } } = state
   document.title = editor && !state.isAtStart ? `${editor.title ?? editor.file} \u00b7 Folkmoot` : 'Folkmoot'
   const focused = document.activeElement
-  const around = ['.control', '.editor', '.results', '.side', '.watch', 'header'].map((selector) => focused?.closest(selector))
+  const around = ['.control', '.tables', '.editor', '.results', '.side', '.watch', 'header'].map((selector) => focused?.closest(selector))
   update(document.body, [
     h('div.page', {}, page()),
-    noticeView(),
+    noticeView(unkeptView()),
     dialog && editor && !state.disconnected && dialogView(dialog, editor),
   ])
   if (focused?.isConnected) return
@@ -59,11 +63,16 @@ addEventListener('keydown', (event) => {
   const hasModifier = event.ctrlKey || event.metaKey
   const isTyping = event.target instanceof Element && (event.target === unconfirmed || event.target.matches('textarea'))
   const undo = HOST !== 'stored' && hasModifier && event.key === 'z' && !isTyping && !state.isAtStart && !state.dialog && (() => send('edit', { op: 'undo' }))
-  const action = undo || (state.isPresenting && !state.dialog && !hasModifier && !event.altKey && KEYS[event.key.toLowerCase()])
+  const hasOwnArrows = event.key.startsWith('Arrow') && event.target instanceof Element && event.target.matches('[type=range], select, .request')
+  const isForDeck = state.isPresenting && !state.dialog && !hasModifier && !event.altKey && !hasOwnArrows
+  const action = undo || (isForDeck && KEYS[event.key.toLowerCase()])
   if (!action) return
   event.preventDefault()
   action()
 })
+
+// A meeting that the browser no longer keeps would be lost with the tab.
+addEventListener('beforeunload', (event) => state.topics.unkept && event.preventDefault())
 
 // A new link pasted into this tab differs only in its fragment.
 addEventListener('hashchange', () => location.reload())
@@ -97,7 +106,6 @@ function tabOf(editor) {
   return editor.rules.section.scope === 'assumptions' ? 'Assumptions' : 'People and money'
 }
 
-KEYS.escape = () => setPresenting(false)
 showDetails(HOST !== 'stored' && Boolean(noted('details')))
 
 const STOPPED = 'The workbench has been stopped. Start it again with \u2018folkmoot serve\u2019.'

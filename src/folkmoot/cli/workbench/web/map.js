@@ -5,16 +5,26 @@
 import { HOST } from './api.js'
 import { button, h, link } from './dom.js'
 import { change, send, state, toggleUnfolded } from './store.js'
+import { showTables } from './tables.js'
 
 /** @param {PartMap} map */
-export function mapView({ heading, funders, steps, teams, other_kinds }) {
+export function mapView({ heading, funders, steps, teams, other_kinds, guesses }) {
   const unlock = HOST !== 'stored' && link('Edit', () => change({ isLocked: false }))
+  const asTable = link('As a table', () => showTables('now'))
+  const guess = (/** @type {PartMap['guesses'][0]} */ { text, path }) =>
+    (path && !state.isLocked ? link(text, () => openPart(path), { class: 'link guess' }) : h('span.guess', {}, text))
   return h('section.side.map', {},
-    h('div.head', {}, h('h2', {}, heading), state.isLocked ? unlock : h('small', {}, 'Click a part to change it')),
+    h('div.head', {}, h('h2', {}, heading), state.isLocked ? unlock : h('small', {}, 'Click a part to change it. ', asTable)),
     rowView(funders, 'funder'),
     steps.map(stepView),
     rowView(teams, 'team'),
-    other_kinds.map((kind) => h('p.small', {}, kind)))
+    other_kinds.map((kind) => h('p.small', {}, kind)),
+    guesses.length > 0 && h('p.small.guesses', {}, h('b', {}, 'Our guesses. '), guesses.map(guess)))
+}
+
+/** @param {string} path */
+async function openPart(path) {
+  if (await send('select', { part: path })) change({ dialog: { kind: 'part', path } })
 }
 
 /**
@@ -24,8 +34,7 @@ export function mapView({ heading, funders, steps, teams, other_kinds }) {
  */
 function partView({ path, name }, classes, content) {
   if (!path || state.isLocked) return h('p.part', { class: classes }, h('b', {}, name), content)
-  const onclick = async () => (await send('select', { part: path })) && change({ dialog: { kind: 'part', path } })
-  return h('button.part', { type: 'button', key: path, class: classes, onclick }, h('b', {}, name), content)
+  return h('button.part', { type: 'button', key: path, class: classes, onclick: () => openPart(path) }, h('b', {}, name), content)
 }
 
 /** @param {PartKind} part */

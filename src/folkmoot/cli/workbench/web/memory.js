@@ -32,11 +32,19 @@ export function freeName(title) {
 }
 
 /**
+ * Returns false if the storage is full. An older copy is then renamed, so that nobody takes it for the latest.
  * @param {string} name
  * @param {Saved} saved
  */
 export function keep(name, saved) {
-  ifAllowed(() => localStorage.setItem(PREFIX + name, JSON.stringify(saved)))
+  const store = (/** @type {string} */ key, /** @type {string} */ text) => ifAllowed(() => (localStorage.setItem(PREFIX + key, text), true))
+  // A browser that allows no storage at all has never promised to keep anything.
+  if (store(name, JSON.stringify(saved)) || !ifAllowed(() => localStorage)) return true
+
+  const older = localStorage.getItem(PREFIX + name)
+  forget(name)
+  if (older && !store(freeName(`${name}, earlier`), older)) store(name, older)
+  return false
 }
 
 /**
@@ -61,9 +69,11 @@ export function noted(key) {
 }
 
 /**
+ * A note that does not fit leaves none, rather than an outdated one.
  * @param {string} key
  * @param {string} value
  */
 export function note(key, value) {
+  ifAllowed(() => sessionStorage.removeItem(key))
   ifAllowed(() => sessionStorage.setItem(key, value))
 }

@@ -1,10 +1,12 @@
-// The start page: six questions, a voting record, the examples, and the scenarios of the folder.
+// The start page: the way to the tables, six questions, a voting record, the examples, and the scenarios of the folder.
 
 /** @import { Example, Field, Library, Rows } from './types' */
 import { HOST, call } from './api.js'
 import { button, h, link, withValue } from './dom.js'
+import { stacksView } from './figures.js'
 import { forget, keptNames } from './memory.js'
 import { attempt, change, send, showDetails, state } from './store.js'
+import { showTables } from './tables.js'
 
 export async function showStart() {
   change({ isAtStart: true, isLocked: false, notice: '' })
@@ -12,6 +14,7 @@ export async function showStart() {
   if (!loaded) return
   const answers = state.topics.editor?.answers ?? (state.library ? state.answers : loaded[0].answers)
   change({ library: loaded[0], files: loaded[1], records: loaded[2], answers })
+  if (!state.sample) change({ sample: await call('sample', {}).catch(() => null) })
 }
 
 /** What fits the server's limit once it is in Base64. */
@@ -23,7 +26,23 @@ async function open(source, action = 'open') {
   if (HOST === 'server' && editor?.is_unsaved && !('revised_answers' in source) && !confirm(`Discard the unsaved edits of ${editor.file}?`)) return
   const answer = await send(action, source)
   if (answer) change({ isAtStart: false, tab: 'Rules', notice: answer.notice })
-  if (answer && 'answers' in source) showDetails(false)
+  if (answer && ('answers' in source || 'tables' in source)) showDetails(false)
+  if (answer && 'tables' in source) await showTables('now')
+}
+
+/** What Folkmoot says about the first answers of the form. */
+function sampleView() {
+  const { sample } = state
+  return h('div.sample', {},
+    h('small', {}, 'An example of a result, for the partnership of the form'),
+    h('h2', {}, sample?.sentence ?? '\u2026'),
+    sample?.chart.say && stacksView(sample.chart.say))
+}
+
+function bylawsView() {
+  return h('div.line.bylaws', {},
+    button('From your bylaws', () => open({ tables: '' }), { class: 'primary' }),
+    h('span', {}, 'For a club, a co-operative or any organisation with bylaws: fill in who is there, and who decides what.'))
 }
 
 /** @param {() => Promise<unknown>} work Takes some seconds, during which the page says so. */
@@ -94,8 +113,9 @@ export function startView() {
     h('h1', {}, 'Try your rules before you adopt them'),
     h('p.lead', {}, 'See who really has the say, how much gets done, and what happens if a funder leaves.'),
     library && h('div.halves', {},
-      h('div', {}, questions(library), HOST === 'server' ? recordView() : ownView()),
+      h('div', {}, bylawsView(), questions(library), HOST === 'server' ? recordView() : ownView()),
       h('div', {},
+        sampleView(),
         h('div.line.head', {}, h('h2', {}, 'Or start from an example'), h('small', {}, `You work on a copy${HOST === 'server' ? ' in this folder' : ''}.`)),
         h('div.examples', {}, library.featured.map(card)),
         files.length > 0 && [h('h3', {}, 'In this folder'), files.map(({ name, title }) => entry(title, name, { file: name }))],

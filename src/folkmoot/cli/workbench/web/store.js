@@ -1,6 +1,6 @@
 // The state of the page, and the queue that sends requests one at a time.
 
-/** @import { Answers, Dialog, Frame, Library, Story, Subject, Summary, Topics, Year } from './types' */
+/** @import { Answers, Dialog, Frame, Library, Slide, Story, Subject, Summary, Topics, Year } from './types' */
 import { HOST, call } from './api.js'
 import { h, link } from './dom.js'
 import { note } from './memory.js'
@@ -10,6 +10,9 @@ import { Refusal } from './refusal.js'
 export const fileState = () => ({
   tab: 'Rules',
   showsAll: false,
+  /** The places of the slide on screen, and of the row of the tables that is read back. */
+  slide: 0,
+  selectedRow: 0,
   /** The results on screen: the latest that were current. @type {Frame | null} */
   frame: null,
   /** @type {Summary | null} */
@@ -48,7 +51,10 @@ export const state = {
   isPresenting: false,
   showsYear: false,
   hidesResults: false,
-  hidesBaseline: false,
+  showsWhatIfs: false,
+  /** The result on the start page. @type {Slide | null} */
+  sample: null,
+  leavesOutNames: false,
   /** @type {Library | null} */
   library: null,
   /** @type {{ name: string, title: string }[]} */
@@ -170,9 +176,11 @@ export function showDetails(showsDetails) {
   change({ showsDetails })
 }
 
-export function noticeView() {
+/** @param {import('./dom.js').Child} lasting A message that cannot be dismissed. */
+export function noticeView(lasting) {
   const { notice, dialog } = state
   return h('aside', { 'aria-live': 'polite', 'aria-label': 'Messages' },
+    !notice && !dialog && lasting,
     waitingText() && !notice && !dialog && h('p.notice', {}, waitingText()),
     notice && !dialog && h('p.notice', {}, notice, link('Dismiss', () => change({ notice: '' }))))
 }

@@ -4,7 +4,7 @@
 import { data, title } from './page.js'
 import { Refusal } from './refusal.js'
 
-const { states = [] } = data
+const { states = [], slides = [] } = data
 let [revision, shown] = [0, states[0]]
 /** @type {(topic: string, data: unknown) => void} */
 let receive = () => {}
@@ -42,11 +42,22 @@ export function isOffered(id, values) {
 }
 
 /**
- * @param {string} _path
- * @param {any} edit
+ * Returns the state in which a kept proposal is the draft.
+ * @param {string} name
  */
-export async function call(_path, edit) {
-  const state = stateAfter(edit)
+function stateOfProposal(name) {
+  return states.find(({ meeting }) => meeting.named.some(([own, isDraft]) => own === name && isDraft))
+}
+
+/**
+ * @param {string} path
+ * @param {any} body
+ */
+export async function call(path, body) {
+  if (path === 'slide') return slides[body.at] ?? slides.at(-1)
+  if (path === 'select') return { revision }
+
+  const state = body.op === 'recall_proposal' ? stateOfProposal(body.name) : stateAfter(body)
   if (!state) throw new Refusal('This file does not hold these settings. To try them, ask its sender.')
   publish(state)
   return { revision }

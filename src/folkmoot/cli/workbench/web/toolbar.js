@@ -4,9 +4,11 @@
 import { HOST, download } from './api.js'
 import { problemView } from './controls.js'
 import { button, h, link } from './dom.js'
+import { copyText } from './forms.js'
 import { jobStatus, startOrShow } from './jobs.js'
 import { showStart } from './start.js'
 import { attempt, change, problems, send, showDetails, state } from './store.js'
+import { showTables } from './tables.js'
 
 export function logo() {
   return [HOST === 'server' && h('img', { src: 'icon.svg', alt: '' }), h('b', {}, 'Folkmoot')]
@@ -25,16 +27,17 @@ export async function save(receipt) {
 
 /** @param {boolean} isPresenting */
 export async function setPresenting(isPresenting) {
-  change({ isPresenting, hidesResults: false, hidesBaseline: false, showsYear: false })
+  change({ isPresenting, showsWhatIfs: false, showsYear: false })
   await send('select', { is_presenting: isPresenting })
-  const next = document.querySelector(isPresenting ? '.what-ifs input' : '#present')
+  const next = document.querySelector(isPresenting ? '.slide' : '#present')
   if (next instanceof HTMLElement) next.focus()
 }
 
 /** @param {Editor} editor */
 export function headerView(editor) {
-  if (HOST === 'stored') return h('header', {}, h('span.logo', {}, logo()), h('b.title', {}, editor.title))
   const [disabled, { showsDetails }] = [!editor.is_valid, state]
+  const present = button('Present', () => setPresenting(true), { disabled, id: 'present' })
+  if (HOST === 'stored') return h('header', {}, h('span.logo', {}, logo()), h('b.title', {}, editor.title), h('span.spacer'), present)
   const saveRules = HOST === 'server' ? () => save() : () => attempt(download('scenario', editor.file))
   return h('header', {},
     h('button.logo', { type: 'button', onclick: showStart, title: 'Start page' }, logo()),
@@ -49,22 +52,23 @@ export function headerView(editor) {
     showsDetails && button('Make the brief', () => startOrShow('brief'), { disabled }),
     showsDetails && button('Export', () => change({ dialog: { kind: 'export' } }), { disabled }),
     button(showsDetails ? 'Meeting view' : 'Details', () => showDetails(!showsDetails), { disabled }),
-    button('Present', () => setPresenting(true), { disabled, id: 'present' }),
+    present,
     button('Save the rules', saveRules, { class: showsDetails && 'primary', disabled }),
     !showsDetails && button('Save the meeting', () => change({ dialog: { kind: 'home' } }), { class: 'primary' }))
 }
 
 /** @param {Meeting} meeting */
-export function proposalTools({ changes, named, has_other_changes }) {
+export function proposalTools({ changes, named, proposal: words }) {
   const edit = (/** @type {string} */ op, /** @type {string} */ name) => () => send('edit', { op, name })
   const kept = named.map(([name, isDraft]) => h('span.kept', { key: name },
     button(name, edit('recall_proposal', name), { 'aria-pressed': isDraft }),
-    button('\u00d7', edit('forget_proposal', name), { 'aria-label': `Remove the proposal ${name}` })))
-  const proposal = has_other_changes && h('p.small', {}, `The proposal: ${changes.join('; ')}.`)
-  if (HOST === 'stored') return proposal
+    HOST !== 'stored' && button('\u00d7', edit('forget_proposal', name), { 'aria-label': `Remove the proposal ${name}` })))
+  const proposal = words && h('p.small', {}, words)
+  if (HOST === 'stored') return [proposal, kept.length > 0 && h('p.links', {}, kept)]
   return [
     proposal,
     h('p.links', {},
+      link('Change a cell of the table', () => showTables('proposed')),
       link('Suggest better rules', () => startOrShow('suggest')),
       link('Make the brief', () => startOrShow('brief')),
       changes.length > 0 && link('Keep this proposal', () => change({ dialog: { kind: 'keep' } })),
@@ -89,6 +93,12 @@ export function warningsView(editor) {
   ]
 }
 
+export function unkeptView() {
+  return state.topics.unkept && !state.isPresenting && h('p.notice', {},
+    'The browser\u2019s storage is full, so this meeting is no longer kept there.',
+    link('Download it', () => change({ dialog: { kind: 'home' } })))
+}
+
 /** @param {Editor} editor */
 export function conflictView(editor) {
   return editor.has_conflict && h('p.problem.warning', { role: 'alert' },
@@ -99,7 +109,7 @@ export function conflictView(editor) {
 /** @param {Editor} editor */
 export function footerView({ rules, is_valid }) {
   const command = is_valid && rules?.command && `${rules.command} --replicates ${state.frame?.n ?? 1000}`
-  const copy = () => attempt(navigator.clipboard.writeText(command || '').then(() => change({ notice: 'Copied.' })))
+  const copy = () => copyText(command || '')
   return h('footer', {},
     h('b', {}, 'Command'),
     command ? h('code', { title: command }, command) : h('span', {}, is_valid && 'None expresses these edits. Export the draft, and compare the files.'),

@@ -24,6 +24,23 @@ export interface Editor {
   revision: number, file: string, title: string | null, text: string, problems: Problem[], rules: Rules | null,
   is_valid: boolean, is_unsaved: boolean, has_conflict: boolean, can_undo: boolean, is_presenting?: boolean,
   meeting: Meeting | null, card?: Card | null, answers: Answers | null, site: string | null, has_engine: boolean,
+  tables?: Tables, hidden_contents?: string | null,
+}
+
+export interface TableValue {
+  field: string, heading: string, text: string, is_guess: boolean, now: string | null, allowed: string, options: string[], is_closed: boolean,
+}
+export interface FixedStage { text: string, path: string }
+export interface TableCell {
+  column: string, text: string, recuses: boolean, now: string | null, options: string[], fixed: FixedStage | null, place: number | null,
+}
+export interface TableDecision {
+  path: string, label: string, above: number | null, limit: string, costs: string, can_split: boolean, values: TableValue[], cells: TableCell[],
+  others: FixedStage[], way: string, bodies: string[], warning: string | null,
+}
+export interface Tables {
+  is_proposed: boolean, general: TableValue[], people: { path: string, name: string, values: TableValue[] }[], columns: string[],
+  decisions: TableDecision[], recusal: string, text: string,
 }
 
 export type PartKind = 'funder' | 'body' | 'team'
@@ -32,10 +49,10 @@ export interface PartRow { parts: Part[], n_shown: number, more: string | null, 
 export interface Step {
   part: Part, dots: [all: number, added: number], seats: string, condition: string, earlier_condition: string | null, earlier_rule: string | null,
 }
-export interface PartMap { heading: string, funders: PartRow, steps: Step[], teams: PartRow, other_kinds: string[] }
-export interface BodyCard {
-  seats: [key: string, name: string, sits: boolean][], rules: [value: string, label: string][], rule: string | null, can_move: boolean[],
+export interface PartMap {
+  heading: string, funders: PartRow, steps: Step[], teams: PartRow, other_kinds: string[], guesses: { text: string, path: string | null }[],
 }
+export interface BodyCard { seats: [key: string, name: string, sits: boolean][] }
 export interface Card { path: string, name: string, controls: Control[], body: BodyCard | null, notes: string[], removal: string | null }
 export interface WhatIf {
   id: string, texts: string[], label: string, is_event: boolean, is_chosen: boolean, values: string[], note: string | null,
@@ -44,6 +61,7 @@ export interface WhatIf {
 export type Settings = Record<string, string[]>
 export interface Meeting {
   map: PartMap, what_ifs: WhatIf[], settings: Settings, changes: string[], has_other_changes: boolean, named: [name: string, isDraft: boolean][],
+  ticked: string[], proposal: string,
 }
 
 // Without a proposal, the lists of a summary have the baseline alone.
@@ -56,13 +74,20 @@ export interface Chart {
 }
 export interface Summary {
   revision: number, n: number, is_checked: boolean, headline: string[], figures: Figure[], say: SayRow[], money: Chart | null,
-  named: string[][], method: string, habits?: string,
+  named: string[][], method: string, habits?: string, stacks: Stack[], agreement: string,
+  rates: { kind: string, path: string, label: string, text: string, simulated: string | null, is_guess: boolean }[],
+}
+export interface Stack { label: string, segments: { name: string, text: string, share: number, colour: number }[] }
+export interface Slide {
+  outline: string[], question: string | null, changes: string[], sentence: string, footnote: string, awaits_verdicts: boolean,
+  chart: { say?: Stack[], money?: Chart, table?: string[][], bars?: { label: string, note: string, text: string, size: number, side: number }[] },
+  figures: { label: string, text: string, is_gain: boolean | null, verdict: string, note: string }[],
 }
 export interface Mark { name: string, lane: number, at: number, decided: number | null, size: number, kind: string, sentence: string }
 export interface Year { revision: number, replicate: number, lanes: string[], months: string[][], marks: Mark[][], note: string }
 export interface StoredState { meeting: Meeting, summary: Omit<Summary, 'revision'>, year: Omit<Year, 'revision'> }
 export interface Saved { stem: string, setup: { texts: string[] } }
-export interface PageData { setup?: Saved['setup'], states?: StoredState[], first_run?: Record<string, number | null> }
+export interface PageData { setup?: Saved['setup'], states?: StoredState[], slides?: Slide[], first_run?: Record<string, number | null> }
 
 export interface Bar { text: string, bar: number }
 export interface Row {
@@ -99,6 +124,8 @@ export interface Topics {
     tipping_point: string | null, find_out_first: string | null, warning: string | null,
   },
   meeting?: Summary,
+  /** Whether the browser's storage has refused the meeting. */
+  unkept?: boolean,
   year?: Year,
   suggest?: Job,
   stress?: Job,
@@ -112,7 +139,8 @@ export interface SavePreview {
 }
 export type Dialog =
   | { kind: 'save', save: SavePreview } | { kind: 'trace', story: Story } | { kind: 'part', path: string } | { kind: 'add', part: PartKind }
-  | { kind: 'export' | 'steps' | 'keep' | 'home' | JobKind }
+  | { kind: 'row', edit: string, label: string, row?: string } | { kind: 'copy', text: string }
+  | { kind: 'export' | 'steps' | 'paste' | 'keep' | 'home' | JobKind }
 
 export interface Example { name: string, title: string, about: string, steps?: string[] }
 export interface Field { id: string, label: string, value: string, choices: string[] }

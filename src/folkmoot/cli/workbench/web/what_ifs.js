@@ -24,7 +24,7 @@ export function whatIfsView({ what_ifs }, tools, source) {
     heading('we change a rule?', 'the proposal'),
     what_ifs.filter(({ id }) => id === SLIDER).map(sliderView),
     h('div.chips', {}, chips(false)),
-    what_ifs.every(({ is_event }) => is_event) && h('p.small', {}, 'No ready-made proposal fits these rules.'),
+    what_ifs.every(({ is_event }) => is_event) && h('p.small', {}, 'No ready-made proposal fits these rules, but every cell of their table is one.'),
     !state.isPresenting && tools,
     heading('something happens?', 'under both rule sets'),
     h('div.chips', {}, chips(true)),
@@ -92,12 +92,13 @@ function settingsView() {
 }
 
 /** @param {string} line */
-function paste(line) {
+async function paste(line) {
   try {
     // Mail programs turn straight quotation marks into curly ones.
     const settings = JSON.parse(line.replace(/[\u201c\u201d\u201e]/g, '"'))
     if (!Object.values(settings).every(Array.isArray)) throw new TypeError()
-    send('edit', { op: 'settings', settings })
+    const answer = await send('edit', { op: 'settings', settings })
+    if (answer?.notice) change({ notice: answer.notice })
   } catch {
     change({ notice: `Expected a line from \u2018Copy my settings\u2019, found \u2018${line}\u2019.` })
   }

@@ -96,11 +96,12 @@ const results = new Helper((topic, message) => {
   if (!isStored) receive(topic, message)
 })
 const checks = new Helper()
+const presenter = new Helper()
 
 /** Compiles the engine, and returns whether it repeats a stored run exactly. */
 export async function startEngine() {
   module = await WebAssembly.compile(await unpack(shell.engine).arrayBuffer())
-  return !data.setup || JSON.stringify(await results.ask({ metrics: { text: data.setup.texts[1], replicate: 0 } })) === JSON.stringify(data.first_run)
+  return !data.setup || JSON.stringify(await results.ask({ first_run: data.setup })) === JSON.stringify(data.first_run)
 }
 
 /** The step that the results worker is at, and what ends when its task does. */
@@ -110,6 +111,7 @@ let latestTask = 0
 /** @param {{ revision: number, stem: string, text: string, setup: Saved['setup'] | null }} task */
 function simulate({ revision, stem, text, setup }) {
   latestTask = revision
+  presenter.end()
   if (isLongStep) results.end()
   if (!setup) return
   saved = { stem, setup }
@@ -177,15 +179,27 @@ export async function listen(listener) {
 export async function call(path, body) {
   if (path === 'library') return library()
   if (path === 'files' || path === 'records') return []
+  if (path === 'sample') return checks.ask({ post: { action: path, body } })
+  if (path === 'slide') return slide(body)
   if (path === 'jobs') return startJob(body.kind)
   if (path.startsWith('jobs/')) return job.end()
   const answer = await askEditor(path === 'open' ? await opening(body) : { post: { action: path, body } })
   if (path === 'open' && !body.revised_answers) keptAs = body.kept ?? body.kept_as ?? ''
   // What was only opened can be opened again, and needs no place in the browser.
-  const isOwnWork = path === 'edit' || path === 'pin' || body.answers || body.revised_answers
-  if (saved && isOwnWork) keep((keptAs ||= freeName(saved.stem)), saved)
+  const isOwnWork = path === 'edit' || path === 'pin' || path === 'fact' || body.answers || body.revised_answers
+  if (path === 'open') receive('unkept', false)
+  if (saved && isOwnWork) receive('unkept', !keep((keptAs ||= freeName(saved.stem)), saved))
   note(identity, JSON.stringify({ saved, keptAs }))
   return answer
+}
+
+/**
+ * A page shows its stored slides until its meeting is changed.
+ * @param {{ at: number }} request
+ */
+function slide(request) {
+  const stored = latestTask === storedRevision && data.slides
+  return stored ? (stored[request.at] ?? stored.at(-1)) : presenter.ask({ slide: { setup: saved?.setup, request } })
 }
 
 /**
@@ -223,10 +237,11 @@ async function startJob(kind) {
 /**
  * @param {string} format
  * @param {string} name
+ * @param {object} [privacy] What to leave out.
  */
-export async function download(format, name) {
+export async function download(format, name, privacy = {}) {
   if (format === 'brief_html') return offerFile(new Blob([brief]), name)
   const exporter = new Helper()
-  const setup = await askEditor({ post: { action: 'meeting', body: {} } })
+  const setup = await askEditor({ post: { action: 'meeting', body: privacy } })
   offerFile(new Blob([await exporter.ask({ export: { format, setup, shell } }).finally(() => exporter.end())]), name)
 }

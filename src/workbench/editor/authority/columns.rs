@@ -1,0 +1,59 @@
+//! Which bodies have a column, and in which order.
+
+use super::read::column_name;
+use super::stages::{Costs, columns_of, route_of};
+use super::tables::{Field, OWN_TEAM, Row, Tables};
+use super::values::Manner;
+use crate::edit::Tree;
+use folkmoot_base::format::distinct;
+
+/// Returns whether a row is a body. A group that only sits in other bodies is none.
+pub(super) fn is_body(row: &Row) -> bool {
+    Manner::read(row.get(Field::Decides)).is_some_and(|manner| manner != Manner::NoVote)
+        || row.path.starts_with("bodies.") && row.get(Field::Decides) != Manner::NoVote.to_string()
+}
+
+/// Returns the names of the columns, those in `preferred` first. A team has one only if a stage names it.
+pub(super) fn listed(tables: &Tables, preferred: &[String]) -> Vec<String> {
+    let is_used = |name: &str| tables.words_of(name).next().is_some();
+    let is_team = |row: &Row| row.path.starts_with("cells.");
+
+    let mut names = Vec::new();
+    if is_used(OWN_TEAM) || tables.people.iter().any(is_team) {
+        names.push(OWN_TEAM.to_owned());
+    }
+    let bodies = tables.people.iter().filter(|row| is_body(row));
+    let shown = bodies.filter(|row| !is_team(row) || is_used(row.name()));
+    names.extend(shown.map(|row| row.name().to_owned()));
+
+    distinct(preferred.iter().filter(|name| names.contains(name)).chain(&names).cloned())
+}
+
+/// Orders columns as the routes do, and otherwise leaves them as they are.
+pub(super) fn in_order_of_routes(tables: &Tables, scenario: &Tree) -> Vec<String> {
+    let mut successions = Vec::new();
+    for kind in &tables.kinds {
+        let route = route_of(scenario, &kind.row.path);
+        let named = |(stage, body): (&Tree, Option<&str>)| {
+            Some((column_name(tables, body?)?, Costs::of_stage(stage)))
+        };
+        let stages: Vec<_> = route.iter().zip(columns_of(route)).filter_map(named).collect();
+
+        for (at, (earlier, costs)) in stages.iter().enumerate() {
+            let later = stages[at + 1..].iter().filter(|(_, other)| other.overlaps(*costs));
+            successions.extend(later.map(|(later, _)| (*earlier, *later)));
+        }
+    }
+
+    let mut rest = tables.columns.clone();
+    let mut ordered = Vec::new();
+    while !rest.is_empty() {
+        let has_to_wait = |name: &String| {
+            rest.iter().any(|other| successions.contains(&(other.as_str(), name.as_str())))
+        };
+        // Routes that contradict each other leave no column free.
+        let next = rest.iter().position(|name| !has_to_wait(name)).unwrap_or(0);
+        ordered.push(rest.remove(next));
+    }
+    ordered
+}

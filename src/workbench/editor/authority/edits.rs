@@ -1,0 +1,409 @@
+//! The edits that the page can make in the tables, before any of them is written into a scenario.
+
+use super::tables::{Band, Field, Kind, OWN_TEAM, Row, Tables, is_same_name, refusal};
+use super::values::{Manner, allowed, read_money, spelled, tidy, without_guess};
+use super::word::{ALLOWED_WORDS, Word};
+use crate::editor::parts::checked_name;
+use crate::rejection::Rejection;
+use folkmoot_base::format::joined;
+use folkmoot_base::units::Money;
+use serde::Deserialize;
+
+/// How the name of a decision begins that removes somebody from a body.
+pub(super) const REMOVE_FROM: &str = "Remove from ";
+
+const MAX_CURRENCY_LENGTH: usize = 8;
+
+/// A row is named by its path, and a band by the hundredths above which it begins.
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case", tag = "edit")]
+pub enum TableEdit {
+    SetRow {
+        row: String,
+        field: Field,
+        value: String,
+    },
+    SetCell {
+        row: String,
+        above: Option<u64>,
+        column: String,
+        value: String,
+    },
+    SetLimit {
+        row: String,
+        above: u64,
+        value: String,
+    },
+    SplitBand {
+        row: String,
+        value: String,
+    },
+    AddPeople {
+        name: String,
+    },
+    AddDecision {
+        name: String,
+    },
+    /// With `above`, joins that band to the one before it.
+    RemoveRow {
+        row: String,
+        above: Option<u64>,
+    },
+    MoveColumn {
+        column: String,
+        is_earlier: bool,
+    },
+    PasteTables {
+        text: String,
+    },
+}
+
+impl TableEdit {
+    /// Returns the control that it comes from, if a later edit of that takes its place.
+    pub(super) fn control(&self) -> Option<String> {
+        match self {
+            TableEdit::SetRow { row, field, .. } => Some(format!("{row} {field:?}")),
+            TableEdit::SetCell { row, above, column, .. } => {
+                Some(format!("{row} {above:?} {column}"))
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns, as a text, what it replaces; `None` for an edit that concerns no rule of its own.
+    pub(super) fn target(&self, tables: &Tables) -> Option<String> {
+        let band = |path: &str, above: Option<u64>| {
+            let kind = tables.kinds.iter().find(|kind| kind.row.path == path)?;
+            let at = kind.bands.iter().position(|band| band.above == above.map(Money))?;
+            Some((&kind.bands[at.saturating_sub(1)].cells, &kind.bands[at].cells))
+        };
+
+        match self {
+            TableEdit::SetRow { row, field, .. } => Some(tables.row(row)?.get(*field).to_owned()),
+            TableEdit::SetCell { row, above, column, .. } => {
+                band(row, *above).map(|(_, cells)| format!("{:?}", cells.get(column)))
+            }
+            // A limit is there only where the cells on its two sides differ.
+            TableEdit::SetLimit { row, above, .. } => {
+                band(row, Some(*above)).map(|(below, cells)| (below != cells).to_string())
+            }
+            TableEdit::RemoveRow { row, above: Some(above) } => {
+                band(row, Some(*above)).map(|(_, cells)| format!("{cells:?}"))
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns whether the tables have the row that it names.
+    pub(super) fn fits(&self, tables: &Tables) -> bool {
+        match self {
+            TableEdit::SetRow { row, .. }
+            | TableEdit::SetCell { row, .. }
+            | TableEdit::SetLimit { row, .. }
+            | TableEdit::SplitBand { row, .. }
+            | TableEdit::RemoveRow { row, .. } => tables.row(row).is_some(),
+            _ => true,
+        }
+    }
+}
+
+fn no_such_row() -> Rejection {
+    Rejection::invalid("There is no such row.")
+}
+
+impl Tables {
+    /// Finds a row by its path; the empty one is that of the general values.
+    fn row(&self, path: &str) -> Option<&Row> {
+        let kinds = self.kinds.iter().map(|kind| &kind.row);
+        [&self.general].into_iter().chain(&self.people).chain(kinds).find(|row| row.path == path)
+    }
+
+    fn rows_mut(&mut self) -> impl Iterator<Item = &mut Row> {
+        let kinds = self.kinds.iter_mut().map(|kind| &mut kind.row);
+        [&mut self.general].into_iter().chain(&mut self.people).chain(kinds)
+    }
+
+    fn kind_mut(&mut self, path: &str) -> Result<&mut Kind, Rejection> {
+        self.kinds.iter_mut().find(|kind| kind.row.path == path).ok_or_else(no_such_row)
+    }
+
+    pub(super) fn set_row(
+        &mut self,
+        path: &str,
+        field: Field,
+        typed: &str,
+    ) -> Result<(), Rejection> {
+        let old = self.row(path).ok_or_else(no_such_row)?.clone();
+        let fields = match path.split('.').next() {
+            Some("") => &Field::GENERAL[..],
+            Some("decisions") => &Field::OF_DECISIONS,
+            _ => &Field::OF_PEOPLE,
+        };
+        if !fields.contains(&field) || field == Field::Above {
+            return Err(Rejection::invalid("This row has no such column."));
+        }
+
+        let mut new = old.clone();
+        new.set(field, read_value(self, &old, field, typed)?);
+        if new == old {
+            return Ok(());
+        }
+        let votes = self.words_of(old.name()).any(|word| word.rule.mechanism() == "vote");
+        if field == Field::Decides && votes && Manner::read(new.get(field)) == Some(Manner::AnyDay)
+        {
+            return Err(new.refusal(field, "meetings or a ballot, since it votes in some cell"));
+        }
+        clear_dependants(&mut new, &old, field);
+
+        if field == Field::Name {
+            self.rename(old.name(), new.name());
+        }
+        let currencies = [old.get(Field::Currency), new.get(Field::Currency)].map(str::to_owned);
+        *self.rows_mut().find(|row| row.path == path).ok_or_else(no_such_row)? = new;
+        if field == Field::Currency {
+            self.respell_sums(&currencies);
+        }
+        Ok(())
+    }
+
+    /// Refuses a proposal that differs in something that is no rule, since the comparison would credit it with that.
+    pub(super) fn refuse_other_circumstances(&self, old: &Tables) -> Result<(), Rejection> {
+        let kinds = self.kinds.iter().map(|kind| &kind.row);
+        let rows = self.people.iter().chain(kinds).filter(|row| !row.path.is_empty());
+        let fields = [&Field::GENERAL[..], &[Field::AYear, Field::Typically]].concat();
+
+        for row in rows.chain([&self.general]) {
+            let Some(earlier) = old.row(&row.path) else { continue };
+            let differs = |field: &&Field| row.get(**field) != earlier.get(**field);
+            let attendance = [Field::TakePart];
+            let is_same_way = row.get(Field::Decides) == earlier.get(Field::Decides);
+            let mut checked = fields.iter().chain(&attendance[..usize::from(is_same_way)]);
+
+            if let Some(field) = checked.find(differs) {
+                return Err(row.refusal(
+                    *field,
+                    "the present value, which can only be corrected under \u{2018}Now\u{2019}",
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    fn respell_sums(&mut self, [old, new]: &[String; 2]) {
+        let sums = [Field::Balance, Field::Costs, Field::Pays, Field::MayApprove, Field::Typically];
+        for row in self.rows_mut() {
+            for field in sums {
+                let bare = row.get(field).replace(old, "");
+                if let Some(value) = spelled(field, &bare, new) {
+                    row.set(field, value);
+                }
+            }
+        }
+    }
+
+    /// Gives every reference to a row of the first table its new name.
+    pub(super) fn rename(&mut self, old: &str, new: &str) {
+        for row in self.rows_mut() {
+            for field in [Field::From, Field::By, Field::AskedBy] {
+                if row.get(field) == old {
+                    row.set(field, new);
+                }
+            }
+            if row.get(Field::Decision) == format!("{REMOVE_FROM}{old}") {
+                row.set(Field::Decision, format!("{REMOVE_FROM}{new}"));
+            }
+        }
+
+        for column in self.columns.iter_mut().filter(|column| *column == old) {
+            new.clone_into(column);
+        }
+        for band in self.kinds.iter_mut().flat_map(|kind| &mut kind.bands) {
+            if let Some(word) = band.cells.remove(old) {
+                band.cells.insert(new.to_owned(), word);
+            }
+        }
+    }
+
+    pub(super) fn set_cell(
+        &mut self,
+        path: &str,
+        above: Option<Money>,
+        column: &str,
+        typed: &str,
+    ) -> Result<(), Rejection> {
+        if !self.columns.iter().any(|own| own == column) {
+            return Err(Rejection::invalid("There is no such column."));
+        }
+
+        let Kind { row, bands, .. } = self.kind_mut(path)?;
+        let band = bands.iter_mut().find(|band| band.above == above).ok_or_else(no_such_row)?;
+        match read_cell([row.name(), column], typed, band.cells.get(column))? {
+            Some(word) => band.cells.insert(column.to_owned(), word),
+            None => band.cells.remove(column),
+        };
+        Ok(())
+    }
+
+    fn read_limit(&self, path: &str, typed: &str) -> Result<Money, Rejection> {
+        let name = self.row(path).ok_or_else(no_such_row)?.name();
+        let refused = || refusal(name, "above", &allowed(Field::Above, self.currency()), typed);
+        read_money(typed, self.currency()).filter(|above| above.0 > 0).ok_or_else(refused)
+    }
+
+    pub(super) fn split_band(&mut self, path: &str, typed: &str) -> Result<(), Rejection> {
+        let above = self.read_limit(path, typed)?;
+        self.kind_mut(path)?.split(above);
+        Ok(())
+    }
+
+    /// Moves the limit of a band. A neighbour that the limit reaches is taken over.
+    pub(super) fn set_limit(
+        &mut self,
+        path: &str,
+        old: Money,
+        typed: &str,
+    ) -> Result<(), Rejection> {
+        let new = self.read_limit(path, typed)?;
+        let kind = self.kind_mut(path)?;
+        let at =
+            kind.bands.iter().position(|band| band.above == Some(old)).ok_or_else(no_such_row)?;
+
+        let cells = kind.bands[if new > old { at - 1 } else { at }].cells.clone();
+        let passed = Some(old.min(new))..Some(old.max(new));
+        kind.split(new);
+        for band in kind.bands.iter_mut().filter(|band| passed.contains(&band.above)) {
+            band.cells = cells.clone();
+        }
+        kind.bands.dedup_by(|band, before| band.cells == before.cells && band.above != Some(new));
+        Ok(())
+    }
+
+    pub(super) fn add_people(&mut self, name: &str) -> Result<(), Rejection> {
+        let mut row = Row::default();
+        row.set(Field::Name, read_value(self, &row, Field::Name, name)?);
+        row.set(Field::People, "5");
+        row.set(Field::Decides, Manner::AnyDay.to_string());
+        self.people.push(row);
+        Ok(())
+    }
+
+    pub(super) fn add_decision(&mut self, name: &str) -> Result<(), Rejection> {
+        let mut row = Row::default();
+        row.set(Field::Decision, read_value(self, &row, Field::Decision, name)?);
+        let asker = self.columns.iter().find(|column| *column != OWN_TEAM);
+        row.set(Field::AskedBy, asker.cloned().unwrap_or_default());
+        self.kinds.push(Kind { row, bands: vec![Band::default()], streams: Vec::new() });
+        Ok(())
+    }
+
+    pub(super) fn remove_row(&mut self, path: &str, above: Option<Money>) -> Result<(), Rejection> {
+        if above.is_some() {
+            self.kind_mut(path)?.bands.retain(|band| band.above != above);
+            return Ok(());
+        }
+
+        let name = self.row(path).ok_or_else(no_such_row)?.name().to_owned();
+        if self.people.iter().any(|row| row.path == path) {
+            let bands = self.kinds.iter_mut().flat_map(|kind| &mut kind.bands);
+            bands.for_each(|band| drop(band.cells.remove(&name)));
+        }
+        self.people.retain(|row| row.path != path);
+        self.kinds.retain(|kind| kind.row.path != path);
+        Ok(())
+    }
+
+    pub(super) fn move_column(&mut self, column: &str, is_earlier: bool) -> Result<(), Rejection> {
+        let at = self.columns.iter().position(|own| own == column);
+        let to = at.and_then(|at| if is_earlier { at.checked_sub(1) } else { Some(at + 1) });
+        let Some((at, to)) = at.zip(to).filter(|(_, to)| *to < self.columns.len()) else {
+            return Err(Rejection::invalid("There is no column to change places with."));
+        };
+        self.columns.swap(at, to);
+        Ok(())
+    }
+}
+
+/// Empties the values that make no sense once a field has changed.
+fn clear_dependants(new: &mut Row, old: &Row, field: Field) {
+    if matches!(field, Field::From | Field::By) && new.get(field).is_empty() {
+        [Field::From, Field::By, Field::Term].into_iter().for_each(|it| new.set(it, ""));
+    }
+
+    let manners = [&*new, old].map(|row| Manner::read(row.get(Field::Decides)));
+    let [Some(manner), Some(earlier)] = manners else { return };
+    if manner.is_like(&earlier) {
+        return;
+    }
+    if matches!(manner, Manner::NoVote | Manner::AnyDay) {
+        [Field::Quorum, Field::Proxies, Field::TakePart].into_iter().for_each(|it| new.set(it, ""));
+    }
+    if without_guess(new.get(Field::TakePart)).0 {
+        new.set(Field::TakePart, "");
+    }
+}
+
+/// Returns the standard spelling of what was typed into a field of a row.
+pub(super) fn read_value(
+    tables: &Tables,
+    row: &Row,
+    field: Field,
+    typed: &str,
+) -> Result<String, Rejection> {
+    let typed = tidy(typed);
+    let old = row.get(field);
+    let is_name = matches!(field, Field::Organisation | Field::Name | Field::Decision);
+    let is_unchanged = if is_name { typed == tidy(old) } else { is_same_name(&typed, &tidy(old)) };
+    if is_unchanged && !typed.is_empty() {
+        return Ok(old.to_owned());
+    }
+
+    let name = if row.name().is_empty() && is_name { &typed } else { row.name() };
+    let refused = |expected: &str| refusal(name, field.heading(), expected, &typed);
+    let expected = allowed(field, tables.currency());
+    match field {
+        Field::Organisation | Field::Currency if typed.is_empty() => Ok(typed),
+        Field::Currency => {
+            let has_digit = typed.contains(|letter: char| letter.is_ascii_digit());
+            if has_digit || typed.chars().count() > MAX_CURRENCY_LENGTH {
+                return Err(refused(&expected));
+            }
+            let is_code = typed.len() > 1 && typed.ends_with(char::is_alphabetic);
+            Ok(if is_code { format!("{typed} ") } else { typed })
+        }
+        _ if is_name => {
+            let is_taken = match field {
+                Field::Name => tables.person(&typed).is_some() || is_same_name(&typed, OWN_TEAM),
+                Field::Decision => tables.kind(&typed).is_some(),
+                _ => false,
+            };
+            if is_taken && !is_same_name(&typed, old) {
+                return Err(refused("a name that no other row has"));
+            }
+            checked_name(&typed, "").map(str::to_owned).map_err(|_| refused(&expected))
+        }
+        _ if field.is_reference() && !typed.is_empty() => {
+            let names: Vec<String> = tables.people.iter().map(|it| it.name().to_owned()).collect();
+            let found = tables.person(&typed).map(|row| row.name().to_owned());
+            found.ok_or_else(|| refused(&joined(&names, "or")))
+        }
+        _ => spelled(field, &typed, tables.currency()).ok_or_else(|| refused(&expected)),
+    }
+}
+
+/// Reads the cell of a row and a column. A stage that no word fits stays if it is `known` there.
+pub(super) fn read_cell(
+    [row, column]: [&str; 2],
+    typed: &str,
+    known: Option<&Word>,
+) -> Result<Option<Word>, Rejection> {
+    let typed = tidy(typed);
+    if typed.is_empty() {
+        return Ok(None);
+    }
+
+    let word = match Word::read(&typed) {
+        Some(word) if word.is_fixed() => known.filter(|known| known.is_fixed()).cloned(),
+        word => word,
+    };
+    word.map(Some).ok_or_else(|| refusal(row, column, ALLOWED_WORDS, &typed))
+}

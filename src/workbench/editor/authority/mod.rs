@@ -1,0 +1,263 @@
+//! The two tables, "Who is there?" and "Who decides what?": a view of a scenario's text that can be edited.
+//!
+//! ```text
+//!   text --read--> Tables --edit or paste--> Tables --write what differs--> text
+//! ```
+//!
+//! Its rows, and the words in which a row is read back, are those of the reports' table of who decides what.
+
+mod columns;
+mod edits;
+mod read;
+mod stages;
+mod tables;
+mod text;
+mod values;
+mod view;
+mod word;
+mod write;
+
+pub(super) use edits::TableEdit;
+pub(super) use view::view;
+
+use crate::edit::key_of;
+use crate::rejection::Rejection;
+use crate::session::{NamedProposal, Session, Side};
+use folkmoot_base::text::visible;
+use folkmoot_base::units::Money;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::story::authority::{self, AuthorityTable};
+use stages::votes_of;
+use std::sync::Arc;
+use tables::{Field, Row, Tables};
+use values::Manner;
+
+/// The tables with which "From your bylaws" begins.
+const FIRST_TABLES: &str = "\
+currency\t€
+name\tpeople\teach pays\tchosen from\tdecides\tquorum
+Board\t5\t\tMembers\tevery month\t3
+Members\t50\t20 a month\t\tevery year\t20 %
+decision\tasked by\ta year\ttypically\tBoard\tMembers
+Purchase\tBoard\tabout 24\t300\tmajority
+";
+
+/// The tables as they were last edited. They have what a scenario cannot hold yet: the terms of a ballot
+/// in which nothing is decided, a band that is like its neighbour, and the order of empty columns.
+#[derive(Default)]
+pub(super) struct Unwritten {
+    tables: Tables,
+    revision: u64,
+}
+
+/// Returns the scenario that pasted tables describe; for an empty text, one to start from.
+pub(crate) fn scenario_text(pasted: &str) -> Result<String, Rejection> {
+    let pasted = if pasted.is_empty() { FIRST_TABLES } else { pasted };
+    let mut tables = text::paste(pasted, &Tables::default())?;
+    write::complete(&mut tables)?;
+
+    let text = write::write(write::BLANK, &Tables::default(), &tables)?;
+    Scenario::parse("our-rules", &text)?;
+    Ok(text)
+}
+
+/// Makes an edit in the draft if it `is_proposed`. Otherwise it corrects the present rules, and with
+/// them the draft and the kept proposals.
+pub(super) fn apply(
+    session: &mut Session,
+    unwritten: &mut Unwritten,
+    edit: &TableEdit,
+    is_proposed: bool,
+) -> Result<(), Rejection> {
+    session.valid_pair()?;
+    let is_circumstance =
+        matches!(edit, TableEdit::SetRow { field, .. } if field.is_circumstance());
+    let is_proposed = is_proposed && !is_circumstance;
+
+    let control = edit.control().map(|control| format!("tables {is_proposed} {control}"));
+    let mut texts = session.before_edits_of(control.as_deref()).clone();
+    let sides = [session.load_side(&texts[0], None)?, session.load_side(&texts[1], None)?];
+    let editor = Editor { session, unwritten, edit, rows: common_table(session, &sides).rows };
+    let old = sides.each_ref().map(|side| editor.tables(side));
+
+    // A row that only the draft has is edited there.
+    let own = usize::from(is_proposed || !edit.fits(&old[0]));
+    let wanted = edited(&old[own], edit)?;
+    if own == 1 && matches!(edit, TableEdit::PasteTables { .. }) {
+        wanted.refuse_other_circumstances(&old[1])?;
+    }
+
+    if wanted != old[own] {
+        texts[own] = if own == 0 && editor.may_start_afresh(&sides, &old[0]) {
+            scenario_text(&text::copy(&wanted))?
+        } else {
+            written(session, &sides[own], &old[own], &wanted)?
+        };
+    }
+
+    let mut named = session.named.clone();
+    if own == 0 && sides[0].text == sides[1].text {
+        texts[1] = texts[0].clone();
+    } else if own == 0 && wanted != old[0] {
+        texts[1] = editor.follow(&old[0], &sides[1])?;
+    }
+    if own == 0 && texts[0] != session.texts[0] {
+        named = editor.kept_proposals(&texts[0])?;
+    }
+
+    session.named = named;
+    session.change(texts, control);
+    *unwritten = Unwritten { tables: wanted, revision: session.revision };
+    Ok(())
+}
+
+/// Returns the table of who decides what of two sides and the kept proposals, whose bands all of them share.
+fn common_table(session: &Session, sides: &[Arc<Side>; 2]) -> AuthorityTable {
+    let kept = session.named.iter().filter_map(|proposal| session.named_sides(proposal));
+    let all: Vec<Arc<Side>> = sides.iter().cloned().chain(kept.map(|[_, side]| side)).collect();
+    AuthorityTable::of(&all.iter().map(|side| &side.scenario).collect::<Vec<_>>())
+}
+
+/// One edit, and what it is made against.
+struct Editor<'e> {
+    session: &'e Session,
+    unwritten: &'e Unwritten,
+    edit: &'e TableEdit,
+    rows: Vec<authority::Row>,
+}
+
+impl Editor<'_> {
+    fn tables(&self, side: &Side) -> Tables {
+        shown(side, &self.rows, self.unwritten, self.session.revision)
+    }
+
+    /// Returns whether the tables are all that a scenario says, and nothing refers to its keys. It is then
+    /// written anew, so that its text does not depend on the order of the edits.
+    fn may_start_afresh(&self, [baseline, draft]: &[Arc<Side>; 2], tables: &Tables) -> bool {
+        // Written anew under another name, a motion would become an ordinary request.
+        let renames_motion = matches!(self.edit, TableEdit::SetRow { row, field: Field::Decision, .. }
+            if tables.kinds.iter().any(|kind| kind.row.path == *row && kind.streams.is_empty()));
+
+        !renames_motion
+            && baseline.text == draft.text
+            && self.session.named.is_empty()
+            && self.session.events.is_empty()
+            && baseline.text.starts_with(write::BLANK)
+            && scenario_text(&text::copy(tables)).is_ok_and(|text| text == baseline.text)
+    }
+
+    /// Returns the text of a proposal after a correction of the `present` tables. What it proposes stays.
+    fn follow(&self, present: &Tables, proposal: &Side) -> Result<String, Rejection> {
+        if matches!(self.edit, TableEdit::PasteTables { .. }) {
+            return Err(Rejection::invalid(
+                "These tables would replace the proposals too. Paste them under \u{2018}Proposed\u{2019}, or take all proposals back first.",
+            ));
+        }
+
+        let old = self.tables(proposal);
+        if !self.edit.fits(&old) || self.edit.target(present) != self.edit.target(&old) {
+            return Ok(proposal.text.clone());
+        }
+        written(self.session, proposal, &old, &edited(&old, self.edit)?)
+    }
+
+    /// Returns the kept proposals as they are beside a corrected baseline.
+    fn kept_proposals(&self, baseline: &str) -> Result<Vec<NamedProposal>, Rejection> {
+        let mut all = self.session.named.clone();
+        for proposal in &mut all {
+            let Some([present, kept]) = self.session.named_sides(proposal) else { continue };
+            let text =
+                self.follow(&self.tables(&present), &kept).map_err(|Rejection(_, why)| {
+                    let name = visible(&proposal.name);
+                    Rejection::invalid(format!(
+                        "This does not fit the kept proposal \u{2018}{name}\u{2019}. {why}"
+                    ))
+                })?;
+            proposal.texts = [baseline.to_owned(), text];
+        }
+        Ok(all)
+    }
+}
+
+fn edited(old: &Tables, edit: &TableEdit) -> Result<Tables, Rejection> {
+    let mut tables = old.clone();
+    match edit {
+        TableEdit::SetRow { row, field, value } => tables.set_row(row, *field, value)?,
+        TableEdit::SetCell { row, above, column, value } => {
+            tables.set_cell(row, above.map(Money), column, value)?;
+        }
+        TableEdit::SetLimit { row, above, value } => tables.set_limit(row, Money(*above), value)?,
+        TableEdit::SplitBand { row, value } => tables.split_band(row, value)?,
+        TableEdit::AddPeople { name } => tables.add_people(name)?,
+        TableEdit::AddDecision { name } => tables.add_decision(name)?,
+        TableEdit::RemoveRow { row, above } => tables.remove_row(row, above.map(Money))?,
+        TableEdit::MoveColumn { column, is_earlier } => tables.move_column(column, *is_earlier)?,
+        TableEdit::PasteTables { text } => tables = text::paste(text, old)?,
+    }
+
+    if tables != *old {
+        write::complete(&mut tables)?;
+    }
+    Ok(tables)
+}
+
+/// Returns the text of a side with other tables, after checking that it is valid and has their cells.
+fn written(
+    session: &Session,
+    side: &Side,
+    old: &Tables,
+    new: &Tables,
+) -> Result<String, Rejection> {
+    let text = write::write(&side.text, old, new)?;
+    let result = session.load_side(&text, None).map_err(|problems| {
+        Rejection::invalid(format!("The rules would be invalid. {}", Rejection::from(problems).1))
+    })?;
+
+    let found = read::tables(&result, &AuthorityTable::of(&[&result.scenario]).rows);
+    for wanted in new.kinds.iter().filter(|kind| !kind.streams.is_empty()) {
+        let Some(kind) = found.kinds.iter().find(|it| it.row.path == wanted.row.path) else {
+            continue;
+        };
+        let is_as_wanted = |at: usize| {
+            let cells = &kind.bands[kind.band_of(wanted.cost_in(at))].cells;
+            cells.len() == wanted.bands[at].cells.len()
+        };
+        if !(0..wanted.bands.len()).all(is_as_wanted) {
+            let reason = "a body decides twice on this route, so its cells cannot say it all";
+            return Err(wanted.row.needs_details(Field::Decision, reason));
+        }
+    }
+    Ok(text)
+}
+
+/// Returns the tables of a side, with what has been entered and is not in its text yet.
+fn shown(side: &Side, rows: &[authority::Row], unwritten: &Unwritten, revision: u64) -> Tables {
+    let mut tables = read::tables(side, rows);
+
+    for row in &mut tables.people {
+        let Some(entered) = unwritten.tables.person(row.name()) else { continue };
+        if awaits_its_ballot(side, row, entered) {
+            for field in [Field::Decides, Field::Quorum, Field::Proxies, Field::TakePart] {
+                row.set(field, entered.get(field));
+            }
+        }
+    }
+
+    if unwritten.revision == revision {
+        for kind in &mut tables.kinds {
+            let bands = unwritten.tables.kind(kind.row.name()).into_iter().flat_map(|it| &it.bands);
+            bands.filter_map(|band| band.above).for_each(|above| kind.split(above));
+        }
+    }
+
+    tables.columns = columns::listed(&tables, &unwritten.tables.columns);
+    tables.columns = columns::in_order_of_routes(&tables, &side.authored);
+    tables
+}
+
+/// Returns whether a body was entered with a ballot, whose terms no stage holds yet.
+fn awaits_its_ballot(side: &Side, row: &Row, entered: &Row) -> bool {
+    Manner::read(row.get(Field::Decides)) == Some(Manner::AnyDay)
+        && matches!(Manner::read(entered.get(Field::Decides)), Some(Manner::Ballot(_)))
+        && votes_of(&side.authored, key_of(&row.path)).is_empty()
+}

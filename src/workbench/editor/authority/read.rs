@@ -1,0 +1,387 @@
+//! Reads the two tables from a rule set.
+
+use super::stages::{Costs, OWN_CELL, columns_of, route_of, votes_of};
+use super::tables::{Band, Field, Kind, OWN_TEAM, Row, Stream, Tables, is_same_name};
+use super::values::{
+    A_REQUEST, GUESS, Manner, Meetings, ONCE, PROXIES, Quorum, Sum, Term, in_hundredths,
+    length_of_period, share_in_words, spelled, sums_in_words,
+};
+use super::word::Word;
+use crate::edit::{Tree, join, key_of, kind_path};
+use crate::roles::{groups_of, is_known, is_team, pledged};
+use crate::session::Side;
+use folkmoot_base::format::{self, distinct, exact_money, list};
+use folkmoot_base::text::capital;
+use folkmoot_model::scenario::{Body, Group, Pays, Source, number};
+use folkmoot_model::story::authority;
+
+/// The share of ideas that members submit, with the default merit: they withhold those that they judge bad.
+pub(super) const SUBMITTED_SHARE: f64 = 0.7;
+
+/// Stands for what a cell cannot hold.
+const SEE_DETAILS: &str = "see Details";
+
+/// Reads a rule set. Its bands are those of the `rows` of the table of who decides what.
+pub(super) fn tables(side: &Side, rows: &[authority::Row]) -> Tables {
+    let mut reader = Reader { side, tables: Tables::default() };
+    reader.read_general();
+    reader.list_people();
+    reader.tables.people = reader.tables.people.iter().map(|row| reader.person(row)).collect();
+
+    let keys = distinct(rows.iter().map(|row| row.kind.as_str()));
+    reader.tables.kinds = keys.into_iter().filter_map(|key| reader.kind(key, rows)).collect();
+    reader.tables
+}
+
+/// Returns the name of the column of a stage's body.
+pub(super) fn column_name<'t>(tables: &'t Tables, body: &str) -> Option<&'t str> {
+    if body == OWN_CELL {
+        return Some(OWN_TEAM);
+    }
+    let is_it = |row: &&Row| !row.path.starts_with("people.") && key_of(&row.path) == body;
+    tables.people.iter().find(is_it).map(Row::name)
+}
+
+struct Reader<'s> {
+    side: &'s Side,
+    tables: Tables,
+}
+
+impl Reader<'_> {
+    /// Returns a value in the author's spelling, or else its default.
+    fn value(&self, path: &str) -> Option<&Tree> {
+        self.side.authored.at(path).or_else(|| self.side.resolved.at(path))
+    }
+
+    fn sum(&self, table: &Tree) -> Option<Sum> {
+        let amount = in_hundredths(number(table.child("amount")?.plain())?);
+        let length = table.child("every").or(table.child("within")).map(Tree::plain);
+        let every = length.or_else(|| length_of_period(table.child("per")?.plain()))?;
+        Some(Sum { amount, every: Some(every.to_owned()) })
+    }
+
+    fn read_general(&mut self) {
+        let scenario = &self.side.scenario;
+        let currency = &scenario.currency;
+        let balance = self.value("treasury.balance").and_then(|it| number(it.plain()));
+        let balance = balance.map(|amount| exact_money(currency, in_hundredths(amount)));
+        let costs = self.value("treasury.costs").and_then(|costs| self.sum(costs));
+
+        let general = &mut self.tables.general;
+        let organisation = scenario.names.get("organisation").cloned();
+        general.set(Field::Organisation, organisation.unwrap_or_default());
+        general.set(Field::Currency, currency);
+        general.set(Field::Balance, balance.unwrap_or_default());
+        general.set(Field::Costs, costs.map(|it| it.in_words(currency, ONCE)).unwrap_or_default());
+    }
+
+    /// Adds a row with only a name for each body, and for each group that is not a body's own.
+    fn list_people(&mut self) {
+        let scenario = &self.side.scenario;
+        let is_cell = |key: &str| scenario.cells.iter().any(|cell| cell.name == key);
+        let has_own_members = |body: &Body| {
+            body.elected.is_none() && body.drawn.is_none() && body.eligibility.among.is_empty()
+        };
+        let has_namesake = |group: &Group| {
+            scenario.bodies.iter().any(|body| body.name == group.name && has_own_members(body))
+        };
+
+        for body in &scenario.bodies {
+            let is_own = |group: &&Group| {
+                let is_only = body.groups.len() == 1 && !has_namesake(group);
+                let is_free = self.row_of_group(&group.name).is_none();
+                has_own_members(body) && is_free && (group.name == body.name || is_only)
+            };
+            let group = groups_of(scenario, body).find(is_own).map(|it| self.group_path(it));
+            let table = if is_cell(&body.name) { "cells" } else { "bodies" };
+            self.add_person(Row::at(join(table, &body.name), group));
+        }
+
+        for group in &scenario.groups {
+            let path = self.group_path(group);
+            if self.row_of_group(&group.name).is_none() && self.side.authored.at(&path).is_some() {
+                self.add_person(Row::at(path.clone(), Some(path)));
+            }
+        }
+    }
+
+    fn group_path(&self, group: &Group) -> String {
+        join(if is_team(&self.side.scenario, group) { "cells" } else { "people" }, &group.name)
+    }
+
+    fn row_of_group(&self, key: &str) -> Option<&Row> {
+        self.tables.people.iter().find(|row| row.group.as_deref().map(key_of) == Some(key))
+    }
+
+    fn add_person(&mut self, mut row: Row) {
+        let is_taken =
+            |name: &str| is_same_name(name, OWN_TEAM) || self.tables.person(name).is_some();
+        row.set(Field::Name, self.free_name(&row.path, &is_taken));
+        self.tables.people.push(row);
+    }
+
+    /// Returns what a part is called, with a number if an earlier row has that name.
+    fn free_name(&self, path: &str, is_taken: &dyn Fn(&str) -> bool) -> String {
+        let name = capital(&self.side.scenario.called(key_of(path)));
+        let mut names = (1..).map(|n| if n == 1 { name.clone() } else { format!("{name} ({n})") });
+        names.find(|name| !is_taken(name)).expect("numbers do not end")
+    }
+
+    fn name_of_body(&self, key: &str) -> String {
+        column_name(&self.tables, key).unwrap_or(key).to_owned()
+    }
+
+    fn person(&self, listed: &Row) -> Row {
+        let scenario = &self.side.scenario;
+        let mut row = listed.clone();
+        let key = key_of(&listed.path);
+        let own_key = listed.group.as_deref().map(key_of);
+        let own = scenario.groups.iter().find(|group| Some(group.name.as_str()) == own_key);
+
+        if let Some(group) = own {
+            row.set(Field::People, format::count(group.count));
+            row.set(Field::Pays, self.payments(group));
+        }
+
+        let is_group = listed.path.starts_with("people.");
+        match scenario.bodies.iter().find(|body| body.name == key && !is_group) {
+            Some(body) => {
+                self.read_seats(&mut row, body);
+                self.read_manner(&mut row);
+                row.set(Field::MayApprove, self.limit(&listed.path));
+            }
+            None => row.set(Field::Decides, self.describe_seats_of(key)),
+        }
+        row
+    }
+
+    fn describe_seats_of(&self, group: &str) -> String {
+        let scenario = &self.side.scenario;
+        let has_it = |body: &&Body| groups_of(scenario, body).any(|it| it.name == group);
+        let bodies = scenario.bodies.iter().filter(has_it);
+        let names: Vec<String> = bodies.map(|body| self.name_of_body(&body.name)).collect();
+        if names.is_empty() { Manner::NoVote.to_string() } else { format!("as {}", list(&names)) }
+    }
+
+    fn payments(&self, group: &Group) -> String {
+        let is_uniform = group.pledge.moments().1 <= 0.0
+            && group.members.iter().all(|member| member.pledge.is_none());
+        if !is_uniform {
+            return SEE_DETAILS.to_owned();
+        }
+
+        let each = in_hundredths(pledged(group) / f64::from(group.count.max(1)));
+        let pledge = (each.0 > 0).then_some(Sum { amount: each, every: None });
+        let dues = self.value(&format!("{}.dues", self.group_path(group)));
+        let sums: Vec<Sum> = pledge.into_iter().chain(dues.and_then(|it| self.sum(it))).collect();
+        sums_in_words(&sums, self.tables.currency(), ONCE)
+    }
+
+    fn limit(&self, path: &str) -> String {
+        let Some(limit) = self.value(&format!("{path}.limit")) else { return String::new() };
+        let request = limit.child("request").and_then(|it| number(it.plain()));
+        let request = request.map(|amount| Sum { amount: in_hundredths(amount), every: None });
+
+        let sums: Vec<Sum> = request.into_iter().chain(self.sum(limit)).collect();
+        if sums.is_empty() {
+            return SEE_DETAILS.to_owned();
+        }
+        sums_in_words(&sums, self.tables.currency(), A_REQUEST)
+    }
+
+    fn read_seats(&self, row: &mut Row, body: &Body) {
+        let scenario = &self.side.scenario;
+        let others = groups_of(scenario, body).filter_map(|group| self.row_of_group(&group.name));
+        let others = others.filter(|other| other.path != row.path);
+        let mut sources: Vec<String> = others.map(|other| other.name().to_owned()).collect();
+        if !body.eligibility.among.is_empty() {
+            let among = body.eligibility.among.iter();
+            sources = among.map(|id| self.name_of_body(&scenario.bodies[id.idx()].name)).collect();
+        }
+
+        if row.group.is_none() {
+            row.set(Field::People, format::count(body.seats(&scenario.groups)));
+            row.set(Field::From, list(&sources));
+        } else if !sources.is_empty() {
+            row.set(Field::From, format!("also {}", list(&sources)));
+        }
+
+        if let Some(election) = &body.elected {
+            let term = self.value(&format!("{}.elected.term", row.path));
+            row.set(Field::People, format::count(election.seats));
+            row.set(Field::By, self.name_of_body(&scenario.bodies[election.by.idx()].name));
+            let most = self
+                .value(&format!("{}.elected.terms", row.path))
+                .and_then(|it| it.plain().parse().ok());
+            row.set(
+                Field::Term,
+                Term { length: term.map_or("", Tree::plain).to_owned(), most }.to_string(),
+            );
+        }
+    }
+
+    /// Reads when a body decides, its quorum, its proxies and how many take part.
+    fn read_manner(&self, row: &mut Row) {
+        let votes = votes_of(&self.side.authored, key_of(&row.path));
+        let is_by_ballot = votes.iter().all(|vote| vote.child("period").is_some());
+        let meets = self.side.authored.at(&format!("{}.meets", row.path));
+
+        let (manner, quorum, taking_part) = match (votes.first(), meets) {
+            (Some(vote), _) if is_by_ballot => {
+                let length = vote.child("period").map_or("", Tree::plain).to_owned();
+                let turnout = row.group.as_ref().map(|group| format!("{group}.turnout"));
+                (Manner::Ballot(length), vote.child("quorum"), turnout)
+            }
+            (_, Some(meets)) => {
+                let attendance = format!("{}.meets.attendance", row.path);
+                (Manner::Meets(meetings(meets)), meets.child("quorum"), Some(attendance))
+            }
+            _ => (Manner::AnyDay, None, None),
+        };
+        row.set(Field::Decides, manner.to_string());
+        row.set(Field::Quorum, quorum.map(describe_quorum).unwrap_or_default());
+
+        let counts_proxies = meets.and_then(|it| it.child("proxies")).map(Tree::plain);
+        if counts_proxies == Some("count")
+            || votes.iter().any(|it| it.child("delegation").is_some())
+        {
+            row.set(Field::Proxies, PROXIES);
+        }
+
+        if let Some(path) = taking_part
+            && let Some(share) = self.value(&path).and_then(|it| number(it.plain()))
+        {
+            let guess = if is_known(&self.side.authored, &path) { "" } else { GUESS };
+            let percent = format!("{}%", format::plain(100.0 * share, 2));
+            row.set(Field::TakePart, format!("{guess}{}", share_in_words(&percent)));
+        }
+    }
+
+    fn kind(&self, key: &str, rows: &[authority::Row]) -> Option<Kind> {
+        let scenario = &self.side.scenario;
+        let at = scenario.kinds.iter().position(|kind| kind.name == key)?;
+        let mut kind = Kind { row: Row::at(kind_path(key), None), ..Kind::default() };
+        kind.row.set(Field::Decision, self.name_of_kind(at));
+
+        let is_own = |source: &&Source| source.kind.idx() == at && !source.is_attack();
+        let sources: Vec<&Source> = scenario.sources.iter().filter(is_own).collect();
+        let askers =
+            sources.iter().map(|it| self.name_of_body(&scenario.bodies[it.body.idx()].name));
+        kind.row.set(Field::AskedBy, list(&distinct(askers)));
+        self.read_requests(&mut kind, &sources);
+
+        let limits = rows.iter().filter(|row| row.kind == key).skip(1).map(|row| row.band.above);
+        let band = |above| Band { above, ..Band::default() };
+        kind.bands = [None].into_iter().chain(limits).map(band).collect();
+
+        let route = route_of(&self.side.authored, &kind.row.path);
+        for (stage, body) in route.iter().zip(columns_of(route)) {
+            let Some(column) = body.and_then(|body| column_name(&self.tables, body)) else {
+                continue;
+            };
+            for at in 0..kind.bands.len() {
+                if Costs::of_stage(stage).contains(kind.cost_in(at)) {
+                    kind.bands[at].cells.insert(column.to_owned(), Word::of_stage(stage));
+                }
+            }
+        }
+        Some(kind)
+    }
+
+    fn name_of_kind(&self, at: usize) -> String {
+        let scenario = &self.side.scenario;
+        let kinds = &scenario.kinds;
+        let name = capital(&scenario.called(&kinds[at].name));
+        let is_alike = |kind: &&_| {
+            let folkmoot_model::scenario::Kind { name: key, .. } = kind;
+            is_same_name(&scenario.called(key), &name)
+        };
+        match kinds[..at].iter().filter(is_alike).count() {
+            0 => name,
+            n_earlier => format!("{name} ({})", n_earlier + 1),
+        }
+    }
+
+    /// Reads how many requests come, and what they typically cost.
+    fn read_requests(&self, kind: &mut Kind, sources: &[&Source]) {
+        let requests: Vec<&Source> = sources.iter().copied().filter(|it| !it.is_motion).collect();
+        if requests.is_empty() {
+            return;
+        }
+        kind.streams = requests.iter().map(|source| self.stream(source)).collect();
+
+        let facts = self.side.scenario.facts.iter().find(|(key, _)| key == key_of(&kind.row.path));
+        let yearly = match facts {
+            Some((_, facts)) => {
+                format::trimmed(365.0 * f64::from(facts.decided) / facts.over.in_days(), 1)
+            }
+            None => {
+                let n: f64 = kind.streams.iter().map(|stream| stream.requests_a_year).sum();
+                format!("{GUESS}{}", format::trimmed(n, usize::from(n < 3.0)))
+            }
+        };
+        kind.row.set(Field::AYear, yearly);
+
+        let paying = requests.iter().filter(|source| source.pays != Pays::Nothing);
+        let costs = distinct(paying.map(|source| in_hundredths(source.cost.median())));
+        match costs[..] {
+            [] => {}
+            [only] => kind.row.set(Field::Typically, exact_money(self.tables.currency(), only)),
+            _ => kind.row.set(Field::Typically, SEE_DETAILS),
+        }
+    }
+
+    fn stream(&self, source: &Source) -> Stream {
+        let path = match source.cell() {
+            Some(cell) if self.side.authored.at(&join("proposals", &source.name)).is_none() => {
+                join("cells", &self.side.scenario.cells[cell.idx()].name) + ".work"
+            }
+            _ => join("proposals", &source.name),
+        };
+
+        match &source.dates {
+            Some(dates) => {
+                let requests_a_year = dates.month_names().len() as f64;
+                Stream { path, ideas_a_year: None, requests_a_year }
+            }
+            None => {
+                let ideas = 365.0 * source.per_day;
+                let share = if source.selective { SUBMITTED_SHARE } else { 1.0 };
+                Stream { path, ideas_a_year: Some(ideas), requests_a_year: share * ideas }
+            }
+        }
+    }
+}
+
+fn meetings(meets: &Tree) -> Meetings {
+    let months = meets.child("months").and_then(Tree::elements).unwrap_or_default();
+    let n_callers = meets.at("special.members").map(|n| n.plain().to_owned());
+    let callers = meets.at("special.share").map(as_share).or(n_callers);
+    Meetings {
+        every: meets.child("every").map(|every| every.plain().to_owned()),
+        months: months.iter().map(|month| month.plain().to_owned()).collect(),
+        when_called: meets.child("special").is_some(),
+        called_by: callers.and_then(|callers| Quorum::read(&callers)),
+        notice: meets.child("notice").map(|notice| notice.plain().to_owned()),
+    }
+}
+
+/// Words the quorum of a meeting or a ballot.
+fn describe_quorum(quorum: &Tree) -> String {
+    let text = match quorum.entries() {
+        [] if quorum.plain() == "none" => return String::new(),
+        [] => as_share(quorum),
+        [(key, share)] if key == "share" || key == "participation" => as_share(share),
+        [(key, n)] if key == "members" || key == "participation_weight" => n.plain().to_owned(),
+        _ => return SEE_DETAILS.to_owned(),
+    };
+    match Quorum::read(&text) {
+        Some(_) => spelled(Field::Quorum, &text, "").unwrap_or(text),
+        None => SEE_DETAILS.to_owned(),
+    }
+}
+
+/// Keeps the share 1 from being read as one person.
+fn as_share(share: &Tree) -> String {
+    if share.plain() == "1" { "100%" } else { share.plain() }.to_owned()
+}

@@ -1,0 +1,66 @@
+//! The stages of a route as the second table sees them.
+
+use super::values::in_hundredths;
+use super::word::mechanism_of;
+use crate::edit::Tree;
+use folkmoot_base::units::Money;
+use folkmoot_model::scenario::number;
+
+/// What a stage names as its body if the asking team decides.
+pub(super) const OWN_CELL: &str = "own_cell";
+
+/// The costs above one amount and up to another; `None` is no limit.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) struct Costs {
+    pub above: Option<Money>,
+    pub at_most: Option<Money>,
+}
+
+impl Costs {
+    pub(super) fn of_stage(stage: &Tree) -> Costs {
+        let limit = |path| number(stage.at(path)?.plain()).map(in_hundredths);
+        Costs { above: limit("when.cost_above"), at_most: limit("when.cost_at_most") }
+    }
+
+    pub(super) fn contains(self, cost: Money) -> bool {
+        self.above < Some(cost) && self.at_most.is_none_or(|top| cost <= top)
+    }
+
+    pub(super) fn overlaps(self, other: Costs) -> bool {
+        let begins_below = |one: Costs, top: Option<Money>| top.is_none() || one.above < top;
+        begins_below(self, other.at_most) && begins_below(other, self.at_most)
+    }
+}
+
+pub(super) fn body_of(stage: &Tree) -> Option<&str> {
+    Some(mechanism_of(stage)?.1.child("body")?.plain())
+}
+
+/// Returns, for each stage, the key of the body whose cells it fills. It fills none if it has no body,
+/// is only entered by escalation, or follows a stage of the same body for the same costs.
+pub(super) fn columns_of(route: &[Tree]) -> Vec<Option<&str>> {
+    let mut columns: Vec<Option<&str>> = Vec::new();
+    for stage in route {
+        let body = body_of(stage);
+        let costs = Costs::of_stage(stage);
+        let is_rival = |(column, earlier): (&Option<&str>, &Tree)| {
+            *column == body && Costs::of_stage(earlier).overlaps(costs)
+        };
+
+        let is_aside = stage.child("only").is_some() || columns.iter().zip(route).any(is_rival);
+        columns.push(if is_aside { None } else { body });
+    }
+    columns
+}
+
+pub(super) fn route_of<'t>(scenario: &'t Tree, kind_path: &str) -> &'t [Tree] {
+    scenario.at(&format!("{kind_path}.route")).and_then(Tree::elements).unwrap_or_default()
+}
+
+/// Returns the stages in which a body votes, in all routes.
+pub(super) fn votes_of<'t>(scenario: &'t Tree, body: &str) -> Vec<&'t Tree> {
+    let kinds = scenario.child("decisions").map_or(&[][..], Tree::entries);
+    let routes = kinds.iter().filter_map(|(_, kind)| kind.child("route")?.elements());
+    let votes = routes.flatten().filter_map(|stage| stage.child("vote"));
+    votes.filter(|vote| vote.child("body").is_some_and(|it| it.plain() == body)).collect()
+}

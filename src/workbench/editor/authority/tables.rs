@@ -1,0 +1,243 @@
+//! The two tables as values. Each value is in its standard spelling, so a row that is equal is unchanged.
+
+use super::word::Word;
+use crate::rejection::Rejection;
+use folkmoot_base::text::visible;
+use folkmoot_base::units::Money;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// The name of the column for stages that the asking team decides itself.
+pub(super) const OWN_TEAM: &str = "Own team";
+
+/// A column that is no body, or a line above the tables.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Field {
+    Organisation,
+    Currency,
+    Balance,
+    Costs,
+    Name,
+    People,
+    Pays,
+    From,
+    By,
+    Term,
+    Decides,
+    Quorum,
+    Proxies,
+    TakePart,
+    MayApprove,
+    Decision,
+    Above,
+    AskedBy,
+    AYear,
+    Typically,
+}
+
+impl Field {
+    pub(super) const GENERAL: [Field; 4] =
+        [Field::Organisation, Field::Currency, Field::Balance, Field::Costs];
+
+    pub(super) const OF_PEOPLE: [Field; 11] = [
+        Field::Name,
+        Field::People,
+        Field::Pays,
+        Field::From,
+        Field::By,
+        Field::Term,
+        Field::Decides,
+        Field::Quorum,
+        Field::Proxies,
+        Field::TakePart,
+        Field::MayApprove,
+    ];
+
+    pub(super) const OF_DECISIONS: [Field; 5] =
+        [Field::Decision, Field::Above, Field::AskedBy, Field::AYear, Field::Typically];
+
+    pub(super) fn heading(self) -> &'static str {
+        match self {
+            Field::Organisation => "organisation",
+            Field::Currency => "currency",
+            Field::Balance => "in the bank",
+            Field::Costs => "fixed costs",
+            Field::Name => "name",
+            Field::People => "people",
+            Field::Pays => "each pays",
+            Field::From => "chosen from",
+            Field::By => "elected by",
+            Field::Term => "term",
+            Field::Decides => "decides",
+            Field::Quorum => "quorum",
+            Field::Proxies => "proxies",
+            Field::TakePart => "usually take part",
+            Field::MayApprove => "may approve",
+            Field::Decision => "decision",
+            Field::Above => "above",
+            Field::AskedBy => "asked by",
+            Field::AYear => "a year",
+            Field::Typically => "typically",
+        }
+    }
+
+    /// Returns whether its value is the name of a row of the first table.
+    pub(super) fn is_reference(self) -> bool {
+        matches!(self, Field::From | Field::By | Field::AskedBy)
+    }
+
+    /// Returns whether it is no rule, so that a proposal cannot change it.
+    pub(super) fn is_circumstance(self) -> bool {
+        Field::GENERAL.contains(&self)
+            || matches!(
+                self,
+                Field::Name | Field::TakePart | Field::Decision | Field::AYear | Field::Typically
+            )
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Row {
+    /// Its table in the scenario; empty until it is written.
+    pub path: String,
+    /// The table of the group whose members are its own.
+    pub group: Option<String>,
+    values: BTreeMap<Field, String>,
+}
+
+impl Row {
+    pub(super) fn at(path: String, group: Option<String>) -> Row {
+        Row { path, group, values: BTreeMap::new() }
+    }
+
+    pub(super) fn get(&self, field: Field) -> &str {
+        self.values.get(&field).map_or("", String::as_str)
+    }
+
+    pub(super) fn set(&mut self, field: Field, value: impl Into<String>) {
+        let value = value.into();
+        if value.is_empty() {
+            self.values.remove(&field);
+        } else {
+            self.values.insert(field, value);
+        }
+    }
+
+    pub(super) fn name(&self) -> &str {
+        let name = self.values.get(&Field::Name).or(self.values.get(&Field::Decision));
+        name.map_or("", String::as_str)
+    }
+
+    /// Refuses its own value of a field.
+    pub(super) fn refusal(&self, field: Field, expected: &str) -> Rejection {
+        refusal(self.name(), field.heading(), expected, self.get(field))
+    }
+
+    /// Refuses to change a value that stands for more than a cell can hold.
+    pub(super) fn needs_details(&self, field: Field, reason: &str) -> Rejection {
+        let place = place(self.name(), field.heading());
+        Rejection::invalid(format!("{place}: {reason}. Change it under Details."))
+    }
+}
+
+/// A kind of decision.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Kind {
+    pub row: Row,
+    /// By rising cost. Each ends where the next begins.
+    pub bands: Vec<Band>,
+    pub streams: Vec<Stream>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Band {
+    /// `None` for the first.
+    pub above: Option<Money>,
+    /// The filled cells, by the name of their column.
+    pub cells: BTreeMap<String, Word>,
+}
+
+/// A table of the scenario from which requests come.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Stream {
+    pub path: String,
+    /// `None` if they come on fixed dates.
+    pub ideas_a_year: Option<f64>,
+    pub requests_a_year: f64,
+}
+
+impl Kind {
+    /// Returns the highest cost of a band; `None` for the last.
+    pub(super) fn top_of(&self, band: usize) -> Option<Money> {
+        self.bands.get(band + 1)?.above
+    }
+
+    /// Returns the lowest cost of a band, which is only nothing if it has no other.
+    pub(super) fn cost_in(&self, band: usize) -> Money {
+        let least = Money(self.bands[band].above.map_or(1, |above| above.0 + 1));
+        self.top_of(band).map_or(least, |top| least.min(top))
+    }
+
+    pub(super) fn band_of(&self, cost: Money) -> usize {
+        self.bands.iter().rposition(|band| band.above < Some(cost)).unwrap_or(0)
+    }
+
+    /// Lets a band begin above an amount, with the cells of the one that it is cut from.
+    pub(super) fn split(&mut self, above: Money) {
+        if self.bands.iter().all(|band| band.above != Some(above)) {
+            let at = self.band_of(above);
+            let cells = self.bands[at].cells.clone();
+            self.bands.insert(at + 1, Band { above: Some(above), cells });
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Tables {
+    pub general: Row,
+    pub people: Vec<Row>,
+    /// The names of the bodies, in the order in which a request meets them.
+    pub columns: Vec<String>,
+    pub kinds: Vec<Kind>,
+}
+
+impl Tables {
+    pub(super) fn currency(&self) -> &str {
+        self.general.get(Field::Currency)
+    }
+
+    /// Finds a row of the first table, in any letter case.
+    pub(super) fn person(&self, name: &str) -> Option<&Row> {
+        self.people.iter().find(|row| is_same_name(row.name(), name))
+    }
+
+    pub(super) fn kind(&self, name: &str) -> Option<&Kind> {
+        self.kinds.iter().find(|kind| is_same_name(kind.row.name(), name))
+    }
+
+    pub(super) fn words_of<'t>(&'t self, column: &'t str) -> impl Iterator<Item = &'t Word> {
+        let bands = self.kinds.iter().flat_map(|kind| &kind.bands);
+        bands.filter_map(move |band| band.cells.get(column))
+    }
+}
+
+pub(super) fn is_same_name(one: &str, other: &str) -> bool {
+    one.to_lowercase() == other.to_lowercase()
+}
+
+fn place(row: &str, column: &str) -> String {
+    if row.is_empty() {
+        return format!("\u{2018}{column}\u{2019}");
+    }
+    format!("Row \u{2018}{}\u{2019}, column \u{2018}{}\u{2019}", visible(row), visible(column))
+}
+
+pub(super) fn refusal(row: &str, column: &str, expected: &str, found: &str) -> Rejection {
+    let found = if found.is_empty() {
+        "nothing".to_owned()
+    } else {
+        format!("\u{2018}{}\u{2019}", visible(found))
+    };
+    Rejection::invalid(format!("{}: expected {expected}, found {found}.", place(row, column)))
+}

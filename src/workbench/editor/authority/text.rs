@@ -1,0 +1,375 @@
+//! The tables as the tab-separated text that spreadsheets copy and paste.
+
+use super::edits::{read_cell, read_value};
+use super::tables::{Band, Field, Kind, OWN_TEAM, Row, Tables, is_same_name, refusal};
+use super::values::{allowed, in_lower_case, read_money, tidy};
+use crate::rejection::Rejection;
+use folkmoot_base::format::{distinct, exact_money, joined};
+use folkmoot_base::text::{guarded, unguarded};
+use folkmoot_base::units::Money;
+
+const MAX_ROWS: usize = 500;
+const TITLES: [&str; 2] = ["who is there?", "who decides what?"];
+const CURRENCY_SIGNS: &str = "$€£¥₹₽₩₪₺₦₱฿₫₴";
+
+pub(super) fn copy(tables: &Tables) -> String {
+    let values = |row: &Row, fields: &[Field]| -> Vec<String> {
+        fields.iter().map(|field| row.get(*field).trim().to_owned()).collect()
+    };
+    let headings = |fields: &[Field]| -> Vec<String> {
+        fields.iter().map(|field| field.heading().to_owned()).collect()
+    };
+
+    let mut lines = Vec::new();
+    for field in Field::GENERAL {
+        lines.push([headings(&[field]), values(&tables.general, &[field])].concat());
+    }
+
+    lines.extend([Vec::new(), headings(&Field::OF_PEOPLE)]);
+    lines.extend(tables.people.iter().map(|row| values(row, &Field::OF_PEOPLE)));
+
+    lines.extend([Vec::new(), [headings(&Field::OF_DECISIONS), tables.columns.clone()].concat()]);
+    for kind in &tables.kinds {
+        for band in &kind.bands {
+            let mut row = kind.row.clone();
+            if let Some(above) = band.above {
+                row = Row::default();
+                row.set(Field::Decision, kind.row.name());
+                row.set(Field::Above, exact_money(tables.currency(), above));
+            }
+            let cell = |column| band.cells.get(column).map(ToString::to_string).unwrap_or_default();
+            let cells = tables.columns.iter().map(cell).collect();
+            lines.push([values(&row, &Field::OF_DECISIONS), cells].concat());
+        }
+    }
+
+    let line = |cells: &Vec<String>| {
+        cells.iter().map(|cell| as_cell(cell)).collect::<Vec<_>>().join("\t") + "\n"
+    };
+    lines.iter().map(line).collect()
+}
+
+fn as_cell(text: &str) -> String {
+    let text = guarded(text);
+    if text.contains(['"', '\t', '\n']) {
+        format!("\"{}\"", text.replace('"', "\"\""))
+    } else {
+        text.into_owned()
+    }
+}
+
+/// Reads pasted tables. A row continues the one of its name in `old`, and a column that is absent is empty.
+pub(super) fn paste(text: &str, old: &Tables) -> Result<Tables, Rejection> {
+    let sheet = Sheet::read(text)?;
+    let mut tables = Tables { general: old.general.clone(), ..Tables::default() };
+    if let Some(sign) = sheet.currency_sign() {
+        tables.general.set(Field::Currency, sign);
+    }
+
+    let mut general = sheet.general.clone();
+    general.sort();
+    for (field, typed) in general {
+        let value = read_value(&tables, &old.general, field, &typed)?;
+        tables.general.set(field, value);
+    }
+
+    read_people(&mut tables, &sheet.people, old)?;
+    read_decisions(&mut tables, &sheet.decisions, old)?;
+    Ok(tables)
+}
+
+/// The cells of a pasted text, by table.
+#[derive(Default)]
+struct Sheet {
+    general: Vec<(Field, String)>,
+    people: Grid,
+    decisions: Grid,
+}
+
+#[derive(Default)]
+struct Grid {
+    headings: Vec<String>,
+    rows: Vec<Vec<String>>,
+}
+
+impl Sheet {
+    fn read(text: &str) -> Result<Sheet, Rejection> {
+        let mut sheet = Sheet::default();
+        let mut is_in_decisions = None;
+
+        for cells in lines_of(text)? {
+            let filled: Vec<&String> = cells.iter().filter(|cell| !cell.is_empty()).collect();
+            let Some(first) = filled.first().map(|cell| in_lower_case(cell)) else { continue };
+            let has = |field| cells.iter().any(|cell| find_field(cell, &[field]).is_some());
+
+            if has(Field::Name) && has(Field::People) && sheet.people.headings.is_empty() {
+                sheet.people.headings = cells;
+                is_in_decisions = Some(false);
+            } else if has(Field::Decision) && has(Field::AskedBy) {
+                sheet.decisions.headings = cells;
+                is_in_decisions = Some(true);
+            } else if let Some(field) = find_field(&first, &Field::GENERAL)
+                && (filled.len() <= 2 || is_in_decisions.is_none())
+            {
+                if sheet.general.iter().any(|(earlier, _)| *earlier == field) {
+                    let expected = "another name, since this one begins a line above the tables";
+                    return Err(refusal(filled[0], "name", expected, filled[0]));
+                }
+                let value = filled.get(1).map(|cell| (*cell).clone());
+                sheet.general.push((field, value.unwrap_or_default()));
+            } else if !TITLES.contains(&first.as_str()) {
+                match is_in_decisions {
+                    Some(true) => sheet.decisions.rows.push(cells),
+                    Some(false) => sheet.people.rows.push(cells),
+                    None => {
+                        return Err(missing_headings(&format!("\u{2018}{}\u{2019}", filled[0])));
+                    }
+                }
+            }
+        }
+
+        if sheet.people.rows.is_empty() || sheet.decisions.rows.is_empty() {
+            return Err(missing_headings("no more than one table"));
+        }
+        Ok(sheet)
+    }
+
+    /// Returns the first currency sign in a cell that is a sum.
+    fn currency_sign(&self) -> Option<char> {
+        let rows = self.people.rows.iter().chain(&self.decisions.rows);
+        let cells = rows.flat_map(|row| &row[1..]).chain(self.general.iter().map(|(_, it)| it));
+        let is_stated = self.general.iter().any(|(field, _)| *field == Field::Currency);
+        if is_stated {
+            return None;
+        }
+        let sums = cells.filter(|cell| cell.contains(|letter: char| letter.is_ascii_digit()));
+        sums.flat_map(|cell| cell.chars()).find(|letter| CURRENCY_SIGNS.contains(*letter))
+    }
+}
+
+fn missing_headings(found: &str) -> Rejection {
+    Rejection::invalid(format!(
+        "Expected two tables, one with the columns \u{2018}name\u{2019} and \u{2018}people\u{2019} and one with \
+         \u{2018}decision\u{2019} and \u{2018}asked by\u{2019}, found {found}. Copy them from a spreadsheet, so that \
+         tabs separate the cells; \u{2018}Copy both tables\u{2019} gives the form."
+    ))
+}
+
+fn lines_of(text: &str) -> Result<Vec<Vec<String>>, Rejection> {
+    let mut builder = csv::ReaderBuilder::new();
+    let text = text.trim_start_matches('\u{feff}');
+    let reader =
+        builder.delimiter(b'\t').has_headers(false).flexible(true).from_reader(text.as_bytes());
+
+    let mut lines = Vec::new();
+    for record in reader.into_records() {
+        let record = record.map_err(|error| missing_headings(&error.to_string()))?;
+        let cells: Vec<String> = record.iter().map(|cell| tidy(unguarded(cell))).collect();
+        if cells.iter().any(|cell| !cell.is_empty()) {
+            lines.push(cells);
+        }
+        if lines.len() > MAX_ROWS {
+            let message = format!(
+                "Expected at most {MAX_ROWS} rows, found more. Give a row to each group, not to each member."
+            );
+            return Err(Rejection::invalid(message));
+        }
+    }
+    Ok(lines)
+}
+
+fn find_field(heading: &str, fields: &[Field]) -> Option<Field> {
+    let heading = in_lower_case(heading);
+    fields.iter().copied().find(|field| field.heading() == heading.trim_end_matches(':'))
+}
+
+/// What a column holds.
+#[derive(Clone, PartialEq)]
+enum Column {
+    Field(Field),
+    Body(String),
+    Blank,
+}
+
+impl Grid {
+    /// Reads the headings, each of which is a field or else one of these bodies.
+    fn columns(&self, fields: &[Field], bodies: &[String]) -> Result<Vec<Column>, Rejection> {
+        let mut columns = Vec::new();
+        for heading in &self.headings {
+            let field = find_field(heading, fields).map(Column::Field);
+            let name = heading.trim_end_matches(['\u{2192}', ' ']);
+            let body =
+                bodies.iter().find(|body| is_same_name(body, name)).cloned().map(Column::Body);
+            let free = field.into_iter().chain(body).find(|column| !columns.contains(column));
+
+            match free {
+                Some(column) => columns.push(column),
+                None if heading.is_empty() => columns.push(Column::Blank),
+                None => {
+                    let headings = fields.iter().map(|field| field.heading().to_owned());
+                    let all: Vec<String> = headings.chain(bodies.iter().cloned()).collect();
+                    let expected = format!("each of these at most once: {}", joined(&all, "and"));
+                    return Err(refusal("headings", heading, &expected, heading));
+                }
+            }
+        }
+        Ok(columns)
+    }
+}
+
+/// One pasted row.
+struct Line<'g> {
+    columns: &'g [Column],
+    cells: &'g [String],
+}
+
+impl Line<'_> {
+    /// Returns `None` if the table lacks the column.
+    fn cell(&self, column: &Column) -> Option<&str> {
+        let at = self.columns.iter().position(|own| own == column)?;
+        Some(self.cells.get(at).map_or("", String::as_str))
+    }
+
+    fn get(&self, field: Field) -> Option<&str> {
+        self.cell(&Column::Field(field))
+    }
+
+    fn refuse_strays(&self, name: &str) -> Result<(), Rejection> {
+        for (at, cell) in self.cells.iter().enumerate() {
+            if !cell.is_empty() && self.columns.get(at).is_none_or(|it| *it == Column::Blank) {
+                let column = (at + 1).to_string();
+                return Err(refusal(name, &column, "nothing where there is no heading", cell));
+            }
+        }
+        Ok(())
+    }
+}
+
+fn read_people(tables: &mut Tables, grid: &Grid, old: &Tables) -> Result<(), Rejection> {
+    let columns = grid.columns(&Field::OF_PEOPLE, &[])?;
+    let lines: Vec<Line> =
+        grid.rows.iter().map(|cells| Line { columns: &columns, cells }).collect();
+
+    // A row may name a later one, so all names come first.
+    for line in &lines {
+        let typed = line.get(Field::Name).unwrap_or_default();
+        let mut row = old.person(typed).cloned().unwrap_or_default();
+        if tables.person(typed).is_some() {
+            return Err(refusal(typed, "name", "a name that no other row has", typed));
+        }
+        row.set(Field::Name, read_value(tables, &row, Field::Name, typed)?);
+        line.refuse_strays(row.name())?;
+        tables.people.push(row);
+    }
+
+    for (at, line) in lines.iter().enumerate() {
+        let mut row = tables.people[at].clone();
+        for field in &Field::OF_PEOPLE[1..] {
+            let typed = line.get(*field).unwrap_or_default();
+            row.set(*field, read_value(tables, &row, *field, typed)?);
+        }
+        tables.people[at] = row;
+    }
+    Ok(())
+}
+
+fn read_decisions(tables: &mut Tables, grid: &Grid, old: &Tables) -> Result<(), Rejection> {
+    let names = tables.people.iter().map(|row| row.name().to_owned());
+    let bodies: Vec<String> = names.chain([OWN_TEAM.to_owned()]).collect();
+    let columns = grid.columns(&Field::OF_DECISIONS, &bodies)?;
+    for column in &columns {
+        if let Column::Body(name) = column {
+            tables.columns.push(name.clone());
+        }
+    }
+
+    // As in the view, a row without a name continues the one above.
+    let mut lines: Vec<(String, Line)> = Vec::new();
+    for cells in &grid.rows {
+        let line = Line { columns: &columns, cells };
+        let name = match (line.get(Field::Decision).unwrap_or_default(), lines.last()) {
+            ("", Some((above, _))) => above.clone(),
+            (name, _) => name.to_owned(),
+        };
+        line.refuse_strays(&name)?;
+        lines.push((name, line));
+    }
+
+    for name in distinct(lines.iter().map(|(name, _)| name.to_lowercase())) {
+        let own: Vec<_> = lines.iter().filter(|(other, _)| is_same_name(other, &name)).collect();
+        let kind = read_kind(tables, &own, old.kind(&name))?;
+        tables.kinds.push(kind);
+    }
+    Ok(())
+}
+
+fn read_kind(
+    tables: &Tables,
+    lines: &[&(String, Line)],
+    old: Option<&Kind>,
+) -> Result<Kind, Rejection> {
+    let mut kind = Kind { bands: Vec::new(), ..old.cloned().unwrap_or_default() };
+    kind.row.set(Field::Decision, read_value(tables, &kind.row, Field::Decision, &lines[0].0)?);
+
+    for field in [Field::AskedBy, Field::AYear, Field::Typically] {
+        let typed: Vec<&str> = lines.iter().filter_map(|(_, line)| line.get(field)).collect();
+        let filled = typed.iter().filter(|cell| !cell.is_empty());
+        let values = filled.map(|cell| read_value(tables, &kind.row, field, cell));
+        let values = distinct(values.collect::<Result<Vec<String>, _>>()?);
+
+        if let Some(second) = values.get(1) {
+            let expected = "one value for all the rows of a decision";
+            return Err(refusal(kind.row.name(), field.heading(), expected, second));
+        }
+        // Requests must come at some rate.
+        if field != Field::AYear || !values.is_empty() {
+            kind.row.set(field, values.concat());
+        }
+    }
+
+    let name = kind.row.name().to_owned();
+    for (_, line) in lines {
+        let above = read_limit(tables, &name, line, kind.bands.is_empty())?;
+        if kind.bands.iter().any(|band| band.above == above) {
+            let found = line.get(Field::Above).unwrap_or_default();
+            return Err(refusal(&name, "above", "another sum in each row of a decision", found));
+        }
+
+        let cost = Money(above.map_or(1, |above| above.0 + 1));
+        let mut band = Band { above, ..Band::default() };
+        for column in &tables.columns {
+            let typed = line.cell(&Column::Body(column.clone())).unwrap_or_default();
+            let known = old.and_then(|old| {
+                let same = old.bands.iter().find(|band| band.above == above);
+                same.unwrap_or(&old.bands[old.band_of(cost)]).cells.get(column)
+            });
+            let word = read_cell([&name, column], typed, known)?;
+            band.cells.extend(word.map(|word| (column.clone(), word)));
+        }
+        kind.bands.push(band);
+    }
+
+    kind.bands.sort_by_key(|band| band.above);
+    if kind.bands[0].above == Some(Money(0)) {
+        kind.bands[0].above = None;
+    } else if kind.bands[0].above.is_some() {
+        kind.bands.insert(0, Band::default());
+    }
+    Ok(kind)
+}
+
+fn read_limit(
+    tables: &Tables,
+    name: &str,
+    line: &Line,
+    is_first: bool,
+) -> Result<Option<Money>, Rejection> {
+    let typed = line.get(Field::Above).unwrap_or_default();
+    if typed.is_empty() {
+        return Ok(None);
+    }
+
+    let refused = || refusal(name, "above", &allowed(Field::Above, tables.currency()), typed);
+    let above = read_money(typed, tables.currency()).ok_or_else(refused)?;
+    Ok(if is_first && above.0 == 0 { None } else { Some(above) })
+}

@@ -1,0 +1,504 @@
+//! Reads the values of the tables as people type them, and spells each in one way.
+
+use super::tables::Field;
+use crate::edit::read_amount;
+use folkmoot_base::format::{self, list};
+use folkmoot_base::text::count;
+use folkmoot_base::units::Money;
+use std::fmt;
+
+/// What stands before a value that nobody has supplied.
+pub(super) const GUESS: &str = "about ";
+pub(super) const PROXIES: &str = "allowed";
+
+const MAX_AMOUNT: f64 = 1e13;
+const MAX_COUNT: u32 = 1_000_000;
+
+#[rustfmt::skip]
+const MONTHS: [&str; 12] = [
+    "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December",
+];
+
+/// A length of time, how a sum that recurs after it is called, and the key of that period of the calendar.
+const PERIODS: [(&str, [&str; 2], Option<&str>); 5] = [
+    ("1 week", ["week", "weekly"], None),
+    ("1 month", ["month", "monthly"], Some("month")),
+    ("3 months", ["quarter", "quarterly"], Some("quarter")),
+    ("6 months", ["half year", "half-yearly"], Some("half_year")),
+    ("1 year", ["year", "yearly"], Some("year")),
+];
+
+/// Returns a text with single spaces and none around it; empty for a dash.
+pub(super) fn tidy(typed: &str) -> String {
+    let text = typed.split_whitespace().collect::<Vec<_>>().join(" ");
+    if ["-", "\u{2013}", "\u{2014}"].contains(&text.as_str()) { String::new() } else { text }
+}
+
+pub(super) fn in_lower_case(typed: &str) -> String {
+    tidy(typed).to_lowercase()
+}
+
+/// Reads a whole number from 1, in words or digits.
+pub(super) fn read_count(text: &str) -> Option<u32> {
+    if let Some(n) = (1..=12).find(|n| count(*n) == text) {
+        return Some(n);
+    }
+    let number = read_amount(text, "")?;
+    let is_count = number.fract() <= 0.0 && (1.0..=f64::from(MAX_COUNT)).contains(&number);
+    is_count.then_some(number as u32)
+}
+
+pub(super) struct Share {
+    pub value: f64,
+    pub toml: String,
+}
+
+/// Reads `2/3`, `two thirds`, `10 %` or `0.1`.
+pub(super) fn read_share(text: &str) -> Option<Share> {
+    let text = match text.trim_start_matches("a ").replace('-', " ").as_str() {
+        "half" => "50%".to_owned(),
+        "third" | "one third" => "1/3".to_owned(),
+        "quarter" | "one quarter" => "25%".to_owned(),
+        "two thirds" => "2/3".to_owned(),
+        "three quarters" => "3/4".to_owned(),
+        _ => text.replace(' ', "").replace(',', "."),
+    };
+
+    let share = if let Some((above, below)) = text.split_once('/') {
+        let value = f64::from(above.parse::<u32>().ok()?) / f64::from(below.parse::<u32>().ok()?);
+        Share { value, toml: text.clone() }
+    } else {
+        let value = match text.strip_suffix('%') {
+            Some(percent) => percent.parse::<f64>().ok()? / 100.0,
+            None => text.parse().ok()?,
+        };
+        Share { value, toml: format!("{}%", format::plain(100.0 * value, 2)) }
+    };
+    (0.0..=1.0).contains(&share.value).then_some(share)
+}
+
+pub(super) fn share_in_words(toml: &str) -> String {
+    match toml {
+        "1/3" => "a third".to_owned(),
+        "2/3" => "two thirds".to_owned(),
+        "3/4" => "three quarters".to_owned(),
+        _ => toml.replace('%', " %"),
+    }
+}
+
+/// Reads `3 months`, `two years`, `a year` or `month`, and returns it as a scenario writes it.
+pub(super) fn read_time(text: &str) -> Option<String> {
+    let text = text.strip_prefix("a ").unwrap_or(text);
+    if let Some((time, ..)) = PERIODS.iter().find(|(_, words, _)| words.contains(&text)) {
+        return Some((*time).to_owned());
+    }
+
+    let (number, unit) = text.rsplit_once(' ').unwrap_or(("1", text));
+    let unit = unit.trim_end_matches('s');
+    let n = read_count(number)?;
+    let is_unit = ["hour", "day", "week", "month", "year"].contains(&unit);
+    is_unit.then(|| format::with_noun(n, unit))
+}
+
+/// Reads `a month`, `per month`, `monthly`, `every 2 months` or `three times a year`.
+fn read_period(text: &str) -> Option<String> {
+    let times = text.strip_suffix(" a year").and_then(|often| match often {
+        "once" => Some(1),
+        "twice" => Some(2),
+        _ => read_count(often.strip_suffix(" times")?),
+    });
+    match times {
+        Some(1) => return Some("1 year".to_owned()),
+        Some(n) if 12 % n == 0 => return Some(format::with_noun(12 / n, "month")),
+        Some(n) => return Some(format::with_noun((365 / n).max(1), "day")),
+        None => {}
+    }
+
+    if text == "annually" {
+        return Some("1 year".to_owned());
+    }
+    let starts = ["every ", "each ", "per ", "once a "];
+    read_time(starts.iter().find_map(|start| text.strip_prefix(start)).unwrap_or(text))
+}
+
+/// Returns the key of the period of the calendar that has this length.
+pub(super) fn calendar_period(time: &str) -> Option<&'static str> {
+    PERIODS.iter().find(|(own, ..)| *own == time)?.2
+}
+
+pub(super) fn length_of_period(key: &str) -> Option<&'static str> {
+    Some(PERIODS.iter().find(|(.., own)| *own == Some(key))?.0)
+}
+
+pub(super) fn in_hundredths(amount: f64) -> Money {
+    Money((100.0 * amount).round() as u64)
+}
+
+pub(super) fn read_money(text: &str, currency: &str) -> Option<Money> {
+    read_amount(text, currency).filter(|amount| *amount <= MAX_AMOUNT).map(in_hundredths)
+}
+
+/// An amount, which may recur.
+pub(super) struct Sum {
+    pub amount: Money,
+    pub every: Option<String>,
+}
+
+impl Sum {
+    /// Reads `50 a month` or `50/month`; a bare amount may be followed by the words `single`.
+    pub(super) fn read(text: &str, currency: &str, single: &str) -> Option<Sum> {
+        let text = in_lower_case(&text.replace('/', " per "));
+        if let Some(amount) = read_money(text.trim_end_matches(single), currency) {
+            return Some(Sum { amount, every: None });
+        }
+
+        text.rmatch_indices(' ').find_map(|(at, _)| {
+            let every = read_period(&text[at + 1..])?;
+            Some(Sum { amount: read_money(&text[..at], currency)?, every: Some(every) })
+        })
+    }
+
+    pub(super) fn in_words(&self, currency: &str, single: &str) -> String {
+        let amount = format::exact_money(currency, self.amount);
+        let Some(every) = &self.every else { return format!("{amount} {single}") };
+        match PERIODS.iter().find(|(time, ..)| time == every) {
+            Some((_, [noun, _], _)) => format!("{amount} a {noun}"),
+            None => format!("{amount} every {every}"),
+        }
+    }
+}
+
+pub(super) const ONCE: &str = "once";
+pub(super) const A_REQUEST: &str = "a request";
+
+/// Reads one sum, or two of which only one recurs.
+pub(super) fn read_sums(text: &str, currency: &str, single: &str) -> Option<Vec<Sum>> {
+    let text = in_lower_case(text);
+    let parts = text.split(" and ").filter(|part| !part.is_empty());
+    let sums: Vec<Sum> = parts.map(|it| Sum::read(it, currency, single)).collect::<Option<_>>()?;
+
+    let n_recurring = sums.iter().filter(|sum| sum.every.is_some()).count();
+    (n_recurring <= 1 && sums.len() - n_recurring <= 1).then_some(sums)
+}
+
+pub(super) fn sums_in_words(sums: &[Sum], currency: &str, single: &str) -> String {
+    let words: Vec<String> = sums.iter().map(|sum| sum.in_words(currency, single)).collect();
+    words.join(" and ")
+}
+
+/// When a body decides.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Manner {
+    NoVote,
+    AnyDay,
+    /// With its length.
+    Ballot(String),
+    Meets(Meetings),
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Meetings {
+    pub every: Option<String>,
+    pub months: Vec<String>,
+    pub when_called: bool,
+    /// The members who can call one, if the bylaws say so.
+    pub called_by: Option<Quorum>,
+    pub notice: Option<String>,
+}
+
+impl Manner {
+    pub(super) fn read(typed: &str) -> Option<Manner> {
+        let text = in_lower_case(typed);
+        match text.as_str() {
+            "no vote" => return Some(Manner::NoVote),
+            "" | "on any day" | "any day" => return Some(Manner::AnyDay),
+            _ => {}
+        }
+
+        if let Some(rest) = text.trim_start_matches("by ").strip_prefix("ballot") {
+            let time = rest.trim_start_matches([',', ' ']).trim_start_matches("of ");
+            return read_time(time.trim_start_matches("in ")).map(Manner::Ballot);
+        }
+
+        let mut meetings = Meetings::default();
+        let mut text = text.trim_start_matches("meets ");
+        if let Some((rest, notice)) = text.split_once(" with ") {
+            let time = notice.strip_suffix(" notice")?.trim_end_matches(['\'', '\u{2019}']);
+            meetings.notice = Some(read_time(&time.replace(['\'', '\u{2019}'], ""))?);
+            text = rest.trim_end_matches(',');
+        }
+        if let Some(at) = text.find("when called by ") {
+            let (rest, callers) = text.split_at(at + "when called".len());
+            meetings.called_by = Some(Quorum::read(callers.trim_start_matches(" by "))?);
+            text = rest;
+        }
+
+        let regular = text.strip_suffix("when called");
+        meetings.when_called = regular.is_some();
+        let regular = regular.unwrap_or(text).trim_end().trim_end_matches(" and");
+        let regular = regular.trim_end_matches(',');
+
+        if let Some(months) = regular.strip_prefix("in ") {
+            let names = months.split([',', ' ']).filter(|it| !["", "and"].contains(it));
+            meetings.months = names.map(read_month).collect::<Option<_>>()?;
+        } else if !regular.is_empty() {
+            meetings.every = Some(read_period(regular)?);
+        }
+        Some(Manner::Meets(meetings))
+    }
+
+    pub(super) fn is_like(&self, other: &Manner) -> bool {
+        std::mem::discriminant(self) == std::mem::discriminant(other)
+    }
+}
+
+fn read_month(name: &str) -> Option<String> {
+    let is_it = |month: &&&str| name.len() >= 3 && month.to_lowercase().starts_with(name);
+    MONTHS.iter().find(is_it).map(|month| (*month).to_owned())
+}
+
+impl fmt::Display for Manner {
+    fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
+        let meetings = match self {
+            Manner::NoVote => return write!(out, "no vote"),
+            Manner::AnyDay => return write!(out, "on any day"),
+            Manner::Ballot(length) => return write!(out, "ballot of {length}"),
+            Manner::Meets(meetings) => meetings,
+        };
+
+        let mut parts = Vec::new();
+        if let Some(every) = &meetings.every {
+            parts.push(format!("every {}", every.strip_prefix("1 ").unwrap_or(every)));
+        }
+        if !meetings.months.is_empty() {
+            parts.push(format!("in {}", list(&meetings.months)));
+        }
+        if meetings.when_called {
+            let callers = meetings.called_by.as_ref().map(|callers| format!(" by {callers}"));
+            parts.push(format!("when called{}", callers.unwrap_or_default()));
+        }
+        write!(out, "{}", parts.join(" and "))?;
+
+        match &meetings.notice {
+            Some(time) if time.ends_with('s') => write!(out, ", with {time}\u{2019} notice"),
+            Some(time) => write!(out, ", with {time}\u{2019}s notice"),
+            None => Ok(()),
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Quorum {
+    People(u32),
+    /// As a scenario writes it.
+    Share(String),
+}
+
+const STRICT_HALF: &str = "> 50%";
+
+impl Quorum {
+    pub(super) fn read(typed: &str) -> Option<Quorum> {
+        let text = in_lower_case(typed);
+        let text = text.trim_start_matches("at least ").trim_end_matches(" members");
+        let text = text.trim_end_matches(" of the").trim_end_matches(" of all");
+        if ["majority", "a majority"].contains(&text) {
+            return Some(Quorum::Share(STRICT_HALF.to_owned()));
+        }
+        if let Some(share) = text.strip_prefix("more than ").or(text.strip_prefix("> ")) {
+            return read_share(share).map(|share| Quorum::Share(format!("> {}", share.toml)));
+        }
+
+        match read_count(text) {
+            Some(n) => Some(Quorum::People(n)),
+            None => read_share(text).map(|share| Quorum::Share(share.toml)),
+        }
+    }
+}
+
+impl fmt::Display for Quorum {
+    fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
+        match self {
+            Quorum::People(n) => write!(out, "{}", format::count(n)),
+            Quorum::Share(share) if share == STRICT_HALF => write!(out, "more than half"),
+            Quorum::Share(share) => match share.strip_prefix("> ") {
+                Some(share) => write!(out, "more than {}", share_in_words(share)),
+                None => write!(out, "{}", share_in_words(share)),
+            },
+        }
+    }
+}
+
+/// The length of a term of office, and the most terms in a row.
+pub(super) struct Term {
+    pub length: String,
+    pub most: Option<u32>,
+}
+
+impl Term {
+    pub(super) fn read(text: &str) -> Option<Term> {
+        let Some((length, most)) = text.split_once(" at most ") else {
+            return Some(Term { length: read_time(text)?, most: None });
+        };
+        let most = read_count(most.trim_end_matches('s').trim_end_matches(" term"))?;
+        Some(Term { length: read_time(length.trim_end_matches(','))?, most: Some(most) })
+    }
+}
+
+impl fmt::Display for Term {
+    fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
+        match self.most {
+            Some(most) => {
+                write!(out, "{}, at most {}", self.length, format::count_of(most, "term"))
+            }
+            None => write!(out, "{}", self.length),
+        }
+    }
+}
+
+/// Splits a value into whether it is a guess, and the rest.
+pub(super) fn without_guess(text: &str) -> (bool, &str) {
+    (text.starts_with(GUESS), text.trim_start_matches(GUESS))
+}
+
+pub(super) fn read_yearly(text: &str) -> Option<f64> {
+    read_amount(text, "").filter(|n| (0.1..=20_000.0).contains(n))
+}
+
+/// Returns the standard spelling of a value that is no name; `None` if it cannot be read.
+pub(super) fn spelled(field: Field, typed: &str, currency: &str) -> Option<String> {
+    let text = in_lower_case(typed);
+    if text.is_empty() && !matches!(field, Field::People | Field::Decides) {
+        return Some(text);
+    }
+
+    let (is_guess, rest) = without_guess(&text);
+    let guess = if is_guess { GUESS } else { "" };
+    let sums = |single| Some(sums_in_words(&read_sums(&text, currency, single)?, currency, single));
+    match field {
+        Field::People => read_count(&text).map(format::count),
+        // A bare sum is more likely dues without their period than a single gift.
+        Field::Pays if read_money(&text, currency).is_some_and(|sum| sum.0 > 0) => None,
+        Field::Pays => sums(ONCE),
+        Field::MayApprove => sums(A_REQUEST),
+        Field::Costs => {
+            let sum = Sum::read(&text, currency, ONCE).filter(|sum| sum.every.is_some())?;
+            Some(sum.in_words(currency, ONCE))
+        }
+        Field::Balance | Field::Above | Field::Typically => {
+            Some(format::exact_money(currency, read_money(rest, currency)?))
+        }
+        Field::Term => Term::read(&text).map(|term| term.to_string()),
+        Field::Decides => Manner::read(&text).map(|manner| manner.to_string()),
+        Field::Quorum => Quorum::read(&text).map(|quorum| quorum.to_string()),
+        Field::Proxies => match text.as_str() {
+            "yes" | PROXIES => Some(PROXIES.to_owned()),
+            "no" | "none" => Some(String::new()),
+            _ => None,
+        },
+        Field::TakePart => Some(format!("{guess}{}", share_in_words(&read_share(rest)?.toml))),
+        Field::AYear => Some(format!("{guess}{}", format::trimmed(read_yearly(rest)?, 1))),
+        _ => Some(tidy(typed)),
+    }
+}
+
+/// Says what a field allows.
+pub(super) fn allowed(field: Field, currency: &str) -> String {
+    let quoted = |examples: &[&str]| {
+        let all: Vec<String> = examples.iter().map(|it| format!("\u{2018}{it}\u{2019}")).collect();
+        format::joined(&all, "or").replace('\u{a4}', currency)
+    };
+    let sum =
+        |examples| format!("a sum in the currency of the tables, such as {}", quoted(examples));
+    match field {
+        Field::People => "a whole number from 1".to_owned(),
+        Field::Pays => sum(&["\u{a4}50 a month", "\u{a4}10 000 once"]),
+        Field::MayApprove => sum(&["\u{a4}1 500 a month", "\u{a4}500 a request"]),
+        Field::Costs => sum(&["\u{a4}700 a month"]),
+        Field::Balance | Field::Above | Field::Typically => sum(&["\u{a4}2 500"]),
+        Field::Term => {
+            format!("a length of time, such as {}", quoted(&["2 years", "1 year, at most 3 terms"]))
+        }
+        Field::Decides => quoted(&MANNERS),
+        Field::Quorum => format!("a number of people, or a share such as {}", quoted(&["25 %"])),
+        Field::Proxies => quoted(&[PROXIES, "no"]),
+        Field::TakePart => format!("a share, such as {}", quoted(&["30 %"])),
+        Field::AYear => "a number from 0.1 to 20 000".to_owned(),
+        Field::From | Field::By | Field::AskedBy => "a name from the first table".to_owned(),
+        Field::Currency => format!("a sign or a code, such as {}", quoted(&["$", "CHF"])),
+        Field::Organisation | Field::Name | Field::Decision => {
+            "a name of 1 to 60 visible characters".to_owned()
+        }
+    }
+}
+
+pub(super) const MANNERS: [&str; 7] = [
+    "on any day",
+    "every month",
+    "every 3 months and when called",
+    "in May",
+    "when called by 10 %, with 14 days\u{2019} notice",
+    "ballot of 7 days",
+    "no vote",
+];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_value_has_one_spelling_which_is_read_again() {
+        for (field, typed, standard) in [
+            (Field::People, "1,200", "1 200"),
+            (Field::Pays, "$50/Month", "$50 a month"),
+            (Field::Pays, "1 500.50 $ every two months", "$1 500.50 every 2 months"),
+            (Field::Pays, "10k once", "$10 000 once"),
+            (Field::Term, "a year, at most three terms", "1 year, at most 3 terms"),
+            (
+                Field::Decides,
+                "when called with 5 days notice",
+                "when called, with 5 days\u{2019} notice",
+            ),
+            (
+                Field::Decides,
+                "yearly and when called by 10% of the members",
+                "every year and when called by 10 %",
+            ),
+            (Field::Quorum, "at least 25%", "25 %"),
+            (Field::Quorum, "more than 1/3", "more than a third"),
+            (Field::MayApprove, "500 and 1,500 monthly", "$500 a request and $1 500 a month"),
+            (Field::Term, "Two Years", "2 years"),
+            (Field::Decides, "", "on any day"),
+            (Field::Decides, "three times a year", "every 4 months"),
+            (Field::Decides, "Monthly, and when called", "every month and when called"),
+            (Field::Decides, "in feb, aug and Nov", "in February, August and November"),
+            (Field::Decides, "by ballot, in 7 days", "ballot of 7 days"),
+            (Field::Quorum, "0,25", "25 %"),
+            (Field::Quorum, "1", "1"),
+            (Field::Quorum, "A majority", "more than half"),
+            (Field::TakePart, "about 80%", "about 80 %"),
+            (Field::AYear, "0,5", "0.5"),
+        ] {
+            assert_eq!(spelled(field, typed, "$").as_deref(), Some(standard), "{typed}");
+            assert_eq!(spelled(field, standard, "$").as_deref(), Some(standard));
+        }
+    }
+
+    #[test]
+    fn a_value_that_is_not_understood_has_no_spelling() {
+        for (field, typed) in [
+            (Field::People, ""),
+            (Field::People, "2.5"),
+            (Field::Pays, "\u{a3}50 a month"),
+            (Field::Pays, "5 a month and 9 a year"),
+            (Field::Pays, "50"),
+            (Field::Costs, "700"),
+            (Field::Decides, "sometimes"),
+            (Field::Decides, "in ma"),
+            (Field::Quorum, "120%"),
+            (Field::TakePart, "30"),
+            (Field::TakePart, "1/0"),
+        ] {
+            assert_eq!(spelled(field, typed, "$"), None, "{typed}");
+        }
+    }
+}

@@ -1,0 +1,295 @@
+//! The two tables as the page lays them out.
+
+use super::read::column_name;
+use super::stages::{Costs, columns_of, route_of};
+use super::tables::{Field, Kind, Row, Tables};
+use super::values::{MANNERS, PROXIES, allowed, read_count, without_guess};
+use super::word::{RECUSAL, Rule};
+use super::{Unwritten, columns, common_table, shown, text};
+use crate::edit::{key_of, stage_path};
+use crate::session::{Pair, Session, Side};
+use folkmoot_base::format::{distinct, exact_money};
+use folkmoot_base::rules::Stage;
+use folkmoot_base::text::capital;
+use folkmoot_model::control::CostBand;
+use folkmoot_model::story::authority::{AuthorityTable, describe_band, describe_rule};
+use serde::Serialize;
+
+/// The seats of a team, for the words that its column offers.
+const SEATS_OF_A_TEAM: u32 = 3;
+
+#[derive(Serialize)]
+pub(crate) struct View {
+    is_proposed: bool,
+    general: Vec<Value>,
+    people: Vec<Person>,
+    columns: Vec<String>,
+    decisions: Vec<Decision>,
+    /// What a cell ends with if whoever asks has no say.
+    recusal: &'static str,
+    /// Both tables, to copy.
+    text: String,
+}
+
+#[derive(Serialize)]
+struct Value {
+    field: Field,
+    heading: String,
+    text: String,
+    is_guess: bool,
+    /// The value under the present rules, if the proposal has another.
+    now: Option<String>,
+    allowed: String,
+    /// What to offer, and whether nothing else is allowed.
+    options: Vec<String>,
+    is_closed: bool,
+}
+
+#[derive(Serialize)]
+struct Person {
+    path: String,
+    name: String,
+    values: Vec<Value>,
+}
+
+/// A band of a kind of decision.
+#[derive(Serialize)]
+struct Decision {
+    path: String,
+    /// Its name with its costs.
+    label: String,
+    /// The hundredths above which it begins, and that sum; `None` for the first band.
+    above: Option<u64>,
+    limit: String,
+    costs: String,
+    can_split: bool,
+    /// Those of its kind.
+    values: Vec<Value>,
+    cells: Vec<Cell>,
+    /// Its stages that have no column.
+    others: Vec<FixedStage>,
+    /// Its way and the bodies on it, as reports word them.
+    way: String,
+    bodies: Vec<String>,
+    warning: Option<&'static str>,
+}
+
+#[derive(Serialize)]
+struct Cell {
+    column: String,
+    text: String,
+    recuses: bool,
+    now: Option<String>,
+    options: Vec<String>,
+    /// Its stage, if no word fits that.
+    fixed: Option<FixedStage>,
+    /// Its place on the way, if that is not from left to right.
+    place: Option<usize>,
+}
+
+#[derive(Serialize)]
+struct FixedStage {
+    text: String,
+    path: String,
+}
+
+pub(crate) fn view(
+    session: &Session,
+    pair: &Pair,
+    unwritten: &Unwritten,
+    is_proposed: bool,
+) -> View {
+    let table = common_table(session, &pair.sides);
+    let [now, proposed] =
+        pair.sides.each_ref().map(|it| shown(it, &table.rows, unwritten, pair.revision));
+    let set = usize::from(is_proposed);
+    let tables = if is_proposed { &proposed } else { &now };
+    let viewer = Viewer { side: &pair.sides[set], set, table: &table, tables, now: &now };
+
+    let mut decisions = Vec::new();
+    for kind in &tables.kinds {
+        decisions.extend((0..kind.bands.len()).map(|at| viewer.decision(kind, at)));
+    }
+    View {
+        is_proposed,
+        general: viewer.values(&tables.general, Some(&now.general), &Field::GENERAL),
+        people: tables.people.iter().map(|row| viewer.person(row)).collect(),
+        columns: tables.columns.clone(),
+        decisions,
+        recusal: RECUSAL,
+        text: text::copy(tables),
+    }
+}
+
+struct Viewer<'v> {
+    side: &'v Side,
+    /// The place of that side in the table of the reports.
+    set: usize,
+    table: &'v AuthorityTable,
+    tables: &'v Tables,
+    now: &'v Tables,
+}
+
+/// Returns the present value if it is another.
+fn differing(now: &str, own: &str) -> Option<String> {
+    let shown = if now.is_empty() { "none" } else { now };
+    (now != own).then(|| shown.to_owned())
+}
+
+impl Viewer<'_> {
+    fn values(&self, row: &Row, now: Option<&Row>, fields: &[Field]) -> Vec<Value> {
+        fields.iter().map(|field| self.value(row, now, *field)).collect()
+    }
+
+    fn value(&self, row: &Row, now: Option<&Row>, field: Field) -> Value {
+        let text = row.get(field).trim();
+        let others = self.tables.people.iter().filter(|other| other.path != row.path);
+        let names = others.filter(|other| field == Field::From || columns::is_body(other));
+
+        let is_closed = field.is_reference() || field == Field::Proxies;
+        let mut options: Vec<&str> = match field {
+            Field::Decides => MANNERS.to_vec(),
+            Field::Proxies => vec![PROXIES],
+            _ if is_closed => names.map(Row::name).collect(),
+            _ => Vec::new(),
+        };
+        if is_closed {
+            options = distinct([""].into_iter().chain(options).chain([text]));
+        }
+
+        Value {
+            field,
+            heading: capital(field.heading()),
+            text: text.to_owned(),
+            is_guess: matches!(field, Field::TakePart | Field::AYear) && without_guess(text).0,
+            now: differing(now.map_or("", |now| now.get(field).trim()), text),
+            allowed: capital(&allowed(field, self.tables.currency())),
+            options: options.into_iter().map(str::to_owned).collect(),
+            is_closed,
+        }
+    }
+
+    fn person(&self, row: &Row) -> Person {
+        let now = self.now.people.iter().find(|now| now.path == row.path);
+        let values = self.values(row, now, &Field::OF_PEOPLE);
+        Person { path: row.path.clone(), name: row.name().to_owned(), values }
+    }
+
+    fn stages(&self, kind: &Kind) -> &[Stage] {
+        let own = self.side.scenario.kinds.iter().find(|it| it.name == key_of(&kind.row.path));
+        own.map_or(&[], |own| &own.route)
+    }
+
+    fn fixed_stage(&self, kind: &Kind, name: &str) -> Option<FixedStage> {
+        let stage = self.stages(kind).iter().find(|stage| stage.name == name)?;
+        let path = stage_path(key_of(&kind.row.path), name);
+        Some(FixedStage { text: describe_rule(&self.side.scenario, stage), path })
+    }
+
+    fn decision(&self, kind: &Kind, at: usize) -> Decision {
+        let band = CostBand { above: kind.bands[at].above, at_most: kind.top_of(at) };
+        let cost = kind.cost_in(at);
+        let now = self.now.kinds.iter().find(|now| now.row.path == kind.row.path);
+
+        let route = route_of(&self.side.authored, &kind.row.path);
+        let mut way = Vec::new();
+        let mut others = Vec::new();
+        for (stage, body) in route.iter().zip(columns_of(route)) {
+            if !Costs::of_stage(stage).contains(cost) {
+                continue;
+            }
+            match body {
+                Some(body) => way.extend(column_name(self.tables, body)),
+                None => others.extend(self.other_stage(kind, stage.name().unwrap_or_default())),
+            }
+        }
+
+        let mut rows = self.table.rows.iter().filter(|row| row.kind == key_of(&kind.row.path));
+        let first = rows.clone().next();
+        let reported = rows.find(|row| row.band.contains(cost)).or(first);
+        let costs = describe_band(&self.side.scenario, band);
+        let pays = !kind.row.get(Field::Typically).is_empty();
+        let fields = [Field::Decision, Field::AskedBy, Field::AYear, Field::Typically];
+
+        Decision {
+            path: kind.row.path.clone(),
+            label: format!("{}, {costs}", kind.row.name()).trim_end_matches([',', ' ']).to_owned(),
+            above: band.above.map(|above| above.0),
+            limit: band.above.map(|it| exact_money(self.tables.currency(), it)).unwrap_or_default(),
+            costs: match costs.as_str() {
+                "" if pays => "any".to_owned(),
+                "" if kind.streams.is_empty() => "after an event".to_owned(),
+                "" => "no payment".to_owned(),
+                _ => costs,
+            },
+            can_split: pays,
+            values: self.values(&kind.row, now.map(|now| &now.row), &fields),
+            cells: self
+                .tables
+                .columns
+                .iter()
+                .map(|it| self.cell((kind, at), now, it, &way))
+                .collect(),
+            warning: (way.is_empty() && others.is_empty()).then_some("no approval"),
+            others,
+            way: reported.map(|row| row.way_in_words(self.set)).unwrap_or_default(),
+            bodies: reported.map(|row| self.describe_bodies(&row.bodies, &way)).unwrap_or_default(),
+        }
+    }
+
+    fn other_stage(&self, kind: &Kind, name: &str) -> Option<FixedStage> {
+        let stage = self.fixed_stage(kind, name)?;
+        let is_escalated =
+            self.stages(kind).iter().any(|it| it.name == name && it.guard.only_escalated);
+        let called = capital(&self.side.scenario.called(name));
+        let case = if is_escalated { ", if escalated" } else { "" };
+        Some(FixedStage { text: format!("{called}{case}: {}", stage.text), ..stage })
+    }
+
+    /// Returns the lines of the bodies that have a filled cell.
+    fn describe_bodies(&self, bodies: &[String], way: &[&str]) -> Vec<String> {
+        let mut lines = Vec::new();
+        for line in self.table.bodies.iter().filter(|line| bodies.contains(&line.body)) {
+            let parts: Vec<&str> = line.parts[self.set].iter().map(|it| it.text.as_str()).collect();
+            if column_name(self.tables, &line.body).is_some_and(|name| way.contains(&name)) {
+                lines.push(format!("{}: {}.", line.name, parts.join("; ")));
+            }
+        }
+        lines
+    }
+
+    fn cell(
+        &self,
+        (kind, at): (&Kind, usize),
+        now: Option<&Kind>,
+        column: &str,
+        way: &[&str],
+    ) -> Cell {
+        let word = kind.bands[at].cells.get(column);
+        let present =
+            now.and_then(|now| now.bands[now.band_of(kind.cost_in(at))].cells.get(column));
+        let [own, present] =
+            [word, present].map(|it| it.map(ToString::to_string).unwrap_or_default());
+        let text = word.map(|word| word.rule.to_string()).unwrap_or_default();
+
+        let n_seats = self.tables.person(column).and_then(|row| read_count(row.get(Field::People)));
+        let offered = Rule::offered(n_seats.unwrap_or(SEATS_OF_A_TEAM));
+        let offered = offered.iter().map(ToString::to_string);
+
+        let is_in_order =
+            self.tables.columns.iter().filter(|it| way.contains(&it.as_str())).eq(way);
+        let place = way.iter().position(|name| *name == column).map(|at| at + 1);
+        Cell {
+            column: column.to_owned(),
+            options: distinct([String::new()].into_iter().chain(offered).chain([text.clone()])),
+            text,
+            recuses: word.is_some_and(|word| word.recuses),
+            now: differing(&present, &own),
+            fixed: match word.map(|word| &word.rule) {
+                Some(Rule::Other(name)) => self.fixed_stage(kind, name),
+                _ => None,
+            },
+            place: if is_in_order { None } else { place },
+        }
+    }
+}

@@ -1,0 +1,193 @@
+//! Writes the kinds of decision, and the requests that come for them.
+
+use super::{Change, Writer, as_toml};
+use crate::edit::{Tree, join, key_of, quoted};
+use crate::editor::authority::edits::REMOVE_FROM;
+use crate::editor::authority::read::SUBMITTED_SHARE;
+use crate::editor::authority::tables::{Field, Kind, Row, Stream, is_same_name};
+use crate::editor::authority::values::{GUESS, read_money, read_yearly, without_guess};
+use crate::editor::parts::remove_ranges_of;
+use crate::rejection::Rejection;
+use folkmoot_base::format;
+use folkmoot_base::units::Money;
+
+const EXPEL: &str = "Expel a member";
+const DISMISSAL: &str = "sanctions.dismiss.proposed";
+
+/// The requests of a year, and the spread of their costs, where nobody has supplied them.
+const USUAL_REQUESTS: f64 = 4.0;
+const USUAL_SPREAD: f64 = 0.7;
+
+/// A count that is no whole number is stated for so many years.
+const YEARS_OF_A_FRACTION: f64 = 10.0;
+
+impl Writer<'_> {
+    pub(super) fn write_kinds(&mut self) -> Result<(), Rejection> {
+        let old = self.old;
+        for kind in &old.kinds {
+            if self.new.kinds.iter().all(|new| new.row.path != kind.row.path) {
+                self.remove_kind(kind);
+            }
+        }
+
+        for mut kind in self.new.kinds.clone() {
+            let earlier = old.kinds.iter().find(|old| old.row.path == kind.row.path);
+            let old_row = earlier.map(|kind| kind.row.clone()).unwrap_or_default();
+            let mut change = Change { old: old_row, new: kind.row.clone() };
+
+            if change.has(Field::Decision) {
+                self.set_text(&join("names", key_of(&kind.row.path)), kind.row.name());
+            }
+            if change.is_new() {
+                self.add_source(&mut kind, &mut change)?;
+            } else if change.has(Field::AskedBy) {
+                self.write_asker(&kind)?;
+            }
+            if change.has(Field::AYear) {
+                self.write_count(&kind, &change)?;
+            }
+            if change.has(Field::Typically) {
+                self.write_cost(&kind, &change)?;
+            }
+            self.write_route(&kind, earlier);
+        }
+        Ok(())
+    }
+
+    /// Returns the paths of the tables that say who brings requests or motions of a kind.
+    fn sources_of(&self, kind: &Row) -> Vec<String> {
+        let removals = self.paths_in("bodies").into_iter().map(|body| body + ".removal");
+        let all =
+            self.paths_in("proposals").into_iter().chain(removals).chain([DISMISSAL.to_owned()]);
+        let is_own = |path: &String| {
+            self.tree.at(&format!("{path}.kind")).map(Tree::plain) == Some(key_of(&kind.path))
+        };
+        all.filter(is_own).collect()
+    }
+
+    fn remove_kind(&mut self, kind: &Kind) {
+        for source in self.sources_of(&kind.row) {
+            self.remove(source.trim_end_matches(".proposed"));
+            remove_ranges_of(&mut self.tree, &source);
+        }
+        self.remove(&join("facts", key_of(&kind.row.path)));
+        self.remove(&kind.row.path);
+        ["sanctions", "facts"].into_iter().for_each(|section| self.remove_if_empty(section));
+    }
+
+    /// Writes where the requests of a new kind come from. Two names make it a motion after a theft.
+    fn add_source(&mut self, kind: &mut Kind, change: &mut Change) -> Result<(), Rejection> {
+        let key = key_of(&kind.row.path).to_owned();
+        let asker = self.body_named_by(&kind.row, Field::AskedBy)?;
+        let source =
+            format!("{{ body = {}, kind = {} }}", quoted(key_of(&asker.path)), quoted(&key));
+
+        let name = kind.row.name();
+        let is_removal = |row: &&Row| is_same_name(name, &format!("{REMOVE_FROM}{}", row.name()));
+        if is_same_name(name, EXPEL) {
+            self.set("sanctions.dismiss", &format!("{{ proposed = {source} }}"));
+        } else if let Some(body) = self.new.people.iter().find(is_removal) {
+            self.set(&format!("{}.removal", body.path), &source);
+        } else {
+            let path = join("proposals", &key);
+            self.set(&path, &source);
+            self.set(&format!("{path}.size"), "0");
+            kind.streams =
+                vec![Stream { path, ideas_a_year: Some(1.0), requests_a_year: SUBMITTED_SHARE }];
+            if change.new.get(Field::AYear).is_empty() {
+                change.new.set(Field::AYear, format!("{GUESS}{USUAL_REQUESTS}"));
+            }
+        }
+        Ok(())
+    }
+
+    fn write_asker(&mut self, kind: &Kind) -> Result<(), Rejection> {
+        let asker = self.body_named_by(&kind.row, Field::AskedBy)?;
+        let sources = self.sources_of(&kind.row);
+        if sources.is_empty() || sources.len() < kind.streams.len() {
+            return Err(kind
+                .row
+                .needs_details(Field::AskedBy, "teams or amendments bring these requests"));
+        }
+
+        for source in sources {
+            self.set_text(&format!("{source}.body"), key_of(&asker.path));
+        }
+        Ok(())
+    }
+
+    /// Scales the ideas to a number of requests, and states that as a fact unless it is a guess.
+    fn write_count(&mut self, kind: &Kind, change: &Change) -> Result<(), Rejection> {
+        let row = &change.new;
+        if kind.streams.is_empty() {
+            return Err(row.refusal(Field::AYear, "nothing, since this decision follows an event"));
+        }
+        let (is_guess, typed) = without_guess(row.get(Field::AYear));
+        let wanted = read_yearly(typed).ok_or_else(|| row.refusal(Field::AYear, "a number"))?;
+
+        let estimate = kind.streams.iter().map(|stream| stream.requests_a_year).sum();
+        let stated = read_yearly(change.old.get(Field::AYear));
+        let factor = wanted / stated.unwrap_or(estimate);
+        for stream in &kind.streams {
+            let reason = "some of these requests come on fixed dates, or none come";
+            let ideas = stream.ideas_a_year.map(|ideas| factor * ideas).filter(|it| it.is_finite());
+            let ideas = ideas.ok_or_else(|| row.needs_details(Field::AYear, reason))?;
+            let rate = format!("{} per year", format::plain(ideas, 2));
+            self.set_text(&format!("{}.arrivals", stream.path), &rate);
+        }
+
+        let facts = join("facts", key_of(&row.path));
+        if is_guess {
+            self.remove(&facts);
+            self.remove_if_empty("facts");
+        } else {
+            self.state_count(&facts, wanted);
+        }
+        Ok(())
+    }
+
+    fn state_count(&mut self, facts: &str, yearly: f64) {
+        let over = format!("{facts}.over");
+        if yearly.fract() > 0.0 {
+            self.set_text(&over, &format!("{YEARS_OF_A_FRACTION} years"));
+        }
+        let days = self.tree.at(&over).and_then(|it| folkmoot_model::scenario::number(it.plain()));
+        let decided = (yearly * days.map_or(1.0, |days| days / 365.0)).round().max(1.0);
+        self.set(&format!("{facts}.decided"), &format::plain(decided, 0));
+    }
+
+    fn write_cost(&mut self, kind: &Kind, change: &Change) -> Result<(), Rejection> {
+        let row = &change.new;
+        if kind.streams.is_empty() {
+            return Err(row.refusal(Field::Typically, "nothing, since this decision pays nobody"));
+        }
+        let old = change.old.get(Field::Typically);
+        if !old.is_empty() && read_money(old, self.old.currency()).is_none() {
+            return Err(row.needs_details(Field::Typically, "these requests have several sizes"));
+        }
+
+        let cost = read_money(row.get(Field::Typically), self.new.currency()).unwrap_or(Money(0));
+        for Stream { path, .. } in &kind.streams {
+            let size = format!("{path}.size");
+            let pays = format!("{path}.pays");
+            if cost.0 == 0 {
+                self.set(&size, "0");
+                self.remove(&pays);
+                continue;
+            }
+
+            let median = format!("{size}.lognormal.median");
+            if self.tree.at(&median).is_none() {
+                self.set(
+                    &size,
+                    &format!("{{ lognormal = {{ median = 1, sigma = {USUAL_SPREAD} }} }}"),
+                );
+            }
+            self.set(&median, &as_toml(cost));
+            if old.is_empty() && path.starts_with("proposals.") {
+                self.set_text(&pays, "at_once");
+            }
+        }
+        Ok(())
+    }
+}

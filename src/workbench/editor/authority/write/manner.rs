@@ -1,0 +1,244 @@
+//! Writes when a body decides, its quorum and its proxies: into its meetings, or into its ballots.
+
+use super::{Change, USUAL_PERIOD, Writer};
+use crate::edit::{Tree, join, key_of, quoted};
+use crate::editor::authority::stages::route_of;
+use crate::editor::authority::tables::{Field, Row};
+use crate::editor::authority::values::{
+    Manner, Meetings, Quorum, read_count, read_share, without_guess,
+};
+use crate::rejection::Rejection;
+
+/// Who is assumed to take part in a body of up to so many seats, and in a larger one.
+const MAX_SMALL_BODY: u32 = 12;
+const TAKING_PART: [&str; 2] = ["80%", "30%"];
+
+/// The share of members who are assumed to give a proxy.
+const GIVING_PROXIES: &str = "20%";
+
+const TERMS: [Field; 3] = [Field::Decides, Field::Quorum, Field::Proxies];
+
+impl Writer<'_> {
+    pub(super) fn write_manner(&mut self, change: &Change) -> Result<(), Rejection> {
+        let row = &change.new;
+        let manner = Manner::read(row.get(Field::Decides));
+        let earlier = Manner::read(change.old.get(Field::Decides));
+        let is_other_way = matches!((&manner, &earlier), (Some(new), Some(old)) if !new.is_like(old))
+            || manner.is_some() != earlier.is_some();
+        let changed: Vec<Field> =
+            TERMS.into_iter().filter(|field| is_other_way || change.has(*field)).collect();
+
+        if changed.contains(&Field::Quorum)
+            && !row.get(Field::Quorum).is_empty()
+            && Quorum::read(row.get(Field::Quorum)).is_none()
+        {
+            return Err(row.needs_details(Field::Decides, "its quorum cannot be carried over"));
+        }
+
+        match &manner {
+            Some(Manner::Meets(meetings)) => self.write_meetings(change, meetings, &changed),
+            Some(Manner::Ballot(_)) => {}
+            _ => refuse_terms(change)?,
+        }
+        if is_other_way {
+            self.leave_earlier_way(change, manner.as_ref());
+        }
+        if changed.contains(&Field::Proxies) {
+            self.write_proxies(change)?;
+        }
+        if is_other_way || change.has(Field::TakePart) {
+            self.write_taking_part(change, manner.as_ref())?;
+        }
+
+        self.change_votes(row, &changed);
+        Ok(())
+    }
+
+    fn leave_earlier_way(&mut self, change: &Change, manner: Option<&Manner>) {
+        if !matches!(manner, Some(Manner::Meets(_))) {
+            self.remove(&change.path("meets"));
+            self.remove(&join("ranges", &change.path("meets.attendance")));
+        }
+        if let Some(group) = &change.new.group
+            && matches!(Manner::read(change.old.get(Field::Decides)), Some(Manner::Ballot(_)))
+        {
+            self.remove(&format!("{group}.turnout"));
+            self.remove(&join("ranges", &format!("{group}.turnout")));
+        }
+    }
+
+    fn write_meetings(&mut self, change: &Change, meetings: &Meetings, changed: &[Field]) {
+        if changed.contains(&Field::Decides) {
+            match &meetings.every {
+                Some(every) => self.set_text(&change.path("meets.every"), every),
+                None => self.remove(&change.path("meets.every")),
+            }
+
+            let months: Vec<String> = meetings.months.iter().map(|month| quoted(month)).collect();
+            if months.is_empty() {
+                self.remove(&change.path("meets.months"));
+                self.remove(&change.path("meets.day"));
+            } else {
+                self.set(&change.path("meets.months"), &format!("[{}]", months.join(", ")));
+            }
+
+            let special = change.path("meets.special");
+            if !meetings.when_called {
+                self.remove(&special);
+            } else if self.tree.at(&special).is_none() {
+                self.set(&special, "{}");
+            }
+            self.write_callers(change, meetings.called_by.as_ref());
+
+            match &meetings.notice {
+                Some(notice) => self.set_text(&change.path("meets.notice"), notice),
+                None => self.remove(&change.path("meets.notice")),
+            }
+        }
+
+        if changed.contains(&Field::Quorum) {
+            let path = change.path("meets.quorum");
+            match Quorum::read(change.new.get(Field::Quorum)) {
+                Some(Quorum::People(n)) => self.set(&path, &format!("{{ members = {n} }}")),
+                Some(Quorum::Share(share)) => self.set_text(&path, &share),
+                None => self.remove(&path),
+            }
+        }
+    }
+
+    fn write_callers(&mut self, change: &Change, callers: Option<&Quorum>) {
+        let earlier = Manner::read(change.old.get(Field::Decides));
+        if matches!(earlier, Some(Manner::Meets(it)) if it.called_by.as_ref() == callers) {
+            return;
+        }
+
+        let [number, share] =
+            ["members", "share"].map(|key| change.path(&format!("meets.special.{key}")));
+        self.remove(&number);
+        self.remove(&share);
+        match callers {
+            Some(Quorum::People(n)) => self.set(&number, &n.to_string()),
+            Some(Quorum::Share(part)) => self.set_text(&share, part),
+            None => {}
+        }
+    }
+
+    fn write_proxies(&mut self, change: &Change) -> Result<(), Rejection> {
+        let row = &change.new;
+        if row.get(Field::Proxies).is_empty() {
+            self.remove(&change.path("meets.proxies"));
+            return Ok(());
+        }
+
+        let expected = "nothing, since those who are chosen or work in a team vote in person";
+        let group = row.group.as_ref().filter(|group| group.starts_with("people."));
+        let group = group.ok_or_else(|| row.refusal(Field::Proxies, expected))?;
+        let trusts = format!("{group}.trusts");
+        if self.tree.at(&trusts).is_none() {
+            let to = quoted(key_of(group));
+            self.set(&trusts, &format!("[{{ to = {to}, share = \"{GIVING_PROXIES}\" }}]"));
+        }
+        if self.tree.at(&change.path("meets")).is_some() {
+            self.set_text(&change.path("meets.proxies"), "count");
+        }
+        Ok(())
+    }
+
+    /// Writes how many take part. A share that the user has given is marked as known.
+    fn write_taking_part(
+        &mut self,
+        change: &Change,
+        manner: Option<&Manner>,
+    ) -> Result<(), Rejection> {
+        let row = &change.new;
+        let (is_guess, typed) = without_guess(row.get(Field::TakePart));
+        let share = read_share(typed).map(|share| share.toml);
+
+        let path = match (manner, &row.group) {
+            (Some(Manner::Meets(_)), _) => change.path("meets.attendance"),
+            (Some(Manner::Ballot(_)), Some(group)) if group.starts_with("people.") => {
+                format!("{group}.turnout")
+            }
+            _ if share.is_none() => return Ok(()),
+            _ => {
+                let expected =
+                    "nothing, since it has no meetings, nor members of its own who vote by ballot";
+                return Err(row.refusal(Field::TakePart, expected));
+            }
+        };
+
+        let is_large = read_count(row.get(Field::People)).is_some_and(|n| n > MAX_SMALL_BODY);
+        self.set_text(&path, share.as_deref().unwrap_or(TAKING_PART[usize::from(is_large)]));
+        if share.is_some() && !is_guess {
+            self.set_text(&join("ranges", &path), "known");
+        } else {
+            self.remove(&join("ranges", &path));
+            self.remove_if_empty("ranges");
+        }
+        Ok(())
+    }
+
+    /// Gives the changed terms to every vote of a body.
+    fn change_votes(&mut self, row: &Row, changed: &[Field]) {
+        for kind in self.paths_in("decisions") {
+            let mut route = route_of(&self.tree, &kind).to_vec();
+            let is_own = |stage: &&mut Tree| {
+                stage.at("vote.body").is_some_and(|body| body.plain() == key_of(&row.path))
+            };
+            route.iter_mut().filter(is_own).for_each(|stage| write_terms(stage, row, changed));
+            self.tree.put(&format!("{kind}.route"), Some(Tree::List(route)));
+        }
+    }
+}
+
+fn refuse_terms(change: &Change) -> Result<(), Rejection> {
+    for field in [Field::Quorum, Field::Proxies] {
+        if change.has(field) && !change.new.get(field).is_empty() {
+            return Err(change
+                .new
+                .refusal(field, "nothing, unless it decides at meetings or by ballot"));
+        }
+    }
+    Ok(())
+}
+
+/// Gives a new vote the terms of its body; without a row, it is a team's.
+pub(super) fn write_all_terms(stage: &mut Tree, body: Option<&Row>) {
+    match body {
+        Some(row) => write_terms(stage, row, &TERMS),
+        None => stage.set("vote.period", &quoted(USUAL_PERIOD)),
+    }
+}
+
+fn write_terms(stage: &mut Tree, row: &Row, fields: &[Field]) {
+    let manner = Manner::read(row.get(Field::Decides));
+    let is_ballot = matches!(manner, Some(Manner::Ballot(_)));
+
+    if fields.contains(&Field::Decides) {
+        match &manner {
+            Some(Manner::Ballot(length)) => stage.set("vote.period", &quoted(length)),
+            _ => stage.put("vote.period", None),
+        }
+    }
+
+    // At a meeting, a stage's own quorum stays, unless it comes from a ballot.
+    if fields.contains(&Field::Quorum) && (is_ballot || fields.len() == TERMS.len()) {
+        match Quorum::read(row.get(Field::Quorum)) {
+            Some(Quorum::People(n)) if is_ballot => {
+                stage.set("vote.quorum", &format!("{{ participation_weight = {n} }}"));
+            }
+            Some(Quorum::Share(share)) if is_ballot => {
+                stage.set("vote.quorum", &format!("{{ participation = {} }}", quoted(&share)));
+            }
+            _ => stage.put("vote.quorum", None),
+        }
+    }
+
+    if fields.contains(&Field::Proxies) {
+        if row.get(Field::Proxies).is_empty() {
+            stage.put("vote.delegation", None);
+        } else if stage.at("vote.delegation").is_none() {
+            stage.set("vote.delegation", "{ hops = 1 }");
+        }
+    }
+}

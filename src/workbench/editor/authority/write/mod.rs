@@ -1,0 +1,204 @@
+//! Writes into a scenario what differs between two versions of its tables, and nothing else.
+
+mod kinds;
+mod manner;
+mod people;
+mod routes;
+
+use super::columns::{self, is_body};
+use super::tables::{Field, Row, Tables, refusal};
+use super::values::{Manner, ONCE, Quorum, Sum, read_count, read_money};
+use super::word::Rule;
+use crate::edit::{Tree, amount_as_toml, join, part_names, quoted, rewrite};
+use crate::editor::parts::free_key;
+use crate::rejection::Rejection;
+use folkmoot_base::text::{count, snake_case};
+use folkmoot_base::units::Money;
+
+/// What the tables are written into if there is no scenario yet.
+pub(super) const BLANK: &str = r#"# An organisation, written from the workbench's two tables. How its members behave is assumed.
+
+schema   = 1
+title    = "Our rules"
+question = "Who decides what, and how much gets done?"
+horizon  = "3 years"
+seed     = 7
+"#;
+
+/// The length of a ballot or a window for objections that nobody has supplied.
+const USUAL_PERIOD: &str = "7 days";
+
+/// Returns a text, whose tables are `old`, with the tables `new`. It may not be a valid scenario.
+pub(super) fn write(text: &str, old: &Tables, new: &Tables) -> Result<String, Rejection> {
+    let mut writer = Writer { tree: Tree::parse("", text)?, old, new: new.clone() };
+    writer.assign_keys();
+    writer.write_general();
+    writer.write_people()?;
+    writer.write_kinds()?;
+    writer.remove_people()?;
+    writer.link_limits();
+    Ok(rewrite("", text, writer.tree)?)
+}
+
+/// Fills in what follows from other values, and refuses tables that contradict themselves.
+pub(super) fn complete(tables: &mut Tables) -> Result<(), Rejection> {
+    for at in 0..tables.people.len() {
+        let row = &tables.people[at];
+        let word = tables.words_of(row.name()).next();
+        if let Some(word) = word.filter(|word| !is_body(row) && !word.is_fixed()) {
+            let expected = format!("when it decides, since a cell says \u{2018}{word}\u{2019}");
+            return Err(row.refusal(Field::Decides, &expected));
+        }
+
+        check_numbers(tables, row)?;
+
+        let votes = tables.words_of(row.name()).any(|word| word.rule.mechanism() == "vote");
+        if votes && Manner::read(row.get(Field::Decides)) == Some(Manner::AnyDay) {
+            let ballot = Manner::Ballot(USUAL_PERIOD.to_owned());
+            tables.people[at].set(Field::Decides, ballot.to_string());
+        }
+    }
+
+    if tables.kinds.is_empty() {
+        return Err(refusal("", "decision", "at least one", ""));
+    }
+    tables.columns = columns::listed(tables, &tables.columns);
+    Ok(())
+}
+
+/// Refuses a quorum or a cell that needs more people than a body has.
+fn check_numbers(tables: &Tables, row: &Row) -> Result<(), Rejection> {
+    // Others may sit beside the people of a row, unless those are all its own.
+    if !row.path.is_empty() && !row.get(Field::From).is_empty() {
+        return Ok(());
+    }
+    let Some(n_seats) = read_count(row.get(Field::People)) else { return Ok(()) };
+    let expected = format!("at most {}, as it has no more people", count(n_seats));
+
+    if matches!(Quorum::read(row.get(Field::Quorum)), Some(Quorum::People(n)) if n > n_seats) {
+        return Err(row.refusal(Field::Quorum, &expected));
+    }
+    for kind in &tables.kinds {
+        for word in kind.bands.iter().filter_map(|band| band.cells.get(row.name())) {
+            if matches!(word.rule, Rule::Sign(n) | Rule::Object(n) if n > n_seats) {
+                return Err(refusal(kind.row.name(), row.name(), &expected, &word.to_string()));
+            }
+        }
+    }
+    Ok(())
+}
+
+struct Writer<'t> {
+    tree: Tree,
+    old: &'t Tables,
+    new: Tables,
+}
+
+/// A row before and after. Before, a new row has no values.
+struct Change {
+    old: Row,
+    new: Row,
+}
+
+impl Change {
+    fn has(&self, field: Field) -> bool {
+        self.old.get(field) != self.new.get(field)
+    }
+
+    fn is_new(&self) -> bool {
+        self.old.path.is_empty()
+    }
+
+    fn path(&self, key: &str) -> String {
+        format!("{}.{key}", self.new.path)
+    }
+}
+
+fn as_toml(amount: Money) -> String {
+    amount_as_toml(amount.major())
+}
+
+impl Writer<'_> {
+    fn assign_keys(&mut self) {
+        let mut taken = part_names(&self.tree);
+        taken.push("organisation".to_owned());
+        let mut key = |row: &Row, noun: &str| {
+            let is_taken = |key: &str| taken.iter().any(|other| snake_case(other) == key);
+            let key = free_key(row.name(), noun, &is_taken);
+            taken.push(key.clone());
+            key
+        };
+
+        for row in self.new.people.iter_mut().filter(|row| row.path.is_empty()) {
+            row.path = join(if is_body(row) { "bodies" } else { "people" }, &key(row, "group"));
+        }
+        for kind in self.new.kinds.iter_mut().filter(|kind| kind.row.path.is_empty()) {
+            kind.row.path = join("decisions", &key(&kind.row, "decision"));
+        }
+    }
+
+    fn set(&mut self, path: &str, toml: &str) {
+        self.tree.set(path, toml);
+    }
+
+    fn set_text(&mut self, path: &str, text: &str) {
+        self.set(path, &quoted(text));
+    }
+
+    fn remove(&mut self, path: &str) {
+        self.tree.put(path, None);
+    }
+
+    fn remove_if_empty(&mut self, path: &str) {
+        if self.tree.at(path) == Some(&Tree::Table(Vec::new())) {
+            self.remove(path);
+        }
+    }
+
+    /// Returns the paths of the tables in a section.
+    fn paths_in(&self, section: &str) -> Vec<String> {
+        let entries = self.tree.child(section).map_or(&[][..], Tree::entries);
+        entries.iter().map(|(key, _)| join(section, key)).collect()
+    }
+
+    fn write_general(&mut self) {
+        let change = Change { old: self.old.general.clone(), new: self.new.general.clone() };
+        let currency = change.new.get(Field::Currency);
+
+        for (field, path) in
+            [(Field::Currency, "currency"), (Field::Organisation, "names.organisation")]
+        {
+            match change.new.get(field) {
+                _ if !change.has(field) => {}
+                "" => self.remove(path),
+                text => self.set_text(path, text),
+            }
+        }
+
+        if change.has(Field::Balance) {
+            match read_money(change.new.get(Field::Balance), currency).filter(|it| it.0 > 0) {
+                Some(balance) => self.set("treasury.balance", &as_toml(balance)),
+                None => self.remove("treasury.balance"),
+            }
+        }
+        if change.has(Field::Costs) {
+            let costs = Sum::read(change.new.get(Field::Costs), currency, ONCE);
+            self.write_recurring("treasury.costs", costs.as_ref().filter(|it| it.amount.0 > 0));
+        }
+        if change.has(Field::Balance) || change.has(Field::Costs) {
+            self.remove_if_empty("treasury");
+        }
+    }
+
+    fn write_recurring(&mut self, path: &str, sum: Option<&Sum>) {
+        let Some(Sum { amount, every: Some(every) }) = sum else { return self.remove(path) };
+        self.set(&format!("{path}.amount"), &as_toml(*amount));
+        self.set_text(&format!("{path}.every"), every);
+    }
+
+    /// Returns the row of a body that a field names.
+    fn body_named_by(&self, row: &Row, field: Field) -> Result<Row, Rejection> {
+        let body = self.new.person(row.get(field)).filter(|body| is_body(body));
+        body.cloned().ok_or_else(|| row.refusal(field, "a row of the first table that has a vote"))
+    }
+}

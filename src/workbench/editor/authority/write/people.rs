@@ -1,0 +1,358 @@
+//! Writes who is there: groups, their payments, and the seats and limits of bodies.
+
+use super::{Change, Writer, as_toml};
+use crate::edit::{Tree, join, key_of, quoted};
+use crate::editor::authority::columns::is_body;
+use crate::editor::authority::tables::{Field, Row};
+use crate::editor::authority::values::{
+    A_REQUEST, ONCE, Term, calendar_period, read_count, read_sums,
+};
+use crate::editor::parts::{name_lists, remove_elements, remove_ranges_of};
+use crate::rejection::Rejection;
+
+/// The term of an office, and the time to fill a vacancy, where nobody has supplied them.
+const USUAL_TERM: &str = "1 year";
+const BY_ELECTION: &str = "30 days";
+
+impl Writer<'_> {
+    pub(super) fn write_people(&mut self) -> Result<(), Rejection> {
+        let mut changes: Vec<Change> = Vec::new();
+        for new in self.new.people.clone() {
+            let old = self.old.people.iter().find(|row| row.path == new.path).cloned();
+            changes.push(Change { old: old.unwrap_or_default(), new });
+        }
+
+        // The order of the bodies keeps that of the columns. Only an office must follow the body that fills it.
+        for at in self.order_of_people(|source| !source_of(source).is_empty())? {
+            let change = &mut changes[at];
+            if change.has(Field::Name) {
+                self.set_text(&join("names", key_of(&change.new.path)), change.new.name());
+            }
+            self.write_body(change)?;
+            self.new.people[at] = change.new.clone();
+        }
+
+        for at in self.order_of_people(|_| true)? {
+            let change = &mut changes[at];
+            if change.old == change.new {
+                continue;
+            }
+            self.write_members(change)?;
+            self.new.people[at] = change.new.clone();
+
+            self.write_payments(change)?;
+            self.write_manner(change)?;
+            self.write_limit(change)?;
+        }
+        Ok(())
+    }
+
+    /// Returns the places of the rows in the order of the columns, but each after the row that it is chosen
+    /// from, if that `comes_first`.
+    fn order_of_people(&self, comes_first: fn(&Row) -> bool) -> Result<Vec<usize>, Rejection> {
+        let rows = &self.new.people;
+        let mut rest: Vec<usize> = (0..rows.len()).collect();
+        let column = |at: &usize| self.new.columns.iter().position(|it| it == rows[*at].name());
+        rest.sort_by_key(|at| column(at).unwrap_or(usize::MAX));
+
+        let mut order = Vec::new();
+        while !rest.is_empty() {
+            let is_free = |at: &usize| {
+                let mut others = rest.iter().map(|other| &rows[*other]);
+                !others.any(|other| other.name() == source_of(&rows[*at]) && comes_first(other))
+            };
+            let Some(next) = rest.iter().position(is_free) else {
+                let expected = "a row that is not chosen from this one";
+                return Err(rows[rest[0]].refusal(Field::From, expected));
+            };
+            order.push(rest.remove(next));
+        }
+        Ok(order)
+    }
+
+    /// Gives a row a body, or takes it away.
+    fn write_body(&mut self, change: &mut Change) -> Result<(), Rejection> {
+        let key = key_of(&change.new.path).to_owned();
+        let body = join("bodies", &key);
+        let had_body = !change.is_new() && !change.old.path.starts_with("people.");
+
+        if is_body(&change.new) && !had_body {
+            if self.tree.at(&body).is_some() {
+                return Err(change.new.needs_details(Field::Decides, "a body has its key already"));
+            }
+            let pays = !change.new.get(Field::Pays).is_empty();
+            self.set_text(
+                &format!("{body}.kind"),
+                if pays { "stakeholder_group" } else { "council" },
+            );
+            change.new.path = body;
+            if let Some(group) = &change.new.group {
+                self.seat(group, &key);
+            }
+        } else if !is_body(&change.new) && had_body {
+            let group = change.new.group.clone().filter(|group| group.starts_with("people."));
+            let expected = "when it decides, since it is a team or has no members of its own";
+            change.new.path = group.ok_or_else(|| change.new.refusal(Field::Decides, expected))?;
+            self.remove_part(&body);
+        }
+        Ok(())
+    }
+
+    fn seat(&mut self, group: &str, body: &str) {
+        let path = format!("{group}.seats");
+        let seats = self.tree.at(&path).and_then(Tree::elements).unwrap_or_default();
+        let seats: Vec<String> = seats.iter().map(Tree::inline).chain([quoted(body)]).collect();
+        self.set(&path, &format!("[{}]", seats.join(", ")));
+    }
+
+    /// Returns the paths of the groups that may sit in a body.
+    fn groups_in(&self, body: &str) -> Vec<String> {
+        let sits = |group: &String| {
+            let seats = self.tree.at(&format!("{group}.seats")).and_then(Tree::elements);
+            let is_its_team = *group == join("cells", body);
+            is_its_team || seats.unwrap_or_default().iter().any(|seat| seat.plain() == body)
+        };
+        [self.paths_in("people"), self.paths_in("cells")]
+            .concat()
+            .into_iter()
+            .filter(sits)
+            .collect()
+    }
+
+    fn unseat_all(&mut self, body: &str) {
+        for group in self.groups_in(body) {
+            remove_elements(&mut self.tree, &format!("{group}.seats"), &|it| it.plain() == body);
+        }
+    }
+
+    fn write_members(&mut self, change: &mut Change) -> Result<(), Rejection> {
+        let is_chosen = [Field::From, Field::By, Field::Term].into_iter().any(|field| {
+            !change.new.get(field).is_empty() && (field != Field::From || change.has(field))
+        });
+        if is_chosen {
+            return self.write_election(change);
+        }
+
+        let key = key_of(&change.new.path).to_owned();
+        if change.is_new() || change.has(Field::From) && change.new.group.is_none() {
+            let group = join("people", &key);
+            if self.tree.at(&group).is_some() {
+                return Err(change.new.needs_details(Field::From, "a group has its key already"));
+            }
+            self.unseat_all(&key);
+            self.remove(&change.path("elected"));
+            self.remove(&change.path("among"));
+
+            let sums = read_sums(change.new.get(Field::Pays), self.new.currency(), ONCE);
+            let is_funder = matches!(sums.as_deref(), Some([only]) if only.every.is_none());
+            let archetype =
+                if is_funder { "institutional_funder" } else { "community_representative" };
+            self.set_text(&format!("{group}.archetype"), archetype);
+            self.set(&format!("{group}.count"), &people(&change.new)?.to_string());
+            if is_body(&change.new) {
+                self.seat(&group, &key);
+            }
+            change.new.group = Some(group);
+        } else if change.has(Field::From) {
+            return Err(change.new.needs_details(Field::From, "other groups sit here too"));
+        } else if change.has(Field::People) {
+            let reason = "its members come from other rows";
+            let group = change.new.group.as_ref();
+            let group = group.ok_or_else(|| change.new.needs_details(Field::People, reason))?;
+            let key = if group.starts_with("cells.") { "members" } else { "count" };
+            self.set(&format!("{group}.{key}"), &people(&change.new)?.to_string());
+        }
+        Ok(())
+    }
+
+    fn write_election(&mut self, change: &mut Change) -> Result<(), Rejection> {
+        if !change.new.path.starts_with("bodies.") {
+            return Err(change.new.refusal(Field::Decides, "when it decides, since it is elected"));
+        }
+        let source = source_of(&change.new).to_owned();
+        for field in [Field::From, Field::By] {
+            if change.new.get(field).is_empty() {
+                change.new.set(field, &source);
+            }
+        }
+        if change.new.get(Field::Term).is_empty() {
+            change.new.set(Field::Term, USUAL_TERM);
+        }
+
+        if change.has(Field::From) {
+            self.write_candidates(change)?;
+        }
+
+        let is_first = self.tree.at(&change.path("elected")).is_none();
+        let n_seats = people(&change.new)?;
+        let source = self.new.person(change.new.get(Field::From));
+        let source = source.filter(|row| row.group.is_none() || row.get(Field::From).is_empty());
+        if let Some(most) = source.and_then(|row| read_count(row.get(Field::People)))
+            && n_seats > most
+        {
+            return Err(change
+                .new
+                .refusal(Field::People, &format!("at most the {most} that they are chosen from")));
+        }
+        if is_first || change.has(Field::By) {
+            let by = self.body_named_by(&change.new, Field::By)?;
+            self.set_text(&change.path("elected.by"), key_of(&by.path));
+        }
+        if is_first || change.has(Field::People) {
+            self.set(&change.path("elected.seats"), &n_seats.to_string());
+        }
+        if is_first || change.has(Field::Term) {
+            let term = Term::read(change.new.get(Field::Term));
+            let term = term.ok_or_else(|| change.new.refusal(Field::Term, "a length of time"))?;
+            self.set_text(&change.path("elected.term"), &term.length);
+            match term.most {
+                Some(most) => self.set(&change.path("elected.terms"), &most.to_string()),
+                None => self.remove(&change.path("elected.terms")),
+            }
+        }
+        if is_first {
+            self.set_text(&change.path("elected.ballot"), "block");
+            self.set_text(&change.path("elected.by_election"), BY_ELECTION);
+        }
+        Ok(())
+    }
+
+    /// Lets the members of another row hold a body's seats, in place of those who did.
+    fn write_candidates(&mut self, change: &mut Change) -> Result<(), Rejection> {
+        let row = &change.new;
+        let source = self.new.person(row.get(Field::From)).cloned();
+        let source =
+            source.ok_or_else(|| row.refusal(Field::From, "a name from the first table"))?;
+        if !row.get(Field::Pays).is_empty() {
+            return Err(row.refusal(
+                Field::Pays,
+                "nothing, since they pay in the row that they are chosen from",
+            ));
+        }
+
+        let key = key_of(&row.path).to_owned();
+        self.unseat_all(&key);
+        if let Some(own) = change.new.group.take() {
+            let seats = self.tree.at(&format!("{own}.seats")).and_then(Tree::elements);
+            if seats.is_some_and(<[Tree]>::is_empty) {
+                self.remove_part(&own);
+            }
+        }
+
+        let groups = if source.path.starts_with("people.") {
+            vec![source.path.clone()]
+        } else {
+            self.groups_in(key_of(&source.path))
+        };
+        groups.iter().for_each(|group| self.seat(group, &key));
+
+        let has = |key: &str| self.tree.at(&format!("{}.{key}", source.path)).is_some();
+        if has("elected") || has("among") {
+            self.set(&change.path("among"), &format!("[{}]", quoted(key_of(&source.path))));
+        } else {
+            self.remove(&change.path("among"));
+        }
+        Ok(())
+    }
+
+    fn write_payments(&mut self, change: &Change) -> Result<(), Rejection> {
+        let row = &change.new;
+        if !change.has(Field::Pays) || row.group.is_none() && row.get(Field::Pays).is_empty() {
+            return Ok(());
+        }
+
+        let expected = "nothing, since its members come from other rows";
+        let group = row.group.as_ref().ok_or_else(|| row.refusal(Field::Pays, expected))?;
+        let is_plain = read_sums(change.old.get(Field::Pays), self.old.currency(), ONCE).is_some();
+        if !is_plain || group.starts_with("cells.") {
+            return Err(row.needs_details(Field::Pays, "one sum does not describe what they pay"));
+        }
+
+        let sums = read_sums(row.get(Field::Pays), self.new.currency(), ONCE).unwrap_or_default();
+        match sums.iter().find(|sum| sum.every.is_none()) {
+            Some(pledge) => self.set(&format!("{group}.pledge"), &as_toml(pledge.amount)),
+            None => self.remove(&format!("{group}.pledge")),
+        }
+        self.write_recurring(&format!("{group}.dues"), sums.iter().find(|it| it.every.is_some()));
+        Ok(())
+    }
+
+    fn write_limit(&mut self, change: &Change) -> Result<(), Rejection> {
+        let row = &change.new;
+        if !change.has(Field::MayApprove) {
+            return Ok(());
+        }
+
+        let sums = read_sums(row.get(Field::MayApprove), self.new.currency(), A_REQUEST);
+        let sums = sums.unwrap_or_default();
+        if sums.is_empty() {
+            self.remove(&change.path("limit"));
+            return Ok(());
+        }
+        if !is_body(row) {
+            return Err(row.refusal(Field::MayApprove, "nothing, since it has no vote"));
+        }
+
+        let is_rolling = self.tree.at(&change.path("limit.within")).is_some();
+        for key in ["request", "amount", "per", "every", "within"] {
+            self.remove(&change.path(&format!("limit.{key}")));
+        }
+        for sum in sums {
+            let Some(length) = &sum.every else {
+                self.set(&change.path("limit.request"), &as_toml(sum.amount));
+                continue;
+            };
+            self.set(&change.path("limit.amount"), &as_toml(sum.amount));
+            match calendar_period(length) {
+                _ if is_rolling => self.set_text(&change.path("limit.within"), length),
+                Some(period) => self.set_text(&change.path("limit.per"), period),
+                None => self.set_text(&change.path("limit.every"), length),
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn remove_people(&mut self) -> Result<(), Rejection> {
+        let old = self.old;
+        let stays = |row: &&Row| {
+            let is_it = |new: &Row| new.path == row.path || new.name() == row.name();
+            self.new.people.iter().any(is_it)
+        };
+        let gone: Vec<&Row> = old.people.iter().filter(|row| !stays(row)).collect();
+
+        for row in gone {
+            for user in self.new.people.iter().chain(self.new.kinds.iter().map(|kind| &kind.row)) {
+                let fields = [Field::From, Field::By, Field::AskedBy];
+                if let Some(field) = fields.into_iter().find(|it| user.get(*it) == row.name()) {
+                    return Err(user.refusal(field, "a row that stays"));
+                }
+            }
+            self.remove_part(&row.path);
+            row.group.iter().for_each(|group| self.remove_part(group));
+        }
+        Ok(())
+    }
+
+    /// Removes a group, a body or a team, and its entries in lists.
+    fn remove_part(&mut self, path: &str) {
+        self.remove(path);
+        remove_ranges_of(&mut self.tree, path);
+
+        for list in name_lists(&self.tree) {
+            let names_groups = list == "constituents";
+            if path.starts_with("cells.") || names_groups == path.starts_with("people.") {
+                remove_elements(&mut self.tree, &list, &|name| name.plain() == key_of(path));
+            }
+        }
+    }
+}
+
+/// Returns the name of the row that another is chosen from; empty if there is none.
+fn source_of(row: &Row) -> &str {
+    if row.get(Field::From).is_empty() { row.get(Field::By) } else { row.get(Field::From) }
+}
+
+fn people(row: &Row) -> Result<u32, Rejection> {
+    let refused = || row.refusal(Field::People, "a whole number from 1");
+    read_count(row.get(Field::People)).ok_or_else(refused)
+}

@@ -1,0 +1,82 @@
+//! Corrects a rate under "Is this you?": states it as a fact, and matches the assumptions to it.
+
+use crate::edit::{Tree, apply, join, quoted, read_amount, rewrite};
+use crate::editor::correct;
+use crate::rejection::Rejection;
+use crate::results::TRIALS_BEFORE_CHECK;
+use crate::session::{Session, Side};
+use folkmoot_base::format::plain;
+use folkmoot_base::text::{capital, visible};
+use folkmoot_model::scenario::{Problems, Scenario, number};
+use folkmoot_study::facts::{Counter, Habits, Rate, check_against_rules, fit_to_facts};
+
+/// Special meetings are stated for so many years, since they may be rarer than one a year.
+const YEARS_OF_MEETINGS: f64 = 10.0;
+
+/// States the fact at a path below those of a kind, on both sides, and returns what was matched.
+pub(crate) fn state_fact(
+    session: &mut Session,
+    [kind, path]: [&str; 2],
+    typed: &str,
+    counter: Counter,
+) -> Result<String, Rejection> {
+    let pair = session.valid_pair()?.clone();
+    let habits = Habits::of(&pair.scenarios(), TRIALS_BEFORE_CHECK as u64, counter)?;
+    let rate = habits.rates.iter().find(|rate| rate.kind == kind && rate.path == path);
+    let rate = rate.ok_or_else(|| Rejection::invalid("These rules have no such rate."))?;
+    let value = read_rate(rate, typed)?;
+
+    let baseline = &pair.sides[0];
+    let stated = with_fact(baseline, rate, value)?;
+    let scenario = &session.load_side(&stated, None)?.scenario;
+    check_against_rules(scenario)?;
+    let load = |edits: &[_]| Some(Scenario::load_text(&pair.path, &stated, edits).ok()?.0);
+    let fitted = fit_to_facts(scenario, &load, counter)?;
+
+    correct(session, "This figure does not fit the rules.", &|side| {
+        // Another value is a part of the proposal, and stays.
+        let mut edits = fitted.edits();
+        edits.retain(|(path, _)| side.resolved.at(path) == baseline.resolved.at(path));
+        apply("", &with_fact(side, rate, value)?, &edits)
+    })?;
+    Ok(fitted.sentences.join(" "))
+}
+
+/// Reads a count in a year, or a percentage as a share.
+fn read_rate(rate: &Rate, typed: &str) -> Result<f64, Rejection> {
+    let number = read_amount(typed.trim().trim_end_matches('%'), "");
+    let (value, expected) = if rate.is_share {
+        (number.filter(|it| *it <= 100.0).map(|it| it / 100.0), "a percentage from 0 to 100")
+    } else {
+        (number.filter(|it| *it <= 20_000.0), "a number from 0 to 20 000")
+    };
+    value.ok_or_else(|| {
+        let label = capital(&rate.label);
+        Rejection::invalid(format!(
+            "{label}: expected {expected}, found \u{2018}{}\u{2019}.",
+            visible(typed)
+        ))
+    })
+}
+
+/// Every fact needs the number of requests beside it. Until that is stated, the simulated one stands in.
+fn with_fact(side: &Side, rate: &Rate, value: f64) -> Result<String, Problems> {
+    let mut tree = side.authored.clone();
+    let facts = join("facts", &rate.kind);
+    let days = tree.at(&format!("{facts}.over")).map(Tree::plain).and_then(number);
+    let count = |yearly: f64| plain((yearly * days.map_or(1.0, |days| days / 365.0)).max(1.0), 0);
+
+    if tree.at(&facts).is_none() {
+        tree.set(&format!("{facts}.decided"), &count(rate.n_decided));
+    }
+    let value = match rate.path.as_str() {
+        "decided" => count(value),
+        _ if rate.is_share => quoted(&format!("{}%", plain(100.0 * value, 1))),
+        _ => quoted(&format!(
+            "{} per {YEARS_OF_MEETINGS} years",
+            plain(YEARS_OF_MEETINGS * value, 0)
+        )),
+    };
+    tree.set(&format!("{facts}.{}", rate.path), &value);
+    rewrite("", &side.text, tree)
+}

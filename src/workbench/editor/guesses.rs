@@ -1,0 +1,63 @@
+//! The guesses that can move a headline, which the map lists until they are corrected.
+
+use crate::edit::{Tree, join};
+use crate::roles::{funders, is_known, usual_steps, with_article};
+use crate::session::Side;
+use folkmoot_base::format::{distinct, whole_percent};
+use folkmoot_base::rules::exit::Takes;
+use folkmoot_base::text::capital;
+use folkmoot_model::scenario::Body;
+use serde::Serialize;
+
+/// What the form of six questions fills in.
+const TEMPLATE: &str = include_str!("../start/template.toml");
+
+#[derive(Serialize)]
+pub struct Guess {
+    pub text: String,
+    /// The part of the map at which it is corrected.
+    path: Option<String>,
+}
+
+/// Lists the guesses of a rule set, which may be one that the form `has_written`.
+pub(super) fn guesses(side: &Side, has_written: bool) -> Vec<Guess> {
+    let scenario = &side.scenario;
+    let meeting = usual_steps(scenario).filter(|(stage, _)| stage.at_meeting);
+    let keys = distinct(meeting.map(|(_, body)| &body.name));
+    let bodies = scenario.bodies.iter().filter(|body| keys.contains(&&body.name));
+    let mut guesses: Vec<Guess> =
+        bodies.filter_map(|it| of_meetings(side, it, has_written)).collect();
+
+    if funders(scenario).next().is_some() && scenario.organisation.exit.takes != Takes::Nothing {
+        let text = "Funders who are unhappy leave of their own accord.".to_owned();
+        guesses.push(Guess { text, path: None });
+    }
+    guesses
+}
+
+fn of_meetings(side: &Side, body: &Body, has_written: bool) -> Option<Guess> {
+    let path = join("bodies", &body.name);
+    let meets = side.authored.at(&path)?.child("meets")?;
+    let mut parts = Vec::new();
+
+    // The form asks how often the committee meets, but nothing about the funders' meetings.
+    let template =
+        if has_written && body.name == "funders" { Tree::parse("", TEMPLATE).ok() } else { None };
+    let is_unasked = |key: &str| {
+        let assumed = template.as_ref().and_then(|it| it.at(&format!("{path}.meets.{key}")));
+        assumed.is_some() && assumed == meets.child(key)
+    };
+    if is_unasked("every") {
+        parts.push("meetings every month".to_owned());
+    }
+    if !is_known(&side.authored, &format!("{path}.meets.attendance")) {
+        parts.push(format!("{} come", whole_percent(body.meets.as_ref()?.attendance.value())));
+    }
+    if is_unasked("quorum") {
+        parts.push("half must come".to_owned());
+    }
+
+    let name = capital(&with_article(&side.scenario.called(&body.name)));
+    (!parts.is_empty())
+        .then(|| Guess { text: format!("{name}: {}.", parts.join("; ")), path: Some(path) })
+}

@@ -1,0 +1,81 @@
+//! What follows "Is this you?": the assumed rates in words, and as figures that can be corrected.
+
+use crate::edit::key_of;
+use folkmoot_base::format::{trimmed, whole_percent};
+use folkmoot_base::text::capital;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_study::facts::{self, Habits};
+use serde::Serialize;
+
+#[derive(Clone, Default)]
+pub(crate) struct Rates {
+    pub words: String,
+    pub(super) rates: Vec<Rate>,
+    pub(super) agreement: String,
+}
+
+#[derive(Clone, Serialize)]
+pub(super) struct Rate {
+    kind: String,
+    path: String,
+    label: String,
+    /// The stated value, or else the simulated one.
+    text: String,
+    /// The simulated value, if that reads otherwise.
+    simulated: Option<String>,
+    is_guess: bool,
+}
+
+impl Rates {
+    pub(crate) fn of(habits: &Habits, scenario: &Scenario) -> Rates {
+        let differing =
+            habits.facts.iter().zip(&habits.rows).filter(|(it, _)| it.agrees == Some(false));
+        let differences = differing.map(|(_, [label, known, simulated, _])| {
+            format!("{}: your minutes have {known}, the simulation {simulated}.", capital(label))
+        });
+        let agreement = if habits.has_disagreement() {
+            differences.collect::<Vec<_>>().join(" ")
+        } else {
+            habits.agreement.clone()
+        };
+        Rates {
+            words: habits.describe(),
+            rates: habits.rates.iter().map(|rate| Rate::of(rate, scenario)).collect(),
+            agreement,
+        }
+    }
+
+    /// Returns a message in place of any rate.
+    pub(crate) fn none(message: String) -> Rates {
+        Rates { words: message.clone(), rates: Vec::new(), agreement: message }
+    }
+}
+
+impl Rate {
+    fn of(rate: &facts::Rate, scenario: &Scenario) -> Rate {
+        let words = |n: f64| {
+            if rate.is_share { whole_percent(n) } else { trimmed(n, usize::from(n < 3.0)) }
+        };
+        let simulated = words(rate.simulated);
+        let text = stated(rate, scenario).map_or_else(|| simulated.clone(), words);
+        Rate {
+            kind: rate.kind.clone(),
+            path: rate.path.clone(),
+            label: capital(&rate.label),
+            simulated: (simulated != text).then_some(simulated),
+            text,
+            is_guess: !rate.is_stated,
+        }
+    }
+}
+
+fn stated(rate: &facts::Rate, scenario: &Scenario) -> Option<f64> {
+    let (_, facts) = scenario.facts.iter().find(|(kind, _)| *kind == rate.kind)?;
+    let per_day = match rate.path.as_str() {
+        "passed" => return facts.passed.map(|share| share.value()),
+        "objected" => return facts.objected.map(|share| share.value()),
+        "decided" => f64::from(facts.decided) / facts.over.in_days(),
+        path => facts.special_meetings.get(key_of(path))?.per_day(),
+    };
+    Some(365.0 * per_day)
+}

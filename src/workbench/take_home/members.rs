@@ -1,0 +1,84 @@
+//! The lists of members in the texts of a meeting: they are stored once, and their names can be left out.
+
+use folkmoot_base::format::count;
+use folkmoot_model::scenario::Scenario;
+use std::ops::Range;
+use toml_edit::{Document, Item, Value};
+
+/// The most that the lists of one text may take.
+const MAX_LIST_BYTES: usize = 100_000_000;
+
+/// Replaces each list of members in a text; `None` leaves one as it is.
+fn replace_lists(text: &str, replace: &mut dyn FnMut(&Item, &str) -> Option<String>) -> String {
+    let Ok(document) = Document::parse(text) else { return text.to_owned() };
+    let people = document.get("people").and_then(Item::as_table_like);
+    let lists = people.into_iter().flat_map(|it| it.iter()).filter_map(|(_, it)| it.get("members"));
+
+    let mut replacements = Vec::new();
+    for list in lists.filter(|list| list.is_value()) {
+        if let Some(span) = list.span() {
+            replacements.extend(replace(list, &text[span.clone()]).map(|new| (span, new)));
+        }
+    }
+    spliced(text, replacements)
+}
+
+fn spliced(text: &str, mut replacements: Vec<(Range<usize>, String)>) -> String {
+    replacements.sort_unstable_by_key(|(span, _)| span.start);
+    let mut result = String::new();
+    let mut end = 0;
+    for (span, new) in replacements {
+        result += &text[end..span.start];
+        result += &new;
+        end = span.end;
+    }
+    result + &text[end..]
+}
+
+/// Returns a text that has, in place of each list, the place of that list in `tables`.
+pub(super) fn without_lists(text: &str, tables: &mut Vec<String>) -> String {
+    replace_lists(text, &mut |_, list| {
+        let at = tables.iter().position(|known| known == list).unwrap_or_else(|| {
+            tables.push(list.to_owned());
+            tables.len() - 1
+        });
+        Some(at.to_string())
+    })
+}
+
+/// Puts the lists back, up to a limit, so that a small file cannot unpack to a huge one.
+pub(super) fn with_lists(text: &str, tables: &[String]) -> String {
+    let mut n_bytes = 0;
+    replace_lists(text, &mut |place, _| {
+        let list = tables.get(usize::try_from(place.as_integer()?).ok()?)?;
+        n_bytes += list.len();
+        (n_bytes <= MAX_LIST_BYTES).then(|| list.clone())
+    })
+}
+
+/// Returns a text in which the members of each group are numbered instead of named.
+pub(super) fn without_names(text: &str) -> String {
+    let Ok(document) = Document::parse(text) else { return text.to_owned() };
+    let people = document.get("people").and_then(Item::as_table_like);
+
+    let mut replacements = Vec::new();
+    for (_, group) in people.into_iter().flat_map(|people| people.iter()) {
+        let Some(members) = group.get("members") else { continue };
+        let names = (0..).map_while(|at: usize| members.get(at)).filter_map(|it| it.get("name"));
+        for span in names.filter_map(|name| name.as_value().and_then(Value::span)) {
+            replacements.push((span, format!("\"member {}\"", replacements.len() + 1)));
+        }
+    }
+    spliced(text, replacements)
+}
+
+/// Says what a reader can unpack from a saved meeting, if that includes a list of members.
+pub fn describe_contents(scenarios: &[&Scenario]) -> Option<String> {
+    let n_listed = |scenario: &&Scenario| scenario.groups.iter().map(|it| it.members.len()).sum();
+    let n: usize = scenarios.iter().map(n_listed).max().filter(|n| *n > 0)?;
+    Some(format!(
+        "A reader can unpack the table of members: the names of all {}, with their pledges, tokens and other \
+         columns, although the page does not show them.",
+        count(n)
+    ))
+}

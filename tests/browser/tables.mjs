@@ -1,0 +1,182 @@
+// Bylaws in the two tables, as a secretary enters them: node --test tests/browser/tables.mjs
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { after } from 'node:test'
+import { inspect, launchBrowser, openWorkbench, test, walkThroughDeck } from './harness.mjs'
+
+const browser = await launchBrowser()
+after(() => browser.close())
+
+const bylaws = (name) => readFileSync(`tests/it/workbench/bylaws/${name}.tsv`, 'utf8')
+const text = async (page, selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ')
+
+/** Gives the steps the first tables, and the means to edit them. Each edit waits for its answer. */
+function task(name, steps) {
+  test(name, async (context) => {
+    const bench = await openWorkbench(browser, null, { showsDetails: false })
+    context.after(bench.close)
+    const { page, click } = bench
+    const settled = () => page.waitForSelector('.tables[aria-busy=false]')
+    const control = (label) => page.getByLabel(label, { exact: true })
+    const submit = async (link, label, value, action) => {
+      await click(link)
+      await page.locator('dialog').getByLabel(label, { exact: true }).fill(value)
+      await click(action)
+      await page.locator('dialog').waitFor({ state: 'detached' })
+      await settled()
+    }
+    const tools = {
+      add: (link, row) => submit(link, 'Name', row, 'Add'),
+      split: (row, above) => submit(`split ${row}`, 'Above', above, 'Split'),
+      paste: (tables) => submit('Paste from a spreadsheet', 'Both tables', tables, 'Use them'),
+      press: (button) => click(button).then(settled),
+      async set(values) {
+        for (const [label, value] of Object.entries(values)) {
+          const isList = await control(label).evaluate((it) => it.matches('select'))
+          await (isList ? control(label).selectOption(value) : control(label).fill(value).then(() => page.keyboard.press('Tab')))
+          await settled()
+          assert.equal(await page.locator('.notice').count(), 0, `${label}: ${await text(page, 'aside')}`)
+        }
+      },
+      async propose() {
+        await click('Proposed')
+        await page.waitForSelector('.sides [aria-pressed=true] .s1')
+      },
+      async save() {
+        await click('Save the rules')
+        await click('Save the file')
+        await page.getByText('Saved.').waitFor()
+        return readFileSync(join(bench.folder, 'our-rules.toml'), 'utf8')
+      },
+    }
+
+    await page.locator('.sample .stacks').waitFor()
+    await click('From your bylaws')
+    await settled()
+    await steps({ ...bench, ...tools }, page)
+    assert.deepEqual(bench.faults, [])
+  })
+}
+
+/** Saves the present rules, amends them, and checks the figures on screen against `compare` on the two saved files. */
+async function assertAmendmentAsCompare(bench, page, amend) {
+  await bench.click('Show what happens')
+  bench.write('now.toml', await bench.save())
+  await bench.click('As a table')
+  await bench.propose()
+  await amend()
+  await bench.click('Show what happens')
+  await page.locator('.figure .before').first().waitFor()
+  await page.waitForSelector('.findings:not(.stale)[data-runs="200"]')
+  await bench.save()
+
+  const { pairs: [{ metrics, findings }] } = JSON.parse(bench.shell('folkmoot compare now.toml our-rules.toml --replicates 200 --no-verdicts --json'))
+  const shown = await page.$$eval('.figure', (all) => all.map(({ dataset }) => [dataset.figure, JSON.parse(dataset.means)]))
+  const wait = findings.find(({ id }) => id === 'scope_wait_days')
+  const expected = [metrics.money_spent, wait].map(({ a, b }) => [a, b].map((mean) => mean.toPrecision(9)))
+  const found = shown.filter(([id]) => /money_spent|wait|delay/.test(id)).map(([, means]) => means.map((mean) => mean.toPrecision(9)))
+  assert.deepEqual(found, expected)
+  return wait
+}
+
+task('a workshop is entered by mouse, with the same text as by one paste', async (bench, page) => {
+  await bench.set({
+    'Currency': '$', 'Organisation': 'Community workshop', 'In the bank': '12 000', 'Members: Name': 'Full members', 'Full members: People': '80',
+    'Full members: Each pays': '50 a month', 'Full members: Decides': 'ballot of 7 days', 'Full members: Quorum': '10%',
+    'Board: Decides': 'every 3 months and when called',
+  })
+  await bench.add('Add a group or a body', 'Zone leads')
+  await bench.add('Add a group or a body', 'Other members')
+  await bench.set({
+    'Zone leads: People': '6', 'Zone leads: May approve': '1500 a month',
+    'Other members: People': '10', 'Other members: Each pays': '25 a month', 'Other members: Decides': 'no vote',
+  })
+  for (let n = 0; n < 2; n++) await bench.press('Zone leads: decide earlier')
+  await bench.split('Purchase', '250')
+  await bench.set({
+    'Purchase, up to $250: Zone leads': 'one signs', 'Purchase, up to $250: Board': '', 'Purchase, above $250: Board': 'two sign',
+    'Purchase: Asked by': 'Zone leads', 'Purchase: A year': '90', 'Purchase: Typically': '180',
+  })
+  for (const [name, values] of Object.entries({
+    'Contract': { 'Asked by': 'Board', 'A year': '6', 'Typically': '2500', 'Board': 'two sign' },
+    'Budget': { 'Asked by': 'Board', 'A year': '1', 'Board': 'majority' },
+    'Policy': { 'Asked by': 'Board', 'A year': 'about 6', 'Board': 'three sign' },
+    'Bylaws': { 'Asked by': 'Full members', 'A year': '1', 'Full members': 'two thirds' },
+    'Expel a member': { 'Asked by': 'Board', 'Board': 'two thirds' },
+    'Remove from Board': { 'Asked by': 'Full members', 'Full members': 'majority' },
+  })) {
+    await bench.add('Add a decision', name)
+    await bench.set(Object.fromEntries(Object.entries(values).map(([column, value]) => [`${name}: ${column}`, value])))
+  }
+  await bench.click('Show what happens')
+  const byMouse = await bench.save()
+
+  await bench.click('Folkmoot')
+  await bench.click('From your bylaws')
+  await bench.paste(bylaws('workshop'))
+  await bench.click('Show what happens')
+  await bench.click('Details')
+  await page.getByRole('tab', { name: 'File' }).or(page.getByRole('button', { name: 'File', exact: true })).click()
+  assert.equal(await page.locator('textarea').inputValue(), byMouse)
+})
+
+task('an amendment is marked in its cell, moves the say, and is presented', async (bench, page) => {
+  await bench.paste(bylaws('workshop'))
+  await bench.propose()
+  await bench.split('Contract', '3000')
+  await bench.set({ 'Contract, above $3 000: Full members': 'majority' })
+  await page.getByText('now: none').click()
+  assert.match(await text(page, '.reading'), /^Contract, above \$3 000\. Board: two sign → Full members: majority within 7 days, quorum 10 %/)
+  await inspect(bench, page, 'tables')
+
+  await bench.click('Show what happens')
+  await page.locator('.lede', { hasText: /say of the other Full members rises/ }).waitFor()
+  await page.waitForSelector('.findings:not(.stale)[data-runs="200"]')
+  await inspect(bench, page, 'workshop')
+  const slides = await walkThroughDeck(bench, page, 'workshop')
+  assert.match(slides[2].sentence, /^The say of the other Full members rises .* decisions (may )?come later$/)
+})
+
+task('residents send large expenses to their meeting, with the figures of compare', async (bench, page) => {
+  await bench.paste(bylaws('residents'))
+  const wait = await assertAmendmentAsCompare(bench, page, async () => {
+    await bench.split('Expense', '2 000')
+    await bench.set({ 'Expense, above $2 000: Owners': 'majority' })
+  })
+  assert.ok(wait.b > wait.a)
+})
+
+task('a makerspace lets one director sign more, with the figures of compare', async (bench, page) => {
+  await bench.paste(bylaws('makerspace'))
+  const wait = await assertAmendmentAsCompare(bench, page, () => bench.set({ 'Purchase, above £50: above': '150' }))
+  assert.ok(wait.b < wait.a)
+
+  const passed = page.getByLabel('Purchase requests that passed')
+  await page.locator('.habits input.guess').first().waitFor()
+  await passed.fill('95')
+  await page.keyboard.press('Enter')
+  await page.locator('.habits label', { hasText: 'that passed' }).locator('input:not(.guess)').waitFor()
+  assert.match(await bench.save(), /passed = "95%"/)
+})
+
+task('by keyboard alone, a wrong value is refused and a cell is set; a refused clipboard shows the text', async (bench, page) => {
+  const tabTo = async (label) => {
+    for (let n = 0; !(await page.getByLabel(label, { exact: true }).evaluate((it) => it === document.activeElement)); n++) {
+      assert.ok(n < 100, `Tab does not reach ${label}`)
+      await page.keyboard.press('Tab')
+    }
+  }
+  await tabTo('Board: Quorum')
+  await page.keyboard.type('lots\n')
+  assert.match(await text(page, '.notice'), /^Row ‘Board’, column ‘quorum’: expected a number of people, .* found ‘lots’/)
+  assert.equal(await page.getByLabel('Board: Quorum').inputValue(), '3')
+
+  await tabTo('Purchase: Members')
+  await page.keyboard.type('maj')
+  await page.locator('.reading', { hasText: 'Members: majority' }).waitFor()
+
+  await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }))
+  await bench.click('Copy both tables')
+  assert.match(await page.getByLabel('Text to copy').inputValue(), /^Purchase\t\tBoard\tabout 24\t€300\tmajority\tmajority$/m)
+})
