@@ -252,19 +252,28 @@ fn attack_slide(
                 note: attack
                     .map(|it| format!("{}: {}", capital(&it.ring), it.name))
                     .unwrap_or_default(),
-                text: attack.map_or("nothing found".to_owned(), |it| words.loss(it)),
+                text: match attack {
+                    Some(it) if it.row == row => words.loss(it),
+                    Some(_) => "about as one".to_owned(),
+                    None => "nothing found".to_owned(),
+                },
                 size: attack.map_or(0.0, |it| it.taken / most),
                 side: at.min(1),
             });
         }
     }
 
+    // A group of one is a person in the room, so the sentence counts people and names none.
     let sentence = match &today.holes[..] {
         [] => "None of the plans that were tried takes any money today".to_owned(),
-        [only] => format!("Today {} could take {}", only.ring, words.loss(only)),
+        [only] => format!("Today {} could take {}", row_label(only.row), words.loss(only)),
         [first, second, ..] => {
             let [less, more] = [first, second].map(|attack| words.loss(attack));
-            format!("Today {} could take {less}, and {} {more}", first.ring, second.ring)
+            format!(
+                "Today {} could take {less}, and {} {more}",
+                row_label(first.row),
+                row_label(second.row)
+            )
         }
     };
     Ok(Slide {

@@ -87,11 +87,12 @@ impl Slide {
         let table = AuthorityTable::of(&[scenario]);
         let headings = vec!["Decision".to_owned(), "Who must agree".to_owned()];
         let rows = table.rows.iter().map(|row| vec![row.label(), way_aloud(row, 0)]);
-        let bodies = table.bodies.iter().map(|body| {
+        let with_terms = || table.bodies.iter().filter(|body| body.parts[0].len() > 1);
+        let bodies = with_terms().map(|body| {
             let parts: Vec<&str> = body.parts[0].iter().map(|part| part.text.as_str()).collect();
             vec![format!("({})", body.name), parts.join("; ")]
         });
-        let has_room = table.rows.len() + table.bodies.len() < MAX_ROWS;
+        let has_room = table.rows.len() + with_terms().count() < MAX_ROWS;
         let rows = rows.chain(bodies).take(if has_room {
             MAX_ROWS
         } else {
