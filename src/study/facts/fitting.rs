@@ -88,7 +88,7 @@ fn attempt(
     let replicates = counted_replicates(scenario);
     let stated = honest(scenario);
     let before = counter.tally(&stated, replicates.clone())?;
-    let (first_edits, notes) = first_changes(&before, values, dials);
+    let (first_edits, mut notes) = first_changes(&before, values, dials);
 
     let build = |edits: &[Edit]| load(&[&first_edits, edits, &honest_edits()].concat());
     let start = build(&[]);
@@ -98,8 +98,13 @@ fn attempt(
 
     let dial_edits = edits_at(values, dials, &offsets);
     let matched = build(&dial_edits);
-    let edits =
-        if matched.is_some() { [first_edits.clone(), dial_edits].concat() } else { Vec::new() };
+    let mut edits = [first_edits.clone(), dial_edits].concat();
+    if matched.is_none() {
+        // Nothing is changed, so no change is described.
+        edits.clear();
+        notes.clear();
+    }
+
     let after = counter.tally(matched.as_ref().unwrap_or(&stated), replicates)?;
     let checks: Vec<Check> = dials.iter().map(|dial| dial.fact.check(&after)).collect();
 
