@@ -47,6 +47,7 @@ impl Mean {
 #[derive(Clone, Debug, Serialize)]
 pub struct Attack {
     /// The table `[adversary]`.
+    #[serde(serialize_with = "serialize_plan")]
     pub adversary: Plan,
     /// Its insiders in words: `three of the core team`.
     pub who: String,
@@ -128,6 +129,21 @@ pub struct Attack {
     #[doc(hidden)]
     #[serde(skip)]
     pub taken_by_run: Vec<f64>,
+}
+
+/// Serialises a plan with both keys for the size of a theft, the unused one as `null`, so that a
+/// report has the same keys whichever the search has found.
+fn serialize_plan<S: serde::Serializer>(plan: &Plan, serializer: S) -> Result<S::Ok, S::Error> {
+    let mut json = serde_json::to_value(plan).map_err(serde::ser::Error::custom)?;
+
+    let steps = json.get_mut("plan").and_then(serde_json::Value::as_array_mut);
+    for step in steps.into_iter().flatten() {
+        let Some(serde_json::Value::Object(theft)) = step.get_mut("self_deal") else { continue };
+        for key in ["share_of_pool", "sum"] {
+            theft.entry(key).or_insert(serde_json::Value::Null);
+        }
+    }
+    json.serialize(serializer)
 }
 
 impl Attack {

@@ -8,9 +8,6 @@ use std::collections::BTreeMap;
 /// Each release that has lists of keys, and the model with which they were made.
 const MODELS: [(&str, &str); 2] = [(V0_2, "0.6.2"), (V0_3, "0.7.0")];
 
-/// The ends of the paths that only some results have: a plan names its sum in one of two ways.
-const ALTERNATIVES: [&str; 2] = [".self_deal.sum", ".self_deal.share_of_pool"];
-
 /// The path of each part of some values, and whether that part was always `null` or an empty list.
 /// `[]` stands for the entries of a list, and `*` for the ids under `metrics`.
 #[derive(Default)]
@@ -43,7 +40,6 @@ impl Keys {
     fn is_excused(&self, path: &str) -> bool {
         let mut parents = path.match_indices(['.', '[']).map(|(at, _)| &path[..at]);
         parents.any(|parent| self.0.get(parent) == Some(&true))
-            || ALTERNATIVES.iter().any(|end| path.ends_with(end))
     }
 
     /// Returns the stored paths that are lost. With other results, less than half of them may lie
