@@ -166,7 +166,7 @@ fn format_effect_size(finding: &Dependence, estimate: &Estimate) -> String {
         value(unit, estimate.value) + suffix + &interval_text(unit, estimate)
     };
     match estimate.measure {
-        Measure::MuStar => describe(
+        Measure::MuStar | Measure::Mu => describe(
             finding.unit(),
             &format!("{} over its range", difference_suffix(finding.unit())),
         ),

@@ -270,6 +270,8 @@ pub struct Influence {
     pub interval: Option<(f64, f64)>,
     /// What no input without influence goes beyond, in 19 of 20 studies.
     pub floor: Option<f64>,
+    /// Whether the input has an effect that chance does not explain.
+    pub is_significant: bool,
 }
 
 /// What stands below a ranking.

@@ -450,3 +450,39 @@ fn a_scenario_is_told_what_it_hangs_on_that_nobody_set() {
             && all.iter().any(|row| row[1] == WINDOW && row[2] == "double" && row[8] == "6 days")
     );
 }
+
+#[test]
+fn an_input_whose_signed_interval_excludes_zero_is_significant_below_its_noise_floor() {
+    let experiment =
+        concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/experiments/morris_partnership.toml");
+    let place = Place::new();
+    let report = place.json(&[
+        "sensitivity",
+        experiment,
+        "--metrics",
+        "harm_passed_share",
+        "--replicates",
+        "2",
+    ]);
+    let answer = &report["answers"][0];
+    let estimates = answer["estimates"].as_array().unwrap();
+    let of = |input: &Value, measure: &str, key: &str| {
+        let found = estimates.iter().find(|it| it["input"] == *input && it["measure"] == measure);
+        found.unwrap()[key].as_f64().unwrap()
+    };
+
+    let mut n_by_sign_alone = 0;
+    for input in answer["ranking"].as_array().unwrap() {
+        let has_size = of(input, "mu_star", "estimate") > of(input, "floor", "estimate") + 1e-9;
+        let has_sign = of(input, "mu", "low") > 1e-9 || of(input, "mu", "high") < -1e-9;
+        let is_significant = answer["told"].as_array().unwrap().contains(input);
+        assert_eq!(is_significant, has_size || has_sign, "{input}");
+        n_by_sign_alone += usize::from(has_sign && !has_size);
+    }
+    assert!(n_by_sign_alone > 0);
+
+    if cfg!(feature = "plots") {
+        let plot = place.read("output/morris_partnership/plots/sensitivity.svg");
+        assert!(plot.contains("14 of 20 inputs are drawn"));
+    }
+}

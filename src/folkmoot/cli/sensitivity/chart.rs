@@ -57,6 +57,12 @@ fn outcome_panel(
 ) -> (Ranking<Influence>, Option<RankingDetail>) {
     let factor = display_factor(text::estimate_unit(answer, finding));
     let unit = prefixed(", ", difference_suffix(finding.unit()).trim());
+    let is_significant = |input: usize| finding.told(input).is_some();
+
+    // Where there is no room for all inputs, those without an effect are left out first.
+    let mut order = finding.ranking.clone();
+    order.sort_by_key(|input| !is_significant(*input));
+
     let dots = |measure: Measure, floor: Option<Measure>| {
         let of = |input: &usize| {
             let estimate = finding.of(Some(*input), measure)?;
@@ -65,9 +71,10 @@ fn outcome_panel(
                 .map(|floor| factor * floor.value);
             let name = answer.inputs[*input].name.clone();
             let interval = estimate.interval.map(|(low, high)| (factor * low, factor * high));
-            Some(Influence { name, value: factor * estimate.value, interval, floor })
+            let value = factor * estimate.value;
+            Some(Influence { name, value, interval, floor, is_significant: is_significant(*input) })
         };
-        finding.ranking.iter().filter_map(of).collect::<Vec<Influence>>()
+        order.iter().filter_map(of).collect::<Vec<Influence>>()
     };
     let rows = dots(text::design_measures(&answer.way)[0].0, Some(Measure::Floor));
     let (what, beside) = match answer.way {

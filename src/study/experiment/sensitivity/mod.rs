@@ -29,6 +29,9 @@ use folkmoot_model::scenario::{nearest_or_all, number};
 use std::collections::BTreeSet;
 use std::path::Path;
 
+/// Estimates up to this size are 0, but for the rounding of a sum.
+const ROUNDING: f64 = 1e-12;
+
 /// What there is to say of a folder.
 #[derive(Debug)]
 pub struct Sensitivity {
@@ -79,8 +82,9 @@ impl Dependence {
     }
 
     /// What tells the influence of an input from chance, if anything does: the measure by which
-    /// inputs are ranked where it lies above its floor, else a rank correlation whose size does.
-    /// Without a floor, anything above nothing does.
+    /// inputs are ranked where it lies above its floor, else a rank correlation whose size does,
+    /// else a mean elementary effect whose interval excludes 0. Without a floor, anything above
+    /// nothing does.
     pub fn told(&self, input: usize) -> Option<&Estimate> {
         let ranking = self
             .estimates
@@ -89,13 +93,20 @@ impl Dependence {
         // Outcomes of a few sizes often lie on their floor, but for the rounding of a sum.
         let above = |size: f64, floor: Measure| {
             size > (1.0 + 1e-9)
-                * self.of(Some(input), floor).map_or(0.0, |floor| floor.value).max(1e-12)
+                * self.of(Some(input), floor).map_or(0.0, |floor| floor.value).max(ROUNDING)
         };
         let correlation = || {
             self.of(Some(input), Measure::Prcc)
                 .filter(|found| above(found.value.abs(), Measure::PrccFloor))
         };
-        ranking.filter(|found| above(found.value, Measure::Floor)).or_else(correlation)
+        // Noise adds to the size of every effect, but cancels in the signed mean.
+        let signed = || {
+            let mean = self.of(Some(input), Measure::Mu)?;
+            let (low, high) = mean.interval?;
+            (low > ROUNDING || high < -ROUNDING).then_some(mean)
+        };
+        let ranking = ranking.filter(|found| above(found.value, Measure::Floor));
+        ranking.or_else(correlation).or_else(signed)
     }
 
     /// The other inputs that move together with one.

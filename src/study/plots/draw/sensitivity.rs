@@ -31,8 +31,8 @@ const PANEL_GAP: f64 = 24.0;
 const DIAGONAL_LINE_CAPTION: &str =
     " Below the thin line effects differ less from place to place than they are large.";
 
-const CAPTION: &str = "Dots are estimates, lines their 95 % intervals. In 19 of 20 studies no input \
-    without influence goes beyond its grey tick: dots beyond it are teal, others grey and hollow.";
+const CAPTION: &str = "Dots are estimates, lines their 95 % intervals. Grey ticks show \
+    what noise alone can reach. Inputs with a significant effect, in size or in direction, are teal; others are hollow.";
 
 /// What one outcome depends on, and what stands below.
 type Block = (Ranking<Influence>, Option<RankingDetail>);
@@ -65,13 +65,29 @@ fn draw_outcomes(picture: &Picture, outcomes: &[Block], left_out: usize) -> Resu
     } else {
         String::new()
     };
-    let signs = format!("{CAPTION}{}{left_out}", if spreads { DIAGONAL_LINE_CAPTION } else { "" });
+    let diagonal = if spreads { DIAGONAL_LINE_CAPTION } else { "" };
+    let signs = format!("{CAPTION}{diagonal}{}{left_out}", describe_omitted_inputs(outcomes));
     multi_scenario_page::draw(picture, &signs, outcomes.iter().map(high), |canvas, rooms| {
         outcomes
             .iter()
             .zip(rooms)
             .for_each(|(outcome, room)| draw_outcome_panels(canvas, outcome, *room));
     })
+}
+
+/// Says that some inputs are not drawn, and whether any of those has an effect.
+fn describe_omitted_inputs(outcomes: &[Block]) -> String {
+    let rankings = || outcomes.iter().map(|(ranking, _)| &ranking.rows);
+    let n_inputs = rankings().map(Vec::len).max().unwrap_or(0);
+    if n_inputs <= MAX_ROWS {
+        return String::new();
+    }
+
+    let mut omitted = rankings().flat_map(|rows| rows.iter().skip(MAX_ROWS));
+    let effect = if omitted.any(|input| input.is_significant) { "some have" } else { "none has" };
+    format!(
+        " {MAX_ROWS} of {n_inputs} inputs are drawn. The others are in sensitivity.csv; {effect} a significant effect."
+    )
 }
 
 /// Height of a ranking.
@@ -134,8 +150,7 @@ fn draw_dot_plot(canvas: &mut Canvas, room: Frame, influences: &[Influence], wha
 }
 
 fn draw_estimate(canvas: &mut Canvas, one: &Influence, y: f64, x: &dyn Fn(f64) -> f64) {
-    let told = one.floor.is_none_or(|floor| one.value.abs() > floor);
-    let ink: Ink = if told { TEAL } else { PALE };
+    let ink: Ink = if one.is_significant { TEAL } else { PALE };
     if let Some(floor) = one.floor {
         let side = if one.value < 0.0 { -floor } else { floor };
         canvas.line(&[(x(side), y - 6.0), (x(side), y + 6.0)], THICK, PALE);
@@ -144,7 +159,7 @@ fn draw_estimate(canvas: &mut Canvas, one: &Influence, y: f64, x: &dyn Fn(f64) -
         canvas.line(&[(x(low), y), (x(high), y)], THICK, ink);
     }
     canvas.dot((x(one.value), y), 3.6, ink);
-    if !told {
+    if !one.is_significant {
         canvas.dot((x(one.value), y), 1.8, WHITE);
     }
 }
