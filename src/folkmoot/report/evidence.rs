@@ -2,7 +2,7 @@
 //! other extreme.
 
 use super::number_format::{value, with_unit};
-use crate::export::survey::in_common;
+use crate::export::survey::{in_common, is_same_everywhere};
 use crate::metrics::{Better, Unit};
 use crate::scenario::shown;
 use crate::stats::{Interval, Method, RankedSetting, Summary};
@@ -124,6 +124,9 @@ fn describe_finding(evidence: &Evidence) -> String {
     };
     if n == 1 {
         return format!("{id}: {}.", evidence.fmt_mean(0));
+    }
+    if is_same_everywhere(evidence.sights) {
+        return format!("{id}: the same under every setting, {}.", evidence.fmt_mean(0));
     }
     let spread = || {
         let [low, high] = ends.map(|(setting, _)| {
@@ -259,6 +262,7 @@ mod tests {
                 Better::Down,
                 "m: from 1.00 with a = 0 to 2.00 with a = 1. One run per setting is too few to test differences.",
             ),
+            (vec![low, low], Better::Down, "m: the same under every setting, 1.00 (0.50 to 1.50)."),
             (vec![low], Better::Down, "m: 1.00 (0.50 to 1.50)."),
             (vec![&[], &[]], Better::Down, "m: no run has a value."),
         ] {

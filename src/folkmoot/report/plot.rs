@@ -182,6 +182,7 @@ pub fn plot_data(
         front,
         timelines,
         rule_sets,
+        present: None,
     })
 }
 

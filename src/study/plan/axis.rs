@@ -12,7 +12,8 @@ use super::dependent_bounds::{self, Between};
 use super::named;
 use super::value::{Notation, Value, round_decimal, stepped_values, value, value_at_quantile};
 use folkmoot_model::scenario::{
-    Distribution, DistributionSpec, Document, Node, Number, Positive, Problems, number, quantity,
+    Distribution, DistributionSpec, Document, Node, Number, Positive, Problem, Problems, number,
+    quantity,
 };
 use serde::Deserialize;
 use std::ops::Range;
@@ -41,6 +42,11 @@ pub struct Axis {
 }
 
 impl Axis {
+    /// Returns whether a problem of a point's scenario lies in the value that this axis has set.
+    pub(crate) fn is_place_of(&self, problem: &Problem) -> bool {
+        problem.text.starts_with(&format!("--set {}=", self.path))
+    }
+
     /// Reads what stands at a path; `above` are the axes that its bounds may name.
     ///
     /// # Errors

@@ -105,8 +105,7 @@ pub(crate) fn add_point_problems(
 ) {
     let file = experiment.scenario_at(values);
     for problem in found.0.into_iter().map(|problem| experiment.relocate_problem(problem, file)) {
-        let edited = |path: &str| problem.text.starts_with(&format!("--set {path}="));
-        let at = experiment.axes().zip(values).find(|(axis, _)| edited(&axis.path));
+        let at = experiment.axes().zip(values).find(|(axis, _)| axis.is_place_of(&problem));
         let problem = match at {
             Some((axis, value)) => {
                 // A path that leads nowhere is wrong whatever stands there.

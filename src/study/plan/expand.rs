@@ -1,6 +1,7 @@
 //! Expands an experiment into design points, each parsed as a complete scenario before the first
 //! run.
 
+use super::axis_warnings::AxisWarnings;
 use super::constraint::Constraint;
 use super::design;
 use super::errors::{add_point_problems, refuse_too_many_runs};
@@ -22,6 +23,13 @@ struct AxisCombination<'v> {
     labels: Vec<String>,
     lever_index: usize,
     world_index: usize,
+}
+
+/// The scenario at a point, without its text: thousands of points have to fit into memory.
+struct LoadedPoint {
+    scenario: Scenario,
+    id: String,
+    warnings: Vec<Problem>,
 }
 
 /// Settings that are read side by side before any of their problems are told.
@@ -64,6 +72,7 @@ impl Plan {
             experiment.levers.design.samples() || experiment.worlds.design.samples() || takes_out();
         let mut places: BTreeMap<String, usize> = BTreeMap::new();
         let mut problems = Vec::new();
+        let mut axis_warnings = AxisWarnings::default();
         let paths: Vec<&str> = experiment.axes().map(|axis| axis.path.as_str()).collect();
         let settings: Vec<AxisCombination> = combine(&paths, &levers, &worlds)
             .filter(|setting| {
@@ -83,7 +92,7 @@ impl Plan {
             };
             let read: Vec<_> = settings.par_iter().map(one).collect();
             for (setting, read) in settings.iter().zip(read) {
-                let (scenario, id) = match read {
+                let LoadedPoint { scenario, id, warnings } = match read {
                     Ok(read) => read,
                     Err(found) => {
                         add_point_problems(&mut problems, found, experiment, &setting.values);
@@ -93,6 +102,7 @@ impl Plan {
                         continue;
                     }
                 };
+                axis_warnings.add(experiment, &setting.values, &warnings);
                 let texts = setting.values.iter().map(|value| value.text.clone()).collect();
                 let values = setting.labels.clone();
                 let lever = setting.lever_index;
@@ -130,8 +140,32 @@ impl Plan {
                 &settings[0].values,
             );
         }
-        if problems.is_empty() { Ok(()) } else { Err(Problems(problems)) }
+        if !problems.is_empty() {
+            return Err(Problems(problems));
+        }
+
+        self.warnings.extend(axis_warnings.finish());
+        self.present_setting = find_present_setting(experiment, &levers, &self.base);
+        Ok(())
     }
+}
+
+/// Finds the setting of a grid of two levers that leaves the scenario as it is. Only a map marks it.
+fn find_present_setting(
+    experiment: &Experiment,
+    levers: &[Vec<Value>],
+    base: &Scenario,
+) -> Option<usize> {
+    let section = &experiment.levers;
+    if section.axes.len() != 2 || section.design.samples() || section.lists_scenarios {
+        return None;
+    }
+
+    let present = Identity::of(&base.resolved).point;
+    levers.par_iter().position_first(|setting| {
+        let values: Vec<&Value> = setting.iter().collect();
+        load_point(experiment, None, &values, None).is_ok_and(|point| point.id == present)
+    })
 }
 
 /// Every setting of the levers in every world.
@@ -185,17 +219,16 @@ fn parse_constraints(experiment: &Experiment) -> Result<Vec<Constraint>, Problem
     experiment.top.constraints.iter().map(parse).collect()
 }
 
-/// The scenario at a point under the seed of its world, and its id. Its text is let go: thousands
-/// of points have to fit into memory.
+/// Loads the scenario at a point under the seed of its world.
 fn load_point(
     experiment: &Experiment,
     originals: Option<&[Scenario]>,
     values: &[&Value],
     seed: Option<u64>,
-) -> Result<(Scenario, String), Problems> {
+) -> Result<LoadedPoint, Problems> {
     let file = experiment.scenario_index(values);
     let edits = experiment.edits(values, seed);
-    let (mut scenario, _) = experiment.scenarios[file].load(&edits)?;
+    let (mut scenario, warnings) = experiment.scenarios[file].load(&edits)?;
     if let Some(originals) = originals {
         let mut shared = scenario.edits_to_share_unit(&originals[0]);
         shared.extend(scenario.edit_to_share_prices(&originals[file]));
@@ -204,7 +237,7 @@ fn load_point(
         }
     }
     let id = Identity::of(&std::mem::take(&mut scenario.resolved)).point;
-    Ok((scenario, id))
+    Ok(LoadedPoint { scenario, id, warnings })
 }
 
 /// A point that keeps no text of its scenario beside what it says of its size.

@@ -50,6 +50,8 @@ pub struct Plan {
     pub warnings: Vec<Problem>,
     /// Whether only the reported metrics have rows in `summary.csv`.
     pub has_short_summary: bool,
+    /// In a grid of two levers, the [setting](Point::lever) that the scenario has by itself.
+    pub present_setting: Option<usize>,
 }
 
 impl Plan {
@@ -96,6 +98,7 @@ impl Plan {
             dated: Vec::new(),
             counts_stages: false,
             has_short_summary: false,
+            present_setting: None,
             asked: Analysis::default(),
             hash: String::new(),
             copies: [String::new(), String::new()],

@@ -11,6 +11,7 @@
 mod analysis;
 mod axis;
 mod axis_names;
+mod axis_warnings;
 mod constraint;
 pub(crate) mod cube;
 mod dependent_bounds;

@@ -1,5 +1,6 @@
 //! A metric as readers know it: its label, unit and denominator, and its levels in words.
 
+pub(crate) mod failures;
 mod words;
 
 pub(crate) use words::rounded;

@@ -103,7 +103,7 @@ fn luck_is_not_drawn_as_a_finding() {
     drawn(&place, &["--by", "seats", "--metrics", "z", "--kind", "intervals"]);
     assert!(title(&place, "intervals").starts_with("Z: from "), "nobody says which way is better");
     let same: String = (0..6)
-        .map(|row| format!("p{},{},{}\n", row % 2, row / 2, (row * 5 + row / 2) % 3))
+        .map(|row| format!("p{},{},{}\n", row % 2, row / 2, [0, 1, 2, 0, 1, 3][row]))
         .collect();
     let place = table(
         "point,rule\np0,old\np1,new\n",
@@ -112,7 +112,7 @@ fn luck_is_not_drawn_as_a_finding() {
     drawn(&place, &["--kind", "intervals"]);
     assert_eq!(
         title(&place, "intervals"),
-        "Bad or dishonest requests passed: no significant difference between the 2 settings"
+        "Bad or dishonest requests passed: no significant difference between the 2 settings of rule"
     );
 }
 

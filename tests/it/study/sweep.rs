@@ -726,3 +726,52 @@ fn worlds_that_are_listed_are_no_sample_of_others() {
     assert_eq!((&metric["n"], &metric["difference"]["n"]), (&24.into(), &24.into()));
     assert_eq!(metric["standing"], "behind");
 }
+
+/// A folder whose scenario has a table of members, so that their group's pledge has no effect.
+fn with_overridden_pledge(axes: &str) -> Place {
+    let place = Place::new();
+    place.write("donors.csv", "name,pledge\nAsh,10000\nBirch,20000\n");
+    let donors =
+        "\n[people.donors]\narchetype = \"institutional_funder\"\ntable = \"donors.csv\"\n";
+    place.write("small.toml", place.read("small.toml") + donors);
+    write(&place, "replicates = 2", axes);
+    place
+}
+
+#[test]
+fn every_design_warns_once_at_an_axis_that_has_no_effect() {
+    let pledge = "\"people.donors.pledge\" = { from = 1000, to = 4000, step = 1000 }";
+    let context = "\"people.core.context\" = { from = 0.2, to = 0.8, step = 0.2 }";
+    for head in [
+        "",
+        "[worlds]",
+        "design = { latin_hypercube = { samples = 8 } }",
+        "design = { morris = { walks = 4 } }",
+        "[worlds]\ndesign = { saltelli = { samples = 8 } }",
+    ] {
+        let place = with_overridden_pledge(&format!("{head}\n{pledge}\n{context}\n"));
+        let said = place.exits("sweep what.toml --dry-run", 0);
+        assert_eq!(said.matches("warning: this key has no effect").count(), 1, "{head}: {said}");
+        assert!(said.contains("--> what.toml:") && said.contains(pledge), "{head}: {said}");
+    }
+}
+
+#[test]
+fn a_lever_whose_values_give_the_same_runs_is_named_and_no_other() {
+    let levers = format!(
+        "\"people.donors.pledge\" = [1000, 9000]\n\"{WINDOW}\" = [\"1 day\", \"7 days\"]\n"
+    );
+    let text = with_overridden_pledge(&levers).printed(&["sweep", "what.toml"]);
+    assert!(text.contains("No result changes with pledge: all values"), "{text}");
+}
+
+#[cfg(feature = "plots")]
+#[test]
+fn a_map_marks_the_rules_of_today_only_if_they_are_among_its_settings() {
+    for (window, is_marked) in [("1 day", false), ("72 hours", true)] {
+        let place =
+            place(&format!("\"{WINDOW}\" = [\"7 days\", \"{window}\"]\n\"{SEATS}\" = [1, 2, 3]\n"));
+        swept(&place, "map", &["--replicates", "2"]);
+        assert_eq!(place.read("map/plots/levers.svg").contains("<circle"), is_marked, "{window}");
+    }
+}

@@ -5,7 +5,7 @@ use crate::cli::number_format::{
 };
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::experiment::sweep::SweepResults;
-use crate::export::brief::alerts::{describe_alerts, describe_failures};
+use crate::export::brief::alerts::describe_suppositions;
 use crate::export::survey::shown_settings;
 use crate::export::sweep::SweepSummary;
 use crate::folder::Statistics;
@@ -30,8 +30,12 @@ pub(crate) fn render(
 ) -> String {
     let is_plain = answers.is_empty();
     let question = wrapped(&visible(&plan.question), "");
-    let answer =
-        if is_plain { question + "\n" + &render_findings(plan, swept) } else { answers.join("\n") };
+    let idle = render_idle_axes(plan, swept);
+    let answer = if is_plain {
+        question + "\n" + &idle + &render_findings(plan, swept)
+    } else {
+        idle + &answers.join("\n")
+    };
     let mut text =
         answer + &render_alerts(plan, swept) + "\n" + &describe_runs(plan, swept, finished);
     if is_plain || !plan.asked.depends && plan.asked.baseline.is_empty() {
@@ -49,22 +53,31 @@ pub(crate) fn render(
 
 /// Says at how many points the money runs out or quorums are missed, and who attacks.
 fn render_alerts(plan: &Plan, swept: &SweepSummary) -> String {
-    let mean = |point: usize, id: &str| {
-        let column = plan.columns.iter().position(|column| column.id == id)?;
-        Some(swept.points[point][column].summary?.mean)
-    };
-    let all = vec![&plan.base; swept.points.len()];
-    let has_alert = |point: &usize| {
-        !describe_failures(&all[..1], &[], true, &|_, id| mean(*point, id)).is_empty()
-    };
-    let n = (0..all.len()).filter(has_alert).count();
-    let scope = (1..all.len()).contains(&n).then(|| format!("At {n} of {} points:", all.len()));
     let attack = attack_clause(&[&plan.base]).map(|attack| {
         format!("The runs include an attack, in which {attack}, unless a setting changes that.")
     });
-    let sentences: Vec<_> =
-        attack.into_iter().chain(scope).chain(describe_alerts(&all, &[], &mean)).collect();
+
+    let mut sentences: Vec<String> = attack.into_iter().collect();
+    sentences.extend(swept.describe_failures(plan));
+    sentences.extend(describe_suppositions(&[&plan.base], &[]));
     if sentences.is_empty() { String::new() } else { wrapped(&visible(&sentences.join(" ")), "") }
+}
+
+/// Names the axes that changed no result, whose null result is no finding about the organisation.
+fn render_idle_axes(plan: &Plan, swept: &SweepSummary) -> String {
+    let names: Vec<String> =
+        swept.idle_axes(plan).into_iter().map(|axis| plan.axes[axis].short.clone()).collect();
+    if names.is_empty() {
+        return String::new();
+    }
+
+    let sentence = format!(
+        "No result changes with {}: all values give the same numbers. Either nothing in these runs uses {}, or another key \
+         overrides it.",
+        format::list(&names),
+        if names.len() == 1 { "it" } else { "such a key" }
+    );
+    wrapped(&visible(&sentence), "")
 }
 
 fn reported_columns(plan: &Plan) -> impl Iterator<Item = &Column> {

@@ -3,13 +3,11 @@
 //! workbench all ask here before they call a rule set better.
 
 use super::criterion::Criterion;
+use crate::quantity::failures::hardly_ever_has_quorum;
 use folkmoot_base::random::Distribution;
 use folkmoot_base::rules::Exit;
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Dues, Group, Income, Pays, Scenario, Tranches};
-
-/// Meetings hardly ever reach their quorum if more than this share of them miss it.
-const MAX_MISSED_QUORUM_SHARE: f64 = 0.75;
 
 /// Why a rule set that leads on a criterion is not called better for it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
@@ -38,13 +36,6 @@ impl NoCredit {
             NoCredit::SpendsLess => "only spends less",
         }
     }
-}
-
-/// Returns whether meetings hardly ever reach their quorum, given the mean of
-/// `missed_quorum_share`.
-#[doc(hidden)]
-pub fn hardly_ever_has_quorum(missed_share: Option<f64>) -> bool {
-    missed_share.is_some_and(|share| share > MAX_MISSED_QUORUM_SHARE)
 }
 
 /// Who gives how much, on what terms it can be taken back, and how much is asked for. Names play no

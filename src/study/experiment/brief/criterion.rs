@@ -1,5 +1,6 @@
 //! The criteria on which a brief compares rule sets.
 
+use crate::quantity::failures;
 use folkmoot_model::metrics::report_scope::ScopeMetric;
 
 /// A criterion. Less is better, except of [`Criterion::Value`] and [`Criterion::Autonomy`].
@@ -157,8 +158,8 @@ impl Criterion {
             Criterion::Value => "delivered_value_per_month",
             Criterion::Left => "funders_left_share",
             Criterion::Shortfall => "funder_shortfall",
-            Criterion::RunsOut => "ended_without_money",
-            Criterion::Quorum => "missed_quorum_share",
+            Criterion::RunsOut => failures::ENDED_WITHOUT_MONEY,
+            Criterion::Quorum => failures::MISSED_QUORUM,
             Criterion::WaitByMoney => "wait_by_money_days",
             Criterion::StoppedByMoney => "good_blocked_by_money_share",
         }

@@ -30,7 +30,8 @@ mod screening;
 mod trial_runner;
 mod trials;
 
-pub use credit::{NoCredit, hardly_ever_has_quorum};
+pub use crate::quantity::failures::hardly_ever_has_quorum;
+pub use credit::NoCredit;
 pub use criterion::{Criterion, Means, Values};
 pub use elimination::Shortlist;
 pub use example_proposal::{Attempt, End};

@@ -4,27 +4,13 @@
 //! Each function takes the rule sets, their names as they stand in a sentence, and the mean of a
 //! metric by rule set and id. With no names, the sentence is about a single scenario.
 
-use crate::experiment::brief::{Criterion, hardly_ever_has_quorum};
-use folkmoot_base::format::{distinct, fixed, whole_percent};
+pub use crate::quantity::failures::{MeanOf, describe_money_running_out};
+
+use crate::quantity::failures::{describe_failures, under};
+use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, last_month};
 use folkmoot_model::scenario::{Body, Scenario};
 use folkmoot_model::story::blocs::describe_blocs;
-use folkmoot_model::story::words::list;
-
-/// From this share of runs on, the money "runs out", in whichever month.
-const USUAL_SHARE: f64 = 0.5;
-
-/// From this share on it "may run out", unless it still lasts for [`LASTING_SHARE`] of the months:
-/// a grant may be meant to be spent.
-const POSSIBLE_SHARE: f64 = 0.2;
-const LASTING_SHARE: f64 = 0.9;
-
-/// Shorter times without money, in months a year, are not mentioned.
-const MIN_GAP_MONTHS: f64 = 2.0;
-
-/// Returns the mean over runs of a metric, by the index of the rule set and the metric's id.
-pub type MeanOf<'a> = &'a dyn Fn(usize, &str) -> Option<f64>;
 
 /// Returns the sentences that apply, the money first.
 pub fn describe_alerts(scenarios: &[&Scenario], names: &[String], mean: MeanOf) -> Vec<String> {
@@ -38,26 +24,18 @@ pub fn describe_alerts_of(
     include_attack: bool,
     mean: MeanOf,
 ) -> Vec<String> {
-    let lacks = [describe_missing_slates(scenarios), describe_missing_competence(scenarios)];
-    let suppositions =
-        describe_blocs_of(scenarios, names).into_iter().chain(lacks.into_iter().flatten());
-    describe_failures(scenarios, names, include_attack, mean)
-        .into_iter()
-        .chain(suppositions)
-        .collect()
+    let mut alerts = describe_failures(scenarios, names, include_attack, mean);
+    alerts.extend(describe_suppositions(scenarios, names));
+    alerts
 }
 
-/// Returns those of the alerts that depend on the runs.
+/// Returns those of the alerts that need no runs.
 #[doc(hidden)]
-pub fn describe_failures(
-    scenarios: &[&Scenario],
-    names: &[String],
-    include_attack: bool,
-    mean: MeanOf,
-) -> Vec<String> {
-    let money = describe_money_gaps(scenarios.len(), names, mean)
-        .or_else(|| describe_money_running_out(scenarios, names, include_attack, mean));
-    money.into_iter().chain(describe_missed_quorums(scenarios.len(), names, mean)).collect()
+pub fn describe_suppositions(scenarios: &[&Scenario], names: &[String]) -> Vec<String> {
+    let mut sentences = describe_blocs_of(scenarios, names);
+    sentences.extend(describe_missing_slates(scenarios));
+    sentences.extend(describe_missing_competence(scenarios));
+    sentences
 }
 
 fn describe_blocs_of(scenarios: &[&Scenario], names: &[String]) -> Vec<String> {
@@ -92,107 +70,4 @@ fn describe_missing_competence(scenarios: &[&Scenario]) -> Option<String> {
     let is_about_electing =
         bodies.any(|body| scenarios[0].bodies.iter().any(|it| differs(it, body)));
     is_about_electing.then(|| "In this model, electors do not see a candidate\u{2019}s competence, so an election picks no abler people.".to_owned())
-}
-
-/// Says for how much of a year requests wait for the next payment; `None` if that is short under
-/// every rule set.
-fn describe_money_gaps(n_sets: usize, names: &[String], mean: MeanOf) -> Option<String> {
-    let months = |set: usize| mean(set, MONEY_GAP_SHARE).map(|share| 12.0 * share);
-    let sets: Vec<_> = (0..n_sets).filter(|set| months(*set) >= Some(MIN_GAP_MONTHS)).collect();
-    let months = range(sets.iter().filter_map(|set| months(*set)), |months| fixed(months, 0))?;
-    Some(capital(&format!(
-        "{}the money runs out between payments: for about {months} months a year, a typical request cannot be paid.",
-        under(&sets, names)
-    )))
-}
-
-/// Returns `Under A the money runs out in month 19 of 24 (88 % of runs).`; `None` if that is rare
-/// under every rule set. The month is the mean over the runs in which it does.
-pub fn describe_money_running_out(
-    scenarios: &[&Scenario],
-    names: &[String],
-    include_attack: bool,
-    mean: MeanOf,
-) -> Option<String> {
-    let is_early = |set: usize| {
-        mean(set, MONEY_RUNS_OUT_MONTH)
-            .is_some_and(|month| month <= LASTING_SHARE * last_month(scenarios[set]))
-    };
-    let least_share = |set: usize| if is_early(set) { POSSIBLE_SHARE } else { USUAL_SHARE };
-    let share =
-        |set: usize| mean(set, Criterion::RunsOut.id()).filter(|share| *share >= least_share(set));
-    let sets: Vec<_> = (0..scenarios.len()).filter(|set| share(*set).is_some()).collect();
-    let month = range(sets.iter().filter_map(|set| mean(*set, MONEY_RUNS_OUT_MONTH)), |month| {
-        fixed(month, 0)
-    })?;
-    let last = range(sets.iter().map(|set| last_month(scenarios[*set])), |month| fixed(month, 0))?;
-    let shares = range(sets.iter().filter_map(|set| share(*set)), whole_percent)?;
-    let verb =
-        if sets.iter().any(|set| share(*set) >= Some(USUAL_SHARE)) { "runs" } else { "may run" };
-    // Theft can be the whole cause, so the month must not be quoted without that condition.
-    let attack = if include_attack
-        && sets.iter().any(|set| scenarios[*set].organisation.adversary.is_some())
-    {
-        " with an attack"
-    } else {
-        ""
-    };
-    Some(capital(&format!(
-        "{}the money {verb} out in month {month} of {last} ({shares} of runs{attack}).",
-        under(&sets, names)
-    )))
-}
-
-fn describe_missed_quorums(n_sets: usize, names: &[String], mean: MeanOf) -> Option<String> {
-    let missed = |set: usize| mean(set, Criterion::Quorum.id());
-    let sets: Vec<_> = (0..n_sets).filter(|set| hardly_ever_has_quorum(missed(*set))).collect();
-    let share = range(sets.iter().filter_map(|set| missed(*set)), whole_percent)?;
-    Some(capital(&format!(
-        "{}one body\u{2019}s meetings hardly ever reach their quorum: {share} miss it.",
-        under(&sets, names)
-    )))
-}
-
-/// Returns `under A and B `, or nothing if there are no names.
-fn under(sets: &[usize], names: &[String]) -> String {
-    match (names.len(), sets.len() == names.len()) {
-        (0, _) => String::new(),
-        (2, true) => "under both rule sets ".to_owned(),
-        (3.., true) => "under every rule set ".to_owned(),
-        _ => {
-            format!(
-                "under {} ",
-                list(&sets.iter().map(|set| names[*set].clone()).collect::<Vec<_>>())
-            )
-        }
-    }
-}
-
-/// Formats the least and the largest value, or one if they read the same; `None` if there are none.
-fn range(values: impl Iterator<Item = f64> + Clone, format: fn(f64) -> String) -> Option<String> {
-    let [least, largest] = [values.clone().reduce(f64::min)?, values.reduce(f64::max)?].map(format);
-    Some(if least == largest { least } else { format!("{least} to {largest}") })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn running_out_is_told_if_it_is_usual_or_both_possible_and_early() {
-        let scenario =
-            Scenario::load("../../scenarios/all_honest.toml").expect("a shipped scenario");
-        for (share, month, expected) in [
-            (0.5, 24.0, Some("The money runs out in month 24 of 24 (50 % of runs).")),
-            (0.49, 22.0, None),
-            (0.2, 21.0, Some("The money may run out in month 21 of 24 (20 % of runs).")),
-            (0.19, 3.0, None),
-        ] {
-            let mean = |_, id: &str| Some(if id == MONEY_RUNS_OUT_MONTH { month } else { share });
-            assert_eq!(
-                describe_money_running_out(&[&scenario], &[], true, &mean).as_deref(),
-                expected
-            );
-        }
-    }
 }

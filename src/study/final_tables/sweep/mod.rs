@@ -7,6 +7,7 @@
 //!   series.csv   a row per date, metric and point, where the experiment asks for it
 //! ```
 
+mod notices;
 mod plot_data;
 mod series;
 mod summaries;

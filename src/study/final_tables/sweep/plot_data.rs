@@ -42,10 +42,20 @@ impl Survey {
         if has_rule_sets && metrics.iter().filter(|seen| is_on_front(seen)).count() == 2 {
             metrics.stable_sort_by_key(is_on_front);
         }
+
+        // A lever can seem to do what the lack of money does, so the alert stands under the title.
+        let mut subtitle = told.describe_failures(plan);
+        subtitle.push(plan.question.clone());
+        let present = told
+            .settings
+            .first
+            .iter()
+            .position(|point| Some(plan.points[*point].lever) == plan.present_setting);
+
         Survey {
             head: Head {
                 name: plan.name.clone(),
-                question: plan.question.clone(),
+                question: subtitle.join(" "),
                 basis: format!(
                     "{} runs of {days} days{failed}, seed {}.{}",
                     runs.ok,
@@ -62,6 +72,7 @@ impl Survey {
             front: None,
             timelines: Vec::new(),
             rule_sets: Vec::new(),
+            present,
         }
     }
 }

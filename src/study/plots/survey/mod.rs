@@ -81,6 +81,8 @@ pub struct Survey {
     /// The settings as named rule sets, if the front is that of power balance and throughput; else
     /// empty.
     pub rule_sets: Vec<RuleSetSummary>,
+    /// The setting that the scenario has without the experiment, if that is known.
+    pub present: Option<usize>,
 }
 
 impl Survey {
@@ -197,6 +199,13 @@ pub fn in_common(
         .join(", ");
     let open: Vec<&str> = open.iter().map(|&lever| names[lever]).collect();
     (is_group && !same.is_empty() && !open.is_empty()).then(|| (words, open.join(" and ")))
+}
+
+/// Returns whether there are several settings, and all have the same mean, interval and quantiles.
+#[doc(hidden)]
+pub fn is_same_everywhere(sights: &[RankedSetting]) -> bool {
+    let [first, _, ..] = sights else { return false };
+    first.summary.is_some() && sights.iter().all(|sight| sight.summary == first.summary)
 }
 
 impl Response {

@@ -1,5 +1,5 @@
 //! A heat map over two levers for each metric: a cell per pair of values, darker for more, showing
-//! the number and its interval. Narrow maps go two to a row.
+//! the mean. Narrow maps go two to a row.
 //!
 //! The numbers and frames carry the meaning; colour only guides the eye.
 
@@ -9,16 +9,19 @@ use crate::plots::draw::frame::Frame;
 use crate::plots::draw::labels::shortened;
 use crate::plots::draw::number::{Notation, with_places};
 use crate::plots::draw::panel;
-use crate::plots::draw::style::{AMBER, Font, GREY, NOTE, SMALL, STRONG, TEAL, THICK, WHITE, WORD};
+use crate::plots::draw::style::{BLACK, GREY, NOTE, PLUM, SMALL, STRONG, TEAL, THICK, WHITE, WORD};
 use crate::plots::survey::{Response, Survey};
 use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::{RankedSetting, Summary};
 
-const CAPTION: &str = "Orange frames: the best setting and those not significantly worse. Darker is more; small differences stay pale.";
+const CAPTION: &str = "Framed: the best setting, and those that the runs cannot tell from it. Darker is more; small differences stay \
+    pale. The table of the sweep has the intervals.";
 
-/// Height of a cell with its interval, and of one in a map of many rows.
-const TALL_CELL_HEIGHT: f64 = 42.0;
+/// Height of a cell, and of one in a map of many rows.
+const TALL_CELL_HEIGHT: f64 = 32.0;
 const SHORT_CELL_HEIGHT: f64 = 22.0;
+/// Space above the map for the name of the lever that runs down.
+const ROW_NAME_HEIGHT: f64 = 18.0;
 /// Rows from which on cells are low.
 const MIN_ROWS_FOR_SHORT_CELLS: usize = 9;
 /// Distance between two cells.
@@ -44,12 +47,11 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     let beside = if along.len() <= MAX_COLUMNS_SIDE_BY_SIDE { 2 } else { 1 };
     let tall =
         if down.len() < MIN_ROWS_FOR_SHORT_CELLS { TALL_CELL_HEIGHT } else { SHORT_CELL_HEIGHT };
-    let height = panel::row(tall * down.len().max(2) as f64) + if beside == 2 { 14.0 } else { 0.0 };
-    let rest = (
-        format!("{} {CAPTION}", survey.means_caption()),
-        vec![height; metrics.len().div_ceil(beside)],
-    );
-    Some(Page::with_title(&title::title(survey), Vec::new(), rest, move |canvas, rows| {
+    let height = panel::row(ROW_NAME_HEIGHT + tall * down.len().max(2) as f64);
+    let dot = if survey.present.is_some() { " The dot marks the rules of today." } else { "" };
+    let notes = format!("Means over {}.{dot} {CAPTION}", survey.over.word());
+    let rest = (notes, vec![height; metrics.len().div_ceil(beside)]);
+    Some(Page::with_title(&title::map_title(survey), Vec::new(), rest, move |canvas, rows| {
         for (pair, row) in metrics.chunks(beside).zip(rows) {
             for (seen, half) in pair.iter().zip(panel::parts(*row, beside)) {
                 draw_heat_map(canvas, half, survey, (seen, &down, &along));
@@ -65,6 +67,14 @@ const MAX_COLUMNS_SIDE_BY_SIDE: usize = 3;
 const MAX_COLUMNS: usize = 14;
 /// The most rows that fit on a page.
 const MAX_ROWS: usize = 36;
+
+/// A setting at its place in a map.
+struct Cell {
+    row: usize,
+    column: usize,
+    sight: RankedSetting,
+    is_present: bool,
+}
 
 fn draw_heat_map(
     canvas: &mut Canvas,
@@ -90,32 +100,38 @@ fn draw_heat_map(
             .settings
             .iter()
             .position(|cells| cells[0] == down[row] && cells[1] == along[column]);
-        at.map(|setting| (row, column, seen.sights[setting]))
+        at.map(|setting| Cell {
+            row,
+            column,
+            sight: seen.sights[setting],
+            is_present: survey.present == Some(setting),
+        })
     };
-    let sights: Vec<(usize, usize, RankedSetting)> =
-        (0..down.len() * along.len()).filter_map(sight).collect();
-    let summaries: Vec<Summary> = sights.iter().filter_map(|(_, _, sight)| sight.summary).collect();
+    let cells: Vec<Cell> = (0..down.len() * along.len()).filter_map(sight).collect();
+    let summaries: Vec<Summary> = cells.iter().filter_map(|cell| cell.sight.summary).collect();
     if summaries.is_empty() {
         return panel::draw_placeholder(canvas, room, "no run has a value");
     }
     let good = |sight: &RankedSetting| sight.best || sight.rivals;
     // Where nothing can be told from the best, no cell stands out.
-    let tells = sights.iter().any(|(_, _, sight)| !good(sight));
+    let tells = cells.iter().any(|cell| !good(&cell.sight));
     let (low, far) = if tells { colour_range(&summaries) } else { (0.0, f64::INFINITY) };
     let shade = |mean: f64| if far > 0.0 { (mean - low) / far } else { 0.0 };
     let words = down.iter().map(|word| width_of(word, NOTE)).fold(0.0, f64::max);
-    let frame = Frame { left: room.left + words.min(110.0) + 8.0, ..room };
+    let frame =
+        Frame { left: room.left + words.min(110.0) + 8.0, top: room.top + ROW_NAME_HEIGHT, ..room };
     let wide = (frame.right - frame.left) / along.len() as f64;
     let tall = (frame.bottom - frame.top) / down.len() as f64;
-    for (row, column, sight) in &sights {
-        let left = frame.left + *column as f64 * wide;
-        let top = frame.top + *row as f64 * tall;
+    for cell in &cells {
+        let left = frame.left + cell.column as f64 * wide;
+        let top = frame.top + cell.row as f64 * tall;
         let place =
             Frame { left, top, right: left + wide - CELL_GAP, bottom: top + tall - CELL_GAP };
         draw_cell(
             canvas,
             place,
-            (sight, tells && good(sight)),
+            cell,
+            tells && good(&cell.sight),
             notation_and_suffix(seen.measure.unit).0,
             shade,
         );
@@ -132,22 +148,12 @@ fn draw_heat_map(
             NOTE,
         );
     }
+
     let names = [0, 1].map(|lever| survey.levers[lever].name.as_str());
-    let [down, along] = names.map(|name| width_of(name, WORD));
-    // In one line where there is room.
-    let below = if down + along + 90.0 > room.right - room.left { 34.0 } else { 20.0 };
-    canvas.text(
-        &format!("down: {}", names[0]),
-        (room.left, frame.bottom + 20.0),
-        Anchor::Left,
-        WORD,
-    );
-    canvas.text(
-        &format!("along: {}", names[1]),
-        (room.right, frame.bottom + below),
-        Anchor::Right,
-        WORD,
-    );
+    let names = shortened(&names, frame.right - frame.left, WORD);
+    canvas.text(&names[0], (room.left, room.top), Anchor::Left, WORD);
+    let middle = (frame.left + frame.right) / 2.0;
+    canvas.text(&names[1], (middle, frame.bottom + 20.0), Anchor::Middle, WORD);
 }
 
 /// The lowest mean, and how far from it the darkest cell is: as far as the highest; where they lie
@@ -170,13 +176,14 @@ fn colour_range(summaries: &[Summary]) -> (f64, f64) {
 fn draw_cell(
     canvas: &mut Canvas,
     frame: Frame,
-    (sight, framed): (&RankedSetting, bool),
+    cell: &Cell,
+    framed: bool,
     measure: Notation,
     shade: impl Fn(f64) -> f64,
 ) {
     let corner = (frame.left, frame.top);
     let opposite = (frame.right, frame.bottom);
-    let Some(summary) = sight.summary else {
+    let Some(summary) = cell.sight.summary else {
         return canvas.fill_box(corner, opposite, GREY.faded(0.08));
     };
     canvas.fill_box(corner, opposite, WHITE);
@@ -185,28 +192,21 @@ fn draw_cell(
         opposite,
         TEAL.faded(0.06 + (MAX_OPACITY - 0.06) * shade(summary.mean)),
     );
-    let number = |value: f64| with_places(measure.factor * value, measure.places);
-    let middle = (frame.left + frame.right) / 2.0;
-    let fits = |text: &str, look: Font| width_of(text, look) < frame.right - frame.left - 4.0;
-    let interval = summary
-        .interval
-        .map(|interval| format!("{} to {}", number(interval.low), number(interval.high)));
-    let interval = interval.filter(|text| frame.bottom - frame.top > 28.0 && fits(text, WORD));
-    let lines = if interval.is_some() { 12.5 } else { 6.0 };
-    let top = (frame.top + frame.bottom) / 2.0 - lines;
-    let value = number(summary.mean);
-    if fits(&value, STRONG) {
-        canvas.text(&value, (middle, top), Anchor::Middle, STRONG);
+
+    let value = with_places(measure.factor * summary.mean, measure.places);
+    let centre = ((frame.left + frame.right) / 2.0, (frame.top + frame.bottom) / 2.0);
+    if width_of(&value, STRONG) < frame.right - frame.left - 4.0 {
+        canvas.text(&value, (centre.0, centre.1 - 6.0), Anchor::Middle, STRONG);
     }
-    if let Some(interval) = interval {
-        canvas.text(&interval, (middle, top + 14.0), Anchor::Middle, WORD);
+    if cell.is_present {
+        canvas.dot((frame.left + 8.0, frame.top + 8.0), 3.5, PLUM);
     }
     if framed {
         canvas.outline(
             (frame.left + 1.0, frame.top + 1.0),
             (frame.right - 1.0, frame.bottom - 1.0),
             THICK,
-            AMBER,
+            BLACK,
         );
     }
 }
