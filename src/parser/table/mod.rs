@@ -10,6 +10,7 @@
 mod cells;
 mod column_numbers;
 pub(crate) mod currency;
+mod headings;
 mod labels;
 mod number_formats;
 mod place;
@@ -22,6 +23,8 @@ pub use cells::{Cells, Scanner, Unreadable, is_blank};
 pub use column_numbers::{
     ColumnNumbers, DecimalMark, ROUNDED_HINT, THOUSANDS_HINT, is_missing, is_rounded_by_spreadsheet,
 };
+#[doc(hidden)]
+pub use headings::{NAME_HEADINGS, WEIGHT_HEADINGS};
 pub(crate) use labels::RowLabel;
 pub use labels::{is_footnote, is_total_label};
 pub use number_formats::Figure;

@@ -4,13 +4,12 @@
 use crate::import::key::{FILE, Key, OWN};
 use crate::import::mapping::{BallotColumns, HolderColumns, ProposalColumns, Setting};
 use crate::table::{Table, plain_name};
+use folkmoot_model::table::NAME_HEADINGS;
+pub(crate) use folkmoot_model::table::WEIGHT_HEADINGS as WEIGHT;
 
 const PROPOSAL: [&str; 6] =
     ["proposal", "proposalid", "motion", "resolution", "motionno.", "resolutionno."];
-const VOTER: [&str; 7] =
-    ["voter", "member", "holder", "shareholder", "votername", "membername", "name"];
 const CHOICE: [&str; 3] = ["choice", "vote", "votecast"];
-pub(crate) const WEIGHT: [&str; 2] = ["weight", "shares"];
 const ON_BEHALF_OF: [&str; 4] = ["onbehalfof", "proxyfor", "asproxyfor", "votingonbehalfof"];
 
 /// Headings of what two members of one name do not share.
@@ -103,7 +102,7 @@ impl BallotColumns {
             fitted.proposal = self.proposal.around(FILE);
             return Some(fitted);
         }
-        let voter = completed(&self.voter, || guess(&VOTER))
+        let voter = completed(&self.voter, || guess(&NAME_HEADINGS))
             .or_else(|| self.anonymous.is_all().then(Key::default));
         let proposal = completed(&self.proposal, || {
             guess(&PROPOSAL).or_else(|| self.choice.as_ref().map(|_| FILE.to_owned()))
@@ -258,7 +257,7 @@ impl HolderColumns {
         let has_ballots = [&PROPOSAL[..], &CHOICE, &["support", "answer", "ballot"]]
             .iter()
             .any(|names| guess(names).is_some());
-        let voter = completed(&self.voter, || guess(&VOTER)).filter(|_| !has_ballots)?;
+        let voter = completed(&self.voter, || guess(&NAME_HEADINGS)).filter(|_| !has_ballots)?;
         Some(HolderColumns { voter, weight: Some(weight?), ..self.clone() })
     }
 }

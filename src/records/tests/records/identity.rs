@@ -204,6 +204,7 @@ fn tables_with_one_meaning_need_no_mapping() {
     for (table, expected) in [
         ("Motion,Title,Name,Vote\n1,Dr,Ash,yes\n1,Major,Elm,no", "Ash,yes Elm,no"),
         ("Resolution No.,Shareholder,Vote cast\n1,Ash,yes", "Ash,yes"),
+        ("Motion,Party,Full name,Vote\n1,Greens,Ash,yes", "Ash,yes"),
         (
             "motion,member,vote,Proxy for\n1,Ash,yes,\n1,Ash,no,Elm\n1,Fir,no,Oak",
             "Ash,yes Elm,no Oak,no",
@@ -232,6 +233,12 @@ fn tables_with_one_meaning_need_no_mapping() {
             expected
         );
     }
+}
+
+#[test]
+fn the_headings_of_a_table_of_members_need_no_mapping() {
+    let usual = ballots(&[("v.csv", "motion,voter,vote,weight\n1,Ash,yes,7")]);
+    assert_eq!(ballots(&[("v.csv", "Motion,Owner,Vote,Voting power\n1,Ash,yes,7")]), usual);
 }
 
 #[test]
