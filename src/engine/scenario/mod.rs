@@ -62,6 +62,8 @@ pub use folkmoot_parser::edits::{ChangeSet, Edits};
 #[doc(hidden)]
 pub use folkmoot_parser::file::FactsFile;
 pub use folkmoot_parser::file::adversary::{AdversaryFile, InsidersFile};
+#[doc(hidden)]
+pub use folkmoot_parser::file::people::Repeats;
 pub use folkmoot_parser::file::people::{BenefitsFrom, Trust};
 pub use folkmoot_parser::file::token_amount::TokenAmount;
 pub use folkmoot_parser::file::work::Motivation;

@@ -7,11 +7,19 @@ use std::fmt;
 
 /// Reads the paths.
 pub fn read<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
-    struct PathsVisitor;
-    impl<'de> Visitor<'de> for PathsVisitor {
+    read_texts(deserializer, "a dotted path or a list of them")
+}
+
+/// Reads a text or a list of texts. `expected` describes them in an error.
+pub(super) fn read_texts<'de, D: Deserializer<'de>>(
+    deserializer: D,
+    expected: &'static str,
+) -> Result<Vec<String>, D::Error> {
+    struct TextsVisitor(&'static str);
+    impl<'de> Visitor<'de> for TextsVisitor {
         type Value = Vec<String>;
         fn expecting(&self, out: &mut fmt::Formatter) -> fmt::Result {
-            out.write_str("a dotted path or a list of them")
+            out.write_str(self.0)
         }
         fn visit_str<E: Error>(self, path: &str) -> Result<Vec<String>, E> {
             Ok(vec![path.to_owned()])
@@ -20,7 +28,7 @@ pub fn read<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D
             Vec::deserialize(SeqAccessDeserializer::new(paths))
         }
     }
-    deserializer.deserialize_any(PathsVisitor)
+    deserializer.deserialize_any(TextsVisitor(expected))
 }
 
 /// Reads the value of a key that may be absent.

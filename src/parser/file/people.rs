@@ -9,7 +9,8 @@ use crate::table::Place;
 use folkmoot_base::units::{GroupId, Money, Ratio};
 use folkmoot_base::written::{Length, NonNegative, Number, Rate};
 use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
+use serde::de::Error;
+use serde::{Deserialize, Deserializer, Serialize};
 
 /// Whose proposals a member gains from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
@@ -97,6 +98,11 @@ people! {
         /// ignores a column. Absent: columns are recognised by their headings.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub columns: Option<ColumnsFile>,
+        /// What becomes of several rows of one member in the `table`, as in a list of payments.
+        /// Absent: they are an error.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        #[doc(hidden)]
+        pub repeats: Option<Repeats>,
         /// The individual members, listed inline with the same fields as a `table`.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         pub members: Vec<MemberFile>,
@@ -222,8 +228,9 @@ pub struct Trust<G = GroupId> {
 #[derive(Clone, Debug, Default, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ColumnsFile {
-    /// The column of names or addresses.
-    pub name: Option<String>,
+    /// The column of names or addresses, or a list of columns that are joined, such as
+    /// `["First name", "Last name"]`.
+    pub name: Option<Headings>,
     /// The column of attention.
     pub attention: Option<String>,
     /// The column of context.
@@ -234,6 +241,37 @@ pub struct ColumnsFile {
     pub pledge: Option<String>,
     /// The column of voting tokens.
     pub tokens: Option<String>,
+}
+
+/// One heading, or several.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[serde(transparent)]
+#[schemars(inline)]
+#[doc(hidden)]
+pub struct Headings(#[schemars(schema_with = "super::paths::schema")] pub Vec<String>);
+
+impl<'de> Deserialize<'de> for Headings {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Headings, D::Error> {
+        const EXPECTED: &str = "a heading or a list of headings";
+        let headings = super::paths::read_texts(deserializer, EXPECTED)?;
+        if headings.is_empty() {
+            return Err(D::Error::custom(format!(
+                "expected {EXPECTED}, found an empty list\nwrite `\"none\"` to read no names"
+            )));
+        }
+        Ok(Headings(headings))
+    }
+}
+
+/// What becomes of several rows of one member.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[doc(hidden)]
+pub enum Repeats {
+    /// Their pledges and tokens are added up.
+    Add,
+    /// The last row counts.
+    Last,
 }
 
 /// One member of a group.

@@ -55,6 +55,14 @@ impl TokenAmount {
         TokenAmount { digits, places }
     }
 
+    /// Returns the exact sum; `None` if it has too many digits.
+    #[doc(hidden)]
+    pub fn checked_add(&self, other: &TokenAmount) -> Option<TokenAmount> {
+        let places = self.places.max(other.places);
+        let sum = TokenAmount::from_parts(self.in_parts(places) + other.in_parts(places), places);
+        TokenAmount::parse(&sum.to_string())
+    }
+
     /// Returns the number of decimal places.
     pub fn places(&self) -> u32 {
         self.places

@@ -2,14 +2,16 @@
 
 #[cfg(feature = "files")]
 mod files;
+mod table_usage;
 
 #[cfg(feature = "files")]
 pub use files::{with_authored_document, with_text};
 
-use crate::file::ScenarioFile;
+use crate::file::{GroupFile, ScenarioFile};
 use crate::input::{Limit, MAX_ROWS};
 use crate::problem::{Problem, Problems, Severity};
-use crate::register::members;
+use crate::register::members::{self, MemberList};
+use crate::register::usage::{Syntax, Usage};
 use crate::report;
 use crate::syntax::document::Document;
 use crate::syntax::{ambiguity, read, retired, set};
@@ -82,10 +84,12 @@ pub fn read_scenario<'t>(
         Severity::Warning,
         retired.into_iter().chain(ambiguity::ambiguity_warnings(&document)),
     );
-    load_member_tables(tables, &document, &mut file, &mut problems);
+    let before = LazyCell::new(|| Document::parse(shown, text).ok().filter(|_| !sets.is_empty()));
+    let has_tables = file.people.0.iter().any(|(_, group)| group.table.is_some());
+    let unedited = if has_tables { before.as_ref() } else { None };
+    load_member_tables(tables, &document, unedited, &mut file, &mut problems);
     // With a rule that an edit took out there is nothing to compare; one that never was there is a
     // slip.
-    let before = LazyCell::new(|| Document::parse(shown, text).ok().filter(|_| !sets.is_empty()));
     let was_there = |path: &str| before.as_ref().is_some_and(|before| before.says(path));
     let is_off = |path: &str| {
         file.changes
@@ -111,25 +115,19 @@ fn has_part(document: &Document, name: &str) -> bool {
 }
 
 /// Puts the rows of every table in place of its name, and adds what is wrong with the tables to
-/// `problems`.
+/// `problems`. `unedited`: the document before edits, if there are any.
 fn load_member_tables(
     tables: MemberTables,
     document: &Document,
+    unedited: Option<&Document>,
     file: &mut ScenarioFile,
     problems: &mut Vec<Problem>,
 ) {
     let mut n_rows = 0;
+    let mut idle_tokens = Vec::new();
     for (name, group) in &mut file.people.0 {
         let Some(csv) = &group.table else {
-            let problem = || {
-                document.at(
-                    &format!("people.{name}.columns"),
-                    "expected a `table` for these columns, found none",
-                )
-            };
-            group.columns.iter().for_each(|_| {
-                report::add(problems, problem().hint("name the table, or remove `columns`"))
-            });
+            check_no_table_keys(name, group, document, problems);
             continue;
         };
         let place = format!("people.{name}.table");
@@ -146,25 +144,53 @@ fn load_member_tables(
             )
             .into())
         };
-        let decode = |(bytes, shown): (_, String)| {
-            members::decode(bytes, &shown, &group.columns.take().unwrap_or_default())
+        let usage = Usage {
+            syntax: Syntax::Scenario,
+            group: Some(table_usage::group_facts(name, group, document, unedited)),
+            repeats: group.repeats.take(),
         };
+        let columns = group.columns.take().unwrap_or_default();
+        let decode = |(bytes, shown): (_, String)| members::decode(bytes, &shown, &columns, usage);
         let found = match table.map_err(|problems| problems.0).and_then(decode) {
-            Ok((members, _)) if n_rows + members.len() > MAX_ROWS => {
+            Ok(MemberList { members, .. }) if n_rows + members.len() > MAX_ROWS => {
                 n_rows += members.len();
                 let message = format!(
                     "expected at most {MAX_ROWS} rows in all tables together, found {n_rows} with this one"
                 );
                 vec![wrong(message, "describe the smallest holders as a group with a `count`")]
             }
-            Ok((members, warnings)) => {
-                n_rows += members.len();
-                (group.members, group.table) = (members, None);
-                warnings
+            Ok(list) => {
+                n_rows += list.members.len();
+                group.members = list.members;
+                group.table = None;
+                idle_tokens.extend(list.idle_tokens);
+                list.warnings
             }
             Err(found) => found,
         };
         found.into_iter().for_each(|problem| report::add(problems, problem));
+    }
+
+    if !idle_tokens.is_empty() && table_usage::has_unfunded_work(file) {
+        report::extend(problems, Severity::Warning, idle_tokens);
+    }
+}
+
+/// Rejects the keys that describe a table, in a group that has none.
+fn check_no_table_keys(
+    name: &str,
+    group: &GroupFile,
+    document: &Document,
+    problems: &mut Vec<Problem>,
+) {
+    let keys = [
+        ("columns", group.columns.is_some(), "these columns"),
+        ("repeats", group.repeats.is_some(), "`repeats`"),
+    ];
+    for (key, _, what) in keys.into_iter().filter(|(_, is_given, _)| *is_given) {
+        let message = format!("expected a `table` for {what}, found none");
+        let problem = document.at(&format!("people.{name}.{key}"), message);
+        report::add(problems, problem.hint(format!("name the table, or remove `{key}`")));
     }
 }
 

@@ -1,25 +1,28 @@
 //! Identifies a table's columns: by name, by an export's name for them, or by the user's choice.
 
 use super::Register;
+use super::money::{Meaning, speaks_of_money};
+use super::name_columns::{is_usual_name_heading, suggests_names};
+use super::usage::Syntax;
 use crate::diagnostics::error_messages;
 use crate::problem::{Problem, Severity};
-use crate::table::Figure;
+use crate::table::WEIGHT_HEADINGS;
 use crate::table::currency::Currency;
 
-/// Other names of columns, as [`normalise_heading`] writes them. For each column, an earlier line
-/// wins over a later one.
-const SYNONYMS: [(&str, &str); 8] = [
+/// Other names of the columns of amounts, as [`normalise_heading`] writes them. For each column, an
+/// earlier line wins over a later one.
+const SYNONYMS: [(&str, &[&str]); 8] = [
+    ("tokens", &["votingpower", "vp", "votes", "vote", "weight"]),
+    ("tokens", &["balance", "tokenbalance", "shares", "holding", "holdings"]),
+    ("tokens", &["quantity"]),
+    ("tokens", &WEIGHT_HEADINGS),
+    ("tokens", &["amount", "value"]),
+    ("tokens", &["numberofshares", "numberofvotes", "sharesheld", "tokenamount"]),
     (
-        "name",
-        "fullname membername member holder party organisation organization funder donor delegate owner",
+        "pledge",
+        &["pledged", "totalamountdonated", "contribution", "contributions", "donation", "donated"],
     ),
-    ("name", ADDRESS_HEADINGS),
-    ("tokens", "votingpower vp votes vote weight"),
-    ("tokens", "balance tokenbalance shares holding holdings"),
-    ("tokens", "quantity"),
-    ("tokens", "amount value"),
-    ("pledge", "pledged totalamountdonated contribution contributions donation donated"),
-    ("pledge", "money deposit"),
+    ("pledge", &["money", "deposit", "pledgeamount"]),
 ];
 
 /// Names of a column of addresses.
@@ -32,7 +35,8 @@ const AMOUNT_COLUMNS: [&str; 3] = ["tokens", "weight", "pledge"];
 /// The columns that the user has chosen.
 #[derive(Clone, Copy)]
 pub struct ColumnChoice<'c> {
-    /// Pairs of a known column and the table's name for it, or `none`.
+    /// Pairs of a known column and the table's name for it, or `none`. Several pairs for `name`
+    /// join their columns.
     pub columns: &'c [(&'c str, &'c str)],
     /// How to choose a column, for hints: `columns = { tokens = "Balance" }`.
     pub example: &'c str,
@@ -52,6 +56,20 @@ pub(super) fn normalise_heading(name: &str) -> String {
         .filter(|(_, unit)| Currency::parse(unit.trim()).is_some())
         .map_or(name, |(name, _)| name);
     name.chars().filter(|c| c.is_alphanumeric()).take(100).flat_map(char::to_lowercase).collect()
+}
+
+/// Splits a heading into words in lower case, at blanks, punctuation and the humps of `camelCase`.
+pub(super) fn heading_words(heading: &str) -> Vec<String> {
+    let mut spaced = String::new();
+    let mut follows_small_letter = false;
+    for letter in heading.chars().take(100) {
+        if follows_small_letter && letter.is_uppercase() {
+            spaced.push(' ');
+        }
+        follows_small_letter = letter.is_lowercase();
+        spaced.push(if letter.is_ascii_punctuation() && letter != '$' { ' ' } else { letter });
+    }
+    spaced.split_whitespace().map(str::to_lowercase).collect()
 }
 
 pub(super) fn is_in_word_list(list: &str, key: &str) -> bool {
@@ -75,12 +93,20 @@ pub(super) fn match_score(cell: &str, known: &[&str], chosen: ColumnChoice) -> u
     }
 }
 
+/// Rates a cell as a heading in a table that has no known one. Words such as `Sponsor` and `Grant`
+/// are common in other rows too, so [`match_score`] does not count them.
+pub(super) fn loose_score(cell: &str) -> usize {
+    let is_whole = !cell.contains(['"', ',', ';', '\t', '|']);
+    usize::from(is_whole && (suggests_names(cell) || speaks_of_money(cell)))
+}
+
 /// Returns the known column that a name may stand for: a synonym, or a name that differs by one
 /// letter.
-fn guess_column<'w>(name: &str, known: &[&'w str]) -> Option<&'w str> {
+pub(super) fn guess_column<'w>(name: &str, known: &[&'w str]) -> Option<&'w str> {
     let name = normalise_heading(name);
     let same = |word: &str| {
-        SYNONYMS.iter().any(|(known, others)| *known == word && is_in_word_list(others, &name))
+        word == "name" && is_usual_name_heading(&name)
+            || SYNONYMS.iter().any(|(known, others)| *known == word && others.contains(&&*name))
     };
     let near = |word: &str| name.len() < 20 && strsim::damerau_levenshtein(&name, word) <= 1;
     known.iter().copied().find(|word| near(word) || same(word))
@@ -91,83 +117,158 @@ impl Register {
     /// recognised.
     pub(super) fn recognise_columns(&mut self, known: &[&str], chosen: ColumnChoice) {
         self.apply_chosen_headings(chosen);
-        let mut recognised: Vec<(usize, &str)> =
-            self.handle_index_column().map(|at| (at, "name")).into_iter().collect();
-        let has_amounts =
-            AMOUNT_COLUMNS.iter().any(|word| known.contains(word) && self.column(word).is_some());
-        for &word in
-            known.iter().filter(|word| chosen.columns.iter().all(|(known, _)| known != *word))
-        {
-            if self.column(word).is_some() || recognised.iter().any(|(_, known)| *known == word) {
+        let is_read = |at: &usize| known.contains(&self.names[*at].as_str());
+        self.read_columns = (0..self.names.len()).filter(is_read).collect();
+
+        let is_open = |word: &&str| {
+            self.column(word).is_none() && chosen.columns.iter().all(|(known, _)| known != word)
+        };
+        let open: Vec<&str> = known.iter().copied().filter(is_open).collect();
+
+        // The names come first, because they show what the amounts are.
+        let mut readings = Vec::new();
+        let names = match self.handle_index_column() {
+            Some(index) => vec![index],
+            None if open.contains(&"name") => self.find_name_columns(known),
+            None => Vec::new(),
+        };
+        if let Some((&first, rest)) = names.split_first() {
+            let heading = normalise_heading(self.heading(first));
+            self.has_guessed_names = !is_usual_name_heading(&heading);
+            self.name_parts = rest.to_vec();
+            readings.push(self.read_as("name", &names));
+        }
+
+        for (word, columns) in self.find_number_columns(known, &open) {
+            if let [one, other, ..] = columns[..] {
+                self.report_two_columns(word, one, other);
+                self.ignored_columns.extend(columns);
                 continue;
             }
-            let free = || {
-                (0..self.names.len()).filter(|at| {
-                    !known.contains(&self.names[*at].as_str()) && !self.is_column_ignored(*at)
-                })
-            };
-            let named = |names: &str| {
-                free()
-                    .filter(|at| is_in_word_list(names, &normalise_heading(self.heading(*at))))
-                    .collect::<Vec<usize>>()
-            };
-            let synonyms = SYNONYMS
-                .iter()
-                .filter(|(known, _)| *known == word && (word == "name" || !has_amounts));
-            let found = [word]
-                .into_iter()
-                .chain(synonyms.map(|(_, names)| *names))
-                .map(named)
-                .find(|found| !found.is_empty());
-            match *found.unwrap_or_default() {
-                [one, other, ..] if word != "name" => {
-                    let message = format!(
-                        "expected one column of {word}, found `{}` and `{}`",
-                        self.heading(one),
-                        self.heading(other)
-                    );
-                    let hint = format!(
-                        "choose one, as in `{}`",
-                        chosen.example.replace("Balance", self.heading(one))
-                    );
-                    self.report_error(self.heading_location(other), message, &hint);
-                }
-                [at, ..] => recognised.push((at, word)),
-                [] => {}
+            if word == "pledge" {
+                self.check_paid_once(columns[0]);
+            }
+            readings.push(self.read_as(word, &columns));
+            self.has_export_headings = true;
+        }
+
+        if !readings.is_empty() {
+            let message = format!("reading {}", readings.join(", "));
+            let example = self.example(chosen.example, self.column("pledge"));
+            let hint = format!("to choose other columns, write for example `{example}`");
+            self.notes.push(Problem::of_file(&self.source.file, message).hint(hint).note());
+        }
+    }
+
+    /// Finds the candidates for each of the `open` keys but `name`, and leaves out keys without any.
+    fn find_number_columns<'w>(
+        &mut self,
+        known: &[&str],
+        open: &[&'w str],
+    ) -> Vec<(&'w str, Vec<usize>)> {
+        let has_amounts =
+            AMOUNT_COLUMNS.iter().any(|word| known.contains(word) && self.column(word).is_some());
+        let mut found = Vec::new();
+        for &word in open.iter().filter(|word| **word != "name") {
+            let columns = self.columns_headed(word, !has_amounts);
+            if !columns.is_empty() {
+                found.push((word, columns));
             }
         }
-        // An `amount` in euros or dollars is money.
-        let has_pledge =
-            recognised.iter().any(|(_, word)| *word == "pledge") || !known.contains(&"pledge");
-        for (at, word) in recognised.iter_mut().filter(|(_, word)| *word == "tokens" && !has_pledge)
-        {
-            let is_money =
-                |row| Figure::currency(self.text(row, *at)).is_some_and(Currency::has_two_decimals);
-            if self.column("currency").is_some() || (0..self.n_rows()).any(is_money) {
-                *word = "pledge";
+        if self.is_declined("pledge") {
+            // Money that the user has declined must not turn into tokens.
+            let tokens = found.iter().position(|(word, columns)| {
+                *word == "tokens" && self.meaning_of(columns[0]) == Meaning::Pledge
+            });
+            self.ignored_columns.extend(tokens.into_iter().flat_map(|at| found.remove(at).1));
+        }
+        if !open.contains(&"pledge") || found.iter().any(|(word, _)| *word == "pledge") {
+            return found;
+        }
+
+        let tokens = found.iter().position(|(word, _)| *word == "tokens");
+        let described =
+            if has_amounts { Vec::new() } else { self.pledge_columns(tokens.is_some()) };
+        if let Some(at) = tokens {
+            let column = found[at].1[0];
+            match self.meaning_of(column) {
+                Meaning::Pledge => {
+                    found[at].0 = "pledge";
+                    return found;
+                }
+                Meaning::Ambiguous if described.is_empty() => self.report_ambiguous_amounts(column),
+                Meaning::Ambiguous | Meaning::Tokens => {}
             }
         }
-        if !recognised.is_empty() {
-            let heading = |at: usize| {
-                if self.heading(at).is_empty() {
-                    "the first column".into()
-                } else {
-                    format!("`{}`", self.heading(at))
-                }
-            };
-            let choices: Vec<String> = recognised
-                .iter()
-                .map(|(at, word)| format!("{} as `{word}`", heading(*at)))
-                .collect();
-            let hint = format!("to choose other columns, write for example `{}`", chosen.example);
-            self.notes.push(
-                Problem::of_file(&self.source.file, format!("reading {}", choices.join(", ")))
-                    .hint(hint)
-                    .note(),
-            );
-            self.has_export_headings = recognised.iter().any(|(_, word)| *word != "name");
+        if !described.is_empty() {
+            found.push(("pledge", described));
         }
-        recognised.into_iter().for_each(|(at, word)| self.names[at] = word.to_owned());
+        found
+    }
+
+    /// Returns the unread columns that are called `word`, or else have its best synonym.
+    fn columns_headed(&self, word: &str, allows_synonyms: bool) -> Vec<usize> {
+        let own = [word];
+        let synonyms = SYNONYMS.iter().filter(|(known, _)| *known == word && allows_synonyms);
+        for headings in std::iter::once(&own[..]).chain(synonyms.map(|(_, headings)| *headings)) {
+            let is_listed = |at: &usize| headings.contains(&&*normalise_heading(self.heading(*at)));
+            let columns: Vec<usize> = self.unread_columns().filter(is_listed).collect();
+            if !columns.is_empty() {
+                return columns;
+            }
+        }
+        Vec::new()
+    }
+
+    /// Gives the first of some columns a known name, and describes that for a note.
+    fn read_as(&mut self, word: &str, columns: &[usize]) -> String {
+        self.names[columns[0]] = word.to_owned();
+        self.read_columns.extend(columns);
+
+        let describe = |at: &usize| match self.heading(*at) {
+            "" => "the first column".to_owned(),
+            heading => format!("`{heading}`"),
+        };
+        let headings: Vec<String> = columns.iter().map(describe).collect();
+        format!("{} as `{word}`", headings.join(" and "))
+    }
+
+    fn report_two_columns(&mut self, word: &str, one: usize, other: usize) {
+        let message = format!(
+            "expected one column of {word}, found `{}` and `{}`",
+            self.heading(one),
+            self.heading(other)
+        );
+        let hint = format!("choose one, as in `{}`", self.choice(word, one));
+        self.report_error(self.heading_location(other), message, &hint);
+    }
+
+    /// Writes how the user chooses a column for a key.
+    pub(super) fn choice(&self, key: &str, column: usize) -> String {
+        self.usage.syntax.choice(key, &[self.heading(column)])
+    }
+
+    /// Returns an example of a choice: that of the pledges if a scenario has any, else the `usual`.
+    fn example(&self, usual: &str, pledges: Option<usize>) -> String {
+        match pledges {
+            Some(column) if self.usage.syntax == Syntax::Scenario => self.choice("pledge", column),
+            _ => usual.to_owned(),
+        }
+    }
+
+    /// Returns whether the user has chosen to read no column for a key.
+    pub(super) fn is_declined(&self, key: &str) -> bool {
+        self.declined_keys.iter().any(|declined| declined == key)
+    }
+
+    /// Returns the columns with a heading that are neither read nor skipped on purpose.
+    pub(super) fn unread_columns(&self) -> impl Iterator<Item = usize> {
+        (0..self.names.len()).filter(|at| {
+            !self.names[*at].is_empty()
+                && !self.is_column_ignored(*at)
+                && !self.read_columns.contains(at)
+                && !self.name_parts.contains(at)
+        })
     }
 
     fn apply_chosen_headings(&mut self, chosen: ColumnChoice) {
@@ -175,7 +276,12 @@ impl Register {
             self.ignored_columns.extend(self.column(word));
         }
         self.ignored_columns.iter().for_each(|at| self.names[*at].clear());
-        for (word, name) in chosen.columns.iter().filter(|(_, name)| *name != "none") {
+        for (word, name) in chosen.columns {
+            if *name == "none" {
+                self.declined_keys.push((*word).to_owned());
+                continue;
+            }
+
             let all = || 0..self.names.len();
             let found = all().find(|at| self.heading(*at) == *name).or_else(|| {
                 all().find(|at| normalise_heading(self.heading(*at)) == normalise_heading(name))
@@ -188,7 +294,11 @@ impl Register {
                 self.report_error(self.heading_location(0), message, &hint);
                 continue;
             };
-            self.names[at] = (*word).to_owned();
+            if *word == "name" && self.column("name").is_some() {
+                self.name_parts.push(at);
+            } else {
+                self.names[at] = (*word).to_owned();
+            }
             self.has_export_headings = true;
         }
     }
@@ -215,12 +325,16 @@ impl Register {
     pub fn check_unread(&mut self, known: &[&str]) {
         let free: Vec<&str> =
             known.iter().copied().filter(|word| self.column(word).is_none()).collect();
-        let is_unread = |at: &usize| {
-            !self.is_column_ignored(*at)
-                && !self.names[*at].is_empty()
-                && !known.contains(&self.names[*at].as_str())
-        };
-        let columns: Vec<(usize, Option<&str>)> = (0..self.names.len())
+
+        // Money, and texts in a table without names, have messages of their own.
+        let mut reported = self.check_unread_money();
+        if self.column("name").is_none() && !self.is_declined("name") {
+            reported.extend(self.unread_text_columns(known));
+        }
+        let is_unread =
+            |at: &usize| !reported.contains(at) && !known.contains(&self.names[*at].as_str());
+        let columns: Vec<(usize, Option<&str>)> = self
+            .unread_columns()
             .filter(is_unread)
             .map(|at| (at, guess_column(self.heading(at), &free)))
             .collect();
@@ -253,10 +367,13 @@ impl Register {
         } else {
             format!("{} and {last} are not read", names.join(", "))
         };
+        let example = match others.iter().find(|at| self.has_numbers(**at)) {
+            Some(at) if self.number_cols.is_empty() => self.choice(self.likely_amount_key(), *at),
+            _ => ColumnChoice::NONE.example.to_owned(),
+        };
         let hint = format!(
-            "columns that are read are {}; `{}` chooses others",
-            error_messages::list(known),
-            ColumnChoice::NONE.example
+            "columns that are read are {}; `{example}` chooses others",
+            error_messages::list(known)
         );
         self.add_problem(None, Severity::Warning, self.heading_location(others[0]), message, &hint);
     }
@@ -266,5 +383,20 @@ impl Register {
         (0..self.names.len())
             .map(|at| self.heading(at))
             .find(|heading| guess_column(heading, &[word]).is_some())
+    }
+
+    /// Returns the option that chooses the likeliest column of votes, in a table without a known one.
+    #[doc(hidden)]
+    pub fn votes_choice(&self) -> String {
+        let speaks_of_votes = |heading: &str| {
+            let words = heading_words(heading);
+            speaks_of_money(heading)
+                || words.iter().any(|it| guess_column(it, &["tokens"]).is_some())
+        };
+        let likely = self
+            .unread_columns()
+            .find(|at| speaks_of_votes(self.heading(*at)) && self.has_numbers(*at));
+        let heading = self.meant_as("tokens").or(likely.map(|at| self.heading(at)));
+        self.usage.syntax.choice("tokens", &[heading.unwrap_or("COLUMN")])
     }
 }

@@ -1,5 +1,6 @@
 //! Members of a group from a table beside the scenario.
 
+use super::usage::Usage;
 use super::{ColumnChoice, Register};
 use crate::diagnostics::error_messages;
 use crate::file::people::ColumnsFile;
@@ -19,23 +20,43 @@ const EXPECTED_PLEDGE: &str = "a number from 0 to 10^15";
 /// Where a cell may say nothing.
 const EMPTY_CELL_HINT: &str = "an empty cell uses the group's value";
 
-/// Members, and what is worth a warning; else all that is wrong.
-type MembersResult = Result<(Vec<MemberFile>, Vec<Problem>), Vec<Problem>>;
-
-/// Reads the members that a table lists. `shown` is the file as messages call it.
-pub(crate) fn decode(bytes: Vec<u8>, shown: &str, headings: &ColumnsFile) -> MembersResult {
-    let ColumnsFile { name, attention, context, theta, pledge, tokens } = headings;
-    let pairs = COLUMNS.into_iter().zip([name, attention, context, theta, pledge, tokens]);
-    let columns: Vec<(&str, &str)> =
-        pairs.filter_map(|(column, heading)| Some((column, heading.as_deref()?))).collect();
-    let chosen = ColumnChoice { columns: &columns, ..ColumnChoice::NONE };
-    read_members(
-        Register::decode(bytes, shown, &COLUMNS, chosen).map_err(|problems| problems.0)?,
-        shown,
-    )
+/// A table that has been read.
+pub(crate) struct MemberList {
+    pub members: Vec<MemberFile>,
+    /// Warnings and notes.
+    pub warnings: Vec<Problem>,
+    /// A further warning for a scenario in which nobody brings money.
+    pub idle_tokens: Option<Problem>,
 }
 
-fn read_members(mut register: Register, shown: &str) -> MembersResult {
+/// Reads the members that a table lists, or returns all that is wrong. `shown` is the file as
+/// messages call it.
+pub(crate) fn decode(
+    bytes: Vec<u8>,
+    shown: &str,
+    headings: &ColumnsFile,
+    usage: Usage,
+) -> Result<MemberList, Vec<Problem>> {
+    let ColumnsFile { name, attention, context, theta, pledge, tokens } = headings;
+    let names = name.iter().flat_map(|name| &name.0).map(|heading| ("name", heading.as_str()));
+    let others = COLUMNS[1..].iter().zip([attention, context, theta, pledge, tokens]);
+    let others = others.filter_map(|(column, heading)| Some((*column, heading.as_deref()?)));
+    let columns: Vec<(&str, &str)> = names.chain(others).collect();
+
+    let chosen = ColumnChoice { columns: &columns, ..ColumnChoice::NONE };
+    let register =
+        Register::decode(bytes, shown, &COLUMNS, chosen, usage).map_err(|problems| problems.0)?;
+    let idle_tokens = if tokens.is_none() { register.idle_tokens_warning() } else { None };
+
+    let (members, warnings) = read_members(register, shown)?;
+    Ok(MemberList { members, warnings, idle_tokens })
+}
+
+/// Returns the members with warnings and notes, or else all that is wrong.
+fn read_members(
+    mut register: Register,
+    shown: &str,
+) -> Result<(Vec<MemberFile>, Vec<Problem>), Vec<Problem>> {
     register.check_unread(&COLUMNS);
     let amounts: Vec<usize> =
         ["tokens", "pledge"].into_iter().filter_map(|name| register.column(name)).collect();
@@ -44,6 +65,8 @@ fn read_members(mut register: Register, shown: &str) -> MembersResult {
         COLUMNS[1..].iter().filter_map(|name| Some((register.column(name)?, *name))).collect();
     let members: Vec<MemberFile> =
         (0..register.n_rows()).map(|row| read_member(&mut register, &columns, row)).collect();
+    let members = register.merge_repeats(members, add_rows);
+
     let mut problems = register.problems();
     let is_sound = problems.iter().all(|problem| problem.severity != Severity::Error);
     if is_sound && members.is_empty() {
@@ -88,6 +111,35 @@ fn read_member(register: &mut Register, columns: &[(usize, &str)], row: usize) -
         }
     }
     member
+}
+
+/// Adds up two rows of one member; `None` if a sum is too large.
+fn add_rows(first: &MemberFile, later: &MemberFile) -> Option<MemberFile> {
+    let pledge = match (first.pledge, later.pledge) {
+        (Some(one), Some(other)) => Some(add_pledges(one, other)?),
+        (one, other) => one.or(other),
+    };
+    let tokens = match (&first.tokens, &later.tokens) {
+        (Some(one), Some(other)) => Some(one.checked_add(other)?),
+        (one, other) => one.as_ref().or(other.as_ref()).cloned(),
+    };
+
+    Some(MemberFile {
+        name: first.name.clone(),
+        attention: first.attention.or(later.attention),
+        context: first.context.or(later.context),
+        theta: first.theta.or(later.theta),
+        pledge,
+        tokens,
+        place: first.place.clone(),
+    })
+}
+
+/// Adds by decimal digits, so that 0.10 and 0.20 make 0.30.
+fn add_pledges(one: NonNegative, other: NonNegative) -> Option<NonNegative> {
+    let digits = |pledge: NonNegative| TokenAmount::parse(&pledge.0.abs().to_string());
+    let sum = digits(one)?.checked_add(&digits(other)?)?;
+    NonNegative::new(sum.to_string().parse().ok()?)
 }
 
 /// Reads what is never counted in thousands, so that a comma comes before decimals.
@@ -294,7 +346,7 @@ mod tests {
             ),
             ("No.,name,tokens,email\n1,Ada,30,a@b\n", "1:1: `No.` and `email` are not read"),
             ("name,tokens,atention\nAda,30,1\n", "1:13: `atention` is not read"),
-            ("nmae,tokens\nAda,30\n", "1:1: `nmae` is not read"),
+            ("nmae,tokens\n7,30\n", "1:1: `nmae` is not read"),
             ("name,token\nAda,30\n", "1:6: unknown column `token`"),
         ] {
             assert_eq!(said(text), Err(format!("m.csv:{told}")), "{text:?}");

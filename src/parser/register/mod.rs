@@ -16,9 +16,13 @@ mod grid;
 mod headers;
 mod layout;
 pub(crate) mod members;
+mod money;
+mod name_columns;
 mod names;
 mod numbers;
+mod repeats;
 mod total_rows;
+pub(crate) mod usage;
 
 use crate::table::TableText;
 #[cfg(feature = "files")]
@@ -28,10 +32,12 @@ pub use headers::ColumnChoice;
 pub use names::repeated;
 
 use crate::diagnostics::error_messages;
+#[cfg(feature = "files")]
+use crate::file::people::Repeats;
 use crate::input::MAX_ROWS;
 use crate::problem::{Problem, Problems, Severity};
 use crate::table::{
-    ColumnNumbers, DecimalMark, MAX_COLUMNS, Place, Source, is_footnote, width_hint,
+    ColumnNumbers, DecimalMark, Figure, MAX_COLUMNS, Place, Source, is_footnote, width_hint,
 };
 use errors::{Fault, Faults, WIDTH};
 use grid::{Grid, Row};
@@ -39,6 +45,7 @@ use layout::{Layout, Size};
 #[cfg(feature = "files")]
 use std::path::Path;
 use std::sync::Arc;
+use usage::Usage;
 
 /// The largest table of members.
 const MAX_MEMBER_TABLE_SIZE: Size = Size { rows: MAX_ROWS, columns: MAX_COLUMNS };
@@ -61,10 +68,21 @@ pub struct Register {
     names: Vec<String>,
     /// Columns that are skipped in silence: an index, or one in whose place the user chose another.
     ignored_columns: Vec<usize>,
+    /// Columns that have a known name or were recognised.
+    read_columns: Vec<usize>,
+    /// Keys for which the user has chosen `none`.
+    declined_keys: Vec<String>,
     /// Columns that are read besides names.
     number_cols: Vec<usize>,
     /// Columns that may hold a member's name, the best first.
     name_columns: Vec<usize>,
+    /// Columns that continue the one read as `name`, such as that of last names.
+    name_parts: Vec<usize>,
+    /// Whether the names have no usual heading.
+    has_guessed_names: bool,
+    /// The rows to merge: pairs of a member's first row and a later one, ordered by the later.
+    repeated_rows: Vec<(usize, usize)>,
+    usage: Usage,
     /// The column of Open Collective's profiles, and the rows that share a name but not a profile.
     profile_column: Option<usize>,
     same_name_rows: Vec<usize>,
@@ -95,7 +113,23 @@ impl Register {
         known: &[&str],
         chosen: ColumnChoice,
     ) -> Result<Register, Problems> {
-        Register::decode(crate::input::read_table(path, shown)?, shown, known, chosen)
+        let bytes = crate::input::read_table(path, shown)?;
+        Register::decode(bytes, shown, known, chosen, Usage::default())
+    }
+
+    /// Reads a file like [`Register::read_with`], with choices and hints of the command line.
+    #[cfg(feature = "files")]
+    #[doc(hidden)]
+    pub fn read_for_command(
+        path: &Path,
+        known: &[&str],
+        columns: &[(&str, &str)],
+        repeats: Option<Repeats>,
+    ) -> Result<Register, Problems> {
+        let shown = path.display().to_string();
+        let chosen = ColumnChoice { columns, example: "--columns tokens=Balance" };
+        let usage = Usage { syntax: usage::Syntax::CommandLine, group: None, repeats };
+        Register::decode(crate::input::read_table(path, &shown)?, &shown, known, chosen, usage)
     }
 
     fn decode(
@@ -103,6 +137,7 @@ impl Register {
         shown: &str,
         known: &[&str],
         chosen: ColumnChoice,
+        usage: Usage,
     ) -> Result<Register, Problems> {
         let layout = Layout::decode(
             bytes,
@@ -110,7 +145,7 @@ impl Register {
             &|cell| headers::match_score(cell, known, chosen),
             MAX_MEMBER_TABLE_SIZE,
         )?;
-        Register::from_member_layout(layout, known, chosen)
+        Register::from_member_layout(layout, known, chosen, usage)
     }
 
     /// Reads a text with plain line feeds like [`Register::read`].
@@ -118,7 +153,7 @@ impl Register {
         let score = |cell: &str| headers::match_score(cell, known, ColumnChoice::NONE);
         let layout =
             Layout::of(TableText::of_text(text, &score), shown, &score, MAX_MEMBER_TABLE_SIZE)?;
-        Register::from_member_layout(layout, known, ColumnChoice::NONE)
+        Register::from_member_layout(layout, known, ColumnChoice::NONE, Usage::default())
     }
 
     fn new(layout: Layout) -> Register {
@@ -134,6 +169,12 @@ impl Register {
             notes,
             names,
             ignored_columns: Vec::new(),
+            read_columns: Vec::new(),
+            declined_keys: Vec::new(),
+            name_parts: Vec::new(),
+            has_guessed_names: false,
+            repeated_rows: Vec::new(),
+            usage: Usage::default(),
             number_cols: Vec::new(),
             name_columns: Vec::new(),
             same_name_rows: Vec::new(),
@@ -149,9 +190,11 @@ impl Register {
         layout: Layout,
         known: &[&str],
         chosen: ColumnChoice,
+        usage: Usage,
     ) -> Result<Register, Problems> {
+        let layout = if layout.is_recognised { layout } else { with_loose_header(layout) };
         let is_recognised = layout.is_recognised;
-        let mut register = Register::new(layout);
+        let mut register = Register { usage, ..Register::new(layout) };
         if !is_recognised && !register.names.is_empty() && chosen.columns.is_empty() {
             let message = format!(
                 "expected columns such as `name` and `tokens`, found `{}`",
@@ -199,8 +242,12 @@ impl Register {
             .find(|at| headers::normalise_heading(self.heading(*at)) == "totalamountdonated");
         match (name, self.column("profile").zip(total)) {
             (Some(name), Some((profile, total))) => self.merge_profiles(name, profile, total),
-            (Some(name), None) => self.check_names(name),
-            (None, _) => {}
+            (Some(name), None) if self.usage.repeats.is_none() => self.check_names(name),
+            (None, _) if self.usage.repeats.is_none() => self.check_unread_names(),
+            _ => {
+                self.find_repeats(amounts);
+                name.into_iter().for_each(|name| self.check_addresses(name));
+            }
         }
         self.check_currencies();
     }
@@ -359,4 +406,22 @@ impl Register {
         }
         self.infer_decimal_mark();
     }
+}
+
+/// Looks for a header of less usual words, in a table without a known heading. Returns the layout
+/// unchanged if there is none.
+fn with_loose_header(layout: Layout) -> Layout {
+    let score = &headers::loose_score;
+    let mut text = TableText::of_text(layout.source.text.clone(), score);
+    if layout.is_workbook {
+        text = TableText { separator: layout.separator, is_workbook: true, ..text };
+    }
+    let Ok(loose) = Layout::of(text, &layout.source.file, score, MAX_MEMBER_TABLE_SIZE) else {
+        return layout;
+    };
+
+    // In a table without a header, a member may be called `Grant`.
+    let has_number = loose.grid.texts(&loose.header).any(|cell| Figure::read(cell).is_some());
+    let is_header = loose.is_recognised && loose.grid.filled(&loose.header) > 1 && !has_number;
+    if is_header { Layout { notes: layout.notes, ..loose } } else { layout }
 }

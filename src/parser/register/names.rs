@@ -4,6 +4,7 @@ use super::headers::{ADDRESS_HEADINGS, is_in_word_list, normalise_heading};
 use super::{NAMED_TWICE, Register};
 use crate::problem::Severity;
 use crate::table::is_blank;
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use unicode_normalization::UnicodeNormalization;
 
@@ -41,7 +42,7 @@ fn normalised_name(name: &str) -> String {
 }
 
 /// Returns the digits of a hexadecimal address: `0xAb12`, or with a chain before it, `eth:0xAb12`.
-fn hex_digits(text: &str) -> Option<&str> {
+pub(super) fn hex_digits(text: &str) -> Option<&str> {
     let address = text.rsplit(':').next()?;
     let digits = address.strip_prefix("0x").or(address.strip_prefix("0X"))?;
     (!digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_hexdigit())).then_some(digits)
@@ -60,12 +61,22 @@ fn is_burn_address(text: &str) -> bool {
 impl Register {
     /// Rejects names and addresses that appear twice, and warns of burn addresses.
     pub fn check_names(&mut self, column: usize) {
-        self.check_duplicates(column, "name", |_| true);
+        let names: Vec<Cow<str>> =
+            (0..self.n_rows()).map(|row| self.whole_name(row, column)).collect();
+        let pairs = repeated(&names.iter().map(AsRef::as_ref).collect::<Vec<_>>());
+        self.report_duplicates(column, "name", &pairs, &self.repeated_name_hint(column));
+        self.check_addresses(column);
+    }
+
+    /// Rejects an address that two members have, and warns of burn addresses. `column`: that of the
+    /// names.
+    pub(super) fn check_addresses(&mut self, column: usize) {
         // An `address` beside the names may be a postal one, which members can share.
         let addresses = self.address_column().filter(|at| *at != column);
-        addresses
-            .into_iter()
-            .for_each(|at| self.check_duplicates(at, "address", |cell| hex_digits(cell).is_some()));
+        if let Some(at) = addresses {
+            self.report_duplicates(at, "address", &self.shared_addresses(at), NAMED_TWICE);
+        }
+
         for (row, at) in (0..self.n_rows())
             .flat_map(|row| addresses.into_iter().chain([column]).map(move |at| (row, at)))
         {
@@ -85,24 +96,43 @@ impl Register {
         }
     }
 
-    fn check_duplicates(&mut self, column: usize, what: &str, counts: fn(&str) -> bool) {
+    /// Returns the pairs of rows that have one hexadecimal address and are not merged.
+    fn shared_addresses(&self, column: usize) -> Vec<(usize, usize)> {
         let cells: Vec<&str> = (0..self.n_rows())
             .map(|row| self.text(row, column))
-            .map(|cell| if counts(cell) { cell } else { "" })
+            .map(|cell| if hex_digits(cell).is_some() { cell } else { "" })
             .collect();
-        for (first, again) in repeated(&cells) {
+
+        let mut first_rows: Vec<usize> = (0..self.n_rows()).collect();
+        for &(first, again) in &self.repeated_rows {
+            first_rows[again] = first;
+        }
+
+        let mut pairs = repeated(&cells);
+        pairs.retain(|(one, other)| first_rows[*one] != first_rows[*other]);
+        pairs
+    }
+
+    fn report_duplicates(
+        &mut self,
+        column: usize,
+        what: &str,
+        pairs: &[(usize, usize)],
+        hint: &str,
+    ) {
+        for &(first, again) in pairs {
             // A list of transfers instead of holders repeats most names, and only a few are shown.
             let line = if self.faults.keeps(Some("once")) { self.line_number(first) } else { 0 };
             let message = format!(
                 "expected every {what} once, found `{}` again, as in line {line}",
-                self.text(again, column)
+                self.whole_name(again, column)
             );
             self.add_problem(
                 Some("once"),
                 Severity::Error,
                 self.place(again, column),
                 message,
-                NAMED_TWICE,
+                hint,
             );
         }
     }
@@ -115,7 +145,7 @@ impl Register {
     /// Returns the name of a row's member: its `name`, else its address. Members whose profiles
     /// differ are told apart by them.
     pub fn member_name(&self, row: usize) -> String {
-        let mut names = self.name_columns.iter().map(|at| self.name(row, *at));
+        let mut names = self.name_columns.iter().map(|at| self.joined_name(row, *at));
         let name = names.find(|name| !name.is_empty()).unwrap_or_default();
         match self.profile_column.filter(|_| self.same_name_rows.binary_search(&row).is_ok()) {
             Some(at) => {
@@ -123,6 +153,31 @@ impl Register {
             }
             None => name,
         }
+    }
+
+    /// Returns a cell as it is written, or with the other parts if it begins a name.
+    fn whole_name(&self, row: usize, column: usize) -> Cow<'_, str> {
+        if self.name_parts.is_empty() {
+            self.text(row, column).into()
+        } else {
+            self.joined_name(row, column).into()
+        }
+    }
+
+    /// Returns a cell as a name, followed by the other parts if it is in the column `name`.
+    fn joined_name(&self, row: usize, column: usize) -> String {
+        let mut name = self.name(row, column);
+        if self.names[column] != "name" {
+            return name;
+        }
+
+        for part in self.name_parts.iter().map(|at| self.name(row, *at)) {
+            if !name.is_empty() && !part.is_empty() {
+                name.push(' ');
+            }
+            name += &part;
+        }
+        name
     }
 
     /// Open Collective lists a profile once for each of its roles and tiers, and calls many donors
@@ -214,13 +269,15 @@ impl Register {
     /// blank.
     pub(super) fn label_column(&self, row: usize, name: Option<usize>) -> usize {
         let others = (0..self.names.len()).filter(|at| !self.is_column_ignored(*at));
-        name.into_iter().chain(others).find(|at| !self.text(row, *at).is_empty()).unwrap_or(0)
+        let names = name.iter().chain(&self.name_parts).copied();
+        names.chain(others).find(|at| !self.text(row, *at).is_empty()).unwrap_or(0)
     }
 
     /// Whether the table has a column of names and this row leaves every such column empty.
     pub(super) fn is_nameless(&self, row: usize, name: Option<usize>) -> bool {
         name.is_some_and(|name| {
-            self.name_columns.iter().chain([&name]).all(|at| self.text(row, *at).is_empty())
+            let mut columns = self.name_columns.iter().chain(&self.name_parts).chain([&name]);
+            columns.all(|at| self.text(row, *at).is_empty())
         })
     }
 }

@@ -113,6 +113,7 @@ pub fn portable(text: &str, resolved: &str) -> String {
             resolved.get("people").and_then(|people| people.get(name.get())?.get("members"));
         if let (Some(_), Some(members)) = (group.remove("table"), members) {
             group.remove("columns");
+            group.remove("repeats");
             let mut members = members.clone();
             let rows = members
                 .as_array_mut()

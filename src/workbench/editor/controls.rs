@@ -212,7 +212,7 @@ impl<'p> Form<'p> {
         // Routes have their diagram, and tables of members are too long for a field.
         let is_elsewhere = |setting: &Term| {
             ["route", "columns"].contains(&setting.name.as_str())
-                || setting.path == "people.*.members"
+                || ["people.*.members", "people.*.repeats"].contains(&setting.path.as_str())
         };
         others
             .into_iter()

@@ -142,7 +142,7 @@ fn entries<'t>(tree: &'t Tree, path: &str) -> &'t [(String, Tree)] {
 fn new_funder(side: &Side, key: &str, pledge: f64) -> Option<Vec<Edit>> {
     let smallest =
         funders(&side.scenario).min_by(|one, other| pledged(one).total_cmp(&pledged(other)))?;
-    let dropped = ["table", "columns", "members", "decimals"];
+    let dropped = ["table", "columns", "repeats", "members", "decimals"];
     let mut edits = copy(side, "people", [&smallest.name, key], &dropped)?;
     let own = [("count", "1".to_owned()), ("pledge", amount_as_toml(pledge))];
     edits.extend(own.map(|(setting, value)| (format!("people.{key}.{setting}"), value)));

@@ -32,6 +32,11 @@ const STILL: &[(&str, &str, &str)] = &[
         "it says in which unit a register tells tokens; tests of registers hold what it does",
     ),
     (
+        "GroupFile.repeats",
+        "\"add\"",
+        "it says how a table is read; the tests of members' columns hold what it does",
+    ),
+    (
         "Majority.at_least_of_all",
         "0.5",
         "`above_of_all` with the tie on the other side; the rule's own tests hold both",

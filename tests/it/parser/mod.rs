@@ -1,6 +1,7 @@
 //! The crate `folkmoot-parser`: scenario files and tables as people write them.
 
 mod edit;
+mod member_columns;
 mod registers;
 pub mod scenario;
 mod size_limits;

@@ -6,8 +6,8 @@ use crate::cli::{Failure, scenario::warn};
 use crate::power::{Acts, BigUint, Body, Form, Game};
 use crate::random::Key;
 use crate::scenario::{
-    ColumnChoice, Problem, Problems, Register, Severity, TokenAmount, has_two_meanings,
-    is_thousands, repeated, rounded_down,
+    Problem, Problems, Register, Repeats, Severity, TokenAmount, has_two_meanings, is_thousands,
+    repeated, rounded_down,
 };
 use crate::units::common_measure;
 use std::path::Path;
@@ -144,28 +144,46 @@ pub(crate) fn parse_column(text: &str) -> Result<(String, String), String> {
     }
 }
 
+/// Parses the value of `--repeats`.
+pub(crate) fn parse_repeats(text: &str) -> Result<Repeats, String> {
+    match text {
+        "add" => Ok(Repeats::Add),
+        "last" => Ok(Repeats::Last),
+        _ => Err("expected `add` or `last`".to_owned()),
+    }
+}
+
 /// Reads seats from the same table of members that a scenario takes. `columns` are those of
 /// `--columns`.
 ///
 /// # Errors
 /// When the file cannot be read, has no column of votes, or has a faulty row.
-pub(crate) fn read_table(file: &Path, columns: &[(String, String)]) -> Result<Electorate, Failure> {
+pub(crate) fn read_table(
+    file: &Path,
+    columns: &[(String, String)],
+    repeats: Option<Repeats>,
+) -> Result<Electorate, Failure> {
     let place = file.display().to_string();
     let columns: Vec<(&str, &str)> =
         columns.iter().map(|(known, heading)| (known.as_str(), heading.as_str())).collect();
-    let chosen = ColumnChoice { columns: &columns, example: "--columns tokens=Balance" };
-    let mut register =
-        Register::read_with(file, &place, &["name", "weight", "tokens", "pledge"], chosen)?;
+    let mut register = Register::read_for_command(
+        file,
+        &["name", "weight", "tokens", "pledge"],
+        &columns,
+        repeats,
+    )?;
     let candidates: Vec<usize> =
         VOTE_COLUMNS.into_iter().filter_map(|name| register.column(name)).collect();
     let Some(&weight) = candidates.first() else {
         report_problems(register.problems())?;
         let headings: Vec<&str> =
             (0..register.columns().len()).map(|at| register.heading(at)).collect();
-        let hint = format!(
-            "choose one with `--columns tokens={}`",
-            register.meant_as("tokens").unwrap_or("COLUMN")
-        );
+        if headings.is_empty() {
+            let hint = "write `name,weight` in the first line, and one seat per line below it";
+            return Err(Failure::wrong(&place, "an empty file", "a table of seats", hint));
+        }
+
+        let hint = format!("choose one with `{}`", register.votes_choice());
         let found = format!("the columns `{}`", headings.join(","));
         return Err(Failure::wrong(&place, &found, "a column `tokens` or `weight`", &hint));
     };
@@ -187,6 +205,10 @@ pub(crate) fn read_table(file: &Path, columns: &[(String, String)]) -> Result<El
             None => {}
         }
     }
+    let seats = register.merge_repeats(seats, |(name, votes), (_, more)| {
+        Some((name.clone(), votes.checked_add(more)?))
+    });
+
     let mut problems = register.problems();
     if columns.iter().all(|(known, _)| *known != "weight")
         && (candidates.len() > 1 || register.column("pledge") == Some(weight))

@@ -14,7 +14,7 @@ use super::scenario::{self, EditOptions};
 use super::{Failure, Output, messages};
 use crate::experiment::{BESIDE, measure_power};
 use crate::report::power::PowerReport;
-use crate::scenario::Scenario;
+use crate::scenario::{Repeats, Scenario};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -86,9 +86,13 @@ pub struct Args {
     /// holders
     #[arg(long, alias = "file", value_name = "FILE.csv", conflicts_with = "scenario")]
     table: Option<PathBuf>,
-    /// The columns of `--table` to read: `tokens=Balance`, `name=Holder`
+    /// The columns of `--table` to read: `tokens=Balance`, `name=Holder`; several for `name` are
+    /// joined
     #[arg(long, value_name = "KEY=COLUMN,...", value_delimiter = ',', value_parser = input::parse_column, requires = "table")]
     columns: Vec<(String, String)>,
+    /// For several rows of one member in `--table`: `add` them up, or keep the `last`
+    #[arg(long, value_name = "HOW", value_parser = input::parse_repeats, requires = "table")]
+    repeats: Option<Repeats>,
     /// Names of the seats, in the order of `--weights`
     #[arg(long, value_name = "NAME,...", requires = "weights")]
     names: Option<String>,
@@ -137,7 +141,7 @@ fn run_on_weights(args: &Args) -> Result<ExitCode, Failure> {
             input::parse_weights(weights, args.names.as_deref())?,
             quota::VoteUnit { parts: 1_u8.into(), places: 0 },
         ),
-        (None, Some(file)) => input::read_table(file, &args.columns)?,
+        (None, Some(file)) => input::read_table(file, &args.columns, args.repeats)?,
         (None, None) => {
             let hint =
                 "`folkmoot power --weights 5,4,3 --quota 8`, or `folkmoot power partnership.toml`";
@@ -193,5 +197,10 @@ fn reproducing_command(args: &Args) -> String {
         "--columns",
         args.columns.iter().map(|(known, heading)| format!("{known}={heading}")),
     );
+    let repeats = args.repeats.map(|repeats| match repeats {
+        Repeats::Add => "add",
+        Repeats::Last => "last",
+    });
+    let line = line.option("--repeats", repeats);
     line.option("--names", &args.names).option("--quota", &args.quota).option("--seed", args.seed).0
 }

@@ -44,9 +44,9 @@ macro_rules! transcripts {
 }
 
 transcripts! {
-    check_adversary, check_clauses, check_scenario, check_size, compare, discover, merge, new, plot,
-    power, replay, run, sensitivity, summarize, sweep, sweep_answers, sweep_resume, sweep_series,
-    trace, validate
+    check_adversary, check_clauses, check_scenario, check_size, compare, discover, member_tables,
+    merge, new, plot, power, replay, run, sensitivity, summarize, sweep, sweep_answers,
+    sweep_resume, sweep_series, trace, validate
 }
 
 struct Step<'a> {

@@ -1,0 +1,268 @@
+//! Tells money from tokens, and a pledge from a regular payment.
+//!
+//! The rules never turn a column of tokens into money or back, because one table serves several
+//! rule sets. They only decide whether what the table and the group suggest is certain enough.
+
+use super::Register;
+use super::headers::{ADDRESS_HEADINGS, heading_words, is_in_word_list, normalise_heading};
+use super::names::hex_digits;
+use super::usage::TokenUse;
+use crate::file::people::Repeats;
+use crate::problem::{Problem, Severity};
+use crate::table::Figure;
+use crate::table::currency::Currency;
+
+/// Words of a heading that mean money given to the organisation.
+const PLEDGE_WORDS: &str = "pledge pledges pledged contribution contributions contributed donation \
+                            donations donated";
+
+/// Words that mean so in a table of funders.
+const MONEY_WORDS: &str = "amount amounts value sum total money grant grants granted gift gifts \
+                           funding commitment committed investment invested capital sponsorship \
+                           paid payment payments fee fees dues subscription";
+
+/// Words that may accompany those in the heading of a pledge.
+const FILLER_WORDS: &str = "in of one off time";
+
+/// Words of a heading or a cell that say that a payment recurs.
+const RECURRING_WORDS: &str = "annual annually yearly year yr quarterly quarter monthly month \
+                               weekly week recurring fee fees dues subscription";
+
+/// Words of a heading whose cells say how often a member pays.
+const FREQUENCY_WORDS: &str = "frequency interval period recurrence cycle cadence";
+
+/// Words of a heading whose amounts are summed over time.
+const SUMMED_WORDS: &str = "total lifetime";
+
+/// Words of the heading of names that say who is listed.
+pub(super) const FUNDER_WORDS: &str = "funder funders donor donors sponsor sponsors patron patrons \
+                                       backer backers supporter supporters grantor";
+const HOLDER_WORDS: &str = "holder holders shareholder shareholders tokenholder voter delegate";
+
+/// What a column of amounts holds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Meaning {
+    Tokens,
+    Pledge,
+    Ambiguous,
+}
+
+/// Whom the column of names lists.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Listed {
+    Funders,
+    Holders,
+    Unknown,
+}
+
+fn has_word(text: &str, list: &str) -> bool {
+    heading_words(text).iter().any(|word| is_in_word_list(list, word))
+}
+
+fn is_currency(word: &str) -> bool {
+    Currency::parse(word).is_some_and(Currency::has_two_decimals)
+}
+
+fn has_currency(heading: &str) -> bool {
+    heading_words(heading).iter().any(|word| is_currency(word))
+}
+
+/// Returns whether a heading may be that of money.
+pub(super) fn speaks_of_money(heading: &str) -> bool {
+    has_word(heading, PLEDGE_WORDS) || has_word(heading, MONEY_WORDS) || has_currency(heading)
+}
+
+impl Register {
+    /// Decides what a column holds whose heading is a synonym of `tokens`.
+    pub(super) fn meaning_of(&self, column: usize) -> Meaning {
+        if self.column("currency").is_some() || self.has_money_cells(column) {
+            return Meaning::Pledge;
+        }
+
+        let heading = self.heading(column);
+        let is_neutral = is_in_word_list("amount value", &normalise_heading(heading));
+        let Some(group) = self.usage.group else { return Meaning::Tokens };
+        if !is_neutral || group.has_decimals {
+            return Meaning::Tokens;
+        }
+
+        match (group.token_use, self.listed()) {
+            (TokenUse::Never, _) if has_currency(heading) => Meaning::Pledge,
+            (_, Listed::Holders) | (TokenUse::Counted, Listed::Unknown) => Meaning::Tokens,
+            (TokenUse::Never, _) if self.lists_funders() => Meaning::Pledge,
+            _ => Meaning::Ambiguous,
+        }
+    }
+
+    pub(super) fn report_ambiguous_amounts(&mut self, column: usize) {
+        let heading = self.heading(column);
+        let message = format!("expected a heading that says money or tokens, found `{heading}`");
+        let hint = format!(
+            "write `{}` if it is money, or `{}` if it is voting weight",
+            self.choice("pledge", column),
+            self.choice("tokens", column)
+        );
+        self.report_error(self.heading_location(column), message, &hint);
+    }
+
+    /// Finds the columns whose heading describes a pledge, as `Pledge amount` does. `has_tokens`:
+    /// whether another column holds tokens.
+    pub(super) fn pledge_columns(&self, has_tokens: bool) -> Vec<usize> {
+        let is_usual = |word: &String| {
+            let is_listed = |list: &&str| is_in_word_list(list, word);
+            let is_known = [PLEDGE_WORDS, MONEY_WORDS, FILLER_WORDS].iter().any(is_listed);
+            (is_known || is_currency(word)) && !is_in_word_list(RECURRING_WORDS, word)
+        };
+        let is_money_expected = !has_tokens && self.lists_funders() && !self.may_count_tokens();
+
+        let mut columns = Vec::new();
+        for column in self.unread_columns() {
+            let heading = self.heading(column);
+            let is_pledge =
+                has_word(heading, PLEDGE_WORDS) || is_money_expected && speaks_of_money(heading);
+            if is_pledge && heading_words(heading).iter().all(is_usual) && self.has_numbers(column)
+            {
+                columns.push(column);
+            }
+        }
+        columns
+    }
+
+    /// Rejects a column that would be taken for pledges although another says that it recurs.
+    pub(super) fn check_paid_once(&mut self, column: usize) {
+        let is_summed = has_word(self.heading(column), SUMMED_WORDS)
+            || self.usage.repeats == Some(Repeats::Add);
+        if is_summed || self.usage.group.is_none() {
+            return;
+        }
+        let Some(frequency) = self.frequency_column() else { return };
+
+        let message = format!(
+            "expected pledges for the whole run, found `{}`, which recurs as `{}` says",
+            self.heading(column),
+            self.heading(frequency)
+        );
+        let hint = self.recurring_hint(column);
+        self.report_error(self.heading_location(column), message, &hint);
+    }
+
+    fn frequency_column(&self) -> Option<usize> {
+        let recurs = |at: &usize| {
+            (0..self.n_rows()).any(|row| has_word(self.text(row, *at), RECURRING_WORDS))
+        };
+        self.unread_columns().filter(|at| has_word(self.heading(*at), FREQUENCY_WORDS)).find(recurs)
+    }
+
+    fn recurring_hint(&self, column: usize) -> String {
+        format!(
+            "a pledge is one sum for the whole run: `{}` counts each amount once, so multiply it by \
+             the number of payments first; for equal payments, give the group `dues` and write `{}`",
+            self.choice("pledge", column),
+            self.usage.syntax.choice("pledge", &["none"])
+        )
+    }
+
+    /// Reports unread money in a table without pledges, and returns its columns.
+    pub(super) fn check_unread_money(&mut self) -> Vec<usize> {
+        let Some(group) = self.usage.group else { return Vec::new() };
+        let has_tokens = self.column("tokens").is_some();
+        if self.column("pledge").is_some() || has_tokens && group.has_money {
+            return Vec::new();
+        }
+
+        let lists_funders = self.lists_funders();
+        let is_money_expected =
+            if has_tokens { lists_funders } else { group.token_use != TokenUse::Counted };
+        let is_money = |at: &usize| {
+            let may_be = || speaks_of_money(self.heading(*at)) || self.has_money_cells(*at);
+            has_word(self.heading(*at), PLEDGE_WORDS) || is_money_expected && may_be()
+        };
+        let columns: Vec<usize> =
+            self.unread_columns().filter(is_money).filter(|at| self.has_numbers(*at)).collect();
+
+        let recurs = |at: &usize| has_word(self.heading(*at), RECURRING_WORDS);
+        let Some(best) = columns.iter().copied().min_by_key(recurs) else { return columns };
+        if self.is_declined("pledge") {
+            return columns;
+        }
+
+        let heading = self.heading(best);
+        let hint = if recurs(&best) {
+            self.recurring_hint(best)
+        } else {
+            format!(
+                "write `{}` if it is the money that each member brings, or `{}` if it is not",
+                self.choice("pledge", best),
+                self.usage.syntax.choice("pledge", &["none"])
+            )
+        };
+        let is_needed = lists_funders || has_word(heading, PLEDGE_WORDS);
+        let (severity, message) = if is_needed && !has_tokens && !group.has_money {
+            (Severity::Error, format!("expected a column of pledges, found `{heading}`"))
+        } else {
+            (Severity::Warning, format!("`{heading}` is not read"))
+        };
+        self.add_problem(None, severity, self.heading_location(best), message, &hint);
+        columns
+    }
+
+    /// Returns the warning that is due, in a scenario without money, if no rule counts the tokens.
+    pub(super) fn idle_tokens_warning(&self) -> Option<Problem> {
+        let column = self.column("tokens")?;
+        // `fit` writes the holdings beside `attention`, also for rules that count heads.
+        let is_fitted = self.heading(column) == "tokens" && self.column("attention").is_some();
+        if is_fitted || self.may_count_tokens() {
+            return None;
+        }
+
+        let message = format!(
+            "`{}` is read as tokens, which no rule counts, and nobody brings money: all work is free",
+            self.heading(column)
+        );
+        let hint = format!(
+            "write `{}` if it is money, `weight = \"tokens\"` in a vote of these members if it is \
+             voting weight, or `{}` to keep it as it is",
+            self.choice("pledge", column),
+            self.choice("tokens", column)
+        );
+        Some(self.heading_location(column).problem(message).hint(hint).warning())
+    }
+
+    /// Returns the key under which an unread column of numbers most likely belongs.
+    pub(super) fn likely_amount_key(&self) -> &'static str {
+        if self.lists_funders() && !self.may_count_tokens() { "pledge" } else { "tokens" }
+    }
+
+    fn may_count_tokens(&self) -> bool {
+        self.usage.group.is_some_and(|group| group.token_use != TokenUse::Never)
+    }
+
+    fn has_money_cells(&self, column: usize) -> bool {
+        let currency = |row| Figure::currency(self.text(row, column));
+        (0..self.n_rows()).filter_map(currency).any(Currency::has_two_decimals)
+    }
+
+    /// Returns whether the names say that the members bring money, or else the group does.
+    fn lists_funders(&self) -> bool {
+        match self.listed() {
+            Listed::Funders => true,
+            Listed::Holders => false,
+            Listed::Unknown => self.usage.group.is_some_and(|group| group.suggests_money),
+        }
+    }
+
+    fn listed(&self) -> Listed {
+        let name = self.column("name");
+        let heading = name.map_or("", |at| self.heading(at));
+        if has_word(heading, FUNDER_WORDS) {
+            return Listed::Funders;
+        }
+
+        let has_accounts =
+            |at: usize| (0..self.n_rows()).any(|row| hex_digits(self.text(row, at)).is_some());
+        let is_holder = has_word(heading, HOLDER_WORDS)
+            || is_in_word_list(ADDRESS_HEADINGS, &normalise_heading(heading))
+            || name.into_iter().chain(self.address_column()).any(has_accounts);
+        if is_holder { Listed::Holders } else { Listed::Unknown }
+    }
+}

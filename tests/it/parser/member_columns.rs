@@ -1,0 +1,232 @@
+//! What the columns of a table of members mean, and whose rows belong together.
+
+use crate::support::{Place, owned};
+use folkmoot::scenario::{Problem, Problems, Scenario, Severity, portable};
+
+const FUNDERS: &str = r#"archetype = "institutional_funder", seats = ["assembly"]"#;
+const MEMBERS: &str = r#"archetype = "community_member", seats = ["assembly"]"#;
+const OUTSIDE_FUNDERS: &str = r#"archetype = "institutional_funder""#;
+
+const PER_SEAT: &str = r#""per_seat""#;
+const TOKENS: &str = r#""tokens""#;
+
+/// Returns a scenario whose first group has these keys and a table.
+fn scenario(keys: &str, weight: &str) -> String {
+    format!(
+        r#"schema = 1
+question = "What do the columns mean?"
+horizon = "30 days"
+people.listed = {{ {keys}, table = "table.csv" }}
+people.others = {{ archetype = "community_member", count = 3, seats = ["assembly"] }}
+bodies.assembly = {{ kind = "council" }}
+cells.workshop = {{ members = 5, work = {{ arrivals = "2 per month", size = 6 }} }}
+decisions.operational.route = [{{ vote = {{ body = "assembly", period = "7 days", weight = {weight} }} }}]
+"#
+    )
+}
+
+type Loaded = Result<(Scenario, Vec<Problem>), Problems>;
+
+fn load(text: &str, table: &str, edits: &[(&str, &str)]) -> Loaded {
+    Scenario::parse_with_tables("s.toml", text, &owned(edits), &[("table.csv", table.as_bytes())])
+}
+
+/// Lists the members of the table, as in `Ash pledge 70; Elm tokens 20`, or says `refused`.
+fn members(loaded: Loaded) -> String {
+    let Ok((scenario, _)) = loaded else { return "refused".to_owned() };
+    let group = scenario.groups.iter().find(|group| group.name == "listed").expect("it is there");
+
+    let mut rows = Vec::new();
+    for member in &group.members {
+        let pledge = member.pledge.map(|pledge| format!(" pledge {pledge}"));
+        let tokens = member.tokens.map(|tokens| format!(" tokens {}", tokens.votes()));
+        let amounts: String = pledge.into_iter().chain(tokens).collect();
+        rows.push(format!("{}{amounts}", member.name));
+    }
+    rows.join("; ")
+}
+
+/// Returns the errors or warnings about the table, each with its hint.
+fn complaints(loaded: Loaded) -> String {
+    let problems = loaded.map_or_else(|problems| problems.0, |(_, warnings)| warnings);
+    problems
+        .iter()
+        .filter(|problem| problem.file == "table.csv" && problem.severity != Severity::Note)
+        .map(|problem| problem.render(false))
+        .collect()
+}
+
+#[test]
+fn an_amount_means_what_the_table_and_the_group_suggest() {
+    let mixed = "{ mixed = { per_seat = 0.5, tokens = 0.5 } }";
+    for (header, keys, weight, expected) in [
+        ("Funder,Amount", MEMBERS, PER_SEAT, "Ash pledge 70"),
+        ("Sponsor,Value", MEMBERS, PER_SEAT, "Ash pledge 70"),
+        ("Name,Amount", FUNDERS, PER_SEAT, "Ash pledge 70"),
+        ("Name,Amount", OUTSIDE_FUNDERS, TOKENS, "Ash pledge 70"),
+        ("Name,Amount", MEMBERS, r#""contribution""#, "Ash pledge 70"),
+        ("Name,Amount (EUR)", MEMBERS, PER_SEAT, "Ash pledge 70"),
+        ("Name,Pledge Amount", MEMBERS, PER_SEAT, "Ash pledge 70"),
+        ("Trust,Total donations", MEMBERS, PER_SEAT, "Ash pledge 70"),
+        ("Funder,Grant in EUR", MEMBERS, PER_SEAT, "Ash pledge 70"),
+        ("Address,Amount", FUNDERS, TOKENS, "Ash tokens 70"),
+        ("Address,Amount", FUNDERS, PER_SEAT, "Ash tokens 70"),
+        ("Name,Amount", FUNDERS, TOKENS, "Ash tokens 70"),
+        ("Name,Amount", MEMBERS, mixed, "Ash tokens 70"),
+        ("Funder,Shares", FUNDERS, PER_SEAT, "Ash tokens 70"),
+        ("Name,Vote weight", MEMBERS, TOKENS, "Ash tokens 70"),
+        ("Name,Amount", MEMBERS, PER_SEAT, "refused"),
+        ("Funder,Amount", FUNDERS, TOKENS, "refused"),
+        ("Name,Annual contribution", MEMBERS, PER_SEAT, "refused"),
+        ("Funder,Amount per month", MEMBERS, PER_SEAT, "refused"),
+    ] {
+        let loaded = load(&scenario(keys, weight), &format!("{header}\nAsh,70\n"), &[]);
+        assert_eq!(members(loaded), expected, "{header} for {keys} under {weight}");
+    }
+}
+
+#[test]
+fn tokens_count_outside_the_stages_too() {
+    for rule in [
+        "protest.body = 'assembly'\nexit.takes = 'own_uncommitted'",
+        "decisions.operational.holding = 1",
+        r#"bodies.board = { kind = "council", elected = { by = "assembly", seats = 2, term = "1 year", weight = "tokens" } }"#,
+    ] {
+        let text = scenario(FUNDERS, PER_SEAT) + rule;
+        assert_eq!(members(load(&text, "Name,Amount\nAsh,70\n", &[])), "Ash tokens 70", "{rule}");
+    }
+}
+
+#[test]
+fn an_edit_of_the_weight_never_turns_tokens_into_money_or_back() {
+    let table = "Name,Amount\nAsh,70\n";
+    let path = "decisions.operational.route.0.vote.weight";
+    let edited = |from, to| members(load(&scenario(FUNDERS, from), table, &[(path, to)]));
+    assert_eq!(edited(TOKENS, PER_SEAT), "Ash tokens 70");
+    assert_eq!(edited(PER_SEAT, TOKENS), "refused");
+}
+
+#[test]
+fn the_key_that_a_hint_offers_reads_the_money() {
+    for table in [
+        "Name,Amount\nAsh,70\n",
+        "Name,Annual contribution\nAsh,70\n",
+        "Name,Pledge Amount,Charge Frequency\nAsh,70,monthly\n",
+        "Sponsor Handle,Tier Monthly Amount,Processed Amount\nAsh,$5,$70\n",
+        "Funder,Betrag\nAsh,70\n",
+        "Holder,Amount\nAsh,70\n",
+    ] {
+        let said = complaints(load(&scenario(MEMBERS, PER_SEAT), table, &[]));
+        let offered = said.split('`').find(|code| code.starts_with("columns = { pledge"));
+        let keys = format!("{MEMBERS}, {}", offered.expect(&said));
+        assert_eq!(members(load(&scenario(&keys, PER_SEAT), table, &[])), "Ash pledge 70");
+    }
+}
+
+#[test]
+fn declined_money_is_not_read_as_tokens() {
+    let text = scenario(&format!(r#"{FUNDERS}, columns.pledge = "none""#), PER_SEAT);
+    for table in ["Donor,Amount,Frequency\nAsh,70,yearly\n", "Donor,Annual gift\nAsh,70\n"] {
+        assert_eq!(members(load(&text, table, &[])), "Ash", "{table}");
+    }
+}
+
+#[test]
+fn tokens_that_no_rule_counts_get_a_warning_if_nobody_brings_money() {
+    for (header, weight, edit, is_warned) in [
+        ("Holder,Balance", PER_SEAT, None, true),
+        ("name,tokens", PER_SEAT, None, true),
+        ("Holder,Balance", PER_SEAT, Some(("people.others.pledge", "0")), true),
+        ("Holder,Balance", TOKENS, None, false),
+        ("Holder,Balance", PER_SEAT, Some(("people.others.pledge", "900")), false),
+        ("Holder,Balance", PER_SEAT, Some(("treasury.balance", "900")), false),
+        ("Holder,Balance", PER_SEAT, Some(("people.listed.columns.tokens", "'Balance'")), false),
+    ] {
+        let table = format!("{header}\nAsh,70\n");
+        let said = complaints(load(&scenario(MEMBERS, weight), &table, edit.as_slice()));
+        assert_eq!(said.contains("no rule counts"), is_warned, "{header} {weight} {edit:?}");
+    }
+}
+
+#[test]
+fn names_are_found_under_other_headings() {
+    for (table, expected) in [
+        ("Farm,Shares\nAsh,7", "Ash"),
+        ("No.,Joined,Paid up,Farm,Shares\n1,3 May 2024,yes,Ash,7", "Ash"),
+        ("Town,Shareholder,Shares\nYork,Ash,7", "Ash"),
+        ("Company,Town,Shares\nAsh,York,7", "Ash"),
+        ("Company,Address,Shares\nAsh,1 Mill Lane,7", "Ash"),
+        ("Company,Address,Shares\nAsh,0x1f,7", "0x1f"),
+        ("title,first_name,last_name,vote_weight\nDr,Ada,Ash,7", "Ada Ash"),
+        ("Farm,Town,Shares\nAsh,York,7", ""),
+    ] {
+        let loaded = load(&scenario(MEMBERS, TOKENS), table, &[]);
+        assert_eq!(members(loaded), format!("{expected} tokens 7"), "{table}");
+    }
+}
+
+#[test]
+fn a_table_without_names_gets_a_warning_that_shows_a_repeat() {
+    let table = "Farm,Town,Shares\nAsh,York,60\nElm,Hull,75\nAsh,York,40\n";
+    let text = scenario(MEMBERS, TOKENS);
+    assert!(complaints(load(&text, table, &[])).contains("`Farm` has `Ash` again"));
+    assert_eq!(complaints(load(&text, table, &[("people.listed.columns.name", "none")])), "");
+}
+
+#[test]
+fn a_first_member_is_not_taken_for_the_header() {
+    for table in ["Grant,30\nBo,20\n", "Ada\nGrant\nBo\n"] {
+        assert_eq!(members(load(&scenario(FUNDERS, PER_SEAT), table, &[])), "refused", "{table}");
+    }
+}
+
+const PAYMENTS: &str = "Given,Family,Wallet,pledge,tokens\n\
+                        Ada,Ash,0xa,0.10,1\n\
+                        Ada,Elm,0xb,5,2\n\
+                        ada,ASH,0xa,0.20,0.5\n\
+                        ,Fir,0xc,9,7\n";
+
+fn payments(repeats: &str) -> String {
+    scenario(&format!(r#"{MEMBERS}, columns.name = ["Given", "Family"]{repeats}"#), TOKENS)
+}
+
+#[test]
+fn the_rows_of_one_member_are_merged_as_repeats_says() {
+    let others = "Ada Elm pledge 5 tokens 2; Fir pledge 9 tokens 7";
+    for (repeats, expected) in [
+        ("", "refused".to_owned()),
+        (r#", repeats = "add""#, format!("Ada Ash pledge 0.3 tokens 1.5; {others}")),
+        (r#", repeats = "last""#, format!("ada ASH pledge 0.2 tokens 0.5; {others}")),
+    ] {
+        assert_eq!(members(load(&payments(repeats), PAYMENTS, &[])), expected, "{repeats}");
+    }
+}
+
+#[test]
+fn two_members_cannot_share_an_address_although_rows_are_added() {
+    let table = PAYMENTS.replace("0xb", "0xa");
+    let said = complaints(load(&payments(r#", repeats = "add""#), &table, &[]));
+    assert!(said.contains("expected every address once"), "{said}");
+}
+
+#[test]
+fn a_scenario_with_merged_rows_stands_alone() {
+    let text = payments(r#", repeats = "add""#);
+    let (with_table, _) = load(&text, PAYMENTS, &[]).unwrap();
+    let (alone, _) = load(&portable(&text, &with_table.resolved), "", &[]).unwrap();
+    assert_eq!(alone.resolved, with_table.resolved);
+    assert!(!alone.resolved.contains("repeats"));
+}
+
+#[test]
+fn power_joins_names_and_merges_rows() {
+    let place = Place::new();
+    place.write("table.csv", PAYMENTS);
+    for (repeats, name, weight) in [("add", "Ada Ash", "1.5"), ("last", "ada ASH", "0.5")] {
+        let line = "power --table table.csv --columns name=Given,name=Family --quota 2/3";
+        let args: Vec<&str> = line.split(' ').chain(["--repeats", repeats]).collect();
+        let seats = &place.json(&args)["seats"];
+        assert_eq!(seats.as_array().unwrap().len(), 3);
+        assert_eq!((&seats[0]["name"], &seats[0]["weight"]), (&name.into(), &weight.into()));
+    }
+}
