@@ -7,6 +7,7 @@ import json
 import math
 import re
 from collections.abc import Iterable, Mapping
+from decimal import Decimal
 from typing import Any, TypeAlias
 
 import numpy as np
@@ -41,9 +42,8 @@ def with_tables(changes: Mapping[str, Any]) -> tuple[list[Edit], dict[str, str]]
     for path, value in changes.items():
         group = re.fullmatch(r"(people\..+)\.members", str(path))
         if group and hasattr(value, "columns"):
-            replaced = {path, f"{group[1]}.columns", f"{group[1]}.count"} - (
-                changes.keys() - {path}
-            )
+            old_keys = {f"{group[1]}.{key}" for key in ("columns", "count", "repeats")}
+            replaced = {path} | (old_keys - changes.keys())
             edits += to_edits(dict.fromkeys(sorted(replaced)))
             edits += to_edits({f"{group[1]}.table": _add_table(path, value, tables)})
         else:
@@ -93,20 +93,52 @@ def grid(values: Mapping[str, Iterable[Any]]) -> dict[str, list[Any]]:
 def _add_table(path: str, frame: Any, tables: dict[str, str]) -> str:
     """Adds a data frame to the CSV tables, and returns its name there."""
     if hasattr(frame, "isna"):
-        frame = frame.reset_index() if any(frame.index.names) else frame
-        frame = frame.astype(object).where(frame.notna(), None)
-    columns = [[_cell(it) for it in plain(_to_list(frame[name]))] for name in frame.columns]
+        frame = _with_index_as_column(frame)
+
+    headings = list(frame.columns)
+    for heading in headings:
+        if headings.count(heading) > 1:
+            hint = "drop or rename one; a named index counts as a column"
+            raise invalid(path, f"`{heading}` twice", "every column once", hint)
+
+    columns = [_cells(frame[heading]) for heading in headings]
     rows = list(zip(*columns, strict=True))
     for number in (number for number, row in enumerate(rows) if not any(row)):
         raise invalid(path, f"nothing in row {number}", "a member", "give it a name, or drop it")
     text = io.StringIO()
-    csv.writer(text, lineterminator="\n").writerows([list(frame.columns), *rows])
+    csv.writer(text, lineterminator="\n").writerows([headings, *rows])
     name = _native.table_name(text.getvalue())
     tables[name] = text.getvalue()
     return name
 
 
+def _with_index_as_column(frame: Any) -> Any:
+    """Returns a pandas frame with its index among the columns, if that has a name or holds names."""
+    if any(frame.index.names):
+        return frame.reset_index(allow_duplicates=True)
+    if any(str(heading).strip().lower() == "name" for heading in frame.columns):
+        return frame
+
+    labels = [label if isinstance(label, tuple) else (label,) for label in frame.index]
+    if not any(isinstance(part, str) for label in labels for part in label):
+        return frame
+
+    levels = frame.index.to_frame()
+    parts = [_cells(levels[level]) for level in levels.columns]
+    return frame.assign(name=[" ".join(row).strip() for row in zip(*parts, strict=True)])
+
+
+def _cells(column: Any) -> list[str]:
+    """Returns a column of a data frame as the cells of a CSV table."""
+    values = plain(_to_list(column))
+    if hasattr(column, "isna"):
+        values = [None if is_na else it for it, is_na in zip(values, column.isna(), strict=True)]
+    return [_cell(it) for it in values]
+
+
 def _cell(value: Any) -> str:
+    if isinstance(value, Decimal):
+        return "" if value.is_nan() else _unambiguous(f"{value:f}")
     if isinstance(value, float):
         return "" if math.isnan(value) else _number(value)
     return "" if value is None else str(value)
@@ -158,7 +190,7 @@ def _refuse_sets(place: str, columns: Mapping[str, Any]) -> None:
 
 
 def _to_list(column: Any) -> list[Any]:
-    if str(getattr(column, "dtype", "")).lower() == "float32":
+    if str(getattr(column, "dtype", "")).lower() in ("float32", "float[pyarrow]"):
         return list(np.asarray(column, np.float32))
     return list(column.to_list() if hasattr(column, "to_list") else column)
 
@@ -185,7 +217,11 @@ def plain(value: Any) -> Any:
 def _number(value: float) -> str:
     # Samplers and data frames turn counts into floats.
     text = str(int(value)) if value.is_integer() and abs(value) < 2**53 else repr(value)
-    # A reader could take `1.559` for thousands.
+    return _unambiguous(text)
+
+
+def _unambiguous(text: str) -> str:
+    """Adds a fourth decimal to a number such as `1.559`, which a reader could take for thousands."""
     return text + "0" if re.fullmatch(r"-?[1-9]\d{0,2}\.\d{3}", text) else text
 
 

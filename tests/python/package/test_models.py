@@ -5,10 +5,12 @@ import pickle
 import re
 import signal
 import tomllib
+from decimal import Decimal
 from pathlib import Path
 
 import numpy as np
 import pandas as pd
+import polars as pl
 import pytest
 
 import folkmoot as fm
@@ -166,6 +168,38 @@ def test_loads_and_set_read_a_frame_alike(dao):
     assert [it["name"] for it in by_set.get(HOLDERS)] == ["7", "8"]
     assert fm.load(by_loads.save(".")) == by_set
     assert len(list(Path().glob("members-*.csv"))) == 1
+
+
+@pytest.mark.parametrize("frame", [pd.DataFrame, pl.DataFrame])
+def test_decimals_in_a_frame_are_not_taken_for_thousands(dao, frame):
+    two = dao(frame({"name": ["a", "b"], "tokens": [Decimal("1.559"), Decimal("2.500")]}))
+    assert [it["tokens"] for it in two.get(HOLDERS)] == [1.559, 2.5]
+
+
+@pytest.mark.parametrize(
+    ("index", "names"),
+    [
+        (["Ash", "Elm"], ["Ash", "Elm"]),
+        ([["Ada", "Bo"], ["Ash", "Elm"]], ["Ada Ash", "Bo Elm"]),
+        ([7, 3], ["", ""]),
+    ],
+)
+def test_an_unnamed_index_of_texts_holds_the_names(dao, index, names):
+    two = dao(pd.DataFrame({"tokens": [5, 4]}, index=index))
+    assert [it["name"] for it in two.get(HOLDERS)] == names
+
+
+@pytest.mark.parametrize("dtype", ["float32", "Float32"])
+def test_a_float_of_32_bits_keeps_its_digits(dao, dtype):
+    frame = pd.DataFrame({"name": ["a", "b"], "tokens": [0.4, 2.0], "theta": [None, 0.1]})
+    assert dao(frame.astype({"tokens": dtype, "theta": dtype})) == dao(frame)
+
+
+def test_a_repeated_column_is_refused_by_its_name(dao):
+    with pytest.raises(fm.ScenarioError, match="`tokens` twice"):
+        dao(pd.DataFrame([["a", 1, 2]], columns=["name", "tokens", "tokens"]))
+    with pytest.raises(fm.ScenarioError, match="`name` twice"):
+        dao(holders(2).set_index("name", drop=False))
 
 
 def test_a_frame_is_refused_where_it_would_be_misread(dao):
