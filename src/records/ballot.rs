@@ -48,6 +48,8 @@ pub(crate) enum Choice {
     Approved(Vec<u32>),
     /// The best first: `3>1>2`.
     Ranked(Vec<u32>),
+    /// The options of each rank, the best first, where some rank has several: `3>1~2`.
+    EqualRanks(Vec<Vec<u32>>),
     /// The weight is split in proportion to these numbers: `1=3 2=1`.
     Split(Vec<(u32, f64)>),
     /// Each option gets its points times the weight: `1:9 2:5`.
@@ -60,6 +62,41 @@ pub(crate) enum Choice {
 }
 
 impl Choice {
+    /// Makes a ranking of options, the best first. `shares_rank` says whether the option at a
+    /// position, from 1, has the same rank as the one before it.
+    pub(crate) fn ranking(options: Vec<u32>, shares_rank: impl Fn(usize) -> bool) -> Choice {
+        if !(1..options.len()).any(&shares_rank) {
+            return Choice::Ranked(options);
+        }
+
+        let mut ranks = Vec::<Vec<u32>>::new();
+        for (at, option) in options.into_iter().enumerate() {
+            match ranks.last_mut() {
+                Some(equals) if shares_rank(at) => equals.push(option),
+                _ => ranks.push(vec![option]),
+            }
+        }
+        Choice::of_ranks(ranks)
+    }
+
+    /// Makes a ranking from the options of each rank, the best first.
+    pub(crate) fn of_ranks(mut ranks: Vec<Vec<u32>>) -> Choice {
+        ranks.retain(|equals| !equals.is_empty());
+        if ranks.iter().all(|equals| equals.len() == 1) {
+            return Choice::Ranked(ranks.concat());
+        }
+
+        // Two ballots that say the same must compare as equal.
+        for equals in &mut ranks {
+            equals.sort_unstable();
+        }
+        Choice::EqualRanks(ranks)
+    }
+
+    pub(crate) fn has_equal_ranks(&self) -> bool {
+        matches!(self, Choice::EqualRanks(_))
+    }
+
     /// Reads a choice among options as [`fmt::Display`] writes it.
     pub(crate) fn parse_options(text: &str) -> Option<Choice> {
         let option = |text: &str| text.trim().parse::<u32>().ok().filter(|option| *option > 0);
@@ -76,6 +113,9 @@ impl Choice {
             } else {
                 Choice::Points
             })
+        } else if text.contains('~') {
+            let equals = |rank: &str| rank.split('~').map(option).collect::<Option<_>>();
+            text.split('>').map(equals).collect::<Option<_>>().map(Choice::of_ranks)
         } else if text.contains('>') {
             text.split('>').map(option).collect::<Option<_>>().map(Choice::Ranked)
         } else {
@@ -90,6 +130,7 @@ impl Choice {
                 Vec::new()
             }
             Choice::Approved(options) | Choice::Ranked(options) => options.clone(),
+            Choice::EqualRanks(ranks) => ranks.concat(),
             Choice::Split(shares) | Choice::Points(shares) => {
                 shares.iter().map(|(option, _)| *option).collect()
             }
@@ -161,6 +202,10 @@ impl fmt::Display for Choice {
             Choice::Unknown => Ok(()),
             Choice::Approved(options) => out.write_str(&joined(options, "+")),
             Choice::Ranked(options) => out.write_str(&joined(options, ">")),
+            Choice::EqualRanks(ranks) => {
+                let ranks: Vec<_> = ranks.iter().map(|equals| joined(equals, "~")).collect();
+                out.write_str(&ranks.join(">"))
+            }
             Choice::Split(shares) => out.write_str(&pairs(shares, '=')),
             Choice::Points(points) => out.write_str(&pairs(points, ':')),
             Choice::Invalid => out.write_str("invalid"),

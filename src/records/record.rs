@@ -58,6 +58,8 @@ pub(crate) struct Proposal {
     pub ballots: Vec<Ballot>,
     /// Whether it chooses among options, rather than between yes and no.
     pub is_poll: bool,
+    /// Whether one of its ballots gives a rank to several options.
+    pub has_equal_ranks: bool,
     /// How the source counts it, if it is a poll.
     pub poll: PollTerms,
     /// The score that the source states for each option, by the poll's own method.

@@ -5,7 +5,7 @@ use crate::amount::Amount;
 use crate::ballot::Choice;
 use crate::count::{Counter, Terms};
 use crate::outcomes::{Checked, describe_one_sided};
-use crate::polls::{PollResult, Tie, describe_rule, describe_rule_briefly};
+use crate::polls::{PollResult, Tie, describe_rule, describe_rule_briefly, n_cut_ballots};
 use crate::record::{LeftOut, Outcome, PollTerms, Proposal, Record};
 use crate::rule::Rules;
 use folkmoot_base::rules::turnout::next_usual;
@@ -140,6 +140,9 @@ pub struct Poll {
     pub ties: [Vec<Tie>; 2],
     /// Under each rule, the seats that nobody fills.
     pub empty_seats: [u32; 2],
+    /// Under each rule, the ballots that counted only up to a rank that they give to several
+    /// options.
+    pub cut_ballots: [usize; 2],
 }
 
 /// A voter without whose ballot some decisions would have had the other outcome.
@@ -312,6 +315,7 @@ fn compare_poll(proposal: &Proposal, counts: [(PollTerms, PollResult); 2]) -> Po
         let seats = terms.seats.filter(|_| terms.budget.is_none());
         seats.unwrap_or(0).saturating_sub(result.winners.len() as u32)
     });
+    let cut_ballots = counts.each_ref().map(|(terms, _)| n_cut_ballots(proposal, terms));
     let [(_, in_force), (_, new)] = counts;
     let n_shared = in_force.winners.iter().filter(|option| new.winners.contains(option)).count();
     let is_same = n_shared == in_force.winners.len() && n_shared == new.winners.len();
@@ -326,5 +330,6 @@ fn compare_poll(proposal: &Proposal, counts: [(PollTerms, PollResult); 2]) -> Po
         recorded: proposal.stated_winners.clone(),
         ties: [in_force.ties, new.ties],
         empty_seats,
+        cut_ballots,
     }
 }

@@ -11,8 +11,11 @@ use std::path::Path;
 
 pub(crate) const NAME: &str = "manifest.toml";
 
-/// The format that is written. A record without a manifest has format 1.
+/// The format of a record without equal ranks. One without a manifest has format 1.
 const FORMAT_VERSION: u32 = 2;
+
+/// The format of a record with equal ranks, so that a release which cannot count them refuses it.
+const FORMAT_WITH_EQUAL_RANKS: u32 = 3;
 
 const HINT: &str = "correct it, or import the record again";
 
@@ -75,7 +78,10 @@ impl Manifest {
     pub(crate) fn text(files: Vec<String>, proposals: &[Proposal]) -> String {
         let polls =
             proposals.iter().filter(|proposal| proposal.is_poll).map(StoredPoll::of).collect();
-        let keys = toml::to_string(&Manifest { format_version: FORMAT_VERSION, files, polls })
+        let has_equal_ranks = proposals.iter().any(|proposal| proposal.has_equal_ranks);
+        let format_version = if has_equal_ranks { FORMAT_WITH_EQUAL_RANKS } else { FORMAT_VERSION };
+
+        let keys = toml::to_string(&Manifest { format_version, files, polls })
             .expect("a manifest is a table");
         format!(
             "# A voting record of Folkmoot. `polls` are the proposals that choose among options.\n\n{keys}"
@@ -104,11 +110,11 @@ impl Manifest {
             Err(_) => toml::from_str::<Version>(&text)
                 .map_or(FORMAT_VERSION, |found| found.format_version),
         };
-        if version != FORMAT_VERSION {
+        if ![FORMAT_VERSION, FORMAT_WITH_EQUAL_RANKS].contains(&version) {
             let hint = "a newer Folkmoot may have written this record: update, or import the exports again";
             return Err(invalid(
                 &name,
-                &format!("a record of format {FORMAT_VERSION}"),
+                &format!("a record of format {FORMAT_VERSION} or {FORMAT_WITH_EQUAL_RANKS}"),
                 &format!("format {version}"),
                 hint,
             ));

@@ -45,6 +45,8 @@ pub(crate) fn assemble(
                 unweighted = unweighted.or_else(|| find_unweighted(&listed, &readings, draft));
                 draft.size.add_ballots(&listed, &readings, &draft.voters)?;
                 cast_ballots(&mut listed, &readings, mapping, draft, summary)?;
+                listed.proposal.has_equal_ranks =
+                    has_equal_ranks(&listed.proposal, &readings, mapping);
                 let proposal = finish_proposal(listed, answers.as_deref());
                 draft.size.add_options(&proposal)?;
                 proposals.push(proposal);
@@ -75,6 +77,17 @@ pub(crate) fn assemble(
     summary.voters = has_voted.iter().filter(|has_voted| **has_voted).count();
     super::roll::keep_as_register(draft, &has_voted);
     Ok(in_order(proposals))
+}
+
+/// Returns whether a ballot gives a rank to several options. The ballots are searched only if a
+/// mark does so, or if their ranks come from several rows.
+fn has_equal_ranks(proposal: &Proposal, readings: &Readings, mapping: &Mapping) -> bool {
+    let has_rank_rows = mapping.ballots.as_ref().is_some_and(|columns| columns.rank.is_some());
+    let is_equal = |reading: &Reading| matches!(reading, Reading::Cast(Choice::EqualRanks(_)));
+    if !has_rank_rows && !readings.values().any(is_equal) {
+        return false;
+    }
+    proposal.ballots.iter().any(|ballot| ballot.choice.has_equal_ranks())
 }
 
 /// Decides whether the amounts of a contract are votes or have 18 decimals.

@@ -29,7 +29,8 @@ pub(crate) enum Mark {
     Snapshot(super::formats::SnapshotMark),
     /// A contract's amounts for yes, no and abstain.
     Divided(Box<[Amount; 3]>),
-    /// The options of a ballot in several columns, the best first, each with any score.
+    /// The options of a ballot in several columns, the best first, each with its score or
+    /// its rank.
     Grid(super::mapping::GridKind, Vec<(String, Amount)>),
 }
 
@@ -303,15 +304,6 @@ impl Draft {
         if !self.notes.iter().any(|note| note.message == message) {
             self.notes.push(Problem::of_file(file, message).hint(hint).warning());
         }
-    }
-
-    pub(crate) fn warn_of_equal_ranks(&mut self, place: &str) {
-        let hint = "the Scottish rules do so; other programs skip that rank or share the vote";
-        self.warn(
-            place,
-            "counting a ballot only up to a rank that it gives to several candidates",
-            hint,
-        );
     }
 
     pub(crate) fn note_second_mention(&mut self, place: &str) {

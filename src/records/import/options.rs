@@ -19,6 +19,9 @@ const CLEAR_SEPARATORS: [&str; 4] = [";", "|", ">", "\n"];
 /// Signs and words that labels contain too.
 const OTHER_SEPARATORS: [&str; 5] = ["+", "/", " and ", "&", " "];
 
+/// Signs between options that share a rank.
+const EQUAL_SIGNS: [char; 3] = ['=', '~', '|'];
+
 pub(crate) const SPOILT_HINT: &str = "correct it, or write `invalid` for a spoilt ballot";
 
 /// Why a cell cannot be read: what was expected, and a hint.
@@ -45,6 +48,11 @@ fn split<'t>(text: &'t str, separator: &'t str) -> impl Iterator<Item = &'t str>
     text.split(separator).map(str::trim).filter(|item| !item.is_empty())
 }
 
+/// Returns what stands between the [`EQUAL_SIGNS`] of an item.
+fn parts(item: &str) -> impl Iterator<Item = &str> {
+    item.split(EQUAL_SIGNS).map(str::trim).filter(|part| !part.is_empty())
+}
+
 /// Returns the items of a cell by the mapping's separator.
 pub(crate) fn items(text: &str, mapping: &Mapping) -> Vec<String> {
     match mapping.separator().filter(|separator| !separator.is_empty()) {
@@ -56,22 +64,24 @@ pub(crate) fn items(text: &str, mapping: &Mapping) -> Vec<String> {
     }
 }
 
-/// Returns the items of a cell such as `1. Oak 2. Pine`.
-fn numbered_items(text: &str) -> Option<Vec<String>> {
+/// Returns the items of each rank in a cell such as `1. Oak 2. Pine` or `1. Oak 1. Pine 3. Elm`.
+fn numbered_items(text: &str) -> Option<Vec<Vec<String>>> {
     let mark = ['.', ')'].into_iter().find(|mark| text.starts_with(&format!("1{mark} ")))?;
-    let mut items = Vec::<String>::new();
-    let mut rest = Vec::new();
+    let mut items = vec![(1, Vec::new())];
     for word in text.split_whitespace().skip(1) {
-        if word.strip_suffix(mark).and_then(number) == Some(items.len() + 2) {
-            items.push(std::mem::take(&mut rest).join(" "));
-        } else {
-            rest.push(word);
+        let last = items.len() - 1;
+        let possible_ranks = [items[last].0, items[last].0 + 1, items.len() + 1];
+        match word.strip_suffix(mark).and_then(number) {
+            Some(rank) if possible_ranks.contains(&rank) => items.push((rank, Vec::new())),
+            _ => items[last].1.push(word),
         }
     }
-    items.push(rest.join(" "));
-    let items: Vec<_> =
-        items.iter().map(|item| item.trim_end_matches([',', ';']).to_owned()).collect();
-    items.iter().all(|item| !item.is_empty()).then_some(items)
+
+    let label =
+        |(_, words): &(usize, Vec<&str>)| words.join(" ").trim_end_matches([',', ';']).to_owned();
+    let ranks = items.chunk_by(|one, other| one.0 == other.0);
+    let ranks: Vec<Vec<_>> = ranks.map(|equals| equals.iter().map(label).collect()).collect();
+    ranks.iter().flatten().all(|item| !item.is_empty()).then_some(ranks)
 }
 
 /// The options of one poll.
@@ -86,6 +96,8 @@ pub(crate) struct Options<'m> {
     has_numbered_lists: bool,
     /// All cells and declared labels.
     singles: BTreeSet<String>,
+    /// All items of cells and declared labels; none unless an item has one of [`EQUAL_SIGNS`].
+    whole_items: BTreeSet<String>,
     /// In how many different cells each item between commas occurs.
     n_cells: BTreeMap<String, usize>,
     /// A cell that was read as one option and might be a list, with what would be its separator.
@@ -118,7 +130,14 @@ impl<'m> Options<'m> {
                 || numbers().any(|item| !by_label.contains_key(item))
         };
         let has_numbered_lists = mapping.separator().is_none()
-            && cells.iter().filter_map(|cell| numbered_items(cell)).any(|items| items.len() > 1);
+            && cells
+                .iter()
+                .filter_map(|cell| numbered_items(cell))
+                .any(|ranks| ranks.concat().len() > 1);
+        let mut whole_items = BTreeSet::new();
+        if all.iter().any(|item| item.contains(EQUAL_SIGNS)) {
+            whole_items.extend(all.iter().chain(&labels).map(|item| identity(item)));
+        }
         let cells: BTreeSet<_> = cells.iter().map(|cell| identity(cell)).collect();
         let mut n_cells = BTreeMap::new();
         for item in cells.iter().flat_map(|cell| split(cell, ",")) {
@@ -132,6 +151,7 @@ impl<'m> Options<'m> {
             is_numbered,
             has_numbered_lists,
             singles,
+            whole_items,
             n_cells,
             doubtful: None,
             mapping,
@@ -143,15 +163,25 @@ impl<'m> Options<'m> {
         let ranking =
             (self.has_numbered_lists && !is_label).then(|| numbered_items(text)).flatten();
         let is_ranked = ranking.is_some() || self.mapping.has_ranked_lists();
-        let items = if is_label {
-            vec![text.to_owned()]
-        } else {
-            ranking.unwrap_or_else(|| items(text, self.mapping))
+        let items = match ranking {
+            Some(ranks) if ranks.iter().any(|equals| equals.len() > 1) => {
+                return self.read_ranks(&ranks);
+            }
+            Some(ranks) => ranks.into_iter().flatten().collect(),
+            None if is_label => vec![text.to_owned()],
+            None => items(text, self.mapping),
         };
+        if is_ranked && items.iter().any(|item| self.is_of_equals(item)) {
+            let ranks: Vec<_> = items.iter().map(|item| self.equals_in(item)).collect();
+            return self.read_ranks(&ranks);
+        }
+
         let choice = match (&items[..], Choice::parse_options(text)) {
             ([], _) => Choice::Invalid,
             ([_], Some(formula))
-                if self.is_numbered && !is_label && names_several_options(text) =>
+                if self.is_numbered
+                    && !is_label
+                    && (names_several_options(text) || formula.has_equal_ranks()) =>
             {
                 formula
             }
@@ -162,8 +192,66 @@ impl<'m> Options<'m> {
                 if is_ranked { Choice::Ranked(options) } else { Choice::Approved(options) }
             }
         };
-        check(&choice, if self.is_declared { self.labels.len() } else { MAX_OPTIONS })?;
+        check(&choice, self.max_options())?;
         Ok(choice)
+    }
+
+    fn max_options(&self) -> usize {
+        if self.is_declared { self.labels.len() } else { MAX_OPTIONS }
+    }
+
+    /// Returns whether a text such as `Oak = Pine` names several options. A label may have such a
+    /// sign too, so one of its parts must be an option elsewhere.
+    fn is_of_equals(&self, item: &str) -> bool {
+        if self.whole_items.is_empty() || !item.contains(EQUAL_SIGNS) {
+            return false;
+        }
+        let is_option = |part: &str| {
+            self.whole_items.contains(&identity(part)) || self.is_numbered && number(part).is_some()
+        };
+        !self.by_label.contains_key(&identity(item)) && parts(item).any(is_option)
+    }
+
+    /// Returns the options that share one rank of a ballot.
+    fn equals_in(&self, item: &str) -> Vec<String> {
+        if self.is_of_equals(item) {
+            parts(item).map(str::to_owned).collect()
+        } else {
+            vec![item.to_owned()]
+        }
+    }
+
+    /// Reads the options of each rank of a cell.
+    fn read_ranks(&mut self, ranks: &[Vec<String>]) -> Result<Choice, Fault> {
+        let mut options = Vec::new();
+        for equals in ranks {
+            options.push(equals.iter().map(|item| self.option(item)).collect::<Result<_, _>>()?);
+        }
+
+        let choice = Choice::of_ranks(options);
+        check(&choice, self.max_options())?;
+        Ok(choice)
+    }
+
+    /// Reads a ballot with a column for each rank, in which some cell names several options. A
+    /// second mention is passed over.
+    fn read_shared_cells<'c>(
+        &mut self,
+        marks: &'c [(String, Amount)],
+    ) -> Result<Choice, (&'c str, Fault)> {
+        let mut named = BTreeSet::new();
+        let mut ranks = Vec::new();
+        for (cell, _) in marks {
+            let mut equals = Vec::new();
+            for label in self.equals_in(cell) {
+                let option = self.single(&label).map_err(|fault| (cell.as_str(), fault))?;
+                if named.insert(option) {
+                    equals.push(option);
+                }
+            }
+            ranks.push(equals);
+        }
+        Ok(Choice::of_ranks(ranks))
     }
 
     /// Reads a ballot in several columns. An error comes with its cell.
@@ -172,6 +260,10 @@ impl<'m> Options<'m> {
         kind: GridKind,
         marks: &'c [(String, Amount)],
     ) -> Result<Choice, (&'c str, Fault)> {
+        if kind == GridKind::Ranks && marks.iter().any(|(cell, _)| self.is_of_equals(cell)) {
+            return self.read_shared_cells(marks);
+        }
+
         let options = marks
             .iter()
             .map(|(label, _)| self.single(label).map_err(|fault| (label.as_str(), fault)));
@@ -180,7 +272,9 @@ impl<'m> Options<'m> {
             GridKind::Scores => Choice::Points(
                 options.into_iter().zip(marks.iter().map(|(_, score)| score.votes())).collect(),
             ),
-            GridKind::Ranks if options.len() > 1 => Choice::Ranked(options),
+            GridKind::Ranks if options.len() > 1 => {
+                Choice::ranking(options, |at| marks[at - 1].1 == marks[at].1)
+            }
             GridKind::Ranks | GridKind::Ticks => Choice::Approved(options),
         };
         check(&choice, MAX_OPTIONS).map_err(|fault| (marks[0].0.as_str(), fault))?;
@@ -197,7 +291,7 @@ impl<'m> Options<'m> {
                     && split(&own, separator).all(|item| self.singles.contains(item))
             };
             if [";", ","].iter().any(is_list) {
-                return fault("one option", "write `overvote` for a rank that is given to several");
+                return fault("one option", "write `=` between options that share a rank");
             } else if let Some(known) = self
                 .by_label
                 .keys()
@@ -219,7 +313,7 @@ impl<'m> Options<'m> {
     }
 
     fn find_or_add(&mut self, text: &str, may_be_list: bool) -> Result<u32, Fault> {
-        let most = if self.is_declared { self.labels.len() } else { MAX_OPTIONS };
+        let most = self.max_options();
         let position =
             number(text).filter(|number| self.is_numbered && (1..=most).contains(number));
         if let Some(option) = position

@@ -298,10 +298,8 @@ impl<'e> Voter<'_, 'e> {
             return Ok(Choice::Approved(marks.iter().map(|(option, ..)| *option).collect()));
         }
         marks.sort_by(|one, other| one.1.total_cmp(&other.1));
-        match marks.windows(2).find(|pair| pair[0].1.total_cmp(&pair[1].1).is_eq()) {
-            Some(pair) => Err(self.bad_marks(pair[0].2, pair[1].2, "each rank once")),
-            None => Ok(Choice::Ranked(marks.iter().map(|(option, ..)| *option).collect())),
-        }
+        let options = marks.iter().map(|(option, ..)| *option).collect();
+        Ok(Choice::ranking(options, |at| marks[at - 1].1.total_cmp(&marks[at].1).is_eq()))
     }
 
     fn name(&self) -> &str {

@@ -80,6 +80,7 @@ impl Size {
 fn n_marks(choice: &Choice) -> usize {
     match choice {
         Choice::Approved(options) | Choice::Ranked(options) => options.len(),
+        Choice::EqualRanks(ranks) => ranks.iter().map(Vec::len).sum(),
         Choice::Split(shares) | Choice::Points(shares) => shares.len(),
         _ => 0,
     }

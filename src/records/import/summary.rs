@@ -2,7 +2,9 @@
 
 use crate::amount::Amount;
 use crate::ballot::{Ballot, Choice};
+use crate::polls;
 use crate::record::{Discrepancy, Proposal, Record};
+use folkmoot_base::format::count_of;
 use folkmoot_model::scenario::Problem;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -142,7 +144,7 @@ impl ImportSummary {
                 .hint("the record's problems.csv lists each")
                 .warning()
         };
-        left_out.chain(differing).map(warning).collect()
+        left_out.chain(differing).map(warning).chain(warn_of_cut_ballots(record)).collect()
     }
 
     /// Adds the counts that follow from the finished record.
@@ -181,8 +183,33 @@ impl ImportSummary {
             .map(|total| Amount(total.stated.unwrap_or_default().0.saturating_sub(total.found.0)))
             .sum();
         self.weight_missing = (stated > Amount::ZERO).then(|| missing.votes() / stated.votes());
-        self.rule = crate::polls::describe_rule(&record.rules, record);
+        self.rule = polls::describe_rule(&record.rules, record);
     }
+}
+
+/// Warns if the rule in force counts ballots only up to their equal ranks.
+fn warn_of_cut_ballots(record: &Record) -> Option<Problem> {
+    let mut ids = Vec::new();
+    let mut n_ballots = 0;
+    for proposal in record.proposals.iter().filter(|proposal| proposal.has_equal_ranks) {
+        let terms = polls::terms_under(proposal, record.rules.of_kind(&proposal.kind).0);
+        let n_cut = polls::n_cut_ballots(proposal, &terms);
+        if n_cut > 0 {
+            ids.push(proposal.id.as_str());
+            n_ballots += n_cut;
+        }
+    }
+    if ids.is_empty() {
+        return None;
+    }
+
+    let message = format!(
+        "the rule in force counts {} of {} only up to a rank that is given to several options",
+        count_of(n_ballots, "ballot"),
+        named(&ids)
+    );
+    let hint = "the record keeps equal ranks: `method = \"copeland\"` or `\"borda\"` in a file of rules counts them";
+    Some(Problem::of_file(&record.name, message).hint(hint).warning())
 }
 
 fn has_single_choices(proposal: &Proposal) -> bool {

@@ -10,7 +10,7 @@ pub use ties::Tie;
 pub(crate) use words::{describe_rule, describe_rule_briefly};
 
 use crate::amount::Amount;
-use crate::ballot::Choice;
+use crate::ballot::{Ballot, Choice};
 use crate::invalid;
 use crate::method::Method;
 use crate::record::{PollTerms, Proposal};
@@ -64,6 +64,14 @@ impl Method {
         }
     }
 
+    /// Returns whether it needs one option at a time, and so ends a ballot before equal ranks.
+    fn cuts_equal_ranks(self) -> bool {
+        matches!(
+            self,
+            Method::Sum | Method::Quadratic | Method::RunOff | Method::Stv | Method::Meek
+        )
+    }
+
     fn counts_ranks(self) -> bool {
         matches!(
             self,
@@ -79,6 +87,7 @@ impl Method {
 
 fn is_ranked(proposal: &Proposal) -> bool {
     proposal.poll.method.is_some_and(Method::counts_ranks)
+        || proposal.has_equal_ranks
         || proposal.ballots.iter().any(|ballot| matches!(ballot.choice, Choice::Ranked(_)))
 }
 
@@ -137,6 +146,24 @@ pub(crate) fn terms_under(proposal: &Proposal, rule: &Keys) -> PollTerms {
         budget: proposal.poll.budget.map(|own| rule.budget.map_or(own, Amount::from)),
         ..proposal.poll.clone()
     }
+}
+
+/// Returns the number of ballots of which a count under these terms loses something to equal ranks.
+pub(crate) fn n_cut_ballots(proposal: &Proposal, terms: &PollTerms) -> usize {
+    if !proposal.has_equal_ranks {
+        return 0;
+    }
+    let method = terms.method.unwrap_or_else(|| own_method(proposal));
+    if !method.cuts_equal_ranks() {
+        return 0;
+    }
+
+    let is_cut = |ballot: &&Ballot| match &ballot.choice {
+        // A sum reads only the first rank of any ballot.
+        Choice::EqualRanks(ranks) => method != Method::Sum || ranks[0].len() > 1,
+        _ => false,
+    };
+    proposal.ballots.iter().filter(is_cut).count()
 }
 
 impl PollTerms {

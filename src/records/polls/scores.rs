@@ -8,7 +8,29 @@ use crate::record::Proposal;
 use folkmoot_base::math;
 use folkmoot_base::rules::tally::snapshot::last_round;
 use folkmoot_base::rules::tally::stv::{self, Transfer};
+use folkmoot_base::units::Ratio;
 use std::collections::{BTreeMap, BTreeSet};
+
+/// The options of a ballot as positions, the best first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Ranking {
+    list: Vec<usize>,
+    /// The number of options at each rank. Empty if each has one.
+    rank_sizes: Vec<usize>,
+}
+
+impl Ranking {
+    /// Returns the options of each rank.
+    fn ranks(&self) -> impl Iterator<Item = &[usize]> {
+        let mut rest = &self.list[..];
+        let mut sizes = self.rank_sizes.iter().copied();
+        std::iter::from_fn(move || {
+            let (equals, lower) = rest.split_at_checked(sizes.next().unwrap_or(1))?;
+            rest = lower;
+            Some(equals)
+        })
+    }
+}
 
 /// The ballots of a poll that name options. Each method returns a score for each of `options`.
 pub(crate) struct Ballots<'p> {
@@ -16,6 +38,8 @@ pub(crate) struct Ballots<'p> {
     pub options: Vec<u32>,
     /// Each choice with its weight.
     cast: Vec<(&'p Choice, Amount)>,
+    /// Whether a ballot ends before the first rank that it gives to several options.
+    cuts_equal_ranks: bool,
 }
 
 impl<'p> Ballots<'p> {
@@ -26,6 +50,7 @@ impl<'p> Ballots<'p> {
     ) -> Ballots<'p> {
         let mut options = BTreeSet::new();
         let mut cast = Vec::new();
+        let cuts_equal_ranks = method.cuts_equal_ranks();
         // An option that nobody names still counts for points by rank or pair, and can fill a seat.
         if !matches!(method, Method::Sum | Method::Quadratic | Method::RunOff) {
             let all = 1..=proposal.options.len() as u32;
@@ -37,11 +62,17 @@ impl<'p> Ballots<'p> {
                 Choice::Split(numbers) | Choice::Points(numbers) => {
                     options.extend(numbers.iter().map(|(option, _)| option))
                 }
+                // A ballot that names nobody before the cut must not raise a quota.
+                Choice::EqualRanks(ranks) if cuts_equal_ranks && ranks[0].len() > 1 => continue,
+                Choice::EqualRanks(ranks) if cuts_equal_ranks => {
+                    options.extend(before_equal(ranks))
+                }
+                Choice::EqualRanks(ranks) => options.extend(ranks.iter().flatten()),
                 _ => continue,
             }
             cast.push((&ballot.choice, adjust(ballot.votes())));
         }
-        Ballots { options: Vec::from_iter(options), cast }
+        Ballots { options: options.into_iter().collect(), cast, cuts_equal_ranks }
     }
 
     pub(crate) fn weight(&self) -> Amount {
@@ -52,22 +83,43 @@ impl<'p> Ballots<'p> {
         self.options.partition_point(|other| *other < option)
     }
 
-    /// Returns each distinct list of options, as positions, with the weight of its ballots. A
-    /// number of zero names no option.
+    /// Returns the options that count on a ballot, as positions. A number of zero names no option.
+    fn list(&self, choice: &Choice) -> Vec<usize> {
+        match choice {
+            Choice::Split(numbers) | Choice::Points(numbers) => numbers
+                .iter()
+                .filter(|(_, number)| *number > 0.0)
+                .map(|(option, _)| self.position(*option))
+                .collect(),
+            Choice::EqualRanks(ranks) if self.cuts_equal_ranks => {
+                before_equal(ranks).map(|option| self.position(option)).collect()
+            }
+            _ => choice.options().into_iter().map(|option| self.position(option)).collect(),
+        }
+    }
+
+    /// Returns each distinct list of options, as positions, with the weight of its ballots.
     pub(crate) fn lists(&self) -> BTreeMap<Vec<usize>, Amount> {
         let mut lists = BTreeMap::<Vec<usize>, Amount>::new();
         for (choice, weight) in &self.cast {
-            let list = match choice {
-                Choice::Split(numbers) | Choice::Points(numbers) => numbers
-                    .iter()
-                    .filter(|(_, number)| *number > 0.0)
-                    .map(|(option, _)| self.position(*option))
-                    .collect(),
-                _ => choice.options().into_iter().map(|option| self.position(option)).collect(),
-            };
-            *lists.entry(list).or_default() += *weight;
+            *lists.entry(self.list(choice)).or_default() += *weight;
         }
         lists
+    }
+
+    /// Returns each distinct ranking with the weight of its ballots, for the methods that keep
+    /// equal ranks.
+    fn rankings(&self) -> BTreeMap<Ranking, Amount> {
+        let mut rankings = BTreeMap::<Ranking, Amount>::new();
+        for (choice, weight) in &self.cast {
+            let rank_sizes = match choice {
+                Choice::EqualRanks(ranks) => ranks.iter().map(Vec::len).collect(),
+                _ => Vec::new(),
+            };
+            *rankings.entry(Ranking { list: self.list(choice), rank_sizes }).or_default() +=
+                *weight;
+        }
+        rankings
     }
 
     /// Adds approvals, first preferences, shares and points.
@@ -83,6 +135,7 @@ impl<'p> Ballots<'p> {
                     .iter()
                     .take(1)
                     .for_each(|option| whole[self.position(*option)] += *weight),
+                Choice::EqualRanks(ranks) => whole[self.position(ranks[0][0])] += *weight,
                 Choice::Points(points) => points
                     .iter()
                     .for_each(|(option, n)| parts[self.position(*option)] += weight.votes() * n),
@@ -131,12 +184,18 @@ impl<'p> Ballots<'p> {
 
     /// Gives the first of `n` options `n` points, the second one less, and one that is not ranked
     /// none. With `is_by_length`, `n` is the number of options on the ballot, as in Pabulib.
+    /// Options of equal rank get the mean of the places that they share.
     pub(crate) fn borda(&self, is_by_length: bool) -> Vec<Amount> {
         let mut points = vec![Amount::ZERO; self.options.len()];
-        for (ranking, weight) in self.lists() {
-            let most = if is_by_length { ranking.len() } else { self.options.len() };
-            for (at, n) in ranking.into_iter().zip((1..=most as u128).rev()) {
-                points[at] += Amount(weight.0.saturating_mul(n));
+        for (ranking, weight) in self.rankings() {
+            let mut most = if is_by_length { ranking.list.len() } else { self.options.len() };
+            for equals in ranking.ranks() {
+                let least = (most + 1).saturating_sub(equals.len());
+                let mean = Ratio { num: (most + least) as u64, den: 2 };
+                for at in equals {
+                    points[*at] += weight.times(mean);
+                }
+                most = most.saturating_sub(equals.len());
             }
         }
         points
@@ -144,7 +203,8 @@ impl<'p> Ballots<'p> {
 
     /// Shares out the weight cast by points: two for each pair that an option wins, and one for a
     /// tie. The tie-break adds half its mean support in its pairs, and puts a ranked option above
-    /// those that a ballot leaves out. Without it, these are not compared.
+    /// those that a ballot leaves out. Without it, these are not compared. Nor are options of equal
+    /// rank.
     ///
     /// # Source
     /// snapshot-labs/snapshot.js, `src/voting/copeland.ts`, before and after its pull request 1210.
@@ -152,14 +212,16 @@ impl<'p> Ballots<'p> {
         let n = self.options.len();
         let mut support = vec![vec![Amount::ZERO; n]; n];
         let mut total = Amount::ZERO;
-        for (ranking, weight) in self.lists() {
+        for (ranking, weight) in self.rankings() {
             let mut is_below = vec![breaks_ties; n];
-            ranking.iter().for_each(|at| is_below[*at] = true);
-            for above in ranking {
-                is_below[above] = false;
-                (0..n)
-                    .filter(|other| is_below[*other])
-                    .for_each(|other| support[above][other] += weight);
+            ranking.list.iter().for_each(|at| is_below[*at] = true);
+            for equals in ranking.ranks() {
+                equals.iter().for_each(|at| is_below[*at] = false);
+                for above in equals {
+                    (0..n)
+                        .filter(|other| is_below[*other])
+                        .for_each(|other| support[*above][other] += weight);
+                }
             }
             total += weight;
         }
@@ -222,6 +284,11 @@ impl<'p> Ballots<'p> {
     }
 }
 
+/// Returns the options of a ballot up to the first rank that it gives to several.
+fn before_equal(ranks: &[Vec<u32>]) -> impl Iterator<Item = u32> {
+    ranks.iter().take_while(|equals| equals.len() == 1).map(|equals| equals[0])
+}
+
 /// Returns for each position whether a ranking has it.
 pub(crate) fn are_named(rankings: &BTreeMap<Vec<usize>, Amount>, n_options: usize) -> Vec<bool> {
     let mut is_named = vec![false; n_options];
@@ -255,6 +322,7 @@ fn note_run_off_lots(rankings: &[(Vec<usize>, u128)], dropped: &[bool], lots: &m
 fn shares(choice: &Choice, weight: Amount) -> impl Iterator<Item = (u32, f64)> {
     let numbers = match choice {
         Choice::Split(numbers) | Choice::Points(numbers) => numbers.clone(),
+        Choice::EqualRanks(ranks) => before_equal(ranks).map(|option| (option, 1.0)).collect(),
         _ => choice.options().into_iter().map(|option| (option, 1.0)).collect::<Vec<_>>(),
     };
     let total: f64 = numbers.iter().map(|(_, number)| number).sum();

@@ -23,7 +23,8 @@ pub(crate) fn render(report: &Recount, has_other: bool) -> String {
     } else {
         String::new()
     };
-    in_force.concat() + &changes + &polls(report, has_other) + &decisive(report, has_other)
+    let polls = polls(report, has_other) + &cut_ballots(report, has_other);
+    in_force.concat() + &changes + &polls + &decisive(report, has_other)
 }
 
 /// Says in one sentence what the other rule changes.
@@ -283,6 +284,28 @@ fn polls(report: &Recount, has_other: bool) -> String {
         paragraph(&summary, ""),
         more_line(shown.len(), MAX_LISTED, "more in polls.csv")
     )
+}
+
+/// Says how many ballots each rule counted only up to their equal ranks.
+fn cut_ballots(report: &Recount, has_other: bool) -> String {
+    let n_ballots: usize = report.polls.iter().map(|poll| poll.ballots).sum();
+    let n_rules = if has_other { 2 } else { 1 };
+
+    let mut text = String::new();
+    for (rule, name) in ["The rule in force", "The new rule"].iter().enumerate().take(n_rules) {
+        let n_cut: usize = report.polls.iter().map(|poll| poll.cut_ballots[rule]).sum();
+        if n_cut > 0 {
+            let all = count_of(n_ballots, "ballot");
+            text +=
+                &format!("{name} cuts off {n_cut} of {all} where they give options equal ranks. ");
+        }
+    }
+    if text.is_empty() {
+        return text;
+    }
+
+    text += "The methods `copeland` and `borda` count such ballots whole.";
+    format!("\n{}", paragraph(&text, ""))
 }
 
 fn decisive(report: &Recount, has_other: bool) -> String {

@@ -89,11 +89,10 @@ struct Election<'t> {
     n_candidates: u32,
     withdrawn: BTreeSet<u32>,
     /// Each ranking with its weight.
-    lines: Vec<(Vec<u32>, Amount)>,
+    lines: Vec<(Choice, Amount)>,
     ids: BTreeSet<&'t str>,
     /// Whether ballots end in `0`, once one has been read.
     has_end_marks: Option<bool>,
-    has_equal_ranks: bool,
     has_second_mention: bool,
 }
 
@@ -146,13 +145,12 @@ impl<'t> Election<'t> {
         ))
     }
 
-    /// As under the Scottish rules, a ballot counts up to the first rank that it gives to several
-    /// candidates.
-    fn read_ranking(&mut self, cursor: &mut Cursor) -> Result<Vec<u32>, Problems> {
+    /// Reads the rest of a ballot's line. `1=3` gives one rank to two candidates.
+    fn read_ranking(&mut self, cursor: &mut Cursor) -> Result<Choice, Problems> {
         let mut ranking = Vec::new();
         let mut named = BTreeSet::new();
         let mut has_end_mark = false;
-        let mut has_tied = false;
+        let mut sharing_positions = Vec::new();
         while let Some(word) = cursor.word().filter(|word| {
             has_end_mark = *word == "0";
             !has_end_mark
@@ -165,17 +163,15 @@ impl<'t> Election<'t> {
                 ranking
                     .extend((is_new && !self.withdrawn.contains(&candidate)).then_some(candidate));
             }
-            has_tied |= ranking.len() > n_before + 1;
-            ranking.truncate(if has_tied { n_before } else { ranking.len() });
+            sharing_positions.extend(n_before + 1..ranking.len());
         }
-        self.has_equal_ranks |= has_tied;
         if *self.has_end_marks.get_or_insert(has_end_mark) != has_end_mark {
             let is_last = !cursor.lines.clone().any(|line| !line.trim().is_empty());
             let hint =
                 if is_last { CUT_OFF_HINT } else { "put each ballot on one line that ends in `0`" };
             return Err(cursor.error("every ballot to end in `0`", "one that does not", hint));
         }
-        Ok(ranking)
+        Ok(Choice::ranking(ranking, |at| sharing_positions.binary_search(&at).is_ok()))
     }
 
     /// Returns a ballot for each unit of weight, or else one weighted ballot for each line.
@@ -190,15 +186,11 @@ impl<'t> Election<'t> {
             let hint = "its weights are fractions, or too large to be numbers of ballots";
             draft.note(file, "reading each line of a BLT file as one weighted ballot", hint);
         }
-        let pile = |(ranking, weight): (Vec<u32>, Amount)| {
+        let pile = |(choice, weight): (Choice, Amount)| {
             if are_counts {
-                Pile {
-                    choice: Choice::Ranked(ranking),
-                    n_ballots: (weight.0 / Amount::ONE.0) as usize,
-                    weight: None,
-                }
+                Pile { choice, n_ballots: (weight.0 / Amount::ONE.0) as usize, weight: None }
             } else {
-                Pile { choice: Choice::Ranked(ranking), n_ballots: 1, weight: Some(weight) }
+                Pile { choice, n_ballots: 1, weight: Some(weight) }
             }
         };
         self.lines.into_iter().map(pile).collect()
@@ -351,9 +343,6 @@ pub(crate) fn read(file: &str, text: &str, draft: &mut Draft) -> Result<(), Prob
             &format!("taking withdrawn candidates off the ballots: `{names}`"),
             "later preferences move up",
         );
-    }
-    if election.has_equal_ranks {
-        draft.warn_of_equal_ranks(file);
     }
     if election.has_second_mention {
         draft.note_second_mention(file);

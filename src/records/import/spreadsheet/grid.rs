@@ -361,20 +361,25 @@ fn is_skipped(row: &Row, cell: &str, mapping: &Mapping, draft: &mut Draft) -> bo
     true
 }
 
-/// Orders options by rank. As in a BLT file, a second mention is passed over, and the ballot ends before a rank that it
-/// gives to several options.
+/// Orders options by rank, each with the number of options above it. As in a BLT file, a second
+/// mention is passed over.
 fn ranking(mut ranks: Vec<(u32, &str)>, row: &Row, draft: &mut Draft) -> Vec<(String, Amount)> {
     ranks.stable_sort_by_key(|(rank, _)| *rank);
+
     let mut options = Vec::<(String, Amount)>::new();
     for equals in ranks.chunk_by(|one, other| one.0 == other.0) {
-        let option = equals[0].1;
-        if equals.len() > 1 || is_among(&OVERVOTES, option) {
-            draft.warn_of_equal_ranks(&row.place());
-            break;
-        } else if options.iter().any(|(known, _)| identity(known) == identity(option)) {
-            draft.note_second_mention(&row.place());
-        } else {
-            options.push((option.to_owned(), Amount::ZERO));
+        let rank = Amount(options.len() as u128);
+        for (_, option) in equals {
+            if is_among(&OVERVOTES, option) {
+                let hint =
+                    "it does not say which options share the rank, so no method can count further";
+                draft.warn(&row.place(), "counting a ballot only up to an overvote", hint);
+                return options;
+            } else if options.iter().any(|(known, _)| identity(known) == identity(option)) {
+                draft.note_second_mention(&row.place());
+            } else {
+                options.push(((*option).to_owned(), rank));
+            }
         }
     }
     options

@@ -23,7 +23,7 @@ fn choices(imported: &Imported) -> Vec<String> {
 #[test]
 fn a_line_of_a_blt_file_stands_for_its_ballots_and_surpluses_are_transferred() {
     let imported = import(&[("election.txt", ELECTION)]);
-    assert_eq!(choices(&imported), ["1>3", "1>3", "1>3", "1>3", "3", "4", "4", "invalid"]);
+    assert_eq!(choices(&imported), ["1>3", "1>3", "1>3", "1>3", "3", "4>1~3", "4>1~3", "invalid"]);
     assert_eq!(poll(&imported).options, ["Ash", "Birch #2", "Elm", "Fir"]);
     assert_eq!(poll(&import(&[("e.blt", &ELECTION.replace("(a) 4", "(a) 9"))])).leaders[0], [1, 3]);
 }

@@ -45,17 +45,10 @@ fn a_form_may_have_several_polls_and_a_motion() {
 }
 
 #[test]
-fn a_ballot_counts_up_to_equal_ranks_with_a_warning() {
-    for table in [
-        "Voter,Oak,Pine,Yew\na,1,2,2\nb,1,1,2\n",
-        "Voter,Choice 1,Choice 2,Choice 3\na,Oak,overvote,Yew\nb,overvote,Oak,\n",
-    ] {
-        let imported = read(table, RANKED);
-        assert!(
-            ballots(&imported).ends_with("= 1; invalid") && imported.summary.warnings == 1,
-            "{table}"
-        );
-    }
+fn a_ballot_counts_up_to_an_overvote_with_a_warning() {
+    let table = "Voter,Choice 1,Choice 2,Choice 3\na,Oak,overvote,Yew\nb,overvote,Oak,\n";
+    let imported = read(table, RANKED);
+    assert!(ballots(&imported).ends_with("= 1; invalid") && imported.summary.warnings == 1);
 }
 
 #[test]

@@ -172,17 +172,14 @@ fn a_row_for_each_mark_gives_approvals_rankings_or_points() {
     assert_eq!(choices(&settled(&[table], POLLS, &["`Ash`"], "repeats = \"marks\"")), "1+2, 2");
     assert_eq!(choices(&ballots(&[table, ("m.toml", "ballots.rank = 'n'")])), "2>1, 2");
     assert_eq!(choices(&ballots(&[table, ("m.toml", "ballots.score = 'n'")])), "1:2 2:1, 2:3");
-    for (row, cause) in
-        [("Board,Ash,Oak,3\n", "each option once"), ("Board,Ash,Fir,2\n", "each rank once")]
-    {
-        let refused = try_import(&[
-            ("v.csv", &format!("{}{row}", table.1)),
-            ("m.toml", "ballots.rank = 'n'"),
-        ]);
-        assert!(refused.is_err_and(
-            |message| message.contains(cause) && message.contains("v.csv:2 and v.csv:5")
-        ));
-    }
+    let refused = try_import(&[
+        ("v.csv", &format!("{}Board,Ash,Oak,3\n", table.1)),
+        ("m.toml", "ballots.rank = 'n'"),
+    ]);
+    assert!(
+        refused.is_err_and(|message| message.contains("each option once")
+            && message.contains("v.csv:2 and v.csv:5"))
+    );
 }
 
 #[test]

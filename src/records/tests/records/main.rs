@@ -1,6 +1,7 @@
 //! Imports and counts invented records through the library.
 
 mod ballot_files;
+mod equal_ranks;
 mod fit;
 mod fuzz;
 mod governor;

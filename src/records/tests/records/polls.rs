@@ -28,7 +28,7 @@ pub(crate) fn count(ballots: &[(&str, &str)], terms: &str, rule: &str) -> Result
     report.map(|report| report.polls[0].clone()).map_err(|problems| problems.to_string())
 }
 
-fn scores(poll: &Poll) -> String {
+pub(crate) fn scores(poll: &Poll) -> String {
     poll.scores[1]
         .iter()
         .map(|(option, score)| format!("{option}={score}"))

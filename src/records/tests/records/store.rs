@@ -58,7 +58,7 @@ fn exports_beside_a_record_are_named() {
 #[test]
 fn a_later_format_and_a_damaged_manifest_are_refused() {
     for (text, cause) in [
-        ("format_version = 3\nnew_key = 1", "found format 3"),
+        ("format_version = 4\nnew_key = 1", "found format 4"),
         ("format_version = 2\npols = []", "`pols`"),
         ("files = []", "format_version"),
     ] {
