@@ -440,12 +440,27 @@ fn foreign(file: &str, table: Option<&Table>, mapping: &Mapping) -> Problem {
             .hint(
                 "name `proposal`, `voter` and `choice` under `[ballots]`; in a wide table, `keep` lists columns that are motions",
             ),
-        None => Problem::of_file(file, format!("expected an export of Snapshot, a Governor, Tally or Loomio, found {found}"))
-            .hint(
-            table.and_then(Table::nested_hint).unwrap_or(
-                "name the columns `proposal`, `voter` and `choice`, or describe them with `--map`: see `folkmoot help import`"
-                    .to_owned(),
-            ),
-        ),
+        None => unmapped(file, table, &found, mapping),
     }
+}
+
+/// Explains how a mapping can read a file that is of no known format.
+fn unmapped(file: &str, table: Option<&Table>, found: &str, mapping: &Mapping) -> Problem {
+    let nested_hint = table.and_then(Table::nested_hint);
+    if nested_hint.is_none()
+        && let Some(hint) = table.and_then(|table| spreadsheet::suggest_mapping(table, mapping))
+    {
+        let hint =
+            format!("{hint}; `folkmoot help import` describes `ranked`, `grid` and the other keys");
+        return Problem::of_file(
+            file,
+            format!("expected a known export or a mapping, found {found}"),
+        )
+        .hint(hint);
+    }
+
+    let message =
+        format!("expected an export of Snapshot, a Governor, Tally or Loomio, found {found}");
+    let hint = "name the columns `proposal`, `voter` and `choice`, or describe them with `--map`: see `folkmoot help import`";
+    Problem::of_file(file, message).hint(nested_hint.unwrap_or(hint.to_owned()))
 }

@@ -6,6 +6,7 @@ use super::draft::{Draft, Mark, ProposalDraft};
 use super::mapping::{Mapping, Repeats};
 use super::options::{self, Fault, MAX_OPTIONS, Options, list_hint, names_several_options};
 use super::source::line;
+use super::spreadsheet::Likeness;
 use super::words::Meaning;
 use crate::ballot::{Answer, Choice};
 use crate::record::Proposal;
@@ -31,6 +32,8 @@ struct Seen<'d> {
     position: u32,
     /// Its text, if a home-made table has it.
     cell: Option<&'d str>,
+    /// The ballot in several columns that its table seems to have.
+    likeness: Option<Likeness>,
 }
 
 /// The meanings of a proposal's marks, and of its options if they are yes and no.
@@ -181,8 +184,9 @@ fn first_rows<'d>(listed: &ProposalDraft, draft: &'d Draft) -> Vec<Seen<'d>> {
         } else {
             None
         };
-        let cell = text.filter(|_| draft.sources.of(entry.position).layout.is_some());
-        Seen { number: entry.mark, mark, position: entry.position, cell }
+        let source = draft.sources.of(entry.position);
+        let cell = if source.layout.is_some() { text } else { None };
+        Seen { number: entry.mark, mark, position: entry.position, cell, likeness: source.likeness }
     });
     seen.collect()
 }
@@ -254,11 +258,7 @@ fn read_cell(
     let n_options = if proposal.options.is_empty() { MAX_OPTIONS } else { proposal.options.len() };
     match choices::read_text(cell, proposal, answers, mapping) {
         None => {
-            let hint = format!(
-                "list it under `[words]` in the mapping, as `yes`, `no`, `abstain`, `absent` or `not_a_member`; under `[ballots]`, {} \
-                 reads its words as options, `polls = true` those of all proposals, and `ignore` skips rows and columns of a wide table",
-                line("polls", [proposal.id.as_str()])
-            );
+            let hint = unknown_word_hint(&proposal.id, seen.likeness);
             Err(Fault { expected: "a known choice".to_owned(), hint })
         }
         Some(Reading::Cast(Choice::Unknown)) => Err(Fault {
@@ -269,6 +269,22 @@ fn read_cell(
             options::check(&choice, n_options).map(|()| Reading::Cast(choice))
         }
         Some(other) => Ok(other),
+    }
+}
+
+/// Says how a mapping can read a word on a proposal.
+fn unknown_word_hint(id: &str, likeness: Option<Likeness>) -> String {
+    let words = "list it under `[words]` in the mapping, as `yes`, `no`, `abstain`, `absent` or `not_a_member`";
+    match likeness {
+        // `polls` would count each column by itself.
+        Some(likeness @ Likeness::Of(_)) => {
+            format!("under `[ballots]`, {}; if the column is a motion, {words}", likeness.advice())
+        }
+        _ => format!(
+            "{words}; under `[ballots]`, {} reads its words as options, `polls = true` those of all proposals, and `ignore` skips \
+             rows and columns of a wide table",
+            line("polls", [id])
+        ),
     }
 }
 

@@ -2,6 +2,7 @@
 //! of a mapping that settle it.
 
 use super::key::{FILE, FOLDER, OWN, PATH, text_of_token};
+use super::spreadsheet::Likeness;
 
 /// A table that was read.
 #[derive(Default)]
@@ -14,6 +15,8 @@ pub(crate) struct Source {
     /// How it was read, if it is home-made.
     pub layout: Option<Layout>,
     pub has_anonymous: bool,
+    /// The ballot in several columns that it seems to have, although the mapping asks for none.
+    pub likeness: Option<Likeness>,
 }
 
 /// The columns of a home-made table, as a mapping would name them.

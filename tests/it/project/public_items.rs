@@ -112,7 +112,7 @@ fn no_public_item_is_added_by_accident() {
         engine 1314
         model 204
         study 1988
-        records 208
+        records 209
         validate 59
         folkmoot 432
     "#]]

@@ -109,3 +109,14 @@ fn a_ranked_poll_is_counted_in_rounds_and_a_lead_that_rounding_hides_is_reported
     assert_eq!(recount["polls"][0]["leaders"], json!([[2], [1]]));
     assert_eq!(recount["decisions"][0]["counts"][0]["depends_on_rounding"], true);
 }
+
+#[test]
+fn a_recount_says_which_rule_cuts_ballots_off_at_equal_ranks() {
+    let ballots = "proposal,voter,choice\nChair,a,1~2>3\nChair,b,3>2>1\nChair,c,2>1>3\n";
+    let place = with_files(&[("v.csv", ballots), ("pairs.toml", "method = 'copeland'")]);
+    json(&place, "import v.csv --out r");
+
+    let text = place.printed(&["recount", "r", "pairs.toml", "--plots", "none"]);
+    assert!(text.contains("The rule in force cuts off 1 of 3 ballots"), "{text}");
+    assert!(!text.contains("The new rule cuts off"), "{text}");
+}

@@ -6,9 +6,13 @@
 //!   Pine        Oak                2            1
 //! ```
 
+use super::grid_hints::Misfit;
 use super::margins::Sorted;
-use super::ordinals::{rank_in_cell, rank_in_heading};
-use super::rows::{ignoring, is_among};
+use super::ordinals::{labelled_score, rank_in_cell};
+use super::rank_columns::{self, grouped};
+use super::rows::is_among;
+use super::sample::{is_no_mark, is_number};
+use super::strays;
 use crate::amount::Amount;
 use crate::ballot::Answer;
 use crate::import::ERROR_VALUES;
@@ -20,17 +24,12 @@ use crate::import::words::Meaning;
 use crate::table::{Row, Table};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::Problems;
-use folkmoot_model::table::is_missing;
-
-/// What stands for a rank or an option that the voter has passed over.
-const SKIPPED: [&str; 9] =
-    ["-", "\u{2013}", "\u{2014}", "undervote", "under", "skipped", "blank", "xxx", "no preference"];
 
 /// Headings that number or count ballots.
 const NO_OPTIONS: [&str; 6] = ["ballot", "ballot id", "ballot no", "count", "serial", "respondent"];
 
 /// What a cast vote record has for a rank that was given to several options.
-const OVERVOTES: [&str; 2] = ["overvote", "over"];
+const OVERVOTES: [&str; 4] = ["overvote", "over vote", "over-vote", "over"];
 
 /// The columns of one poll.
 pub(crate) struct Grid {
@@ -62,7 +61,15 @@ pub(crate) fn take(
         .copied()
         .filter(|(_, name)| kind.is_some() || !columns.keep.contains(name))
         .collect();
-    let mut grids = by_rank(table, &free, mapping, kind)?;
+
+    let mut grids = Vec::new();
+    if matches!(kind, None | Some(GridKind::Ranks)) {
+        for found in rank_columns::find(table, &free, mapping, kind.is_some())? {
+            let columns = found.positions().map(|at| (at, String::new())).collect();
+            grids.push(Grid { name: found.question, columns, cells: None });
+        }
+    }
+
     let is_in = |grids: &[Grid], at: usize| {
         grids.iter().flat_map(|grid| &grid.columns).any(|(own, _)| *own == at)
     };
@@ -101,10 +108,11 @@ pub(crate) fn take(
         let mut groups: Vec<_> =
             of_questions.into_iter().filter(|(_, group)| group.len() > 1).collect();
         if groups.is_empty() && grids.is_empty() {
-            groups.push((
-                String::new(),
-                rest.iter().map(|(at, name)| (*at, (*name).to_owned())).collect(),
-            ));
+            let options =
+                strays::options_among(table, rest.iter().map(|(at, _)| *at), kind, mapping)?;
+            let named = rest.iter().filter(|(at, _)| options.contains(at));
+            groups
+                .push((String::new(), named.map(|(at, name)| (*at, (*name).to_owned())).collect()));
             check_options(table, &groups[0].1, kind)?;
         }
         grids.extend(groups.into_iter().map(|(name, columns)| Grid {
@@ -131,89 +139,13 @@ pub(crate) fn take(
     Ok(grids)
 }
 
-/// Groups items by their question, in the order of the table.
-fn grouped<T>(items: impl Iterator<Item = (String, T)>) -> Vec<(String, Vec<T>)> {
-    let mut groups = Vec::<(String, Vec<T>)>::new();
-    for (question, item) in items {
-        match groups.iter_mut().find(|(known, _)| identity(known) == identity(&question)) {
-            Some((_, group)) => group.push(item),
-            None => groups.push((question, vec![item])),
-        }
-    }
-    groups
-}
-
 /// Splits `Chair [Oak]`, as Google Forms has it, or `Chair - Oak`, as Qualtrics does.
-fn question_and_option(heading: &str) -> Option<(&str, &str)> {
+pub(super) fn question_and_option(heading: &str) -> Option<(&str, &str)> {
     let (question, option) = match heading.strip_suffix(']') {
         Some(rest) => rest.rsplit_once('[')?,
         None => heading.rsplit_once(" - ")?,
     };
     Some((question.trim(), option.trim()))
-}
-
-/// Finds the grids whose headings are ranks. These need no key, unless they are bare numbers or hold yes and no.
-fn by_rank(
-    table: &Table,
-    free: &[(usize, &str)],
-    mapping: &Mapping,
-    kind: Option<GridKind>,
-) -> Result<Vec<Grid>, Problems> {
-    let is_asked = kind == Some(GridKind::Ranks);
-    let ranked = free.iter().filter(|_| is_asked || kind.is_none()).filter_map(|(at, heading)| {
-        let (question, rank) = rank_in_heading(heading, is_asked)?;
-        Some((question, (rank, *at)))
-    });
-    let mut grids = Vec::new();
-    for (name, mut group) in grouped(ranked) {
-        group.sort_unstable();
-        let are_motions = !is_asked
-            && table.all(|row| {
-                group
-                    .iter()
-                    .map(|(_, at)| row.text(*at))
-                    .all(|cell| cell.is_empty() || mapping.words.known(cell).is_some())
-            });
-        if are_motions || group.len() == 1 && group[0].0 != 2 {
-            continue;
-        }
-        if let Some(((_, at), expected)) =
-            group.iter().zip(1..).find(|((rank, _), expected)| rank != expected)
-        {
-            let heading = table.columns[*at].as_str();
-            let hint = format!(
-                "head the columns `1st choice`, `2nd choice` and so on; if it is a poll of its own, add {} under `[ballots]`",
-                line("keep", [heading])
-            );
-            return Err(crate::invalid(
-                table.file,
-                &format!("a column for rank {expected}"),
-                &format!("`{heading}`"),
-                &hint,
-            ));
-        }
-        let are_numbers = |(_, at): &(u32, usize)| {
-            table.columns[*at].parse::<u32>().is_ok()
-                && table
-                    .all(|row| row.text(*at).is_empty() || rank_in_cell(row.code(*at)).is_some())
-        };
-        if group.iter().all(are_numbers) {
-            let hint =
-                "head them `Choice 1`, `Choice 2` if they are ranks, or with the options' names";
-            return Err(crate::invalid(
-                table.file,
-                "headings that tell ranks from options",
-                "numbers above numbers",
-                hint,
-            ));
-        }
-        grids.push(Grid {
-            name,
-            columns: group.iter().map(|(_, at)| (*at, String::new())).collect(),
-            cells: None,
-        });
-    }
-    Ok(grids)
 }
 
 fn check_options(
@@ -314,17 +246,18 @@ impl Grid {
                 draft,
             ),
             Some(GridKind::Ranks) => {
-                let ranks =
-                    filled.iter().map(|(at, option)| Ok((self.rank(table, row, *at)?, *option)));
+                let ranks = filled
+                    .iter()
+                    .map(|(at, option)| Ok((self.rank(table, row, *at, mapping)?, *option)));
                 ranking(ranks.collect::<Result<_, Problems>>()?, row, draft)
             }
             Some(GridKind::Scores) => {
                 let score = |(at, option): &(usize, &str)| {
-                    Ok(((*option).to_owned(), row.amount(*at, 0)?.unwrap_or_default()))
+                    Ok(((*option).to_owned(), self.score(table, row, *at, mapping)?))
                 };
                 filled.iter().map(score).collect::<Result<_, Problems>>()?
             }
-            Some(GridKind::Ticks) => ticked(&filled, row, mapping)?,
+            Some(GridKind::Ticks) => self.ticked(table, row, &filled, mapping)?,
         };
         Ok(if marks.is_empty() {
             Mark::Known(Known::Invalid)
@@ -333,26 +266,74 @@ impl Grid {
         })
     }
 
-    fn rank(&self, table: &Table, row: &Row, at: usize) -> Result<u32, Problems> {
-        let rank = rank_in_cell(row.code(at)).filter(|rank| *rank as usize <= self.columns.len());
-        rank.ok_or_else(|| {
-            let hint = format!(
-                "correct the cell; in the mapping, {} under `[words]` says that it is no rank, and {} under `[ballots]` that the column is no option",
-                line("absent", [row.text(at)]),
-                ignoring(table, at)
-            );
-            row.error(at, &format!("a rank from 1 to {}", self.columns.len()), &hint)
-        })
+    fn rank(
+        &self,
+        table: &Table,
+        row: &Row,
+        at: usize,
+        mapping: &Mapping,
+    ) -> Result<u32, Problems> {
+        match rank_in_cell(row.code(at)) {
+            Some(rank) if rank as usize <= self.columns.len() => Ok(rank),
+            _ => {
+                let misfit = Misfit { cell: row.code(at), at, kind: GridKind::Ranks };
+                let hint = misfit.hint(table, self.positions(), mapping);
+                Err(row.error(at, &format!("a rank from 1 to {}", self.columns.len()), &hint))
+            }
+        }
+    }
+
+    fn score(
+        &self,
+        table: &Table,
+        row: &Row,
+        at: usize,
+        mapping: &Mapping,
+    ) -> Result<Amount, Problems> {
+        let cell = row.code(at);
+        match row.amount(at, 0) {
+            Ok(score) => Ok(score.unwrap_or_default()),
+            Err(problems) if is_number(cell) => Err(problems),
+            Err(_) => labelled_score(cell).ok_or_else(|| {
+                let misfit = Misfit { cell, at, kind: GridKind::Scores };
+                row.error(
+                    at,
+                    "a number of points from 0",
+                    &misfit.hint(table, self.positions(), mapping),
+                )
+            }),
+        }
+    }
+
+    fn ticked(
+        &self,
+        table: &Table,
+        row: &Row,
+        filled: &[(usize, &str)],
+        mapping: &Mapping,
+    ) -> Result<Vec<(String, Amount)>, Problems> {
+        let mut options = Vec::new();
+        for (at, option) in filled {
+            let cell = row.code(*at);
+            let Some(is_ticked) = is_tick(cell, option, mapping) else {
+                let misfit = Misfit { cell, at: *at, kind: GridKind::Ticks };
+                let hint = misfit.hint(table, self.positions(), mapping);
+                return Err(row.error(*at, "a tick or an empty cell", &hint));
+            };
+            if is_ticked {
+                options.push(((*option).to_owned(), Amount::ZERO));
+            }
+        }
+        Ok(options)
+    }
+
+    fn positions(&self) -> impl Iterator<Item = usize> {
+        self.columns.iter().map(|(at, _)| *at)
     }
 }
 
 fn is_skipped(row: &Row, cell: &str, mapping: &Mapping, draft: &mut Draft) -> bool {
-    let is_kept = mapping.ballots.as_ref().is_some_and(|columns| columns.keep.contains(cell));
-    let is_no_mark = matches!(
-        mapping.words.known(cell),
-        Some(Meaning::Absent | Meaning::NotAMember | Meaning::Cast(Answer::Abstain))
-    );
-    if cell.is_empty() || is_kept || !(is_no_mark || is_missing(cell) || is_among(&SKIPPED, cell)) {
+    if cell.is_empty() || !is_no_mark(cell, mapping) {
         return cell.is_empty();
     }
     let hint =
@@ -385,28 +366,14 @@ fn ranking(mut ranks: Vec<(u32, &str)>, row: &Row, draft: &mut Draft) -> Vec<(St
     options
 }
 
-fn ticked(
-    filled: &[(usize, &str)],
-    row: &Row,
-    mapping: &Mapping,
-) -> Result<Vec<(String, Amount)>, Problems> {
-    let mut options = Vec::new();
-    for (at, option) in filled {
-        let cell = row.code(*at);
-        let meaning = mapping.words.known(row.code(*at));
-        let is_tick = TICKS.contains(&cell) || cell == "1" || identity(cell) == identity(option);
-        match meaning {
-            Some(Meaning::Cast(Answer::No)) => {}
-            None if cell == "0" => {}
-            None if !is_tick => {
-                return Err(row.error(
-                    *at,
-                    "a tick or an empty cell",
-                    "list it under `[words]` in the mapping, as `yes` or `no`",
-                ));
-            }
-            _ => options.push(((*option).to_owned(), Amount::ZERO)),
+/// Returns whether a cell approves of an option; `None` if that is not known.
+pub(super) fn is_tick(cell: &str, option: &str, mapping: &Mapping) -> Option<bool> {
+    match mapping.words.known(cell) {
+        Some(meaning) => Some(meaning != Meaning::Cast(Answer::No)),
+        None if cell == "0" => Some(false),
+        None if TICKS.contains(&cell) || cell == "1" || identity(cell) == identity(option) => {
+            Some(true)
         }
+        None => None,
     }
-    Ok(options)
 }

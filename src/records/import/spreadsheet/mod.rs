@@ -2,17 +2,22 @@
 //! some of each.
 
 mod grid;
+mod grid_hints;
 mod headings;
 mod long;
 mod margins;
 mod ordinals;
 mod proposals;
 mod proxies;
+mod rank_columns;
 mod register;
 mod rows;
+mod sample;
 mod scopes;
+mod strays;
 mod wide;
 
+pub(crate) use grid_hints::{Likeness, suggest_mapping};
 pub(crate) use register::join_register;
 
 use super::draft::Draft;

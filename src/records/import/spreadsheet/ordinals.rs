@@ -1,70 +1,240 @@
-//! Reads ranks as people write them: `2`, `2nd`, `Second choice` or `Rank 2`.
+//! Reads ranks and scores as people write them: `2`, `2nd`, `Second choice`, `Rank Two` or
+//! `5 - Excellent`.
 
-const ORDINALS: [&str; 10] =
-    ["first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth"];
+use crate::amount::Amount;
+use std::ops::Range;
+
+const ORDINALS: &str = "first|second|third|fourth|fifth|sixth|seventh|eighth|ninth|tenth|eleventh|twelfth|\
+    thirteenth|fourteenth|fifteenth|sixteenth|seventeenth|eighteenth|nineteenth|twentieth";
+
+const CARDINALS: &str = "one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|thirteen|fourteen|\
+    fifteen|sixteen|seventeen|eighteen|nineteen|twenty";
 
 /// The words beside which a number is a rank.
-const RANK_WORDS: [&str; 5] = ["choice", "preference", "pref", "rank", "ranking"];
+const RANK_WORDS: &str = "choice|preference|pref|rank|ranking";
 
-/// Returns the words of a text in lower case, each with its place. `Rank2` is two words, and `2nd` one.
-fn words(text: &str) -> Vec<(std::ops::Range<usize>, String)> {
-    let mut words = Vec::<(std::ops::Range<usize>, String)>::new();
-    for (at, letter) in text.char_indices().filter(|(_, letter)| letter.is_alphanumeric()) {
-        let goes_on = |word: &str| {
-            !letter.is_ascii_digit() || word.ends_with(|last: char| last.is_ascii_digit())
-        };
-        match words.last_mut().filter(|(place, word)| place.end == at && goes_on(word)) {
-            Some((place, word)) => {
-                place.end += letter.len_utf8();
-                word.extend(letter.to_lowercase());
+/// The words beside which a number may be a rank. `Place 2` may also be a seat or an option.
+const LOOSE_RANK_WORDS: &str = "place|pick|priority|position|option|candidate|nominee|selection|vote|favourite|\
+    favorite|wahl|wunsch|platz|rang|präferenz|priorität|stimme|choix|keuze|opción|preferencia|scelta|val";
+
+/// What may stand before a number, as in `Choice No. 2`.
+const NUMBER_WORDS: &str = "no|nr|number";
+
+/// What else a cell may say about a rank, as in `1 (most preferred)`.
+const PRAISE: &str =
+    "my|the|ranked|most|best|top|high|highest|preferred|important|liked|wanted|desirable";
+
+/// What is said of the last rank, but of the first step of a scale.
+const BLAME: &str = "least|worst|bottom|low|lowest|last";
+
+/// The longest id that may also be a rank or a part of the question, as in `Choice (12)`.
+const MAX_SHORT_ID: usize = 2;
+
+pub(super) fn is_listed(list: &str, word: &str) -> bool {
+    list.split('|').any(|listed| listed == word)
+}
+
+/// A word of a text.
+pub(super) struct Word {
+    place: Range<usize>,
+    /// In lower case.
+    pub text: String,
+}
+
+impl Word {
+    /// Reads `2nd` or `second`.
+    fn ordinal(&self) -> Option<u32> {
+        let digits = ["st", "nd", "rd", "th"].iter().find_map(|end| self.text.strip_suffix(end));
+        digits.and_then(|digits| digits.parse().ok()).or_else(|| self.spelt(ORDINALS))
+    }
+
+    /// Reads `2`, `2nd` or `second`.
+    fn numeral(&self) -> Option<u32> {
+        self.text.parse().ok().or_else(|| self.ordinal())
+    }
+
+    /// Reads `two` as well.
+    fn number(&self) -> Option<u32> {
+        self.numeral().or_else(|| self.spelt(CARDINALS))
+    }
+
+    fn spelt(&self, numbers: &str) -> Option<u32> {
+        numbers.split('|').zip(1..).find(|(word, _)| *word == self.text).map(|(_, number)| number)
+    }
+
+    fn is_in(&self, list: &str) -> bool {
+        is_listed(list, &self.text)
+    }
+}
+
+/// Returns the words of a text. `Rank2` and `FirstChoice` are two words each, and `2nd` is one.
+pub(super) fn words(text: &str) -> Vec<Word> {
+    let mut words = Vec::<Word>::new();
+    let mut previous = ' ';
+    for (at, letter) in text.char_indices() {
+        let begins_word = !previous.is_alphanumeric()
+            || letter.is_ascii_digit() && !previous.is_ascii_digit()
+            || letter.is_uppercase() && previous.is_lowercase();
+        previous = letter;
+        if !letter.is_alphanumeric() {
+            continue;
+        }
+
+        let end = at + letter.len_utf8();
+        match words.last_mut() {
+            Some(word) if !begins_word => {
+                word.place.end = end;
+                word.text.extend(letter.to_lowercase());
             }
-            None => words.push((at..at + letter.len_utf8(), letter.to_lowercase().collect())),
+            _ => words.push(Word { place: at..end, text: letter.to_lowercase().collect() }),
         }
     }
     words
 }
 
-fn ordinal(word: &str) -> Option<u32> {
-    let digits = ["st", "nd", "rd", "th"].iter().find_map(|end| word.strip_suffix(end));
-    let spelt = || (1..).zip(ORDINALS).find(|(_, known)| *known == word).map(|(rank, _)| rank);
-    digits.unwrap_or(word).parse().ok().or_else(spelt)
+/// Reads a cell with one number from 1, and perhaps words of ranks around it.
+pub(crate) fn rank_in_cell(cell: &str) -> Option<u32> {
+    if let Ok(rank) = cell.parse() {
+        return (rank > 0).then_some(rank);
+    }
+    if cell.starts_with('-') || cell.contains(['%', '$', '€', '£']) {
+        return None;
+    }
+
+    let mut rank = None;
+    let mut has_blame = false;
+    for word in words(cell) {
+        if let Some(number) = word.number() {
+            if rank.replace(number).is_some() {
+                return None;
+            }
+        } else if word.is_in(BLAME) {
+            has_blame = true;
+        } else if ![RANK_WORDS, LOOSE_RANK_WORDS, NUMBER_WORDS, PRAISE]
+            .iter()
+            .any(|list| word.is_in(list))
+        {
+            return None;
+        }
+    }
+
+    let least = if has_blame { 2 } else { 1 };
+    rank.filter(|rank| *rank >= least)
 }
 
-/// Reads a cell with one number from 1, and perhaps words around it.
-pub(crate) fn rank_in_cell(cell: &str) -> Option<u32> {
-    let ranks: Vec<_> = words(cell).iter().filter_map(|(_, word)| ordinal(word)).collect();
-    (ranks.len() == 1 && ranks[0] > 0 && !cell.starts_with('-')).then(|| ranks[0])
+/// Reads a step of a scale with its label: `5 - Excellent`, `4 stars` or `Good (4)`.
+pub(super) fn labelled_score(cell: &str) -> Option<Amount> {
+    let is_numeric = |sign: char| sign.is_ascii_digit() || ".,".contains(sign);
+    let start = cell.find(|sign: char| sign.is_ascii_digit())?;
+    let (before, rest) = cell.split_at(start);
+    let (digits, after) = rest.split_at(rest.find(|sign| !is_numeric(sign)).unwrap_or(rest.len()));
+
+    let is_leading = before.is_empty()
+        && !after.starts_with(|sign: char| sign.is_alphanumeric() || sign == '%')
+        && after.contains(char::is_alphabetic);
+    let is_trailing = before.contains(char::is_alphabetic)
+        && ["(", "[", ": ", "= ", " - ", " \u{2013} "].iter().any(|sign| before.ends_with(sign))
+        && ["", ")", "]"].contains(&after);
+    if !(is_leading || is_trailing) || after.contains(|sign: char| sign.is_ascii_digit()) {
+        return None;
+    }
+
+    // Read as one point, `1 - Best` would turn the result upside down.
+    if rank_in_cell(cell) == Some(1) {
+        return None;
+    }
+
+    // Three digits after a comma or a point may be thousands.
+    let digits = digits.trim_end_matches(['.', ',']).replace(',', ".");
+    if digits.split_once('.').is_some_and(|(_, decimals)| decimals.len() > 2) {
+        return None;
+    }
+    Amount::parse(&digits, 0)
+}
+
+/// Splits off the number with which a cast vote record ends each heading, as in `(45)`.
+pub(super) fn split_id(heading: &str) -> Option<(&str, &str)> {
+    let (rest, id) = heading.strip_suffix([')', ']'])?.rsplit_once(['(', '['])?;
+    let is_number = !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_digit());
+    is_number.then_some((rest.trim_end(), id))
 }
 
 /// Splits a heading such as `Mayor, 2nd choice` into its question and its rank. With `may_be_bare`, `2nd` and `Mayor [2]`
 /// are ranks too.
 pub(crate) fn rank_in_heading(heading: &str, may_be_bare: bool) -> Option<(String, u32)> {
-    // Cast vote records end each heading in a number of its own, as in `(5715)`.
-    let without_id = heading
-        .strip_suffix(')')
-        .and_then(|rest| rest.rsplit_once('('))
-        .filter(|(_, id)| id.len() > 2 && id.parse::<u64>().is_ok());
-    let heading = without_id.map_or(heading, |(rest, _)| rest);
-    let words = words(heading);
-    let is_rank_word = |word: &String| RANK_WORDS.contains(&word.as_str());
-    let of_pair = words.windows(2).rev().find_map(|pair| {
-        let [(first, one), (last, other)] = pair else { return None };
-        let rank = ordinal(one)
-            .filter(|_| is_rank_word(other))
-            .or(ordinal(other).filter(|_| is_rank_word(one)))?;
-        Some((first.start..last.end, rank))
-    });
-    let bare = || {
-        let (place, word) = words.last()?;
-        let is_alone = words.len() == 1 || heading[..place.start].ends_with('[');
-        Some((place.clone(), ordinal(word).filter(|_| may_be_bare && is_alone)?))
+    let heading = match split_id(heading) {
+        Some((rest, id)) if id.len() > MAX_SHORT_ID => rest,
+        _ => heading,
     };
-    let (place, rank) = of_pair.or_else(bare)?;
-    let parts = [&heading[..place.start], &heading[place.end..]];
-    let parts = parts.map(|part| {
-        part.trim_matches(|sign: char| sign.is_whitespace() || "[]()-_:,.#".contains(sign))
-    });
-    Some((parts.join(" ").trim().to_owned(), rank))
+    let words = words(heading);
+    let last = words.last()?;
+    let is_bare = may_be_bare && (words.len() == 1 || heading[..last.place.start].ends_with('['));
+
+    // In `Rank 3 of them [First]`, the brackets decide.
+    if is_bare && let Some(rank) = last.ordinal() {
+        return Some((question(heading, &last.place), rank));
+    }
+
+    // In `Rank two of them [Oak]`, the number belongs to the question.
+    let option_start = heading.strip_suffix(']').and_then(|rest| rest.rfind('[')).unwrap_or(0);
+    let number =
+        |word: &Word| if word.place.start >= option_start { word.number() } else { word.numeral() };
+    if let Some((place, rank)) = rank_beside(&words, RANK_WORDS, &number) {
+        return Some((question(heading, &place), rank));
+    }
+
+    if !is_bare {
+        return None;
+    }
+    Some((question(heading, &last.place), last.numeral()?))
+}
+
+/// Splits a heading like [`rank_in_heading`] where its number may mean something else, as in
+/// `Pick 2`, `Chair - Second` or `Chair [Two]`.
+pub(super) fn loose_rank_in_heading(heading: &str) -> Option<(String, u32)> {
+    let words = words(heading);
+    if let Some((place, rank)) = rank_beside(&words, LOOSE_RANK_WORDS, &Word::number) {
+        return Some((question(heading, &place), rank));
+    }
+
+    let first = words.first()?;
+    let last = words.last()?;
+    let (word, rank) = match last.number() {
+        Some(rank) => (last, rank),
+        None => (first, first.ordinal()?),
+    };
+    Some((question(heading, &word.place), rank))
+}
+
+/// Finds the last number beside one of some words, and returns the place of both.
+fn rank_beside(
+    words: &[Word],
+    rank_words: &str,
+    number: &dyn Fn(&Word) -> Option<u32>,
+) -> Option<(Range<usize>, u32)> {
+    let words: Vec<_> = words.iter().filter(|word| !word.is_in(NUMBER_WORDS)).collect();
+
+    let mut found = None;
+    for pair in words.windows(2).rev() {
+        let place = pair[0].place.start..pair[1].place.end;
+        if pair[1].is_in(rank_words) {
+            // `1st choice` is a rank even where another number follows, as in `1st choice 2026`.
+            if let Some(rank) = pair[0].ordinal() {
+                return Some((place, rank));
+            }
+            found = found.or(pair[0].numeral().map(|rank| (place, rank)));
+        } else if pair[0].is_in(rank_words) {
+            found = found.or(number(pair[1]).map(|rank| (place, rank)));
+        }
+    }
+    found
+}
+
+/// Returns a heading without the words of its rank.
+fn question(heading: &str, rank: &Range<usize>) -> String {
+    let is_filler = |sign: char| sign.is_whitespace() || "[]()-_:,.#".contains(sign);
+    let parts = [&heading[..rank.start], &heading[rank.end..]];
+    parts.map(|part| part.trim_matches(is_filler)).join(" ").trim().to_owned()
 }
 
 #[cfg(test)]
@@ -80,6 +250,10 @@ mod tests {
             ("Who should chair in 2026? [3rd preference]", Some(("Who should chair in 2026?", 3))),
             ("Chair [2]", Some(("Chair", 2))),
             ("Governor 2nd Choice (5715)", Some(("Governor", 2))),
+            ("Rank Two", Some(("", 2))),
+            ("1st choice 2026", Some(("2026", 1))),
+            ("Rank 3 of them [First]", Some(("Rank 3 of them", 1))),
+            ("Rank two of them [Oak]", None),
             ("Second reading", None),
             ("Plot 2", None),
         ] {
@@ -92,8 +266,39 @@ mod tests {
     }
 
     #[test]
-    fn a_cell_is_a_rank_only_with_one_number_from_one() {
-        assert_eq!(["2", "2nd choice", "Second", "2 (fair)"].map(rank_in_cell), [Some(2); 4]);
-        assert_eq!(["0", "-1", "1.5", "1;2", "Oak", ""].map(rank_in_cell), [None; 6]);
+    fn a_cell_is_a_rank_only_with_one_number_from_one_among_words_of_ranks() {
+        for cell in
+            ["2", "2nd choice", "Second", "Rank two", "#2", "2 (least preferred)", "2. Wahl"]
+        {
+            assert_eq!(rank_in_cell(cell), Some(2), "{cell}");
+        }
+        for cell in
+            ["0", "-1", "1.5", "1;2", "Oak", "", "p1", "Room 2", "2 (fair)", "1 - Worst", "2%"]
+        {
+            assert_eq!(rank_in_cell(cell), None, "{cell}");
+        }
+    }
+
+    #[test]
+    fn a_score_may_have_a_label_on_either_side() {
+        for cell in
+            ["4 - Good", "4: Good", "4. Good", "4 stars", "Good (4)", "Good - 4", "4,0 (good)"]
+        {
+            assert_eq!(labelled_score(cell), Amount::parse("4", 0), "{cell}");
+        }
+        for cell in [
+            "Good",
+            "p4",
+            "Room 4",
+            "4th",
+            "4b",
+            "-4 (bad)",
+            "Bad (-4)",
+            "4 of 5",
+            "1 - Best",
+            "1,000 trees",
+        ] {
+            assert_eq!(labelled_score(cell), None, "{cell}");
+        }
     }
 }

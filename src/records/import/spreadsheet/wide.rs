@@ -2,6 +2,7 @@
 //! ballots is named and left out.
 
 use super::grid::{self, Grid};
+use super::grid_hints::{self, Likeness};
 use super::headings::WEIGHT;
 use super::margins::{RESULTS, Sorted, is_no, sort_columns};
 use super::rows::{RowReader, ignoring, is_among};
@@ -9,7 +10,7 @@ use super::{listed, proxies, scopes};
 use crate::amount::Amount;
 use crate::import::draft::{Draft, Entry, Known, Mark, identity, update};
 use crate::import::key::Role;
-use crate::import::mapping::{BallotColumns, Mapping};
+use crate::import::mapping::{BallotColumns, GridKind, Mapping};
 use crate::import::source::line;
 use crate::table::{Row, Table};
 use folkmoot_model::scenario::{Figure, Problems};
@@ -36,7 +37,8 @@ pub(crate) fn read(
         Vec::new()
     };
     grids.iter().try_for_each(|grid| grid.note(table, draft))?;
-    warn_of_numbers(table, &sorted, columns, mapping, draft);
+    let likeness = unasked_grid(table, &sorted, columns, mapping);
+    warn_of_numbers(table, &sorted, likeness, columns, mapping, draft);
     let Sorted { mut named, left_out, unread, weight, result, .. } = sorted;
     named.extend(grids.iter().map(|grid| (grid.first_column(), grid.name.as_str())));
     let mut names = BTreeSet::new();
@@ -61,6 +63,7 @@ pub(crate) fn read(
     }
     let mut others = [&left_out[..], &unread].concat();
     let mut reader = RowReader::new(table, columns, &others, mapping, draft);
+    draft.sources.current().likeness = likeness;
     proxies::check(table, columns, &reader)?;
     if let Some(at) = weight {
         let hint = format!("to count heads, add {} under `[ballots]`", ignoring(table, at));
@@ -122,10 +125,28 @@ pub(crate) fn read(
     Ok(true)
 }
 
+/// Returns the grid that the remaining columns look like, if the mapping leaves that open.
+fn unasked_grid(
+    table: &Table,
+    sorted: &Sorted,
+    columns: &BallotColumns,
+    mapping: &Mapping,
+) -> Option<Likeness> {
+    if columns.ranked.is_some() || columns.grid.is_some() || columns.proposal.is_whole() {
+        return None;
+    }
+    let is_open = |(at, name): &(usize, &str)| {
+        !sorted.with_words.contains(at) && !columns.keep.contains(name)
+    };
+    let open: Vec<_> = sorted.named.iter().copied().filter(is_open).collect();
+    grid_hints::likeness(table, &open, mapping)
+}
+
 /// Warns where numbers are taken for options without a word from the mapping, or seem to be ranks.
 fn warn_of_numbers(
     table: &Table,
     sorted: &Sorted,
+    likeness: Option<Likeness>,
     columns: &BallotColumns,
     mapping: &Mapping,
     draft: &mut Draft,
@@ -137,7 +158,10 @@ fn warn_of_numbers(
     if mapping.words.names_answers() {
         return;
     }
-    if may_be_ranked && grid::looks_ranked(table, &sorted.named) {
+
+    // Without `polls`, names under such headings are refused with the same hint.
+    let are_ranks_polls = likeness == Some(Likeness::Of(GridKind::Ranks)) && columns.polls.is_all();
+    if are_ranks_polls || may_be_ranked && grid::looks_ranked(table, &sorted.named) {
         let hint = "under `[ballots]`, `ranked = true` reads the columns as one ranked poll, and `ranked = false` keeps them apart";
         draft.warn(
             table.file,

@@ -32,7 +32,7 @@ fn every_layout_keeps_equal_ranks() {
             LISTS,
         ),
         ("proposal,voter,choice\np,a,1>2>3\np,b,1=2>3\np,c,2>1=3\n", LISTS),
-        ("proposal,voter,choice\np,a,1>2>3\np,b,2~1>3\np,c,2>1~3\n", ""),
+        ("proposal,voter,choice\np,a,1>2>3\np,b,2~1>3\np,c,2>1~3\n", "ballots.polls = true"),
         (
             "proposal,voter,choice\np,a,1. Oak 2. Pine 3. Yew\np,b,1. Oak 1. Pine 3. Yew\np,c,1. Pine 2. Oak 2. Yew\n",
             "ballots.polls = true",
@@ -41,7 +41,7 @@ fn every_layout_keeps_equal_ranks() {
             "proposal,voter,choice,n\np,a,1,1\np,a,2,2\np,a,3,3\np,b,1,1\np,b,2,1\np,b,3,2\np,c,1,2\np,c,2,1\np,c,3,2\n",
             "ballots.rank = 'n'",
         ),
-        ("3 1\n1 1 2 3 0\n1 2=1 3 0\n1 2 1=3 0\n0\nOak\nPine\nYew\nChair\n", ""),
+        ("3 1\n1 1 2 3 0\n1 2=1 3 0\n1 2 1=3 0\n0\nOak\nPine\nYew\nChair\n", "[words]\nyes = 'J'"),
     ] {
         let imported = import(&[("chair.csv", table), ("map.toml", mapping)]);
         assert_eq!(choices(&imported), ["1>2>3", "1~2>3", "2>1~3"], "{table}");

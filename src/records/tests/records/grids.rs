@@ -4,6 +4,7 @@ use crate::{import, rows, try_import};
 use folkmoot_records::Imported;
 
 const RANKED: &str = "[ballots]\nvoter = 'Voter'\nranked = true";
+const SCORES: &str = "[ballots]\nvoter = 'Voter'\ngrid = 'scores'";
 
 fn read(table: &str, mapping: &str) -> Imported {
     import(&[("chair.csv", table), ("map.toml", mapping)])
@@ -26,6 +27,16 @@ fn every_layout_gives_the_same_rankings() {
         "Voter,1st Choice,2nd Choice,3rd Choice\na,Oak,Pine,Yew\nb,Yew,,oak\nc,,,\n",
         "Voter,Rank 2,Rank 1,Rank 3\na,Pine,Oak,Yew\nb,undervote,Yew,Oak\n",
         "Voter,1,2,3\na,Oak,Pine,Yew\nb,Yew,Yew,Oak\n",
+        "Voter,Rank One,Rank Two,Rank Three\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
+        "Voter,FirstChoice,SecondChoice,ThirdChoice\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
+        "Voter,Choice No. 1,Choice No. 2,Choice No. 3\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
+        "Voter,Choice (1),Choice (2),Choice (3)\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
+        "Voter,chair Choice 1 (5),chair Choice 2 (50),chair Choice 3 (105)\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
+        "Voter,1st Choice [7],2nd Choice [8],3rd Choice [9]\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
+        "Voter,chair [First],chair [Second],chair [Third]\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
+        "Voter,chair - First,chair - Second,chair - Third\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
+        "Voter,Pick 1,Pick 2,Pick 3\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
+        "Voter,Oak,Pine,Yew\na,1 (most preferred),2,3 - Last\nb,2,No opinion,1\n",
         "Voter,Oak,Pine,Yew\na,1,2,3\nb,3,,1\n",
         "Voter,Oak,Pine,Yew\na,1.0,2.0,3.0\nb,2.0,,1.0\n",
         "Voter,Remarks,chair [Oak],chair [Pine],chair [Yew]\na,late,First choice,2nd,3\nb,,2nd,N/A,1st\n",
@@ -93,4 +104,123 @@ fn rows_that_look_ranked_get_the_key_as_a_hint() {
         imported.summary.warnings == 1
             && format!("{:?}", imported.notes).contains("`ranked = true`")
     );
+}
+
+#[test]
+fn a_number_in_brackets_that_tells_two_polls_apart_is_no_id() {
+    let table = "Voter,Choice 1 (1),Choice 2 (1),Choice 1 (2),Choice 2 (2)\na,Oak,Yew,Elm,Ash\n";
+    assert_eq!(ballots(&read(table, RANKED)), "1: Oak|Yew; 2: Elm|Ash = 1>2; 1>2");
+}
+
+#[test]
+fn numbered_headings_above_ranks_are_options() {
+    let table = "Voter,Option 1,Option 2\na,2,1\nb,1,2\n";
+    assert_eq!(ballots(&read(table, RANKED)), "chair: Option 1|Option 2 = 2>1; 1>2");
+}
+
+#[test]
+fn a_score_may_have_a_label() {
+    let table = "Voter,Oak,Pine\na,5 - Excellent,Weak (2)\nb,3,4 stars\n";
+    assert_eq!(ballots(&read(table, SCORES)), "chair: Oak|Pine = 1:5 2:2; 1:3 2:4");
+}
+
+#[test]
+fn a_column_that_describes_the_voter_is_left_out_with_a_warning() {
+    for (heading, one, other) in [
+        ("precinct_id", "p1", "p2"),
+        ("Table", "1", "3"),
+        ("Class", "7", "8b"),
+        ("Ballot Style", "1", "1"),
+    ] {
+        let imported =
+            read(&format!("Voter,Oak,{heading},Pine\na,1,{one},2\nb,2,{other},1\n"), RANKED);
+        assert_eq!(ballots(&imported), "chair: Oak|Pine = 1>2; 2>1", "{heading}");
+        assert_eq!(imported.summary.warnings, 1, "{heading}");
+    }
+}
+
+#[test]
+fn such_a_heading_is_an_option_if_the_rankings_need_it() {
+    let table = "Voter,Table,Lamp,Sofa\na,1,2,3\nb,2,3,1\n";
+    assert_eq!(ballots(&read(table, RANKED)), "chair: Table|Lamp|Sofa = 1>2>3; 3>1>2");
+}
+
+#[test]
+fn any_other_stray_column_is_refused_with_the_line_that_leaves_it_out() {
+    for (table, mapping, line) in [
+        ("Voter,Hall,Oak,Pine\na,h1,1,2\nb,h2,2,1\n", RANKED, r#"ignore = "Hall""#),
+        ("Voter,Hall,Oak,Pine\na,1,1,2\nb,1,2,1\n", RANKED, r#"ignore = "Hall""#),
+        ("Voter,Hall,Oak,Pine\na,3,1,2\nb,9,2,1\n", RANKED, r#"ignore = "Hall""#),
+        (
+            "Voter,Hall,Oak,Pine,Wing\na,1,1,2,2\nb,1,2,1,1\n",
+            RANKED,
+            r#"ignore = ["Hall", "Wing"]"#,
+        ),
+        (
+            "Voter,Hall,Oak,Pine,Wing\na,h1,1,2,W2\nb,h1,2,1,W1\n",
+            RANKED,
+            r#"ignore = ["Hall", "Wing"]"#,
+        ),
+        ("Voter,Table,Oak,Pine\na,9,1,2\nb,8,2,1\n", SCORES, r#"ignore = "Table""#),
+        ("Voter,Hall,Oak,Pine\na,3 - North,1,2\nb,4 - South,2,1\n", SCORES, r#"ignore = "Hall""#),
+        ("Voter,Hall,Oak,Pine\na,h1,1,2\nb,h2,2,1\n", SCORES, r#"ignore = "Hall""#),
+    ] {
+        let message = try_import(&[("chair.csv", table), ("map.toml", mapping)]).unwrap_err();
+        assert!(message.contains(line), "{message}");
+
+        let imported = read(table, &format!("{mapping}\n{line}"));
+        assert!(ballots(&imported).starts_with("chair: Oak|Pine = "), "{table}");
+    }
+}
+
+#[test]
+fn keep_confirms_an_option_that_shares_ranks() {
+    let table = "Voter,Elm,Oak,Pine\na,1,1,2\nb,1,2,1\n";
+    let imported = read(table, &format!("{RANKED}\nkeep = 'Elm'"));
+    assert_eq!(ballots(&imported), "chair: Elm|Oak|Pine = 1~2>3; 1~3>2");
+}
+
+#[test]
+fn a_table_that_looks_like_a_grid_is_refused_with_the_line_that_reads_it() {
+    for (table, line) in [
+        ("Voter,chair [First],chair [Second]\na,Oak,Pine\nb,Pine,Oak\n", "ranked = true"),
+        ("Voter,Pick 1,Pick 2\na,Oak,Pine\nb,Pine,Oak\n", "ranked = true"),
+        ("Voter,Oak,Pine\na,1st choice,2nd choice\nb,2nd choice,1st choice\n", "ranked = true"),
+        (
+            "Voter,Oak,Pine\na,5 - Excellent,1 - Poor\nb,4 - Good,5 - Excellent\n",
+            r#"grid = "scores""#,
+        ),
+        ("Voter,Oak,Pine\na,x,\nb,x,x\n", r#"grid = "ticks""#),
+    ] {
+        let unmapped = try_import(&[("chair.csv", table)]).unwrap_err();
+        assert!(unmapped.contains(r#"voter = "Voter""#) && unmapped.contains(line), "{unmapped}");
+
+        let mapping = "[ballots]\nvoter = 'Voter'";
+        let mapped = try_import(&[("chair.csv", table), ("map.toml", mapping)]).unwrap_err();
+        assert!(mapped.contains(line) && !mapped.contains("polls = true"), "{mapped}");
+
+        let imported = read(table, &format!("{mapping}\n{line}"));
+        assert!(ballots(&imported).starts_with("chair: Oak|Pine = "), "{table}");
+    }
+}
+
+#[test]
+fn ranks_and_scores_are_not_taken_for_each_other() {
+    for (table, mapping, line) in [
+        ("Voter,Oak,Pine\na,2 - Good,1 - Poor\n", RANKED, r#"grid = "scores""#),
+        ("Voter,Oak,Pine\na,2 - Worst,1 - Best\n", SCORES, "ranked = true"),
+    ] {
+        let message = try_import(&[("chair.csv", table), ("map.toml", mapping)]).unwrap_err();
+        assert!(message.contains(line), "{message}");
+    }
+}
+
+#[test]
+fn numbered_motions_are_not_offered_as_ranks() {
+    for headings in ["1,2", "Vote 1,Vote 2"] {
+        let table = format!("Voter,{headings}\na,Ja,Ja\nb,Nein,Ja\n");
+        let files = [("chair.csv", table.as_str()), ("map.toml", "ballots.voter = 'Voter'")];
+        let message = try_import(&files).unwrap_err();
+        assert!(!message.contains("ranked"), "{message}");
+    }
 }

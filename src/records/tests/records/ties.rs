@@ -112,7 +112,7 @@ fn every_method_counts_or_refuses_any_poll() {
     let weights = prop::sample::select(&["0", "0.5", "1", "1", "3", "1000000000"][..]);
     let polls = (
         prop::collection::vec((weights, options), 1..6),
-        0..4_usize,
+        0..5_usize,
         [prop::option::of(1..8_u32), prop::option::of(0..4_u32), prop::option::of(0..40_u32)],
         prop::collection::vec(0..20_u32, 6),
     );
@@ -121,7 +121,7 @@ fn every_method_counts_or_refuses_any_poll() {
         TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));
     let counted = std::cell::RefCell::new(std::collections::BTreeSet::new());
     let outcome = runner.run(&polls, |(ballots, form, numbers, costs)| {
-        let (value, between) = [("", ">"), ("", "+"), ("=2", " "), (":1", " ")][form];
+        let (value, between) = [("", ">"), ("", "+"), ("=2", " "), (":1", " "), ("", "~")][form];
         let choice = |options: &[u32]| {
             options.iter().map(|it| format!("{it}{value}")).collect::<Vec<_>>().join(between)
         };
