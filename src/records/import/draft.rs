@@ -151,6 +151,8 @@ pub(crate) struct Draft {
     pub has_noted_lists: bool,
     pub has_noted_pause: bool,
     pub notes: Vec<Problem>,
+    /// How to read the ballots that a table seems to have, which was taken for a register.
+    pub suggested_mapping: Option<String>,
     /// The events of contracts, until all files are read.
     pub ledger: super::formats::Ledger,
 }

@@ -196,6 +196,7 @@ fn finish(
                 named.join("`, `")
             ),
         };
+        let hint = draft.suggested_mapping.unwrap_or(hint);
         let mut none = invalid(&name, "ballots", "none", &hint);
         // They say what was skipped, such as the events of a contract that needs a mapping.
         none.0.extend(draft.notes.into_iter().filter(|note| note.message.starts_with("skipping")));
@@ -338,7 +339,9 @@ fn read_file(
     draft.sources.begin(file);
     draft.size.add_file(&bytes);
     let Some(bytes) = formats::read_text(file, bytes, draft)? else { return Ok(None) };
-    let mapped = mapped_headings(mapping).concat();
+    let mut mapped = mapped_headings(mapping).concat();
+    // Any row with a gap would pass for the headings.
+    mapped.retain(|heading| !heading.is_empty());
     let score = |cell: &str| {
         if mapped.iter().any(|heading| heading.to_lowercase() == cell.to_lowercase()) {
             10

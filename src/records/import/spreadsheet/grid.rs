@@ -24,6 +24,7 @@ use crate::import::words::Meaning;
 use crate::table::{Row, Table};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::Problems;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Headings that number or count ballots.
 const NO_OPTIONS: [&str; 6] = ["ballot", "ballot id", "ballot no", "count", "serial", "respondent"];
@@ -108,11 +109,7 @@ pub(crate) fn take(
         let mut groups: Vec<_> =
             of_questions.into_iter().filter(|(_, group)| group.len() > 1).collect();
         if groups.is_empty() && grids.is_empty() {
-            let options =
-                strays::options_among(table, rest.iter().map(|(at, _)| *at), kind, mapping)?;
-            let named = rest.iter().filter(|(at, _)| options.contains(at));
-            groups
-                .push((String::new(), named.map(|(at, name)| (*at, (*name).to_owned())).collect()));
+            groups.push((String::new(), plain_options(table, &rest, sorted, kind, mapping)?));
             check_options(table, &groups[0].1, kind)?;
         }
         grids.extend(groups.into_iter().map(|(name, columns)| Grid {
@@ -137,6 +134,26 @@ pub(crate) fn take(
         table.file_stem().clone_into(&mut grid.name);
     }
     Ok(grids)
+}
+
+/// Returns the options of a grid whose headings name no question. `free`: the columns that may be
+/// options.
+fn plain_options(
+    table: &Table,
+    free: &[(usize, &str)],
+    sorted: &mut Sorted,
+    kind: GridKind,
+    mapping: &Mapping,
+) -> Result<Vec<(usize, String)>, Problems> {
+    let mut names: BTreeMap<_, _> = free.iter().copied().collect();
+    if kind == GridKind::Ranks {
+        // The rankings show whether `Ward` is a candidate.
+        names.extend(sorted.left_out.iter().map(|at| (*at, table.columns[*at].as_str())));
+    }
+
+    let options = strays::options_among(table, names.keys().copied(), kind, mapping)?;
+    sorted.left_out.retain(|at| !options.contains(at));
+    Ok(options.into_iter().map(|at| (at, names[&at].to_owned())).collect())
 }
 
 /// Splits `Chair [Oak]`, as Google Forms has it, or `Chair - Oak`, as Qualtrics does.
@@ -197,7 +214,7 @@ impl Grid {
 
     /// Says how its columns are read.
     pub(crate) fn note(&self, table: &Table, draft: &mut Draft) -> Result<(), Problems> {
-        let mut known = std::collections::BTreeSet::new();
+        let mut known = BTreeSet::new();
         if let Some(twice) = self.options().find(|option| !known.insert(identity(option))) {
             return Err(crate::invalid(
                 table.file,

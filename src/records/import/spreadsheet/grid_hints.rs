@@ -1,11 +1,9 @@
 //! Suggests the lines of a mapping for a table whose ballots seem to take several columns.
 
-use super::margins::is_no;
 use super::ordinals::{is_listed, words};
 use super::rank_columns;
 use super::sample::{self, Column, is_number, is_rank, is_score};
 use super::strays::{also_ignoring, fits, is_suspect};
-use crate::import::key::Role;
 use crate::import::mapping::{GridKind, Mapping};
 use crate::import::readings::TICKS;
 use crate::import::source::line;
@@ -66,11 +64,13 @@ fn likeness_of_cells(columns: &[Column]) -> Option<Likeness> {
     let n_numbers = n_with_only(&is_number);
     let n_ranks_in_words = n_with_only(&|cell| is_rank(cell) || is_number(cell)) - n_numbers;
     let n_labelled = n_with_only(&is_score) - n_numbers;
+    // Many scales label only their ends.
+    let has_labelled_ends = n_labelled > n_with_only(&|cell| is_score(cell) && !is_number(cell));
     let is_small = |cell: &str| cell.parse::<u32>().is_ok_and(|number| number <= MAX_LIKELY_MARK);
 
     if n_ranks_in_words > 0 && n_ranks_in_words >= n_labelled && n_ranks_in_words + n_numbers > 1 {
         Some(Likeness::Of(GridKind::Ranks))
-    } else if n_labelled > 1 {
+    } else if n_labelled > 1 || n_labelled + n_numbers > 1 && has_labelled_ends {
         Some(Likeness::Of(GridKind::Scores))
     } else if n_with_only(&|cell| TICKS.contains(&cell)) > 1 {
         Some(Likeness::Of(GridKind::Ticks))
@@ -85,8 +85,7 @@ fn likeness_of_cells(columns: &[Column]) -> Option<Likeness> {
 /// columns.
 pub(crate) fn suggest_mapping(table: &Table, mapping: &Mapping) -> Option<String> {
     let headings = table.columns.iter().map(String::as_str).enumerate();
-    let is_free = |heading: &str| !is_no(Role::Proposal, heading) && !is_suspect(heading);
-    let free: Vec<_> = headings.filter(|(_, heading)| is_free(heading)).collect();
+    let free: Vec<_> = headings.filter(|(_, heading)| !is_suspect(heading)).collect();
     let advice = likeness(table, &free, mapping)?.advice();
 
     let columns = sample::read(table, 0..table.columns.len(), mapping);
@@ -140,7 +139,7 @@ impl Misfit<'_> {
         let strays: Vec<_> = columns.iter().filter(is_stray).map(|column| column.heading).collect();
         let heading = table.columns[at].as_str();
         let has_options = columns.len() >= strays.len() + 2;
-        if strays.contains(&heading) && has_options {
+        if strays.contains(&heading) && has_options && cell != "0" {
             let ignore = also_ignoring(&strays, mapping);
             return format!(
                 "if that is no option, add {ignore} under `[ballots]`; otherwise correct the cells"
@@ -161,8 +160,13 @@ impl Misfit<'_> {
                 line("absent", [cell])
             ),
         };
+        let correction = if kind == GridKind::Ticks || is_number(cell) {
+            "correct the cell"
+        } else {
+            "write the cell as a number"
+        };
         format!(
-            "correct the cell; in the mapping, {ignore} under `[ballots]` says that the column is no option, or {meaning}"
+            "{correction}; in the mapping, {ignore} under `[ballots]` says that the column is no option, or {meaning}"
         )
     }
 }

@@ -96,6 +96,9 @@ pub(crate) fn read_guessed(
     let is_holders = holders.headings().is_empty()
         && (is_free || mapping.holders.is_some() || table.columns.len() == 2);
     let Some(columns) = holders.fitted(table).filter(|_| is_holders) else { return Ok(false) };
+    if draft.suggested_mapping.is_none() {
+        draft.suggested_mapping = suggest_mapping(table, mapping);
+    }
     register::read(table, &columns, mapping, draft)?;
     Ok(true)
 }

@@ -154,7 +154,8 @@ pub(super) fn labelled_score(cell: &str) -> Option<Amount> {
 
 /// Splits off the number with which a cast vote record ends each heading, as in `(45)`.
 pub(super) fn split_id(heading: &str) -> Option<(&str, &str)> {
-    let (rest, id) = heading.strip_suffix([')', ']'])?.rsplit_once(['(', '['])?;
+    let (rest, id) =
+        heading.strip_suffix([')', ']', '）', '］'])?.rsplit_once(['(', '[', '（', '［'])?;
     let is_number = !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_digit());
     is_number.then_some((rest.trim_end(), id))
 }

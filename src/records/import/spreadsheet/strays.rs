@@ -3,8 +3,10 @@
 
 use super::grid::{is_tick, question_and_option};
 use super::listed;
+use super::margins::is_no;
 use super::ordinals::{is_listed, labelled_score, rank_in_cell, words};
 use super::sample::{self, Column, is_number, is_score};
+use crate::import::key::Role;
 use crate::import::mapping::{GridKind, Mapping};
 use crate::import::source::line;
 use crate::table::Table;
@@ -49,7 +51,7 @@ fn judge(heading: &str) -> Heading {
 
     if is_id || are_known && has(ABOUT_BALLOTS) {
         Heading::NoOption
-    } else if are_known && has(ABOUT_VOTERS) || heading == "#" {
+    } else if are_known && has(ABOUT_VOTERS) || heading == "#" || is_no(Role::Proposal, heading) {
         Heading::Doubtful
     } else {
         Heading::Other
@@ -114,10 +116,8 @@ pub(super) fn options_among(
     let is_doubtful = |column: &Column| is_suspect(column.heading) && !is_kept(column, mapping);
     let doubtful: Vec<_> = match kind {
         GridKind::Ranks => {
-            let effect = Ranks::of(&columns).without(&|nth| is_doubtful(&columns[nth]));
-            if effect.n_spoilt <= effect.n_mended {
-                columns.retain(|column| !is_doubtful(column));
-            }
+            let unneeded = unneeded(&columns, &is_doubtful);
+            columns.retain(|column| !unneeded.contains(&column.at));
             breaking_rankings(&columns, mapping)
         }
         GridKind::Scores => {
@@ -173,6 +173,27 @@ fn has_own_labels(column: &Column, columns: &[Column]) -> bool {
         && (others().all(is_number) || others().any(contradicts))
 }
 
+/// Returns the positions of the doubtful columns that the rankings do not need. Of none, each alone
+/// and all of them, those stay with which most rows have neither gaps nor equal ranks.
+fn unneeded(columns: &[Column], is_doubtful: &dyn Fn(&Column) -> bool) -> Vec<usize> {
+    let (doubtful, certain): (Vec<_>, Vec<_>) =
+        columns.iter().partition(|column| is_doubtful(column));
+    let n_strict_with = |added: &[&Column]| Ranks::of(&[&certain, added].concat()).n_strict();
+
+    let mut needed = &doubtful[..0];
+    let mut most_strict = n_strict_with(needed);
+    for added in doubtful.chunks(1).take(MAX_SEARCHED).chain([&doubtful[..]]) {
+        let n_strict = n_strict_with(added);
+        if n_strict > most_strict {
+            most_strict = n_strict;
+            needed = added;
+        }
+    }
+
+    let positions = doubtful.iter().map(|column| column.at);
+    positions.filter(|at| needed.iter().all(|column| column.at != *at)).collect()
+}
+
 /// The ranks in the cells of each row.
 struct Ranks(Vec<Vec<Option<u32>>>);
 
@@ -188,11 +209,15 @@ struct Effect {
 }
 
 impl Ranks {
-    fn of(columns: &[Column]) -> Ranks {
+    fn of(columns: &[&Column]) -> Ranks {
         let n_rows = columns.first().map_or(0, |column| column.cells.len());
         let row =
             |nth: usize| columns.iter().map(|column| rank_in_cell(&column.cells[nth])).collect();
         Ranks((0..n_rows).map(row).collect())
+    }
+
+    fn n_strict(&self) -> usize {
+        self.0.iter().filter(|row| is_strict(row.iter().flatten().copied().collect())).count()
     }
 
     /// Compares the rows with and without some columns, which are counted from 0.
@@ -226,7 +251,7 @@ fn is_strict(mut ranks: Vec<u32>) -> bool {
 /// Returns the columns without which equal ranks turn into plain rankings. Leaving out a real
 /// option does the opposite: it opens a gap wherever that option is not last.
 fn breaking_rankings<'c, 't>(columns: &'c [Column<'t>], mapping: &Mapping) -> Vec<&'c Column<'t>> {
-    let ranks = Ranks::of(columns);
+    let ranks = Ranks::of(&columns.iter().collect::<Vec<_>>());
     let n_columns = columns.len();
 
     let mut best = Vec::new();

@@ -32,6 +32,7 @@ fn every_layout_gives_the_same_rankings() {
         "Voter,Choice No. 1,Choice No. 2,Choice No. 3\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
         "Voter,Choice (1),Choice (2),Choice (3)\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
         "Voter,chair Choice 1 (5),chair Choice 2 (50),chair Choice 3 (105)\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
+        "Voter,Choice 1 （7）,Choice 2 （8）,Choice 3 （9）\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
         "Voter,1st Choice [7],2nd Choice [8],3rd Choice [9]\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
         "Voter,chair [First],chair [Second],chair [Third]\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
         "Voter,chair - First,chair - Second,chair - Third\na,Oak,Pine,Yew\nb,Yew,Oak,\n",
@@ -146,6 +147,12 @@ fn such_a_heading_is_an_option_if_the_rankings_need_it() {
 }
 
 #[test]
+fn a_candidate_called_ward_is_told_from_the_number_of_a_table() {
+    let table = "Voter,Table,Oak,Ward,Elm\na,1,1,2,3\nb,1,2,1,3\nc,2,3,1,2\n";
+    assert_eq!(ballots(&read(table, RANKED)), "chair: Oak|Ward|Elm = 1>2>3; 2>1>3; 2>3>1");
+}
+
+#[test]
 fn any_other_stray_column_is_refused_with_the_line_that_leaves_it_out() {
     for (table, mapping, line) in [
         ("Voter,Hall,Oak,Pine\na,h1,1,2\nb,h2,2,1\n", RANKED, r#"ignore = "Hall""#),
@@ -190,6 +197,11 @@ fn a_table_that_looks_like_a_grid_is_refused_with_the_line_that_reads_it() {
             "Voter,Oak,Pine\na,5 - Excellent,1 - Poor\nb,4 - Good,5 - Excellent\n",
             r#"grid = "scores""#,
         ),
+        ("Voter,Oak,Pine\na,5 - Excellent,2\nb,3,4\n", r#"grid = "scores""#),
+        (
+            "Voter,Shares,chair [First],chair [Second]\na,5,Oak,Pine\nb,4,Pine,Oak\n",
+            "ranked = true",
+        ),
         ("Voter,Oak,Pine\na,x,\nb,x,x\n", r#"grid = "ticks""#),
     ] {
         let unmapped = try_import(&[("chair.csv", table)]).unwrap_err();
@@ -223,4 +235,12 @@ fn numbered_motions_are_not_offered_as_ranks() {
         let message = try_import(&files).unwrap_err();
         assert!(!message.contains("ranked"), "{message}");
     }
+}
+
+#[test]
+fn an_empty_heading_in_the_mapping_does_not_make_a_ballot_the_headings() {
+    let table = "Voter,Oak,Pine,Yew\na,1,2,3\nb,,1,2\nc,3,2,1\n";
+    let message = try_import(&[("chair.csv", table), ("map.toml", &RANKED.replace("Voter", ""))])
+        .unwrap_err();
+    assert!(message.contains("`Voter`, `Oak`"), "{message}");
 }
