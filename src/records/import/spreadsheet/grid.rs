@@ -373,7 +373,7 @@ fn ranking(mut ranks: Vec<(u32, &str)>, row: &Row, draft: &mut Draft) -> Vec<(St
                     "it does not say which options share the rank, so no method can count further";
                 draft.warn(&row.place(), "counting a ballot only up to an overvote", hint);
                 return options;
-            } else if options.iter().any(|(known, _)| identity(known) == identity(option)) {
+            } else if options.iter().any(|(known, _)| is_same_name(known, option)) {
                 draft.note_second_mention(&row.place());
             } else {
                 options.push(((*option).to_owned(), rank));
@@ -381,6 +381,14 @@ fn ranking(mut ranks: Vec<(u32, &str)>, row: &Row, draft: &mut Draft) -> Vec<(St
         }
     }
     options
+}
+
+/// Compares two names by their [`identity`], which plain letters do not need to build.
+fn is_same_name(one: &str, other: &str) -> bool {
+    if one.is_ascii() && other.is_ascii() {
+        return one.eq_ignore_ascii_case(other);
+    }
+    identity(one) == identity(other)
 }
 
 /// Returns whether a cell approves of an option; `None` if that is not known.
