@@ -67,7 +67,9 @@ pub(crate) fn names(term: &Term, path: &str, scenario: &Scenario) -> Vec<String>
 
 /// Returns a plausible value of a key, as TOML.
 pub(crate) fn example(term: &Term, path: &str, scenario: &Scenario) -> String {
-    let required = term.settings.iter().filter(|setting| setting.required);
+    // An election that leaves its ballot unsaid is warned of.
+    let required =
+        term.settings.iter().filter(|it| it.required || it.path == "bodies.*.elected.ballot");
     let middle = term.stops.get(term.stops.len() / 2).copied();
     let value = match (form(term), term.options.first()) {
         _ if !term.settings.is_empty() && !has_short_form(term) => {

@@ -134,6 +134,7 @@ impl Resolver<'_, '_> {
             elected.nomination,
             "omit `nomination` if anybody may stand",
         );
+        self.check_ballot_is_stated(&path, elected.seats);
         self.check_by_elections(&path, elected);
         self.check_electors_meet(&path, elected);
         Election {
@@ -163,6 +164,19 @@ impl Resolver<'_, '_> {
             terms: elected.terms,
             recall,
         }
+    }
+
+    /// Warns where the default decides, because bylaws usually give one vote for each seat.
+    fn check_ballot_is_stated(&mut self, path: &str, seats: u32) {
+        if seats < 2 || self.document.says(&format!("{path}.ballot")) {
+            return;
+        }
+
+        let message =
+            format!("each elector has one vote for all {seats} seats, because `ballot` is not set");
+        let hint = "for one vote for each seat, add `ballot = \"block\"`; for one vote in all, `ballot = \"single\"`; \
+                    for ranked ballots, `\"ranked\"` or `\"stv\"`";
+        self.warn(path, message, hint);
     }
 
     fn check_by_elections(&mut self, path: &str, elected: &Election<String, Length, ProposedFile>) {
