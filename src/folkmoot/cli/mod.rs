@@ -68,7 +68,8 @@ Examples:
   folkmoot new partnership           write a scenario file to start from
   folkmoot run partnership.toml      simulate it: who holds power, and how much gets done
   folkmoot new board_approval        a second rule set; `folkmoot new --list` shows all of them
-  folkmoot compare partnership.toml board_approval.toml   both, with the same random numbers";
+  folkmoot compare partnership.toml board_approval.toml   both, with the same random numbers
+  folkmoot sensitivity partnership.toml --rules           search for better rules";
 
 /// Stands below the help of verbs that run many runs, too.
 const EXIT_CODES: &str = "\

@@ -4,8 +4,8 @@
 use crate::cli::Failure;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 
-/// Commands, with other names that users may try.
-const COMMAND_SYNONYMS: [(&str, &str); 8] = [
+/// Commands, some with their arguments, and other names that users may try.
+const COMMAND_SYNONYMS: [(&str, &str); 13] = [
     ("run", "simulate sim start exec execute go"),
     ("new", "init create example list"),
     ("check", "lint test"),
@@ -14,6 +14,17 @@ const COMMAND_SYNONYMS: [(&str, &str); 8] = [
     ("plot", "graph chart"),
     ("trace", "story"),
     ("compare", "diff"),
+    (
+        "sensitivity SCENARIO --rules",
+        "optimize optimise optimizer optimiser suggest improve recommend search tune better",
+    ),
+    ("sensitivity SCENARIO --rules --front", "pareto front"),
+    (
+        "stress",
+        "attack attacks adversary exploit fraud theft capture redteam red-team remedy remedies",
+    ),
+    ("stress SCENARIO --goal tactics", "bloc blocs tactics coalition coalitions faction factions"),
+    ("serve", "workbench gui ui web browser"),
 ];
 
 /// Converts an error of the parser; `verb` is the first word of the line.

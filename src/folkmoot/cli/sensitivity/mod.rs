@@ -50,9 +50,11 @@ and plots/front in output/SCENARIO-front. With --json:
 
 For a scenario, every parameter left at its default (`folkmoot check --resolved` shows them) is
 halved and doubled, or moved as far as the scenario allows, one at a time and with common random
-numbers. This tornado analysis goes to output/SCENARIO-assumptions as sensitivity.csv (the columns
-below; measure: half, double; estimate: the paired difference; at: the value used) and
-plots/tornado.svg and .png. To find interactions between parameters, use a Morris screening.
+numbers. A few have a plausible range of their own and go to its ends instead, such as
+`leverage.accommodation` to 20 % and 80 %. This tornado analysis goes to output/SCENARIO-assumptions
+as sensitivity.csv (the columns below; measure: half for the lower value, double for the higher;
+estimate: the paired difference; at: the value used) and plots/tornado.svg and .png. To find
+interactions between parameters, use a Morris screening.
 
 For a sweep, the method depends on the design.
   { morris = { walks = 20 } }   elementary effects: mu* is the mean absolute change in the metric
@@ -101,7 +103,7 @@ for a scenario {scenario, seed, replicates, model_version, runs_failed, idle: [p
 Exit codes: 0 success, 1 failure, 2 invalid input,
 3 some runs failed and the rest are complete, 130 interrupted (repeat the command to continue).";
 
-/// Estimate which inputs each metric depends on, with confidence intervals
+/// Search for better rules (--rules), or estimate which inputs each metric depends on
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Args {

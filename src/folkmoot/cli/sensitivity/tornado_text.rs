@@ -31,7 +31,7 @@ pub(crate) fn render(report: &TornadoReport, all: bool, command: &str) -> String
         report.found.outcomes.iter().map(|outcome| describe_finding(report, outcome)).collect();
     let of = if all { "parameters of the scenario" } else { "parameters left at their defaults" };
     let how = format!(
-        "{} The {of} were halved and doubled one at a time, or moved as far as the scenario allows. In brackets: 95 \
+        "{} The {of} were halved and doubled one at a time, or moved as far as is plausible or allowed. In brackets: 95 \
              % intervals of the paired difference; * significant at 95 % after Holm's adjustment over all variants.",
         describe_runs(report)
     );

@@ -44,7 +44,8 @@ Examples:
 
 It tries named attacks by one member, by two, by more, and by a stranger who buys votes or joins. A
 search then checks the best of each; `--search-runs` bounds only that. Each answer is shown and saved
-when it is known, so an interruption leaves the best report so far.
+when it is known, so an interruption leaves the best report so far. Remedies take most of the time,
+and larger organisations take longer; `--no-mitigations` gives a first look.
 
 Goals, and what counts as a successful attack:
   money       more than `captured.drained_above` of all money is stolen (10 % if that is not set)
@@ -74,9 +75,14 @@ on failure {error: {place, found, expected, hint}}.
 Exit codes: 0 success, whether or not attacks were found; 1 failure; 2 invalid input;
 4 a limit is broken, or not shown to hold; 130 interrupted (continue with `--resume`).";
 
-/// Find what one dishonest member, two or a stranger can take, and the rule change that helps most
+/// The shared help of `--honest` says that nobody is dishonest, which this command goes on to undo.
+const HONEST_HELP: &str =
+    "Remove the scenario's own attack plan; the search still tries its attacks";
+
+/// Find what dishonest members, a stranger or voting blocs can take, and the rule change that helps
+/// most
 #[derive(clap::Args)]
-#[command(after_help = EXAMPLES)]
+#[command(after_help = EXAMPLES, mut_arg("honest", |arg| arg.help(HONEST_HELP)))]
 pub(crate) struct Args {
     /// The scenario file
     scenario: PathBuf,
