@@ -111,6 +111,14 @@ impl Problem {
         format!("{picture}\n{}\n", renderer.render(&[hint]))
     }
 
+    /// Returns whether one of the others has the same message for the same place.
+    pub(crate) fn is_among(&self, others: &[Problem]) -> bool {
+        let place = (&self.span, &self.file, &self.text);
+        others
+            .iter()
+            .any(|it| it.message == self.message && (&it.span, &it.file, &it.text) == place)
+    }
+
     /// The hint; whoever gets none can still look at how others write it.
     fn hint_or_default(&self) -> &str {
         self.hint
@@ -167,17 +175,22 @@ pub struct Problems(pub Vec<Problem>);
 impl Problems {
     /// The problems as a terminal shows them, with a blank line between two.
     pub fn render(&self, colour: bool) -> String {
-        self.0.iter().map(|problem| problem.render(colour)).collect::<Vec<_>>().join("\n")
+        self.distinct().map(|problem| problem.render(colour)).collect::<Vec<_>>().join("\n")
     }
 
     /// `{"error": {place, found, expected, hint}}` with the first; all of them under `errors` if
     /// there are several.
     pub fn json(&self) -> Value {
-        let all: Vec<Value> = self.0.iter().map(Problem::json).collect();
+        let all: Vec<Value> = self.distinct().map(Problem::json).collect();
         match all.as_slice() {
             [_, _, ..] => json!({ "error": all[0], "errors": all }),
             _ => json!({ "error": all.first() }),
         }
+    }
+
+    fn distinct(&self) -> impl Iterator<Item = &Problem> {
+        let is_new = |(at, problem): &(usize, &Problem)| !problem.is_among(&self.0[..*at]);
+        self.0.iter().enumerate().filter(is_new).map(|(_, problem)| problem)
     }
 }
 

@@ -59,3 +59,13 @@ pub fn extend(
         add(problems, problem);
     }
 }
+
+/// Keeps the first of the problems that have the same message for the same place.
+#[doc(hidden)]
+pub fn remove_repeats(problems: &mut Vec<Problem>) {
+    for problem in std::mem::take(problems) {
+        if !problem.is_among(problems) {
+            problems.push(problem);
+        }
+    }
+}

@@ -52,9 +52,10 @@ pub(crate) fn parse(
     Ok((scenario, warnings))
 }
 
-/// In the order of the files, the scenario's first; what concerns a file as a whole comes before
-/// its lines.
-pub(crate) fn sort(problems: &mut [Problem], shown: &str) {
+/// Lists each problem once, in the order of the files, the scenario's first; what concerns a file as
+/// a whole comes before its lines.
+pub(crate) fn sort(problems: &mut Vec<Problem>, shown: &str) {
+    report::remove_repeats(problems);
     problems.stable_sort_by_key(|problem| {
         (
             report::is_note(problem),

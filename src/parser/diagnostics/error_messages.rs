@@ -1,5 +1,6 @@
 //! Rewrites parser errors in the project's form: place, value found, what was expected, and a hint.
 
+use super::bylaw_wording;
 use crate::ambiguous_numbers::{has_two_meanings, unambiguous_form, without_unit};
 use folkmoot_base::format::joined;
 
@@ -43,7 +44,9 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
                 }
                 _ => unambiguous_form(text).or_else(|| without_unit(text)),
             });
-            let hint = hint.or_else(|| braces_hint(found, expected).map(str::to_owned));
+            let hint = hint
+                .or_else(|| flag_or_list_hint(quoted?, expected))
+                .or_else(|| braces_hint(found, expected).map(str::to_owned));
             return (
                 format!(
                     "expected {}, found {}",
@@ -75,13 +78,21 @@ pub fn reworded(message: &str) -> (String, Option<String>) {
 
 /// `did you mean` the nearest of the words, or all of them if none is near.
 pub fn nearest_or_all(found: &str, words: &[&str]) -> Option<String> {
-    let having: Vec<&str> =
-        words.iter().copied().filter(|word| found.len() > 3 && word.contains(found)).collect();
+    if words.is_empty() {
+        return None;
+    }
+    let similar = similar(found, words);
+    if similar.is_empty() {
+        return Some(format!("expected {}", list(words)));
+    }
+    Some(format!("did you mean {}?", list(&similar)))
+}
+
+/// Returns the nearest of the words, or else those that contain what was found.
+pub(crate) fn similar<'w>(found: &str, words: &[&'w str]) -> Vec<&'w str> {
     match nearest(found, words) {
-        Some(word) => Some(format!("did you mean `{word}`?")),
-        None if words.is_empty() => None,
-        None if !having.is_empty() => Some(format!("did you mean {}?", list(&having))),
-        None => Some(format!("expected {}", list(words))),
+        Some(word) => vec![word],
+        None => words.iter().copied().filter(|it| found.len() > 3 && it.contains(found)).collect(),
     }
 }
 
@@ -116,6 +127,15 @@ fn backticked_words(text: &str) -> Vec<&str> {
     text.split('`').skip(1).step_by(2).collect()
 }
 
+/// Says how a text is written as the switch or the list that was expected.
+fn flag_or_list_hint(text: &str, expected: &str) -> Option<String> {
+    match expected {
+        "a boolean" => Some(format!("write `{}`", bylaw_wording::flag(text)?)),
+        "a sequence" => Some(format!("a list has brackets: `[\"{text}\"]`")),
+        _ => None,
+    }
+}
+
 /// How a table is written where something else was.
 fn braces_hint(found: &str, expected: &str) -> Option<&'static str> {
     match (found, expected) {
@@ -138,7 +158,15 @@ fn simplify_found_text(found: &str) -> String {
         .find_map(|kind| found.strip_prefix(kind));
     match (literal, found.strip_prefix("string ")) {
         (Some(literal), _) => literal.split('`').nth(1).unwrap_or(literal).to_owned(),
-        (None, Some(text)) => format!("`{}`", text.trim_matches('"')),
+        (None, Some(text)) => {
+            let bare = text.trim_matches('"');
+            // Without its quotes it would look like the very value that was expected.
+            if bare.parse::<f64>().is_ok() || bare.parse::<bool>().is_ok() {
+                format!("the text `{text}`")
+            } else {
+                format!("`{bare}`")
+            }
+        }
         (None, None) => match found {
             "map" | "newtype variant" | "struct variant" => "a table".into(),
             "sequence" => "an array".into(),
@@ -182,7 +210,7 @@ mod tests {
             ),
             (
                 "invalid type: string \"15\", expected a number",
-                "expected a number, found `15`",
+                "expected a number, found the text `\"15\"`",
                 Some("remove the quotes: `15`"),
             ),
             (

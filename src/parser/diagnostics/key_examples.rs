@@ -86,7 +86,7 @@ pub const EXAMPLE_VALUES: &[(&str, &str)] = &[
     ("decisions.*.route.*.council.approvals", "2"),
     ("decisions.*.route.*.executive", "{ body = \"board\" }"),
     ("decisions.*.route.*.timelock", "{ delay = \"2 days\" }"),
-    ("decisions.*.route.*.when", "{ cost_above = 1_000 }"),
+    ("decisions.*.route.*.when", "{ cost_above = 1_000, cost_at_most = 50_000 }"),
     ("decisions.*.route.*.on_block", "\"reject\""),
     ("decisions.*.route.*.recuse", "\"proposer\""),
     ("treasury", "{ reserve = 1_000 }"),
@@ -235,7 +235,13 @@ pub fn may_have(path: &[&str], keys: &[&str]) -> bool {
 
 /// The description of a key in the schema.
 fn key_description(path: &[&str]) -> Option<&'static str> {
-    schemas_at_path(path).iter().find_map(|shape| shape.get("description")?.as_str())
+    let description = |shape: &'static Value| shape.get("description")?.as_str();
+    let (key, table) = path.split_last()?;
+
+    // An option that takes a value is described beside its key, and not in it.
+    let is_option = |shape: &&Value| shape["required"] == serde_json::json!([key]);
+    let option = schema_alternatives(table).into_iter().filter(is_option);
+    schemas_at_path(path).into_iter().chain(option).find_map(description)
 }
 
 /// Every way in which the value at a path may be written.
@@ -244,7 +250,7 @@ fn schema_alternatives(path: &[&str]) -> Vec<&'static Value> {
 }
 
 /// What the schema says at a path.
-fn schemas_at_path(path: &[&str]) -> Vec<&'static Value> {
+pub(super) fn schemas_at_path(path: &[&str]) -> Vec<&'static Value> {
     let below = |shape: &'static Value, word: &str| {
         let other = ["additionalProperties", "items"]
             .into_iter()

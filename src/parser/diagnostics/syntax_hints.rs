@@ -403,6 +403,11 @@ fn diagnose_value(code: &str, written: &str) -> Option<(String, String)> {
         "True" | "TRUE" | "False" | "FALSE" => {
             Some((message("`true` or `false`"), format!("write `{}`", code.to_lowercase())))
         }
+        "yes" | "Yes" | "no" | "No" => {
+            let flag = code.eq_ignore_ascii_case("yes");
+            let hint = format!("write `{flag}`, or `\"{code}\"` if this key takes a text");
+            Some((message("`true`, `false` or a text in quotes"), hint))
+        }
         "null" | "NULL" | "None" | "none" | "nil" | "NA" | "N/A" => {
             Some((message("a value"), "TOML has no empty value: remove the line".into()))
         }
@@ -414,10 +419,12 @@ fn diagnose_value(code: &str, written: &str) -> Option<(String, String)> {
             ))
         }
         _ if number.parse::<f64>().is_ok() || ["true", "false"].contains(&code) => None,
-        _ if code.starts_with(char::is_alphanumeric) => Some((
-            message("a text in quotes"),
-            format!("write `\"{}\"`", written.trim_matches('"')),
-        )),
+        _ if code.starts_with(|it: char| it.is_alphanumeric() || "€$£¥>≥".contains(it)) => {
+            Some((
+                message("a text in quotes"),
+                format!("write `\"{}\"`", written.trim_matches('"')),
+            ))
+        }
         _ => None,
     }
 }

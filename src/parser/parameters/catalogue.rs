@@ -3,12 +3,9 @@
 
 use super::labels;
 use crate::file::archetype::Archetype;
-use crate::file::{Length, Rate};
-use crate::schema::{SCHEMA, Way, ways};
+use crate::schema::{SCHEMA, Way, type_placeholder, ways};
 use crate::syntax::document::{Node, entries};
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::units::Ratio;
-use folkmoot_base::written::Threshold;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::sync::LazyLock;
@@ -261,31 +258,6 @@ fn description(shape: &Value) -> String {
         .split_whitespace()
         .collect::<Vec<_>>()
         .join(" ")
-}
-
-/// `None` for a number that is written as a text because it is so long.
-fn type_placeholder(kind: &str, shape: &Value) -> Option<&'static str> {
-    static NAMED_STRING_PATTERNS: LazyLock<[(&str, Value); 4]> = LazyLock::new(|| {
-        use schemars::schema_for;
-        let quantities = [
-            ("TIME", schema_for!(Length)),
-            ("RATE", schema_for!(Rate)),
-            ("SHARE", schema_for!(Ratio)),
-            ("SHARE", schema_for!(Threshold)),
-        ];
-        quantities.map(|(name, shape)| {
-            (name, shape.pointer("/oneOf/1").unwrap_or(shape.as_value())["pattern"].clone())
-        })
-    });
-    match (kind, shape.get("pattern")) {
-        ("boolean", _) => Some("FLAG"),
-        ("integer", _) => Some("COUNT"),
-        ("number", _) => Some("NUMBER"),
-        (_, None) => Some("TEXT"),
-        (_, Some(pattern)) => {
-            NAMED_STRING_PATTERNS.iter().find(|(_, known)| known == pattern).map(|(name, _)| *name)
-        }
-    }
 }
 
 /// The numbers that an archetype fills in.

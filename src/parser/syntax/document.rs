@@ -8,6 +8,7 @@
 //! The edits are texts of their own behind the file's, so that a problem inside one points at it
 //! and every other span still points at the line that the author wrote.
 
+use super::scenario_errors::with_key_in_mind;
 use crate::deserializer::from_node;
 use crate::diagnostics::error_messages;
 use crate::diagnostics::key_examples::{example, way_out, whole_words};
@@ -52,8 +53,8 @@ impl<'t> Document<'t> {
         if let Some(error) =
             errors.iter().min_by_key(|error| error.span().map_or(0, |span| span.start))
         {
-            let SyntaxHint { span, message, hint } =
-                syntax_hint(text, &error.span().unwrap_or_default(), error.message());
+            let slip = syntax_hint(text, &error.span().unwrap_or_default(), error.message());
+            let SyntaxHint { span, message, hint } = with_key_in_mind(text, slip);
             return Err(document.problem(Some(span), message).hint(hint).into());
         }
         if document.root.is_empty() {
@@ -127,7 +128,8 @@ impl<'t> Document<'t> {
 
     pub(crate) fn reword(&self, original: &str, span: Option<Range<usize>>) -> Problem {
         let (message, hint) = error_messages::reworded(original);
-        let mut path = span.as_ref().map_or_else(Vec::new, |span| self.key_path_at_span(span));
+        let way = span.as_ref().map_or_else(Vec::new, |span| way_to(&self.root, span));
+        let mut path: Vec<String> = way.into_iter().map(|(key, _)| key).collect();
         path.extend(
             message.strip_prefix("missing key ").map(|key| key.trim_matches('`').to_owned()),
         );
@@ -171,25 +173,9 @@ impl<'t> Document<'t> {
         problem
     }
 
-    /// The keys that lead to what is written at a span.
-    fn key_path_at_span(&self, span: &Range<usize>) -> Vec<String> {
-        let mut path = Vec::new();
-        let mut found = entry_around(&self.root, span);
-        while let Some((key, node)) = found {
-            path.push(key);
-            found = match node.get_ref() {
-                DeValue::Table(table) => entry_around(table, span),
-                DeValue::Array(array) => {
-                    let element = array
-                        .iter()
-                        .enumerate()
-                        .find(|(_, element)| value_contains_span(element, span));
-                    element.map(|(number, element)| (number.to_string(), element))
-                }
-                _ => None,
-            };
-        }
-        path
+    /// Returns whether a span lies in an edit, and not in the file.
+    pub(super) fn is_in_edit(&self, span: &Range<usize>) -> bool {
+        span.start > self.text.len()
     }
 
     /// Keys of a top-level table, in the order of the file.
@@ -202,7 +188,7 @@ impl<'t> Document<'t> {
     /// Whether an edit wrote what stands at the path.
     pub fn is_edited(&self, path: &str) -> bool {
         let (span, said) = self.locate_path(path);
-        said && span.is_some_and(|span| span.start > self.text.len())
+        said && span.is_some_and(|span| self.is_in_edit(&span))
     }
 
     /// Returns the edit that has removed the entry with this name from one of these sections, if
@@ -253,13 +239,36 @@ pub fn split_path(path: &str) -> impl Iterator<Item = (usize, &str)> {
     })
 }
 
+/// Returns the keys that lead to what is written at a span, each with its value.
+pub(super) fn way_to<'n, 't>(
+    root: &'n DeTable<'t>,
+    span: &Range<usize>,
+) -> Vec<(String, &'n Node<'t>)> {
+    let mut way = Vec::new();
+    let mut found = entry_around(root, span);
+    while let Some((key, node)) = found {
+        way.push((key, node));
+        found = match node.get_ref() {
+            DeValue::Table(table) => entry_around(table, span),
+            DeValue::Array(array) => {
+                let at = array.iter().position(|element| value_contains_span(element, span));
+                at.map(|at| (at.to_string(), &array[at]))
+            }
+            _ => None,
+        };
+    }
+    way
+}
+
 /// The entry of a table that the span lies in.
 pub fn entry_around<'n, 't>(
     table: &'n DeTable<'t>,
     span: &Range<usize>,
 ) -> Option<(String, &'n Node<'t>)> {
-    let found = table
-        .iter()
+    // A text that was filled in, such as the name of a stage, has no place of its own.
+    let mut written =
+        table.iter().filter(|(key, value)| key.span() != value.span() || !value.get_ref().is_str());
+    let found = written
         .find(|(key, value)| contains_span(&key.span(), span) || value_contains_span(value, span));
     found.map(|(key, value)| (key.get_ref().to_string(), value))
 }

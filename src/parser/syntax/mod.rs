@@ -5,5 +5,6 @@ pub mod document;
 pub mod later_keys;
 pub mod read;
 pub(crate) mod retired;
+mod scenario_errors;
 pub mod set;
 pub mod write;

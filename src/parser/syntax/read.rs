@@ -9,6 +9,7 @@ use crate::file::{ByName, DecisionFile, ScenarioFile, StageFile};
 use crate::problem::{Problem, Problems, Severity};
 use crate::report;
 use crate::syntax::document::{Document, MOST_STAGES, Node, entries, entry_around};
+use crate::syntax::scenario_errors;
 use crate::syntax::set::{SECTIONS, SETTINGS};
 use serde::de::DeserializeOwned;
 use std::ops::Range;
@@ -176,7 +177,7 @@ impl<'d, 't> SectionReader<'d, 't> {
         let keys =
             self.document.root.iter().filter(|(key, _)| !is_section_or_settings(key.get_ref()));
         let mut table: DeTable = keys.map(|(key, value)| (key.clone(), value.clone())).collect();
-        let stand_in = DeTable::parse(PLACEHOLDER_TOML).expect("the text is TOML").into_inner();
+        let stand_in = stand_ins();
         for (key, value) in stand_in.clone() {
             if !table.contains_key(key.get_ref().as_ref()) {
                 if table.keys().any(|other| nearest(other.get_ref(), &[key.get_ref()]).is_some()) {
@@ -295,8 +296,8 @@ impl<'d, 't> SectionReader<'d, 't> {
             if removed.iter().any(|key| error.message == format!("missing field `{key}`")) {
                 return None;
             }
-            let problem =
-                self.document.reword(&error.message, error.span.clone().or(Some(span.clone())));
+            let at = error.span.as_ref().unwrap_or(&span);
+            let problem = scenario_errors::reworded(self.document, &error.message, at);
             self.add_problem(self.with_missing_key_hint(problem));
             let around = error.span.filter(|error| *error != span);
             let (key, _) = around
@@ -327,6 +328,18 @@ impl<'d, 't> SectionReader<'d, 't> {
         let bodies: Vec<&str> = bodies.iter().map(String::as_str).collect();
         problem.hint(format!("specify who decides: {}", error_messages::list(&bodies)))
     }
+}
+
+/// Returns the entries of [`PLACEHOLDER_TOML`] without their spans, which would be taken for places
+/// in the file.
+fn stand_ins() -> DeTable<'static> {
+    let table = DeTable::parse(PLACEHOLDER_TOML).expect("the text is TOML").into_inner();
+    let mut stand_ins = DeTable::new();
+    for (key, value) in table {
+        stand_ins
+            .insert(Spanned::new(0..0, key.into_inner()), Spanned::new(0..0, value.into_inner()));
+    }
+    stand_ins
 }
 
 fn is_section_or_settings(key: &str) -> bool {

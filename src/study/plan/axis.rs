@@ -73,6 +73,7 @@ impl Axis {
         if matches!(&levels, Domain::Listed(values) if values.is_empty()) {
             return Err(document
                 .problem(Some(node.span()), "expected at least one value, found none")
+                .hint("list its values, as in `[1, 2]`, or remove the axis")
                 .into());
         }
         Ok(Axis { path: path.to_owned(), span, levels })
@@ -100,6 +101,9 @@ impl Axis {
         }
     }
 }
+
+const RANGE_HINT: &str =
+    "a range rises from `from` to `to`: `{ from = 1, to = 5, step = 2 }` means 1, 3 and 5";
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -131,9 +135,8 @@ fn read_range_or_distribution(
         |table| ValueDeserializer::from(toml::Spanned::new(node.span(), DeValue::Table(table)));
     let form = Notation::deserialize(part(written)).map_err(worded)?;
     let range = |bounds, unit| {
-        let hint = "`{ from = 1, to = 5, step = 2 }` means 1, 3 and 5";
         let values = stepped_values(bounds, unit)
-            .map_err(|message| document.problem(Some(node.span()), message).hint(hint))?;
+            .map_err(|message| document.problem(Some(node.span()), message).hint(RANGE_HINT))?;
         Ok(Domain::Listed(values.map(|value| Value { span: Some(node.span()), ..value }).collect()))
     };
     match parse_units(&rest)
@@ -159,7 +162,11 @@ fn read_range_or_distribution(
         let DistributionSpec(law) = DistributionSpec::deserialize(part(rest)).map_err(worded)?;
         return Ok(Domain::Drawn(law, form));
     }
-    let SteppedRange { from, to, step } = SteppedRange::deserialize(part(rest)).map_err(worded)?;
+    let SteppedRange { from, to, step } =
+        SteppedRange::deserialize(part(rest)).map_err(|error| {
+            let problem = document.worded(&error, Some(node.span()));
+            if problem.hint.is_some() { problem } else { problem.hint(RANGE_HINT) }
+        })?;
     range([from.0, to.0, step.0], form.unit)
 }
 

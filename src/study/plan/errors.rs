@@ -1,9 +1,9 @@
 //! Errors in an experiment as a whole, located in its file.
 
-use super::axis::Domain;
+use super::axis::{Axis, Domain};
 use super::file::{Experiment, Overrides};
-use super::value::{Notation, Value};
-use folkmoot_model::scenario::{Document, MOST_RUNS, Problem, Problems, Scenario, report};
+use super::value::Value;
+use folkmoot_model::scenario::{Document, MOST_RUNS, Problem, Problems, Scenario, Term, report};
 
 /// The seed of every point is that of its axis, or one for all.
 pub(crate) fn refuse_two_seeds(
@@ -125,13 +125,8 @@ pub(crate) fn add_point_problems(
                 let said = experiment
                     .document
                     .problem(Some(span), problem.message.clone() + &file.mention());
-                let hint = match axis.levels {
-                    Domain::Drawn(_, Notation { whole: false, unit: Some(_) }) if !in_path => Some(
-                        "add `whole = true` to the distribution: this key takes whole numbers"
-                            .to_owned(),
-                    ),
-                    _ => problem.hint.clone(),
-                };
+                let own = if in_path { None } else { distribution_hint(axis, value) };
+                let hint = own.map(str::to_owned).or(problem.hint.clone());
                 Problem { hint, ..said }
             }
             None => {
@@ -150,4 +145,26 @@ pub(crate) fn add_point_problems(
             report::add(problems, problem);
         }
     }
+}
+
+/// Returns how to mend a distribution that drew a refused value. The key's own hint would be about
+/// that one value, which nobody wrote.
+fn distribution_hint(axis: &Axis, drawn: &Value) -> Option<&'static str> {
+    let Domain::Drawn(law, notation) = &axis.levels else { return None };
+    let form = Term::at(&axis.path)?.forms.first()?;
+    let takes = |placeholder: &str| form.contains(placeholder);
+    let is_negative = drawn.shown().starts_with('-');
+    let has_unit = notation.unit.is_some();
+
+    Some(if takes("TIME") && !has_unit {
+        "add the unit to the distribution, as in `whole = true, unit = \"days\"`"
+    } else if takes("SHARE") && !has_unit && law.median() > 1.0 {
+        "shares are fractions; for percent, add `unit = \"%\"` to the distribution"
+    } else if takes("SHARE") {
+        "the distribution draws values outside this key's range: use one with bounds, as in `{ uniform = [0.6, 0.9] }`"
+    } else if (takes("TIME") || takes("COUNT")) && !notation.whole && !is_negative {
+        "add `whole = true` to the distribution: this key takes whole numbers"
+    } else {
+        "the distribution draws values that this key does not take: use `uniform` with bounds that it takes"
+    })
 }

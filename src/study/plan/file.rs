@@ -13,6 +13,7 @@
 
 use super::axis::Axis;
 use super::fixed_values::{self, FixedValue};
+use super::key_places;
 use super::replicates::Replicates;
 use super::scenario_files::{self, ScenarioFile};
 use super::section::{Section, read_section};
@@ -150,7 +151,7 @@ impl<'t> Experiment<'t> {
         }
         let node = Spanned::new(0..0, DeValue::Table(document.root.clone()));
         let mut top = TopLevelKeys::deserialize(ValueDeserializer::from(node))
-            .map_err(|error| document.worded(&error, None))?;
+            .map_err(|error| key_places::with_place(&document, document.worded(&error, None)))?;
         if *top.schema.get_ref() != SCHEMA_VERSION {
             let message =
                 format!("expected schema {SCHEMA_VERSION}, found {}", top.schema.get_ref());

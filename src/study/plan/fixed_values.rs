@@ -5,8 +5,9 @@
 //! set = { adversary = "none", "people.core.count" = 5 }
 //! ```
 
+use super::key_places::{MOVE_TO_TOP, is_top_level};
 use super::value::value;
-use folkmoot_model::scenario::{Document, Node, Problems, entries};
+use folkmoot_model::scenario::{Document, Node, Problems, Term, entries};
 use std::ops::Range;
 
 /// A path of the scenario and the value that it has at every point.
@@ -35,12 +36,15 @@ pub(crate) fn read(document: &Document, text: &str) -> Result<Vec<FixedValue>, P
     }
     let mut found = Vec::new();
     collect(document, text, "", node, &mut found)?;
-    if let Some(fixed) = found.iter().find(|fixed| TOP_LEVEL_KEYS.contains(&fixed.path.as_str())) {
+    let is_misplaced = |path: &str| {
+        TOP_LEVEL_KEYS.contains(&path) || is_top_level(path) && Term::at(path).is_none()
+    };
+    if let Some(fixed) = found.iter().find(|fixed| is_misplaced(&fixed.path)) {
         let problem = document.problem(
             Some(fixed.span.clone()),
             format!("`{}` does not belong in `set`", fixed.path),
         );
-        return Err(problem.hint("write it at the top of the experiment").into());
+        return Err(problem.hint(MOVE_TO_TOP).into());
     }
     Ok(found)
 }

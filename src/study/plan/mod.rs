@@ -21,6 +21,7 @@ mod expand;
 mod experiment_plan;
 mod file;
 mod fixed_values;
+mod key_places;
 mod load;
 mod point;
 mod provenance;

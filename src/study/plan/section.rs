@@ -3,9 +3,10 @@
 
 use super::axis::{Axis, Domain};
 use super::design::{self, Design, MAX_AXES};
+use super::key_places::{MOVE_TO_TOP, design_key_hint, is_top_level};
 use super::value::Value;
 use folkmoot_model::scenario::{
-    Document, Node, PointTable, Problem, Problems, Severity, entries, report,
+    Document, Node, PointTable, Problem, Problems, Severity, Term, entries, report,
 };
 use serde::Deserialize;
 use std::ops::Range;
@@ -122,8 +123,17 @@ pub(crate) fn read_section(
             section.span = Some(value.span());
             match Design::deserialize(ValueDeserializer::from(value.clone())) {
                 Ok(design) => section.design = design,
-                Err(error) => problems.push(document.worded(&error, Some(value.span()))),
+                Err(error) => {
+                    let problem = document.worded(&error, Some(value.span()));
+                    problems
+                        .push(Problem { hint: sampling_hint(value).or(problem.hint), ..problem });
+                }
             }
+            continue;
+        }
+        if let Some(hint) = other_place(key.get_ref(), value) {
+            let message = format!("`{}` does not belong in `[{name}]`", key.get_ref());
+            report::add(&mut problems, document.problem(Some(key.span()), message).hint(hint));
             continue;
         }
         collect_axes(
@@ -167,6 +177,26 @@ pub(crate) fn read_section(
         });
     report::extend(&mut problems, Severity::Error, repeated);
     if problems.is_empty() { Ok(section) } else { Err(Problems(problems)) }
+}
+
+/// Returns how a design that samples is written, if it is named without a table of its own.
+fn sampling_hint(design: &Node) -> Option<String> {
+    let mut bare = entries(design).filter(|(_, value)| !value.get_ref().is_table());
+    let name = design.get_ref().as_str().or_else(|| Some(&**bare.next()?.0.get_ref()))?;
+    let size = match name {
+        "random" | "latin_hypercube" | "sobol" | "saltelli" => "samples = 64",
+        "morris" => "walks = 20",
+        _ => return None,
+    };
+    Some(format!("give its size in braces, as in `design = {{ {name} = {{ {size} }} }}`"))
+}
+
+/// Returns where a key belongs that is no axis, but another key of the experiment.
+fn other_place(key: &str, value: &Node) -> Option<&'static str> {
+    // Some of these are keys of a scenario too, and `RESERVED_KEYS` has the hint for varying one.
+    let is_varied = value.get_ref().is_array() || value.get_ref().is_table();
+    let may_be_axis = is_varied && (key == "scenario" || Term::at(key).is_some());
+    if is_top_level(key) && !may_be_axis { Some(MOVE_TO_TOP) } else { design_key_hint(key) }
 }
 
 /// Reads the axes and rows of a section from a table. The table becomes part of the document, so

@@ -41,28 +41,29 @@ fn small(right: &str, wrong: &str) -> String {
 const GUESSES: &[(&str, &str, &str, &str)] = &[
     // What a key takes.
     (r#""half""#, r#""2/3""#, "unknown word `2/3`", r#"majority = { at_least = "2/3" }"#),
-    (r#""2 per month""#, r#""monthly""#, "expected a rate, found `monthly`", "2 per month"),
+    (r#""2 per month""#, r#""monthly""#, "expected a rate, found `monthly`", "1 per month"),
     (r#"["board"]"#, r#""board""#, "expected an array, found `board`", r#"seats = ["board"]"#),
     (
         r#"quorum = "50%""#,
         "quorum = 50",
         "expected a share between 0 and 1, found 50",
-        "`{ members = 50 }`",
+        "`quorum = { members = 50 }`",
     ),
     (r#""72 hours""#, "3", "expected a length of time, found 3", "\"3 days\""),
     (
         r#""72 hours""#,
         r#""three days""#,
         "expected a length of time, found `three days`",
-        "write a number and a unit",
+        r#"window = "3 days""#,
     ),
-    ("= 3\n", "= \"ten\"\n", "expected a whole number from 0, found `ten`", "count = 3"),
+    ("= 3\n", "= \"ten\"\n", "expected a whole number from 0, found `ten`", "count = 10"),
+    (r#""72 hours""#, r#""some days""#, "expected a length of time", "write a number and a unit"),
     (r#""institutional_funder""#, r#""funder""#, "unknown word `funder`", "`institutional_funder`"),
     (
         r#"{ every = "30 days", quorum = "50%" }"#,
         r#""monthly""#,
         "expected a table, found `monthly`",
-        r#"meets = { every = "30 days" }"#,
+        r#"meets = { every = "1 month" }"#,
     ),
     (
         r#"{ seats = 2 }"#,
@@ -134,6 +135,12 @@ const GUESSES: &[(&str, &str, &str, &str)] = &[
         r#"majority = "half""#,
         r#"majority = "simple""#,
         "unknown word `simple`",
+        r#"write `majority = "half"`"#,
+    ),
+    (
+        r#"majority = "half""#,
+        r#"majority = "qualified""#,
+        "unknown word `qualified`",
         "write `half`, or for example `majority = ",
     ),
     (
@@ -346,6 +353,10 @@ fn a_wrong_line_of_the_shell_leads_to_the_right_one() {
     let place = Place::new();
     for (args, said) in [
         (&["simulate", "small.toml"][..], "`folkmoot run` does that"),
+        (&["optimize"], "`folkmoot sensitivity SCENARIO --rules` does that"),
+        (&["suggest"], "`folkmoot sensitivity SCENARIO --rules` does that"),
+        (&["attack"], "`folkmoot stress` does that"),
+        (&["blocs"], "`folkmoot stress SCENARIO --goal tactics` does that"),
         (&["small.toml"], "`folkmoot run small.toml` runs a scenario"),
         (&["chek", "small.toml"], "did you mean `check`?"),
         (&["chek", "small.toml"], "error: unknown command `chek`\n"),

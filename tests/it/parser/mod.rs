@@ -1,6 +1,7 @@
 //! The crate `folkmoot-parser`: scenario files and tables as people write them.
 
 mod edit;
+mod hints;
 mod member_columns;
 mod registers;
 pub mod scenario;

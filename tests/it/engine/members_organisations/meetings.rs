@@ -158,8 +158,8 @@ fn two_votes_of_one_body_are_asked_whether_they_share_a_meeting() {
 #[test]
 fn a_quorum_that_contradicts_itself_is_refused() {
     for (quorum, message) in [
-        ("20", "write `{ members = 20 }`"),
-        ("'20 members'", "write `{ members = 20 }`"),
+        ("20", "write `quorum = { members = 20 }`"),
+        ("'20 members'", "write `quorum = { members = 20 }`"),
         ("{ members = 0 }", "at least 1 member"),
         ("{ members = 5, share = '10%' }", "`members` alone"),
         ("{ at_least = 5 }", "found neither"),
