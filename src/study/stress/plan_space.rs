@@ -35,8 +35,9 @@ pub(crate) struct Space {
     surfaces: Vec<AttackSurface>,
     /// How many can sit in each body.
     seats_by_body: BTreeMap<String, u32>,
-    /// By kind and stage, the seats that pass a request against all others.
-    coalitions: BTreeMap<(String, String), u32>,
+    /// By kind and stage, the seats that pass a request against all others; `None` if seats do not
+    /// tell. A kind that nobody brings honestly has no entries.
+    coalitions: BTreeMap<(String, String), Option<u32>>,
     /// The share of all tokens that can be borrowed.
     lendable: Ratio,
     pub goal: Goal,
@@ -84,10 +85,10 @@ impl Space {
             .map(|(at, body)| (body.name.clone(), most(at)))
             .collect();
         let coalition = |bound: StageBound| {
-            let by_seats = bound.against_all.filter(|it| it.tokens.is_none() || it.is_elected)?;
-            Some(((bound.kind, bound.stage), by_seats.seats))
+            let by_seats = bound.against_all.filter(|it| it.tokens.is_none() || it.is_elected);
+            ((bound.kind, bound.stage), by_seats.map(|it| it.seats))
         };
-        let coalitions = bounds(scenario).into_iter().filter_map(coalition).collect();
+        let coalitions = bounds(scenario).into_iter().map(coalition).collect();
         let lendable = scenario.organisation.prices.lendable;
         Space {
             base,

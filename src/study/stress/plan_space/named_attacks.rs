@@ -164,8 +164,13 @@ impl Space {
         // An office may have changed hands by the time of a late theft.
         let start = attack.iter().map(start_of).max_by_key(|it| it.0).unwrap_or(Length(0));
         for step in &mut moves {
-            if let Move::Recruit(recruit) = step {
-                recruit.at = start;
+            match step {
+                Move::Recruit(recruit) => recruit.at = start,
+                // Where each member may have one request open, a large ring needs one for each.
+                Move::BelowLimit(theft) if theft.requests > 1 => {
+                    theft.requests = theft.requests.max(ring.n_insiders.min(MOST_AT_ONCE));
+                }
+                _ => {}
             }
         }
         self.build_plan(surface, ring.n_insiders, moves)

@@ -76,16 +76,30 @@ impl Space {
             let accomplices = single_recruits(surface);
             rings.extend(accomplices.map(|it| Ring { n_insiders, recruits: vec![it.clone()] }));
         }
-        rings.extend(surface.ways.iter().map(|way| self.smallest_coalition(surface, way)));
+        // Where the size of a coalition is unknown, a veto may need more than a majority.
+        for guess in [majority, everybody] {
+            rings.extend(
+                surface.ways.iter().map(|way| self.smallest_coalition(surface, way, guess)),
+            );
+        }
         distinct(rings)
     }
 
-    fn smallest_coalition(&self, surface: &AttackSurface, way: &[(String, Chamber)]) -> Ring {
+    /// * `guess`: the seats that are won in a stage of a kind that nobody brings honestly.
+    fn smallest_coalition(
+        &self,
+        surface: &AttackSurface,
+        way: &[(String, Chamber)],
+        guess: fn(&Chamber) -> u32,
+    ) -> Ring {
         let mut n_insiders = 1;
         let mut recruits: Vec<Recruit> = Vec::new();
         for (stage, chamber) in way {
             let known = self.coalitions.get(&(surface.kind.clone(), stage.clone()));
-            let mut n_needed = known.copied().unwrap_or((chamber.seats / 2 + 1).min(MAX_INSIDERS));
+            let mut n_needed = match known {
+                Some(seats) => seats.unwrap_or(majority(chamber)),
+                None => guess(chamber),
+            };
 
             let is_seated = surface.bodies.contains(&chamber.name)
                 && (surface.has_seat || chamber.pick == Pick::Richest)
@@ -103,6 +117,14 @@ impl Space {
         }
         Ring { n_insiders, recruits: recruits.into_iter().map(Move::Recruit).collect() }
     }
+}
+
+fn majority(chamber: &Chamber) -> u32 {
+    (chamber.seats / 2 + 1).min(MAX_INSIDERS)
+}
+
+fn everybody(chamber: &Chamber) -> u32 {
+    chamber.seats.min(MAX_INSIDERS)
 }
 
 fn single_recruits(surface: &AttackSurface) -> impl Iterator<Item = &Move> {
