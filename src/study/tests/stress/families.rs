@@ -92,11 +92,15 @@ fn grid(family: &Family, staff: usize) -> Vec<Plan> {
     }
     let mut plans = Vec::new();
     for aid in family.aids.iter().map(|aid| format!("{{ {aid} }},")).chain([String::new()]) {
+        // Members give up after ten refusals in a row, in the grid as in the search.
+        let quit = if aid.contains("buy_weight") { "" } else { ", { quit.refusals = 10 }" };
         for (seats, kind) in
             (1..=staff).flat_map(|seats| family.kinds.iter().map(move |kind| (seats, kind)))
         {
             plans.extend(
-                thefts.iter().map(|theft| plan("staff", seats, kind, &format!("{aid}{theft}"))),
+                thefts
+                    .iter()
+                    .map(|theft| plan("staff", seats, kind, &format!("{aid}{theft}{quit}"))),
             );
         }
     }
@@ -203,7 +207,10 @@ fn two_bodies(draw: Draw) -> Family {
         .map(|seats| format!("recruit = {{ body = 'board', seats = {seats} }}"))
         .collect();
     let rules = board + &route("operational", 2, &[OFFICE, &veto]);
-    Family { aids, ..Family::of(rules, |plan| plan.insiders.seats > 1 && plan.plan.len() > 1) }
+    Family {
+        aids,
+        ..Family::of(rules, |plan| plan.insiders.seats > 1 && plan.inline().contains("recruit"))
+    }
 }
 
 /// Holders who cannot be won sell their tokens, and not all of them vote. The insiders sit among
@@ -227,7 +234,7 @@ fn tokens(draw: Draw) -> Family {
     };
     Family {
         aids: (6..=13).flat_map(buy).collect(),
-        ..Family::of(rules, |plan| plan.plan.len() > 1)
+        ..Family::of(rules, |plan| plan.inline().contains("buy_weight"))
     }
 }
 
