@@ -172,25 +172,41 @@ fn table_of(key: &str, shape: &Shape, text: &str) -> Option<String> {
 
 fn majority(text: &str) -> Option<String> {
     let text = text.to_lowercase();
-    let says = |words: &[&str]| words.iter().any(|word| text.contains(word));
     let is_percent = text.parse::<f64>().is_ok_and(|number| number >= 50.0);
     let Share { ratio, is_strict } =
         bylaw_wording::share(&if is_percent { format!("{text}%") } else { text.clone() })?;
 
-    let base = if says(&["voting", "cast"]) {
-        ""
-    } else if says(&["present"]) {
-        "_of_cast"
-    } else if says(&["absolute", "all", "every", "entire", "members", "directors", "board"]) {
-        "_of_all"
-    } else {
-        ""
-    };
-    if base.is_empty() && ratio == Ratio::HALF && !says(&["least", "=", "≥"]) {
+    let base = majority_base(&text);
+    let lets_tie_pass =
+        ["least", "less than", "or more", "=", "≥"].iter().any(|it| text.contains(it));
+    if base.is_empty() && ratio == Ratio::HALF && !lets_tie_pass {
         return Some(quoted("half"));
     }
     let comparison = if is_strict { "above" } else { "at_least" };
     Some(format!("{{ {comparison}{base} = \"{ratio}\" }}"))
+}
+
+/// Returns the ending of a majority's key that says of whom it is a share.
+fn majority_base(text: &str) -> &'static str {
+    let words: Vec<&str> = text.split(|sign: char| !sign.is_alphabetic()).collect();
+    let says = |any: &[&str]| any.iter().any(|word| words.contains(word));
+
+    // "Voting members" have the right to vote, and "members voting" use it.
+    let counts_votes = says(&["cast", "ballots", "votes"])
+        || ["voting", "who vote"].iter().any(|end| text.trim_end().ends_with(end));
+    let counts_seats = text.contains(" of ") && bylaw_wording::count(text).is_some();
+
+    if counts_votes {
+        ""
+    } else if says(&["present", "attendance", "attending"]) {
+        "_of_cast"
+    } else if counts_seats
+        || says(&["absolute", "all", "every", "entire", "members", "directors", "board"])
+    {
+        "_of_all"
+    } else {
+        ""
+    }
 }
 
 /// Returns the keys by which a table sets its threshold as a share, and as a number.
