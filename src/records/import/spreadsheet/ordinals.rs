@@ -27,6 +27,10 @@ const PRAISE: &str =
 /// What is said of the last rank, but of the first step of a scale.
 const BLAME: &str = "least|worst|bottom|low|lowest|last";
 
+/// What is said of the best step of a scale.
+const TOP_OF_SCALE: &str =
+    "excellent|outstanding|great|perfect|good|agree|support|satisfied|essential";
+
 /// The longest id that may also be a rank or a part of the question, as in `Choice (12)`.
 const MAX_SHORT_ID: usize = 2;
 
@@ -140,7 +144,8 @@ pub(super) fn labelled_score(cell: &str) -> Option<Amount> {
     }
 
     // Read as one point, `1 - Best` would turn the result upside down.
-    if rank_in_cell(cell) == Some(1) {
+    if rank_in_cell(cell) == Some(1) || digits.trim_end_matches('.') == "1" && is_top_of_scale(cell)
+    {
         return None;
     }
 
@@ -150,6 +155,11 @@ pub(super) fn labelled_score(cell: &str) -> Option<Amount> {
         return None;
     }
     Amount::parse(&digits, 0)
+}
+
+fn is_top_of_scale(label: &str) -> bool {
+    let has = |list: &str| words(label).iter().any(|word| word.is_in(list));
+    has(TOP_OF_SCALE) && !has(BLAME) && !has("not|no|never|don")
 }
 
 /// Splits off the number with which a cast vote record ends each heading, as in `(45)`.

@@ -106,8 +106,9 @@ pub(super) fn options_among(
     let n_columns = columns.len();
     columns.retain(|column| match judge(column.heading) {
         _ if is_kept(column, mapping) => true,
-        Heading::NoOption => false,
-        Heading::Doubtful => {
+        // Rankings show whether they need a column; ticks and scores do not.
+        Heading::NoOption if kind != GridKind::Ranks => false,
+        Heading::NoOption | Heading::Doubtful => {
             column.filled().all(|cell| fits(cell, column, kind, n_columns, mapping))
         }
         Heading::Other => true,
@@ -174,18 +175,18 @@ fn has_own_labels(column: &Column, columns: &[Column]) -> bool {
 }
 
 /// Returns the positions of the doubtful columns that the rankings do not need. Of none, each alone
-/// and all of them, those stay with which most rows have neither gaps nor equal ranks.
+/// and all of them, those stay with which the rows are most like rankings.
 fn unneeded(columns: &[Column], is_doubtful: &dyn Fn(&Column) -> bool) -> Vec<usize> {
     let (doubtful, certain): (Vec<_>, Vec<_>) =
         columns.iter().partition(|column| is_doubtful(column));
-    let n_strict_with = |added: &[&Column]| Ranks::of(&[&certain, added].concat()).n_strict();
+    let fit_with = |added: &[&Column]| Ranks::of(&[&certain, added].concat()).fit();
 
     let mut needed = &doubtful[..0];
-    let mut most_strict = n_strict_with(needed);
+    let mut best_fit = fit_with(needed);
     for added in doubtful.chunks(1).take(MAX_SEARCHED).chain([&doubtful[..]]) {
-        let n_strict = n_strict_with(added);
-        if n_strict > most_strict {
-            most_strict = n_strict;
+        let fit = fit_with(added);
+        if fit > best_fit {
+            best_fit = fit;
             needed = added;
         }
     }
@@ -216,8 +217,12 @@ impl Ranks {
         Ranks((0..n_rows).map(row).collect())
     }
 
-    fn n_strict(&self) -> usize {
-        self.0.iter().filter(|row| is_strict(row.iter().flatten().copied().collect())).count()
+    /// Counts the rows with a first rank, and once more those with neither gaps nor equal ranks.
+    fn fit(&self) -> usize {
+        let n_with_first = self.0.iter().filter(|row| row.contains(&Some(1))).count();
+        let n_strict =
+            self.0.iter().filter(|row| is_strict(row.iter().flatten().copied().collect())).count();
+        n_with_first + n_strict
     }
 
     /// Compares the rows with and without some columns, which are counted from 0.

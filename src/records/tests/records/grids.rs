@@ -142,8 +142,17 @@ fn a_column_that_describes_the_voter_is_left_out_with_a_warning() {
 
 #[test]
 fn such_a_heading_is_an_option_if_the_rankings_need_it() {
-    let table = "Voter,Table,Lamp,Sofa\na,1,2,3\nb,2,3,1\n";
-    assert_eq!(ballots(&read(table, RANKED)), "chair: Table|Lamp|Sofa = 1>2>3; 3>1>2");
+    for (table, expected) in [
+        ("Voter,Table,Lamp,Sofa\na,1,2,3\nb,2,3,1\n", "chair: Table|Lamp|Sofa = 1>2>3; 3>1>2"),
+        (
+            "Voter,Park,Pool,Digital ID\na,1,2,3\nb,2,3,1\n",
+            "chair: Park|Pool|Digital ID = 1>2>3; 3>1>2",
+        ),
+        ("Voter,Cash,Equity,Token\na,1,2,\nb,,,1\n", "chair: Cash|Equity|Token = 1>2; 3"),
+        ("Voter,Oak,Elm,Page\na,2,2,1\n", "chair: Oak|Elm|Page = 3>1~2"),
+    ] {
+        assert_eq!(ballots(&read(table, RANKED)), expected);
+    }
 }
 
 #[test]
@@ -221,6 +230,7 @@ fn ranks_and_scores_are_not_taken_for_each_other() {
     for (table, mapping, line) in [
         ("Voter,Oak,Pine\na,2 - Good,1 - Poor\n", RANKED, r#"grid = "scores""#),
         ("Voter,Oak,Pine\na,2 - Worst,1 - Best\n", SCORES, "ranked = true"),
+        ("Voter,Oak,Pine\na,5 - Poor,1 - Excellent\n", SCORES, "`1 - Excellent`"),
     ] {
         let message = try_import(&[("chair.csv", table), ("map.toml", mapping)]).unwrap_err();
         assert!(message.contains(line), "{message}");
