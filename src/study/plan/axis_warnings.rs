@@ -2,7 +2,7 @@
 
 use super::file::Experiment;
 use super::value::Value;
-use folkmoot_model::scenario::Problem;
+use folkmoot_model::scenario::{Document, Problem, ambiguity_warnings};
 
 /// The warnings of all points that concern an axis, each once.
 #[derive(Default)]
@@ -29,6 +29,9 @@ impl AxisWarnings {
             let Some((at, axis)) = axes.find(|(_, axis)| axis.is_place_of(warning)) else {
                 continue;
             };
+            if is_about_notation(warning, &axis.path, values[at]) {
+                continue;
+            }
 
             match self.found.iter_mut().find(|known| known.axis == at && known.is_like(warning)) {
                 Some(known) if known.last_point == self.n_points => {}
@@ -65,6 +68,14 @@ impl AxisWarnings {
         }
         problems
     }
+}
+
+/// Returns whether a warning says that a value could be read in two ways. The experiment has that
+/// warning already for a value that its author wrote, and nobody wrote a sampled one.
+fn is_about_notation(warning: &Problem, path: &str, value: &Value) -> bool {
+    let line = format!("{} = {}", toml::Value::from(path), value.text);
+    let Ok(document) = Document::parse("", &line) else { return false };
+    ambiguity_warnings(&document).any(|ambiguity| ambiguity.message == warning.message)
 }
 
 impl AxisWarning {

@@ -775,3 +775,12 @@ fn a_map_marks_the_rules_of_today_only_if_they_are_among_its_settings() {
         assert_eq!(place.read("map/plots/levers.svg").contains("<circle"), is_marked, "{window}");
     }
 }
+
+#[test]
+fn a_sampled_value_is_never_called_ambiguous() {
+    let place = place(
+        "design = { morris = { walks = 6 } }\n\"people.core.tokens\" = { uniform = [1, 200] }\n",
+    );
+    let said = place.exits("sweep what.toml --dry-run", 0);
+    assert!(!said.contains("decimal point"), "{said}");
+}
