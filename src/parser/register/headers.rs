@@ -11,13 +11,14 @@ use crate::table::currency::Currency;
 
 /// Other names of the columns of amounts, as [`normalise_heading`] writes them. For each column, an
 /// earlier line wins over a later one.
-const SYNONYMS: [(&str, &[&str]); 8] = [
+const SYNONYMS: [(&str, &[&str]); 9] = [
     ("tokens", &["votingpower", "vp", "votes", "vote", "weight"]),
+    ("tokens", &["votingweight", "voteweight", "numberofvotes"]),
     ("tokens", &["balance", "tokenbalance", "shares", "holding", "holdings"]),
     ("tokens", &["quantity"]),
     ("tokens", &WEIGHT_HEADINGS),
     ("tokens", &["amount", "value"]),
-    ("tokens", &["numberofshares", "numberofvotes", "sharesheld", "tokenamount"]),
+    ("tokens", &["numberofshares", "sharesheld", "tokenamount"]),
     (
         "pledge",
         &["pledged", "totalamountdonated", "contribution", "contributions", "donation", "donated"],
@@ -194,6 +195,7 @@ impl Register {
             match self.meaning_of(column) {
                 Meaning::Pledge => {
                     found[at].0 = "pledge";
+                    found[at].1.extend(described);
                     return found;
                 }
                 Meaning::Ambiguous if described.is_empty() => self.report_ambiguous_amounts(column),

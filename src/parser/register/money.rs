@@ -29,7 +29,7 @@ const RECURRING_WORDS: &str = "annual annually yearly year yr quarterly quarter 
                                weekly week recurring fee fees dues subscription";
 
 /// Words of a heading whose cells say how often a member pays.
-const FREQUENCY_WORDS: &str = "frequency interval period recurrence cycle cadence";
+const FREQUENCY_WORDS: &str = "frequency interval period recurrence cycle cadence type schedule";
 
 /// Words of a heading whose amounts are summed over time.
 const SUMMED_WORDS: &str = "total lifetime";
@@ -57,6 +57,12 @@ enum Listed {
 
 fn has_word(text: &str, list: &str) -> bool {
     heading_words(text).iter().any(|word| is_in_word_list(list, word))
+}
+
+/// Returns whether a cell says that a payment recurs.
+fn says_recurring(cell: &str) -> bool {
+    let is_yearly = has_word(cell, "annum") || normalise_heading(cell) == "pa";
+    (is_yearly || has_word(cell, RECURRING_WORDS)) && !cell.to_lowercase().contains("this year")
 }
 
 fn is_currency(word: &str) -> bool {
@@ -147,9 +153,7 @@ impl Register {
     }
 
     fn frequency_column(&self) -> Option<usize> {
-        let recurs = |at: &usize| {
-            (0..self.n_rows()).any(|row| has_word(self.text(row, *at), RECURRING_WORDS))
-        };
+        let recurs = |at: &usize| (0..self.n_rows()).any(|row| says_recurring(self.text(row, *at)));
         self.unread_columns().filter(|at| has_word(self.heading(*at), FREQUENCY_WORDS)).find(recurs)
     }
 

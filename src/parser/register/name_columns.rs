@@ -91,11 +91,20 @@ impl Register {
         texts.retain(|at| Some(*at) != address);
         let funders = texts.iter().copied().find(|at| names_funders(self.heading(*at)));
         let leading = match texts[..] {
-            [only] if address.is_none() => Some(only),
+            [only] if address.is_none() && !self.may_be_category(only) => Some(only),
             [first, ..] if suggests_names(self.heading(first)) => Some(first),
             _ => None,
         };
         funders.or(leading).or(address).into_iter().collect()
+    }
+
+    /// Returns whether a column's cells repeat, as those of `Role` do, and nothing says that they are
+    /// names. Such a column is not read, and gets a warning.
+    fn may_be_category(&self, column: usize) -> bool {
+        let cells: Vec<&str> = (0..self.n_rows()).map(|row| self.text(row, column)).collect();
+        self.usage.repeats.is_none()
+            && !suggests_names(self.heading(column))
+            && !repeated(&cells).is_empty()
     }
 
     fn is_postal_address(&self, column: usize) -> bool {

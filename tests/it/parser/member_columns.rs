@@ -111,6 +111,9 @@ fn the_key_that_a_hint_offers_reads_the_money() {
     for table in [
         "Name,Amount\nAsh,70\n",
         "Name,Annual contribution\nAsh,70\n",
+        "Funder,Amount,Type\nAsh,70,Monthly\n",
+        "Funder,Amount,Frequency\nAsh,70,p.a.\n",
+        "Funder,Amount,Total pledge\nAsh,70,900\n",
         "Name,Pledge Amount,Charge Frequency\nAsh,70,monthly\n",
         "Sponsor Handle,Tier Monthly Amount,Processed Amount\nAsh,$5,$70\n",
         "Funder,Betrag\nAsh,70\n",
@@ -158,6 +161,7 @@ fn names_are_found_under_other_headings() {
         ("Company,Address,Shares\nAsh,1 Mill Lane,7", "Ash"),
         ("Company,Address,Shares\nAsh,0x1f,7", "0x1f"),
         ("title,first_name,last_name,vote_weight\nDr,Ada,Ash,7", "Ada Ash"),
+        ("Name,Shares,Voting weight\nAsh,55,7", "Ash"),
         ("Farm,Town,Shares\nAsh,York,7", ""),
     ] {
         let loaded = load(&scenario(MEMBERS, TOKENS), table, &[]);
@@ -171,6 +175,13 @@ fn a_table_without_names_gets_a_warning_that_shows_a_repeat() {
     let text = scenario(MEMBERS, TOKENS);
     assert!(complaints(load(&text, table, &[])).contains("`Farm` has `Ash` again"));
     assert_eq!(complaints(load(&text, table, &[("people.listed.columns.name", "none")])), "");
+}
+
+#[test]
+fn an_only_column_of_text_that_repeats_is_no_column_of_names() {
+    let loaded = || load(&scenario(FUNDERS, PER_SEAT), "pledge,role\n5,funder\n3,funder\n", &[]);
+    assert_eq!(members(loaded()), " pledge 5;  pledge 3");
+    assert!(complaints(loaded()).contains("`role` has `funder` again"));
 }
 
 #[test]
