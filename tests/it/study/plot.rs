@@ -66,7 +66,7 @@ fn whatever_fits_is_drawn_with_its_finding_as_title() {
     assert_eq!(skipped, ["ribbon", "intervals", "multiples", "ecdf", "time"]);
     assert_eq!(found["written"].as_array().map(Vec::len), Some(4));
     for (kind, told) in [
-        ("map", "Bad or dishonest requests passed: lowest with seats = 1, whatever window"),
+        ("map", "Bad or dishonest requests passed: 10.1 % at best, 30.2 % at worst"),
         ("multiples", "Bad or dishonest requests passed: lowest with seats = 1, whatever window"),
         (
             "front",
