@@ -38,6 +38,19 @@ fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order(
 }
 
 #[test]
+fn a_long_list_of_effects_is_printed_whole() {
+    let place = Place::new().with_plots("none");
+    let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/partnership.toml");
+    let text = place.printed(&["run", scenario, "--replicates", "20", "--all"]);
+    let attack = text
+        .split("\n\n")
+        .find(|it| it.starts_with("If three of the core team overcharge"))
+        .expect("the attack has a paragraph");
+
+    assert!(attack.matches(';').count() >= 4 && !attack.contains('…'), "{attack}");
+}
+
+#[test]
 fn the_effect_with_nobody_dishonest_is_that_of_an_honest_run() {
     let place = Place::new().with_plots("none");
     let differences = |table: &str| {

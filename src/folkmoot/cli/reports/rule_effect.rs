@@ -29,10 +29,13 @@ fn findings(differences: &[(String, Paired)], report: &RunReport, scenario: &Sce
     all.into_iter().zip(adjusted).map(judged).collect()
 }
 
-/// Words up to so many findings that count, besides the money stolen.
-fn clauses(findings: &Findings, most: usize) -> Vec<String> {
+/// Words up to so many findings that count, besides the money stolen; `None` if there is none.
+fn describe_effects(findings: &Findings, most: usize) -> Option<String> {
     let is_told = |it: &&Finding| it.counts() && !it.quantity.is_theft();
-    findings.iter().filter(is_told).take(most).map(Finding::clause).collect()
+    // Each clause is shortened by itself: a cut in the whole sentence would join two findings.
+    let clauses: Vec<_> =
+        findings.iter().filter(is_told).take(most).map(|it| message_line(&it.clause())).collect();
+    (!clauses.is_empty()).then(|| format!("{}.", capital(&clauses.join("; "))))
 }
 
 fn name_rules(scenario: &Scenario) -> String {
@@ -41,9 +44,9 @@ fn name_rules(scenario: &Scenario) -> String {
     list(&scenario.without.iter().map(name).collect::<Vec<_>>())
 }
 
-fn block(heading: &str, sentences: impl IntoIterator<Item = String>) -> String {
-    let text = sentences.into_iter().map(|it| message_line(&it)).collect::<Vec<_>>().join(" ");
-    format!("\n{}{}", wrapped(&message_line(heading), ""), wrapped(&text, "  "))
+/// Lays out a text whose parts have passed `message_line`.
+fn block(heading: &str, text: &str) -> String {
+    format!("\n{}{}", wrapped(&message_line(heading), ""), wrapped(text, "  "))
 }
 
 /// Renders up to so many effects of the rule under study; nothing if there is none.
@@ -57,15 +60,15 @@ pub(super) fn render_rule(report: &RunReport, scenario: &Scenario, most: usize) 
     };
     let findings = findings(differences, report, scenario);
     let rules = name_rules(scenario);
-    let sentence = match clauses(&findings, most) {
-        _ if differences.is_empty() => "No run measures that.".to_owned(),
-        none if none.is_empty() => {
+    let sentence = match describe_effects(&findings, most) {
+        Some(effects) => effects,
+        None if differences.is_empty() => "No run measures that.".to_owned(),
+        None => {
             let answer = findings.answer(false);
-            format!("{}. {}", answer.title, answer.assurance)
+            message_line(&format!("{}. {}", answer.title, answer.assurance))
         }
-        clauses => format!("{}.", capital(&clauses.join("; "))),
     };
-    block(&format!("What changes with {rules}?"), [sentence])
+    block(&format!("What changes with {rules}?"), &sentence)
 }
 
 /// Renders what the attack takes, and up to so many other effects; nothing if there is no attack.
@@ -97,8 +100,7 @@ pub(super) fn render_attack(report: &RunReport, scenario: &Scenario, most: usize
     let alerts = describe_alerts_of(&[scenario], &[], false, &|_, id| mean(id));
     let mut differences = results.attack_differences.clone();
     differences.retain(|(id, _)| alerts.is_empty() || id != "ended_without_money");
-    let effects = clauses(&findings(&differences, report, scenario), most);
-    let effects = (!effects.is_empty()).then(|| format!("{}.", capital(&effects.join("; "))));
+    let effects = describe_effects(&findings(&differences, report, scenario), most);
     let of_rule = findings(&results.differences, report, scenario);
     let of_rule = of_rule.get(loss).filter(|it| it.paired.a.max(it.paired.b) > 0.0).map(|it| {
         let doubt = if it.is_significant || it.is_identical() {
@@ -112,8 +114,9 @@ pub(super) fn render_attack(report: &RunReport, scenario: &Scenario, most: usize
             it.levels()[0]
         )
     });
-    block(
-        &format!("If {attack}"),
-        [Some(taken), captured, effects].into_iter().flatten().chain(alerts).chain(of_rule),
-    )
+
+    let before = [taken].into_iter().chain(captured).map(|it| message_line(&it));
+    let after = alerts.into_iter().chain(of_rule).map(|it| message_line(&it));
+    let sentences: Vec<_> = before.chain(effects).chain(after).collect();
+    block(&format!("If {attack}"), &sentences.join(" "))
 }

@@ -173,8 +173,11 @@ fn metric_row(finding: &Finding, finished: &RunResults, scenario: &Scenario) -> 
         return [name, "no value".to_owned(), "(undefined here)".to_owned(), definition];
     };
     let missing = finished.runs.ok.saturating_sub(summary.n as u64);
-    let note =
-        if missing > 0 { format!(" ({missing} runs have no value.)") } else { String::new() };
+    let note = if missing > 0 {
+        format!(" (No value in {}.)", count_of(missing, "run"))
+    } else {
+        String::new()
+    };
     let note = note
         + &describe_causes(&metric.id, &finished.findings)
         + &name_stage(&metric.id, scenario).unwrap_or_default();

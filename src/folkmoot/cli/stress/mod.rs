@@ -96,10 +96,10 @@ pub(crate) struct Args {
     #[arg(long, value_name = "MOVE,...", value_delimiter = ',', value_parser = PossibleValuesParser::new(MOVES))]
     moves: Vec<String>,
     /// Runs of the search that checks the named attacks, and half as many for a remedy [default:
-    /// 4 000, with --gate about 40 000; fewer where a run is dear]
+    /// 4 000, with --gate about 40 000; fewer where a run is slow]
     #[arg(long, alias = "runs", value_name = "N", value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
     search_runs: Option<u64>,
-    /// Number of runs for each reported figure [default: 200; down to 50 where a run is dear]
+    /// Number of runs for each reported figure [default: 200; down to 50 where a run is slow]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(10..=100_000))]
     replicates: Option<u64>,
     /// Search for attacks only; do not try remedies
