@@ -126,6 +126,11 @@ fn each_control_shows_in_the_summary_and_in_the_difference_between_rule_sets() {
     );
     for (path, value, sentence) in [
         ("treasury.reserve", "9_000", "a reserve of 9 000"),
+        (
+            "treasury",
+            "{ reserve = 9_000, costs = { amount = 500, every = \"30 days\" } }",
+            "can still pay for fixed costs",
+        ),
         ("treasury.income", "{ amount = 700, every = \"30 days\" }", "income of 700"),
         ("cells.clerk.wallet", "{ amount = 800 }", "only from a wallet of 800"),
         ("cells.clerk.limit", "{ amount = 600, every = \"30 days\" }", "600 in each period"),

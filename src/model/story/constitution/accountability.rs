@@ -35,11 +35,12 @@ impl TextRenderer<'_> {
                 .and("what cannot be paid is owed, and is paid from the next money")
         });
         let reserve = organisation.treasury.reserve.map(|reserve| {
+            let uses = if costs.is_some() { "fixed costs and audits," } else { "audits" };
             Prose::of(format!(
                 "proposals, budgets and wallets must leave a reserve of {} uncommitted",
                 self.fmt_money(reserve)
             ))
-            .and("the reserve can still pay for audits and for members who leave")
+            .and(format!("the reserve can still pay for {uses} and for members who leave"))
         });
         let audit = organisation.audit.map(|audit| {
             let share = if audit.share.num < audit.share.den {

@@ -133,7 +133,7 @@ impl Wording<'_> {
         let way = match (own, today) {
             (Some(attack), _) => self.describe_way(attack),
             (None, Some(_)) if row == Row::More => "today, fewer members are enough".to_owned(),
-            (None, Some(_)) => "today, no more than fewer members".to_owned(),
+            (None, Some(_)) => "today, two take no more than one".to_owned(),
             (None, None) if row != Row::Stranger => "no plan that was tried works".to_owned(),
             (None, None) if found.is_open_to_strangers => {
                 "no purchase that was tried is worth its price".to_owned()
