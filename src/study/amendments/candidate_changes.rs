@@ -9,6 +9,7 @@ use crate::runs::variants::Variant;
 use folkmoot_base::format;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Decider, Stage};
+use folkmoot_base::text::verb_ending_after;
 use folkmoot_base::units::Money;
 use folkmoot_base::units::Ticks;
 use folkmoot_model::attack::amend::key_label;
@@ -346,8 +347,9 @@ fn meeting_changes(scenario: &Scenario, scope: AmendmentScope) -> Vec<Amendment>
             .chain([quorum])
             .chain(reconvene);
         let who = scenario.called(&body.name);
+        let ending = verb_ending_after(&who);
         drafts.extend(rules.map(|(words, path, value)| {
-            Amendment::new(format!("at meetings of the {who}, {words}"), path, value)
+            Amendment::new(format!("when the {who} meet{ending}, {words}"), path, value)
         }));
     }
     drafts

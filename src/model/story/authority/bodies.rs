@@ -119,10 +119,11 @@ fn describe_seats(scenario: &Scenario, id: BodyId) -> String {
     seats + &name_groups(scenario, body, &body_name(scenario, id))
 }
 
-/// Names the groups of a body in brackets, unless they are many or have its name.
+/// Names the groups of a body in brackets, unless they are many or their name adds nothing.
 fn name_groups(scenario: &Scenario, body: &Body, name: &str) -> String {
     let groups: Vec<String> = body.groups.iter().map(|id| scenario.people(id.idx())).collect();
-    if !(1..=MAX_NAMED_GROUPS).contains(&groups.len()) || groups == [name] {
+    let adds_nothing = groups == [name] || groups == ["members"];
+    if !(1..=MAX_NAMED_GROUPS).contains(&groups.len()) || adds_nothing {
         return String::new();
     }
     format!(" ({})", list(&groups))
