@@ -6,24 +6,13 @@ use super::name_columns::{is_usual_name_heading, suggests_names};
 use super::usage::Syntax;
 use crate::diagnostics::error_messages;
 use crate::problem::{Problem, Severity};
-use crate::table::WEIGHT_HEADINGS;
+use crate::table::TOKEN_HEADINGS;
 use crate::table::currency::Currency;
 
-/// Other names of the columns of amounts, as [`normalise_heading`] writes them. For each column, an
-/// earlier line wins over a later one.
-const SYNONYMS: [(&str, &[&str]); 9] = [
-    ("tokens", &["votingpower", "vp", "votes", "vote", "weight"]),
-    ("tokens", &["votingweight", "voteweight", "numberofvotes"]),
-    ("tokens", &["balance", "tokenbalance", "shares", "holding", "holdings"]),
-    ("tokens", &["quantity"]),
-    ("tokens", &WEIGHT_HEADINGS),
-    ("tokens", &["amount", "value"]),
-    ("tokens", &["numberofshares", "sharesheld", "tokenamount"]),
-    (
-        "pledge",
-        &["pledged", "totalamountdonated", "contribution", "contributions", "donation", "donated"],
-    ),
-    ("pledge", &["money", "deposit", "pledgeamount"]),
+/// Other names of the column of pledges. An earlier line wins over a later one.
+const PLEDGE_HEADINGS: [&[&str]; 2] = [
+    &["pledged", "totalamountdonated", "contribution", "contributions", "donation", "donated"],
+    &["money", "deposit", "pledgeamount"],
 ];
 
 /// Names of a column of addresses.
@@ -47,6 +36,15 @@ impl ColumnChoice<'static> {
     /// No choice, with the example for a scenario.
     pub const NONE: ColumnChoice<'static> =
         ColumnChoice { columns: &[], example: "columns = { tokens = \"Balance\" }" };
+}
+
+/// Returns the other names of a known column, as [`normalise_heading`] writes them.
+fn synonyms(known: &str) -> &'static [&'static [&'static str]] {
+    match known {
+        "tokens" => &TOKEN_HEADINGS,
+        "pledge" => &PLEDGE_HEADINGS,
+        _ => &[],
+    }
 }
 
 /// Returns the name of a column in lower case, without blanks, punctuation or a currency in
@@ -107,7 +105,7 @@ pub(super) fn guess_column<'w>(name: &str, known: &[&'w str]) -> Option<&'w str>
     let name = normalise_heading(name);
     let same = |word: &str| {
         word == "name" && is_usual_name_heading(&name)
-            || SYNONYMS.iter().any(|(known, others)| *known == word && others.contains(&&*name))
+            || synonyms(word).iter().any(|others| others.contains(&&*name))
     };
     let near = |word: &str| name.len() < 20 && strsim::damerau_levenshtein(&name, word) <= 1;
     known.iter().copied().find(|word| near(word) || same(word))
@@ -148,6 +146,7 @@ impl Register {
             }
             if word == "pledge" {
                 self.check_paid_once(columns[0]);
+                self.check_whole_units(columns[0]);
             }
             readings.push(self.read_as(word, &columns));
             self.has_export_headings = true;
@@ -211,8 +210,8 @@ impl Register {
     /// Returns the unread columns that are called `word`, or else have its best synonym.
     fn columns_headed(&self, word: &str, allows_synonyms: bool) -> Vec<usize> {
         let own = [word];
-        let synonyms = SYNONYMS.iter().filter(|(known, _)| *known == word && allows_synonyms);
-        for headings in std::iter::once(&own[..]).chain(synonyms.map(|(_, headings)| *headings)) {
+        let synonyms = if allows_synonyms { synonyms(word) } else { &[] };
+        for headings in std::iter::once(&own[..]).chain(synonyms.iter().copied()) {
             let is_listed = |at: &usize| headings.contains(&&*normalise_heading(self.heading(*at)));
             let columns: Vec<usize> = self.unread_columns().filter(is_listed).collect();
             if !columns.is_empty() {

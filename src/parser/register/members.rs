@@ -14,11 +14,13 @@ use folkmoot_base::written::ratio_of;
 /// Columns that a table may have.
 const COLUMNS: [&str; 6] = ["name", "attention", "context", "theta", "pledge", "tokens"];
 
-/// What a pledge is, see [`MOST`](folkmoot_base::random numbers::MOST).
-const EXPECTED_PLEDGE: &str = "a number from 0 to 10^15";
+/// What a pledge is.
+pub(super) const EXPECTED_PLEDGE: &str = "a number from 0 to 10^15";
 
 /// Where a cell may say nothing.
 const EMPTY_CELL_HINT: &str = "an empty cell uses the group's value";
+
+const REFUND_HINT: &str = "if it is a refund, subtract it from the payment and delete this row";
 
 /// A table that has been read.
 pub(crate) struct MemberList {
@@ -159,9 +161,11 @@ fn read_cell<T>(
     expected: &'static str,
     accept: fn(&str) -> Option<T>,
 ) -> Option<T> {
-    let read = accept(&register.number(at, expected, EMPTY_CELL_HINT)?);
+    let number = register.number(at, expected, EMPTY_CELL_HINT)?;
+    let read = accept(&number);
     if read.is_none() {
-        register.fault(at, expected, EMPTY_CELL_HINT);
+        let is_refund = expected == EXPECTED_PLEDGE && number.starts_with('-');
+        register.fault(at, expected, if is_refund { REFUND_HINT } else { EMPTY_CELL_HINT });
     }
     read
 }

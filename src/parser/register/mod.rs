@@ -20,6 +20,7 @@ mod money;
 mod name_columns;
 mod names;
 mod numbers;
+mod qualifiers;
 mod repeats;
 mod total_rows;
 pub(crate) mod usage;
@@ -200,10 +201,16 @@ impl Register {
                 "expected columns such as `name` and `tokens`, found `{}`",
                 register.heading(0)
             );
+            let amounts: Vec<usize> =
+                register.unread_columns().filter(|at| register.has_numbers(*at)).collect();
+            let example = match (register.likely_amount_key(), &amounts[..]) {
+                ("pledge", [only]) => register.choice("pledge", *only),
+                ("pledge", _) => register.usage.syntax.choice("pledge", &["COLUMN"]),
+                _ => chosen.example.to_owned(),
+            };
             let hint = format!(
-                "the first line names the columns: {}; `{}` chooses others",
-                error_messages::list(known),
-                chosen.example
+                "the first line names the columns: {}; `{example}` chooses others",
+                error_messages::list(known)
             );
             return Err(register.row_location(&register.header).problem(message).hint(hint).into());
         }
@@ -250,6 +257,7 @@ impl Register {
             }
         }
         self.check_currencies();
+        self.check_qualifiers();
     }
 
     /// The columns by name, each with its place.

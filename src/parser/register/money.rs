@@ -34,10 +34,17 @@ const FREQUENCY_WORDS: &str = "frequency interval period recurrence cycle cadenc
 /// Words of a heading whose amounts are summed over time.
 const SUMMED_WORDS: &str = "total lifetime";
 
+/// Words of a heading whose amounts are not in whole units of a currency.
+const SCALE_WORDS: &str = "000 000s k m mn bn thousand thousands million millions keur kusd kgbp \
+                           teur meur musd cents pence percent percentage";
+
 /// Words of the heading of names that say who is listed.
 pub(super) const FUNDER_WORDS: &str = "funder funders donor donors sponsor sponsors patron patrons \
                                        backer backers supporter supporters grantor";
 const HOLDER_WORDS: &str = "holder holders shareholder shareholders tokenholder voter delegate";
+
+const SCALED_HINT: &str = "convert the numbers into whole sums, such as 70000 for 70 thousand, and \
+                           call the column `Pledge`";
 
 /// What a column of amounts holds.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -59,10 +66,20 @@ fn has_word(text: &str, list: &str) -> bool {
     heading_words(text).iter().any(|word| is_in_word_list(list, word))
 }
 
-/// Returns whether a cell says that a payment recurs.
+/// Returns whether a cell or a heading says that a payment recurs.
 fn says_recurring(cell: &str) -> bool {
-    let is_yearly = has_word(cell, "annum") || normalise_heading(cell) == "pa";
+    let is_yearly =
+        has_word(cell, "annum") || normalise_heading(cell) == "pa" || cell.contains("p.a");
     (is_yearly || has_word(cell, RECURRING_WORDS)) && !cell.to_lowercase().contains("this year")
+}
+
+/// Returns whether a heading is like `Amount (€000)` or `Amount (%)`.
+fn is_scaled(heading: &str) -> bool {
+    let heading = heading.to_lowercase();
+    let mut words = heading.split(|sign: char| !sign.is_alphanumeric());
+    // In `Amount with 20% tax`, the sign is no unit.
+    let is_percent = heading.contains('%') && !heading.contains(|sign: char| sign.is_ascii_digit());
+    is_percent || words.any(|word| is_in_word_list(SCALE_WORDS, word))
 }
 
 fn is_currency(word: &str) -> bool {
@@ -152,6 +169,15 @@ impl Register {
         self.report_error(self.heading_location(column), message, &hint);
     }
 
+    /// Rejects a column that would be taken for pledges although its heading gives another unit.
+    pub(super) fn check_whole_units(&mut self, column: usize) {
+        let heading = self.heading(column);
+        if is_scaled(heading) && self.usage.group.is_some() {
+            let message = format!("expected sums of money, found `{heading}`");
+            self.report_error(self.heading_location(column), message, SCALED_HINT);
+        }
+    }
+
     fn frequency_column(&self) -> Option<usize> {
         let recurs = |at: &usize| (0..self.n_rows()).any(|row| says_recurring(self.text(row, *at)));
         self.unread_columns().filter(|at| has_word(self.heading(*at), FREQUENCY_WORDS)).find(recurs)
@@ -184,14 +210,17 @@ impl Register {
         let columns: Vec<usize> =
             self.unread_columns().filter(is_money).filter(|at| self.has_numbers(*at)).collect();
 
-        let recurs = |at: &usize| has_word(self.heading(*at), RECURRING_WORDS);
+        let recurs = |at: &usize| says_recurring(self.heading(*at));
         let Some(best) = columns.iter().copied().min_by_key(recurs) else { return columns };
         if self.is_declined("pledge") {
             return columns;
         }
 
         let heading = self.heading(best);
-        let hint = if recurs(&best) {
+        let hint = if is_scaled(heading) {
+            let decline = self.usage.syntax.choice("pledge", &["none"]);
+            format!("{SCALED_HINT}; write `{decline}` if it is no money")
+        } else if recurs(&best) {
             self.recurring_hint(best)
         } else {
             format!(

@@ -18,7 +18,8 @@ const LAST_NAME_HEADINGS: &str = "lastname familyname surname nachname nom";
 /// Headings of names if they are above the first column of text. Further right, they describe a
 /// member.
 const LEADING_HEADINGS: &str = "company firm institution entity country household person \
-                                participant partner investor contributor user username login handle";
+                                participant partner investor contributor user username login handle \
+                                proprietor";
 
 /// Cells that answer a question, and so are no names.
 const ANSWERS: [&str; 4] = ["yes", "no", "true", "false"];

@@ -1,6 +1,7 @@
 //! Parses a table's numbers: detects the decimal mark and diagnoses non-numeric cells.
 
 use super::Register;
+use super::members::EXPECTED_PLEDGE;
 use crate::ambiguous_numbers::is_thousands;
 use crate::problem::Severity;
 use crate::table::currency::Currency;
@@ -158,6 +159,9 @@ fn non_numeric_hint(cell: &str, expected: &str) -> Option<&'static str> {
             "brackets mean a negative number, which is not allowed: correct it, or remove the row",
         ),
         "-" | "\u{2013}" | "\u{2014}" => Some("a dash is not a number: write 0 for none"),
+        _ if cell.ends_with('%') && expected == EXPECTED_PLEDGE => {
+            Some("a pledge is a sum of money: multiply each share by the size of the fund")
+        }
         _ if cell.ends_with('%') && !expected.contains("share") && !expected.contains("per") => {
             Some("remove the percent sign: plain numbers work as shares of the total")
         }

@@ -22,3 +22,16 @@ pub const NAME_HEADINGS: [&str; 12] = [
 #[doc(hidden)]
 pub const WEIGHT_HEADINGS: [&str; 5] =
     ["weight", "shares", "votingpower", "votingweight", "voteweight"];
+
+/// All headings of tokens. In a table of members, an earlier line wins over a later one. Beside
+/// ballots, those that are not in [`WEIGHT_HEADINGS`] may also be a tally or an option.
+#[doc(hidden)]
+pub const TOKEN_HEADINGS: [&[&str]; 7] = [
+    &["votingpower", "vp", "votes", "vote", "weight"],
+    &["votingweight", "voteweight", "numberofvotes"],
+    &["balance", "tokenbalance", "shares", "holding", "holdings"],
+    &["quantity"],
+    &WEIGHT_HEADINGS,
+    &["amount", "value"],
+    &["tokens", "numberofshares", "sharesheld", "tokenamount"],
+];

@@ -24,7 +24,7 @@ pub use column_numbers::{
     ColumnNumbers, DecimalMark, ROUNDED_HINT, THOUSANDS_HINT, is_missing, is_rounded_by_spreadsheet,
 };
 #[doc(hidden)]
-pub use headings::{NAME_HEADINGS, WEIGHT_HEADINGS};
+pub use headings::{NAME_HEADINGS, TOKEN_HEADINGS, WEIGHT_HEADINGS};
 pub(crate) use labels::RowLabel;
 pub use labels::{is_footnote, is_total_label};
 pub use number_formats::Figure;

@@ -241,3 +241,38 @@ fn power_joins_names_and_merges_rows() {
         assert_eq!((&seats[0]["name"], &seats[0]["weight"]), (&name.into(), &weight.into()));
     }
 }
+
+#[test]
+fn no_hint_leads_to_another_sum_than_the_table_means() {
+    for (table, advice) in [
+        ("Funder,Amount (€000)\nAsh,70\n", "into whole sums"),
+        ("Funder,Amount in thousands\nAsh,70\n", "into whole sums"),
+        ("Funder,Amount (%)\nAsh,70\n", "into whole sums"),
+        ("Funder,Amount p.a.\nAsh,70\n", "the number of payments"),
+        ("Funder,Amount\nAsh,70%\n", "the size of the fund"),
+        ("Funder,Amount\nAsh,70\nElm,-5\n", "refund"),
+        ("Förderer,Betrag\nAsh,70\n", r#"pledge = "Betrag""#),
+    ] {
+        let loaded = load(&scenario(FUNDERS, PER_SEAT), table, &[]);
+        assert!(loaded.is_err(), "{table}");
+
+        let said = complaints(loaded);
+        assert!(said.contains(advice), "{said}");
+    }
+}
+
+#[test]
+fn an_unread_column_that_changes_the_meaning_of_the_rows_gets_a_warning() {
+    for (table, is_warned) in [
+        ("Name,Shares,Status\nAsh,70,Paid\nElm,5,Refunded\n", true),
+        ("Name,Shares,Status\nAsh,70,Paid\nElm,5,Paid\n", false),
+        ("Name,Shares,Votes per share\nAsh,70,1\nElm,5,10\n", true),
+        ("Name,Shares,Votes per share,Votes\nAsh,70,1,70\nElm,5,10,50\n", false),
+        ("Party,Votes,Seats\nAsh,70,6\nElm,50,3\n", true),
+        ("Member no,Shares\n101,70\n101,5\n", true),
+        ("Member no,Shares\n101,70\n102,5\n", false),
+    ] {
+        let said = complaints(load(&scenario(MEMBERS, TOKENS), table, &[]));
+        assert_eq!(said.contains("is not read, "), is_warned, "{table}: {said}");
+    }
+}
