@@ -6,7 +6,7 @@ use super::draft::{Draft, Mark, ProposalDraft};
 use super::mapping::{Mapping, Repeats};
 use super::options::{self, Fault, MAX_OPTIONS, Options, list_hint, names_several_options};
 use super::source::line;
-use super::spreadsheet::Likeness;
+use super::spreadsheet::{Likeness, without_id};
 use super::words::Meaning;
 use crate::ballot::{Answer, Choice};
 use crate::record::Proposal;
@@ -131,6 +131,7 @@ pub(crate) fn read(
         poll = Some(options);
     }
     if let Some(Options { labels, doubtful, .. }) = poll {
+        warn_of_twins(&labels, &place, draft);
         proposal.options = labels;
         if let Some((cell, separator)) =
             doubtful.filter(|_| !std::mem::replace(&mut draft.has_noted_lists, true))
@@ -143,6 +144,20 @@ pub(crate) fn read(
         }
     }
     if problems.is_empty() { Ok(Meanings { readings, answers }) } else { Err(problems) }
+}
+
+/// Warns of two options that differ only by an id, as one candidate may in a cast vote record.
+fn warn_of_twins(labels: &[String], place: &str, draft: &mut Draft) {
+    let mut by_name = BTreeMap::new();
+    for label in labels {
+        if let Some(other) = by_name.insert(without_id(label), label)
+            && other != label
+        {
+            let message = format!("reading `{other}` and `{label}` as two options");
+            draft.warn(place, &message, "if they are one, spell it in one way throughout the file");
+            return;
+        }
+    }
 }
 
 /// Returns the options of a home-made poll, beginning with those that head its columns.

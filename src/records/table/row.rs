@@ -98,7 +98,7 @@ impl Row<'_> {
             self.error(
                 column,
                 "a number of votes from 0",
-                "correct the cell; an unknown amount is an empty cell",
+                "write the number in digits, such as `12.5`",
             )
         };
         let figure = Figure::read(text).ok_or_else(not_a_number)?;

@@ -144,6 +144,9 @@ impl<'t> Section<'t> {
             [only] if only.contains(' ') => {
                 "remove the row if it is a note; otherwise the file may be cut off"
             }
+            _ if has_more && number <= 1 && rows.header.texts().len() > width => {
+                "give every column a heading; if the headings take two rows, join them in one"
+            }
             _ if !has_more && rows.scanner.is_at_end() => CUT_OFF_HINT,
             _ => width_hint(has_more, *separator, *is_workbook),
         };

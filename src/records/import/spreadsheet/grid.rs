@@ -6,6 +6,7 @@
 //!   Pine        Oak                2            1
 //! ```
 
+use super::grid_checks::{check_direction, check_one_column_each, check_options};
 use super::grid_hints::Misfit;
 use super::margins::Sorted;
 use super::ordinals::{labelled_score, rank_in_cell};
@@ -110,8 +111,9 @@ pub(crate) fn take(
             of_questions.into_iter().filter(|(_, group)| group.len() > 1).collect();
         if groups.is_empty() && grids.is_empty() {
             groups.push((String::new(), plain_options(table, &rest, sorted, kind, mapping)?));
-            check_options(table, &groups[0].1, kind)?;
+            check_options(table, groups[0].1.len(), kind)?;
         }
+        groups.iter().try_for_each(|(question, _)| check_direction(table, question, kind))?;
         grids.extend(groups.into_iter().map(|(name, columns)| Grid {
             name,
             columns,
@@ -147,6 +149,8 @@ fn plain_options(
 ) -> Result<Vec<(usize, String)>, Problems> {
     let mut names: BTreeMap<_, _> = free.iter().copied().collect();
     if kind == GridKind::Ranks {
+        check_one_column_each(table, free)?;
+
         // The rankings show whether `Ward` is a candidate.
         names.extend(sorted.left_out.iter().map(|at| (*at, table.columns[*at].as_str())));
     }
@@ -163,30 +167,6 @@ pub(super) fn question_and_option(heading: &str) -> Option<(&str, &str)> {
         None => heading.rsplit_once(" - ")?,
     };
     Some((question.trim(), option.trim()))
-}
-
-fn check_options(
-    table: &Table,
-    columns: &[(usize, String)],
-    kind: GridKind,
-) -> Result<(), Problems> {
-    if columns.len() > 1 {
-        return Ok(());
-    }
-    let hint = match kind {
-        GridKind::Ranks => {
-            "if one cell holds a whole ranking, add its `separator` under `[ballots]`"
-        }
-        GridKind::Scores | GridKind::Ticks => {
-            "remove `grid`, or list the columns that were left out under `keep`"
-        }
-    };
-    Err(crate::invalid(
-        table.file,
-        "a column for each of two or more options",
-        &columns.len().to_string(),
-        hint,
-    ))
 }
 
 /// Returns whether every row has small numbers in these columns, and none twice.

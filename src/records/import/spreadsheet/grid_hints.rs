@@ -1,6 +1,6 @@
 //! Suggests the lines of a mapping for a table whose ballots seem to take several columns.
 
-use super::ordinals::{is_listed, words};
+use super::ordinals::{is_listed, praises_one, words};
 use super::rank_columns;
 use super::sample::{self, Column, is_number, is_rank, is_score};
 use super::strays::{also_ignoring, fits, is_suspect};
@@ -15,6 +15,9 @@ const IDENTIFYING: &str = "name|voter|member|token|id|email|username|record|ball
 
 /// The highest number that is taken for a rank or for points when nothing says so.
 const MAX_LIKELY_MARK: u32 = 100;
+
+pub(super) const REVERSED_SCALE_HINT: &str = "the most points win, but on this scale 1 is the best: reverse the \
+    numbers, so that 1 becomes 5 on a scale of five";
 
 /// What some columns look like.
 #[derive(Clone, Copy, PartialEq)]
@@ -130,6 +133,17 @@ impl Misfit<'_> {
                 "in place of the line for {} under `[ballots]`, {}",
                 kind.noun(),
                 likeness.advice()
+            );
+        }
+
+        if kind == GridKind::Scores && praises_one(cell) {
+            return REVERSED_SCALE_HINT.to_owned();
+        }
+        if kind == GridKind::Ranks && cell.contains(';') {
+            let separator = line("separator", [";"]);
+            let ignore = also_ignoring(&[&table.columns[at]], mapping);
+            return format!(
+                "under `[ballots]`, add {separator} if the cell holds a whole ranking, or {ignore} if it is a remark"
             );
         }
 

@@ -2,6 +2,7 @@
 //! some of each.
 
 mod grid;
+mod grid_checks;
 mod grid_hints;
 mod headings;
 mod long;
@@ -15,9 +16,11 @@ mod rows;
 mod sample;
 mod scopes;
 mod strays;
+mod unread_weights;
 mod wide;
 
 pub(crate) use grid_hints::{Likeness, suggest_mapping};
+pub(crate) use ordinals::without_id;
 pub(crate) use register::join_register;
 
 use super::draft::Draft;
@@ -137,6 +140,7 @@ fn read_ballots(
     let taken: Vec<_> = taken.into_iter().filter_map(|heading| table.column(heading)).collect();
     let is_free = |at: &usize| !taken.contains(at) && !columns.ignore.contains(&table.columns[*at]);
     let free: Vec<_> = (0..table.columns.len()).filter(is_free).collect();
+    unread_weights::check(table, columns, &free, mapping, draft)?;
     if columns.choice.is_some() {
         long::read(table, columns, &free, mapping, draft)?;
     } else if !wide::read(table, columns, &free, mapping, draft)? {

@@ -144,8 +144,7 @@ pub(super) fn labelled_score(cell: &str) -> Option<Amount> {
     }
 
     // Read as one point, `1 - Best` would turn the result upside down.
-    if rank_in_cell(cell) == Some(1) || digits.trim_end_matches('.') == "1" && is_top_of_scale(cell)
-    {
+    if rank_in_cell(cell) == Some(1) || praises_one(cell) {
         return None;
     }
 
@@ -155,6 +154,27 @@ pub(super) fn labelled_score(cell: &str) -> Option<Amount> {
         return None;
     }
     Amount::parse(&digits, 0)
+}
+
+/// Returns whether a cell calls 1 the best step of a scale, as `1 - Excellent` does.
+pub(super) fn praises_one(cell: &str) -> bool {
+    cell.chars().filter(char::is_ascii_digit).eq(['1']) && is_top_of_scale(cell)
+}
+
+/// Returns whether a question says that higher numbers are better, as `(5 = best)` and
+/// `(1 = worst)` do; `None` if it says neither that nor the opposite.
+pub(super) fn is_higher_better(question: &str) -> Option<bool> {
+    let (before, after) = question.split_once('=')?;
+
+    // Only a whole clause counts: `1 to 5 = poor to excellent` and `1 = lowest risk` do not.
+    let ends_clause = ['(', ')', ',', ';', ':'];
+    let number: u32 = before.rsplit(ends_clause).next()?.trim().parse().ok()?;
+    let label = after.split(ends_clause).next()?.trim().to_lowercase();
+
+    if is_listed("best|top|highest|excellent|favourite|favorite", &label) {
+        return Some(number > 1);
+    }
+    is_listed("worst|lowest", &label).then_some(number <= 1)
 }
 
 fn is_top_of_scale(label: &str) -> bool {
@@ -170,13 +190,18 @@ pub(super) fn split_id(heading: &str) -> Option<(&str, &str)> {
     is_number.then_some((rest.trim_end(), id))
 }
 
+/// Returns a text without a final number that is too long to be anything but an id.
+pub(crate) fn without_id(text: &str) -> &str {
+    match split_id(text) {
+        Some((rest, id)) if id.len() > MAX_SHORT_ID => rest,
+        _ => text,
+    }
+}
+
 /// Splits a heading such as `Mayor, 2nd choice` into its question and its rank. With `may_be_bare`, `2nd` and `Mayor [2]`
 /// are ranks too.
 pub(crate) fn rank_in_heading(heading: &str, may_be_bare: bool) -> Option<(String, u32)> {
-    let heading = match split_id(heading) {
-        Some((rest, id)) if id.len() > MAX_SHORT_ID => rest,
-        _ => heading,
-    };
+    let heading = without_id(heading);
     let words = words(heading);
     let last = words.last()?;
     let is_bare = may_be_bare && (words.len() == 1 || heading[..last.place.start].ends_with('['));

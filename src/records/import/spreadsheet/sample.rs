@@ -15,7 +15,7 @@ use folkmoot_model::table::is_missing;
 const MAX_CELLS: usize = 10_000;
 
 /// What stands for a rank or an option that the voter has passed over.
-const SKIPPED: [&str; 17] = [
+const SKIPPED: [&str; 20] = [
     "-",
     "--",
     "\u{2013}",
@@ -25,10 +25,13 @@ const SKIPPED: [&str; 17] = [
     "under",
     "skipped",
     "blank",
+    "(blank)",
     "xxx",
     "no preference",
     "no opinion",
     "no choice",
+    "no second choice",
+    "no third choice",
     "no selection",
     "no answer",
     "unranked",

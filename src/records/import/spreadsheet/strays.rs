@@ -21,16 +21,20 @@ const ABOUT_BALLOTS: &str = "precinct|batch|tabulator|scanner|ballot|cvr|record|
 /// Headings that mostly do so, but may also name an option.
 const ABOUT_VOTERS: &str = "table|class|group|team|room|floor|building|block|section|district|division|region|\
     zone|area|station|booth|box|site|location|grade|form|level|cohort|chapter|seat|row|round|session|ward|\
-    house|lot|plot|shift|school|county|index|page|sheet|entry|category|tenure";
+    house|lot|plot|shift|school|county|index|page|sheet|entry|category|tenure|duration|finished";
 
 /// Words that add nothing to those, as in `Table No.` or `Ballot style`.
-const FILLERS: &str = "id|no|nr|num|number|code|name|style|type|portion|place|cast|vote|your|year";
+const FILLERS: &str =
+    "id|no|nr|num|number|code|name|style|type|portion|place|cast|vote|your|year|in|seconds";
 
 /// The most columns on either side of the options that are suspected together.
 const MAX_AT_EDGE: usize = 3;
 
 /// The most columns among which each is suspected alone.
 const MAX_SEARCHED: usize = 50;
+
+/// The highest number of points on the usual scales.
+const TOP_OF_USUAL_SCALES: f64 = 10.0;
 
 /// What a heading says about whether its column is an option.
 #[derive(PartialEq)]
@@ -122,9 +126,10 @@ pub(super) fn options_among(
             breaking_rankings(&columns, mapping)
         }
         GridKind::Scores => {
+            let off_scale = off_scale(&columns);
             let is_stray = |column: &&Column| {
-                is_doubtful(column) && !column.is_empty()
-                    || has_own_labels(column, &columns) && !is_kept(column, mapping)
+                let is_odd = off_scale.contains(&column.at) || has_own_labels(column, &columns);
+                is_doubtful(column) && !column.is_empty() || is_odd && !is_kept(column, mapping)
             };
             columns.iter().filter(is_stray).collect()
         }
@@ -155,6 +160,28 @@ fn refusal(table: &Table, doubtful: &[&Column], kind: GridKind, mapping: &Mappin
         also_ignoring(&headings, mapping)
     );
     crate::invalid(table.file, "only columns of options", &found, &hint)
+}
+
+/// Returns the positions of the columns whose numbers are far above a short scale that most share.
+fn off_scale(columns: &[Column]) -> Vec<usize> {
+    let points = |cell: &str| cell.parse::<f64>().unwrap_or(0.0);
+    let top = |column: &Column| column.filled().map(points).fold(0.0, f64::max);
+    let (low, high): (Vec<_>, Vec<_>) =
+        columns.iter().partition(|column| top(column) <= TOP_OF_USUAL_SCALES);
+    if low.len() <= high.len() {
+        return Vec::new();
+    }
+
+    // Voters who share out a fixed number of points may give nearly all of them to one option.
+    let sum = |row: usize| columns.iter().map(|column| points(&column.cells[row])).sum::<f64>();
+    let sums: Vec<f64> = (0..columns[0].cells.len()).map(sum).filter(|sum| *sum > 0.0).collect();
+    let budget = sums.iter().copied().fold(0.0, f64::max);
+    if 2 * sums.iter().filter(|sum| **sum > budget - 0.5).count() > sums.len() {
+        return Vec::new();
+    }
+
+    let top_of_scale = low.into_iter().map(top).fold(0.0, f64::max);
+    high.iter().filter(|column| top(column) > 2.0 * top_of_scale).map(|column| column.at).collect()
 }
 
 /// Returns whether a column has labels such as `3 - North`, while the others share a scale that

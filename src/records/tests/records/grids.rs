@@ -177,6 +177,8 @@ fn any_other_stray_column_is_refused_with_the_line_that_leaves_it_out() {
             RANKED,
             r#"ignore = ["Hall", "Wing"]"#,
         ),
+        ("Voter,Acres,Oak,Pine\na,40,1,5\nb,3,2,1\n", SCORES, r#"ignore = "Acres""#),
+        ("Voter,Finished,Oak,Pine\na,1,1,5\nb,1,2,1\n", SCORES, r#"ignore = "Finished""#),
         ("Voter,Table,Oak,Pine\na,9,1,2\nb,8,2,1\n", SCORES, r#"ignore = "Table""#),
         ("Voter,Hall,Oak,Pine\na,3 - North,1,2\nb,4 - South,2,1\n", SCORES, r#"ignore = "Hall""#),
         ("Voter,Hall,Oak,Pine\na,h1,1,2\nb,h2,2,1\n", SCORES, r#"ignore = "Hall""#),
@@ -230,7 +232,6 @@ fn ranks_and_scores_are_not_taken_for_each_other() {
     for (table, mapping, line) in [
         ("Voter,Oak,Pine\na,2 - Good,1 - Poor\n", RANKED, r#"grid = "scores""#),
         ("Voter,Oak,Pine\na,2 - Worst,1 - Best\n", SCORES, "ranked = true"),
-        ("Voter,Oak,Pine\na,5 - Poor,1 - Excellent\n", SCORES, "`1 - Excellent`"),
     ] {
         let message = try_import(&[("chair.csv", table), ("map.toml", mapping)]).unwrap_err();
         assert!(message.contains(line), "{message}");
@@ -253,4 +254,80 @@ fn an_empty_heading_in_the_mapping_does_not_make_a_ballot_the_headings() {
     let message = try_import(&[("chair.csv", table), ("map.toml", &RANKED.replace("Voter", ""))])
         .unwrap_err();
     assert!(message.contains("`Voter`, `Oak`"), "{message}");
+}
+
+#[test]
+fn a_column_that_may_weigh_the_ballots_is_refused_with_both_readings() {
+    let anonymous = "[ballots]\nanonymous = true";
+    for (table, mapping, heading) in [
+        ("Voter,Tokens,Oak,Pine\na,4,5,1\nb,2,1,5\n", SCORES, "Tokens"),
+        ("Voter,Balance,Oak,Pine\na,4,1,2\nb,2,2,1\n", RANKED, "Balance"),
+        ("1st choice,2nd choice,Count\nOak,Pine,4\nPine,Oak,2\n", anonymous, "Count"),
+        ("Motion,Name,Votes,Choice\nRoof,a,4,yes\nRoof,b,2,no\n", "[ballots]", "Votes"),
+    ] {
+        let message = try_import(&[("chair.csv", table), ("map.toml", mapping)]).unwrap_err();
+        for (key, is_weighed) in [("weight", true), ("ignore", false)] {
+            let line = format!("{key} = \"{heading}\"");
+            assert!(message.contains(&line), "{message}");
+
+            let first = &rows(&read(table, &format!("{mapping}\n{line}")), "ballots.csv")[0];
+            assert_eq!(first.split(',').nth(3) == Some("4"), is_weighed, "{first}");
+        }
+    }
+}
+
+#[test]
+fn a_count_that_is_the_same_in_every_row_needs_no_word() {
+    let table = "Voter,Count,Oak,Pine\na,1,1,2\nb,1,2,1\n";
+    assert_eq!(ballots(&read(table, RANKED)), "chair: Oak|Pine = 1>2; 2>1");
+}
+
+#[test]
+fn the_turnout_of_each_motion_is_no_weight() {
+    let table = "Motion,Name,Voters,Choice\nRoof,a,2,yes\nRoof,b,2,no\nGate,a,1,yes\n";
+    assert_eq!(read(table, "[ballots]").summary.ballots, 3);
+}
+
+#[test]
+fn a_question_that_describes_the_usual_direction_is_read() {
+    for (scale, mapping) in [
+        ("1 = best", RANKED),
+        ("1-2 = best to worst", RANKED),
+        ("1 = lowest risk", RANKED),
+        ("1 to 5 = poor to excellent", SCORES),
+        ("5 = best", SCORES),
+    ] {
+        let table = format!("Voter,Q ({scale}) [Oak],Q ({scale}) [Elm]\na,1,2\n");
+        assert!(ballots(&read(&table, mapping)).contains("Oak|Elm"), "{scale}");
+    }
+}
+
+#[test]
+fn an_option_may_get_nearly_all_of_a_fixed_number_of_points() {
+    let table = "Voter,Oak,Pine,Yew\na,90,5,5\nb,85,10,5\nc,80,5,5\n";
+    assert!(ballots(&read(table, SCORES)).starts_with("chair: Oak|Pine|Yew = "));
+}
+
+#[test]
+fn a_layout_that_would_be_misread_is_refused_with_its_cause() {
+    for (table, mapping, cause) in [
+        ("Voter,Oak,Pine\na,5 - Poor,1 - Excellent\n", SCORES, "reverse the numbers"),
+        ("Voter,Q (1 = best) [Oak],Q (1 = best) [Elm]\na,1,4\n", SCORES, "reverse the numbers"),
+        ("Voter,Q (2 = best) [Oak],Q (2 = best) [Elm]\na,1,2\n", RANKED, r#"grid = "scores""#),
+        ("Voter,Q [Oak],Q [Elm]\na,Agree,Disagree\n", SCORES, "`4 - Agree`"),
+        ("Voter,Oak(1),Elm(1),Oak(2),Elm(2)\na,1,0,0,1\n", RANKED, "each option at each rank"),
+        ("Voter,ID,Order\na,1,Oak;Elm;\nb,2,Elm;Oak;\n", RANKED, r#"separator = ";""#),
+        ("Voter,Rank them,,\n,Oak,Elm,Yew\na,1,2,3\n", RANKED, "two rows"),
+    ] {
+        let message = try_import(&[("chair.csv", table), ("map.toml", mapping)]).unwrap_err();
+        assert!(message.contains(cause), "{message}");
+    }
+}
+
+#[test]
+fn options_that_differ_only_by_an_id_get_a_warning() {
+    for (other, n_warnings) in [("Oak", 1), ("Oak (4725)", 1), ("Yew (4725)", 0)] {
+        let table = format!("Voter,Rank 1,Rank 2\na,Oak (5931),Pine\nb,{other},(blank)\n");
+        assert_eq!(read(&table, RANKED).summary.warnings, n_warnings, "{other}");
+    }
 }
