@@ -20,6 +20,8 @@ pub mod finding;
 pub mod front;
 mod honest_effect;
 mod honest_runs;
+#[doc(hidden)]
+pub mod idle_axes;
 pub mod origin;
 mod power_balance;
 #[doc(hidden)]

@@ -26,8 +26,8 @@ struct AxisCombination<'v> {
 }
 
 /// The scenario at a point, without its text: thousands of points have to fit into memory.
-struct LoadedPoint {
-    scenario: Scenario,
+pub(super) struct LoadedPoint {
+    pub scenario: Scenario,
     id: String,
     warnings: Vec<Problem>,
 }
@@ -183,7 +183,7 @@ fn combine<'v>(
     })
 }
 
-fn section_design_rows(
+pub(super) fn section_design_rows(
     document: &Document,
     section: &Section,
     seed: u64,
@@ -220,7 +220,7 @@ fn parse_constraints(experiment: &Experiment) -> Result<Vec<Constraint>, Problem
 }
 
 /// Loads the scenario at a point under the seed of its world.
-fn load_point(
+pub(super) fn load_point(
     experiment: &Experiment,
     originals: Option<&[Scenario]>,
     values: &[&Value],

@@ -11,6 +11,7 @@
 mod analysis;
 mod axis;
 mod axis_names;
+mod axis_pairs;
 mod axis_warnings;
 mod constraint;
 pub(crate) mod cube;
@@ -38,6 +39,7 @@ mod world_seeds;
 
 pub use analysis::Analysis;
 pub use axis_names::{called, ends_in, named, short, two_words};
+pub(crate) use axis_pairs::AxisPairs;
 pub use design::Design;
 pub use experiment_plan::Plan;
 pub use file::{Overrides, is_experiment};

@@ -765,6 +765,36 @@ fn a_lever_whose_values_give_the_same_runs_is_named_and_no_other() {
     assert!(text.contains("No result changes with pledge: all values"), "{text}");
 }
 
+#[test]
+fn an_idle_axis_is_named_where_no_two_points_differ_in_it_alone() {
+    let axes = format!(
+        "\"people.donors.pledge\" = [1000, 9000]\n\"{WINDOW}\" = [\"1 day\", \"7 days\"]\n"
+    );
+    for (command, head) in [
+        ("sweep", "design = \"zip\""),
+        ("sweep", "[worlds]"),
+        ("sweep", "design = { latin_hypercube = { samples = 4 } }"),
+        ("sensitivity", "design = { morris = { walks = 6 } }"),
+    ] {
+        let place = with_overridden_pledge(&format!("{head}\n{axes}"));
+        let text = place.printed(&[command, "what.toml", "--plots", "none"]);
+        assert!(text.starts_with("No result changes with pledge"), "{head}: {text}");
+        assert_eq!(text.matches("No result").count(), 1, "{head}: {text}");
+    }
+}
+
+#[test]
+fn an_axis_is_not_idle_if_only_some_of_its_values_give_the_same_runs() {
+    // Pledges change nothing here, and every request is above both low limits.
+    let axes = r#"design = "zip"
+"people.donors.pledge" = [1000, 1000, 9000]
+"decisions.operational.route.review.when.cost_above" = [1, 2, 900_000]
+"#;
+    let text = with_overridden_pledge(axes).printed(&["sweep", "what.toml", "--plots", "none"]);
+    assert!(text.starts_with("No result changes with pledge in"), "{text}");
+    assert_eq!(text.matches("No result").count(), 1, "{text}");
+}
+
 #[cfg(feature = "plots")]
 #[test]
 fn a_map_marks_the_rules_of_today_only_if_they_are_among_its_settings() {

@@ -8,6 +8,7 @@
 //! ```
 
 use super::text;
+use crate::cli::trace_text::wrapped;
 use crate::cli::{
     Failure, Output, default_args, discover, messages, plot, plot_option, run_options, sensitivity,
     summarize,
@@ -20,6 +21,8 @@ use crate::folder::{Kind, Mode};
 use crate::metrics::Unit;
 use crate::plan::Plan;
 use crate::report::{SweepReport, discovery::condition::Condition};
+use crate::text::visible;
+use folkmoot_study::experiment::idle_axes::describe_idle_axes;
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -68,6 +71,7 @@ pub(crate) fn execute(
         .as_ref()
         .map(|summary| analyse(request.plan, summary, &finished, request.how.out, again));
     let text = text.transpose()?.unwrap_or_default();
+    report_idle_axes(request, &finished, json)?;
     let model = request
         .parts
         .map_or_else(|| request.plan.model_version.clone(), |parts| parts.manifest().model_label());
@@ -78,6 +82,26 @@ pub(crate) fn execute(
         messages::say("hint: `folkmoot merge` combines the shards once all have finished");
     }
     Ok(code)
+}
+
+/// Names the axes that changed no result: above the report, or beside JSON as a warning.
+pub(crate) fn report_idle_axes(
+    request: &SweepRequest,
+    finished: &SweepResults,
+    json: bool,
+) -> Result<(), Failure> {
+    let Some(summary) = &finished.told else { return Ok(()) };
+    let Some(text) = describe_idle_axes(request.plan, summary, &request.how, &run_options::STOP)
+    else {
+        return Ok(());
+    };
+
+    if json {
+        messages::say(&format!("warning: {}", visible(&text)));
+    } else {
+        messages::print(&(wrapped(&visible(&text), "") + "\n"))?;
+    }
+    Ok(())
 }
 
 /// Runs the analyses, writes their tables and plots into the folder, and returns the text.

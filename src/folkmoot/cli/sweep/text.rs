@@ -30,12 +30,8 @@ pub(crate) fn render(
 ) -> String {
     let is_plain = answers.is_empty();
     let question = wrapped(&visible(&plan.question), "");
-    let idle = render_idle_axes(plan, swept);
-    let answer = if is_plain {
-        question + "\n" + &idle + &render_findings(plan, swept)
-    } else {
-        idle + &answers.join("\n")
-    };
+    let answer =
+        if is_plain { question + "\n" + &render_findings(plan, swept) } else { answers.join("\n") };
     let mut text =
         answer + &render_alerts(plan, swept) + "\n" + &describe_runs(plan, swept, finished);
     if is_plain || !plan.asked.depends && plan.asked.baseline.is_empty() {
@@ -61,23 +57,6 @@ fn render_alerts(plan: &Plan, swept: &SweepSummary) -> String {
     sentences.extend(swept.describe_failures(plan));
     sentences.extend(describe_suppositions(&[&plan.base], &[]));
     if sentences.is_empty() { String::new() } else { wrapped(&visible(&sentences.join(" ")), "") }
-}
-
-/// Names the axes that changed no result, whose null result is no finding about the organisation.
-fn render_idle_axes(plan: &Plan, swept: &SweepSummary) -> String {
-    let names: Vec<String> =
-        swept.idle_axes(plan).into_iter().map(|axis| plan.axes[axis].short.clone()).collect();
-    if names.is_empty() {
-        return String::new();
-    }
-
-    let sentence = format!(
-        "No result changes with {}: all values give the same numbers. Either nothing in these runs uses {}, or another key \
-         overrides it.",
-        format::list(&names),
-        if names.len() == 1 { "it" } else { "such a key" }
-    );
-    wrapped(&visible(&sentence), "")
 }
 
 fn reported_columns(plan: &Plan) -> impl Iterator<Item = &Column> {
