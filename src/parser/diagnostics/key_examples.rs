@@ -89,7 +89,7 @@ pub const EXAMPLE_VALUES: &[(&str, &str)] = &[
     ("decisions.*.route.*.when", "{ cost_above = 1_000, cost_at_most = 50_000 }"),
     ("decisions.*.route.*.on_block", "\"reject\""),
     ("decisions.*.route.*.recuse", "\"proposer\""),
-    ("treasury", "{ reserve = 1_000 }"),
+    ("treasury", "{ balance = 12_000 }"),
     ("treasury.reserve", "1_000"),
     ("treasury.balance", "12_000"),
     ("treasury.costs", "{ amount = 900, every = \"1 month\" }"),

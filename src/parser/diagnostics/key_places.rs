@@ -23,7 +23,7 @@ const MAX_PLACES: usize = 3;
 /// Words that mean something else elsewhere in the schema, or nothing: how the path of their table
 /// ends, the words, and the hint.
 #[rustfmt::skip]
-const OTHER_WORDS: [(&str, &str, &str); 15] = [
+const OTHER_WORDS: [(&str, &str, &str); 16] = [
     ("bodies.*", "members size count seats",
         "a body has the members of the groups that list it in their `seats`: set `count` under `[people.NAME]`, or for an \
          elected body `seats` in `elected = { ... }`"),
@@ -36,6 +36,7 @@ const OTHER_WORDS: [(&str, &str, &str); 15] = [
     ("when", "cost_below cost_under", "write `cost_at_most`, which includes the sum itself"),
     ("when", "cost_at_least cost_from cost_over", "write `cost_above`, which leaves out the sum itself"),
     ("vote", "window", "did you mean `period`?"),
+    ("vote", "threshold supermajority", "did you mean `majority`?"),
     ("optimistic", "period", "did you mean `window`?"),
     ("vote.quorum", "members seats count votes", "did you mean `participation_weight`?"),
     ("vote.quorum", "share", "did you mean `participation`?"),

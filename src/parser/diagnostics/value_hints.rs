@@ -114,6 +114,7 @@ pub(crate) fn rewritten(key: &str, shape: &Shape, value: &DeValue) -> Option<Str
     let main = match shape.required_keys()?[..] {
         [only] => only,
         [] if shape.has("every") && !shape.has("amount") => "every",
+        [] if key == "treasury" => "balance",
         _ => return None,
     };
     Some(format!("{{ {main} = {} }}", rewritten(main, &shape.key(main), value)?))
@@ -258,6 +259,11 @@ fn other_key_hint(key: &str, table: &Shape, text: &str) -> Option<String> {
     if ["members", "seats"].contains(&key) && table.key(key).is_list() && table.has("count") {
         let count = bylaw_wording::count(text)?;
         return Some(format!("for the size of the group, write `count = {count}`"));
+    }
+
+    if key == "pledge" && table.has("dues") && text.contains(" per ") {
+        let form = "dues = { amount = ..., every = ... }";
+        return Some(format!("a pledge is paid once; for a regular payment, write `{form}`"));
     }
 
     let (month, _) = MONTHS.iter().find(|(month, _)| month.eq_ignore_ascii_case(text))?;

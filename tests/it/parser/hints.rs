@@ -85,6 +85,7 @@ const VALUES: &[(&str, &str, &str)] = &[
     ("#vote", r#"majority = "not less than half""#, r#"majority = { at_least = "50%" }"#),
     ("#vote", r#"majority = "3 of 5""#, r#"majority = { at_least_of_all = "60%" }"#),
     ("#vote", r#"majority = "unanimous""#, r#"majority = { at_least = "100%" }"#),
+    ("#top", "treasury = 5000", "treasury = { balance = 5000 }"),
     ("#body", "forum = yes", "forum = true"),
     ("#body", r#"forum = "no""#, "forum = false"),
     ("#body", r#"among = "auditors""#, r#"among = ["auditors"]"#),
@@ -137,6 +138,8 @@ fn a_key_in_the_wrong_table_is_sent_to_the_right_one() {
         ("#vote", "replicates = 50", "belongs at the top of the file"),
         ("#stage", "when = { cost_below = 500 }", "write `cost_at_most`"),
         ("#stage", "when = { cost_at_least = 500 }", "write `cost_above`"),
+        ("#vote", r#"threshold = "60%""#, "did you mean `majority`?"),
+        ("pledge = 1_000", r#"pledge = "500 per month""#, "write `dues = "),
         ("#top", "reserve = 500", "belongs directly under `[treasury]`"),
         ("#body", "froum = true", "did you mean `forum`?"),
     ] {
