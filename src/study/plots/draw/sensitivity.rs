@@ -14,7 +14,7 @@ use super::canvas::{Anchor, Canvas, first_fitting, width_of};
 use super::frame::Frame;
 use super::labels::shortened;
 use super::style::{AMBER, GREY, Ink, NAME, NOTE, PALE, SMALL, TEAL, TEXT, THICK, THIN, WHITE};
-use super::{multi_scenario_page, panel};
+use super::{multi_scenario_page, panel, point_labels};
 use crate::error::Error;
 use crate::plots::{Influence, Picture, Ranking, RankingDetail};
 
@@ -25,11 +25,13 @@ const ROW_HEIGHT: f64 = 16.5;
 /// Height of the plane of size and spread.
 const SCATTER_HEIGHT: f64 = 170.0;
 
+/// Dots of that plane that get a name, from the top of the ranking.
+const MAX_NAMED_DOTS: usize = 6;
+
 /// Space above what stands below, for a word on an upright axis.
 const PANEL_GAP: f64 = 24.0;
 
-const DIAGONAL_LINE_CAPTION: &str =
-    " Below the thin line effects differ less from place to place than they are large.";
+const DIAGONAL_LINE_CAPTION: &str = " The lower panel names the leading inputs. Below its diagonal, an effect is larger than its spread.";
 
 const CAPTION: &str = "Dots are estimates, lines their 95 % intervals. Grey ticks show \
     what noise alone can reach. Inputs with a significant effect, in size or in direction, are teal; others are hollow.";
@@ -187,27 +189,22 @@ fn draw_spread_scatter(
     canvas.line(&[at(0.0, 0.0), at(end, end)], THIN, PALE);
     let places: Vec<(f64, f64)> =
         spreads.iter().map(|(_, size, spread)| at(*size, *spread)).collect();
-    let mut taken: Vec<Frame> = Vec::new();
-    for (idx, ((name, _, _), &(x, y))) in spreads.iter().zip(&places).enumerate() {
-        canvas.dot((x, y), 3.4, AMBER);
-        let long = width_of(name, NOTE);
-        let lines = |left: f64| Frame {
-            left,
-            top: y - SMALL * 0.7,
-            right: left + long,
-            bottom: y + SMALL * 0.7,
-        };
-        // A name that would cover another, or a dot, is left out: the ranking beside has it.
-        let free = |room: &Frame| {
-            let mut others = places.iter().enumerate().filter(|(other, _)| *other != idx);
-            room.left > frame.left
-                && room.right < frame.right + 8.0
-                && !taken.iter().any(|other| room.overlaps(other))
-                && !others.any(|(_, place)| room.overlaps(&Frame::around(*place, 4.0)))
-        };
-        if let Some(room) = [x + 7.0, x - 7.0 - long].map(lines).into_iter().find(free) {
-            canvas.text(name, (room.left, y - SMALL * 0.55), Anchor::Left, NOTE);
-            taken.push(room);
+    for place in &places {
+        canvas.dot(*place, 3.4, AMBER);
+    }
+
+    let (named, unnamed) = places.split_at(places.len().min(MAX_NAMED_DOTS));
+    let names: Vec<&str> = spreads[..named.len()].iter().map(|(name, ..)| name.as_str()).collect();
+    let names = shortened(&names, 0.45 * (frame.right - frame.left), NOTE);
+    let sizes: Vec<_> = names.iter().map(|name| (width_of(name, NOTE), 1.3 * SMALL)).collect();
+    let obstacles: Vec<_> = unnamed.iter().map(|dot| Frame::around(*dot, 4.0)).collect();
+
+    let labels = point_labels::place(frame, named, &sizes, &obstacles);
+    for ((name, label), dot) in names.iter().zip(&labels).zip(named) {
+        canvas.fill_box((label.left, label.top), (label.right, label.bottom), WHITE.faded(0.85));
+        if let Some(leader) = point_labels::leader(*dot, label) {
+            canvas.line(&leader, THIN, GREY);
         }
+        canvas.text(name, (label.left, label.top + 1.0), Anchor::Left, NOTE);
     }
 }
