@@ -25,7 +25,7 @@ const MAX_DIFFERENCES: usize = 3;
 
 const LEGEND: [(Verdict, &str); 3] = [
     (Verdict::Holds, "true in nine of ten plausible sets of assumptions"),
-    (Verdict::MayVanish, "true in under nine of ten, and seldom reversed but by luck"),
+    (Verdict::MayVanish, "true in under nine of ten, but the opposite is rare"),
     (Verdict::Depends, "each side is ahead in some"),
 ];
 

@@ -160,6 +160,9 @@ impl Findings {
             }
         };
 
+        let is_price = |it: &Finding| {
+            it.quantity.role == Role::Headline && it.counts() && it.is_gain() == Some(false)
+        };
         let rank = |is_gain| {
             largest(is_gain).and_then(|own| self.iter().position(|it| std::ptr::eq(it, own)))
         };
@@ -168,6 +171,9 @@ impl Findings {
                 format!("{}, but {gain}.", capital(&price))
             }
             [Some(gain), Some(price)] => format!("{}, but {price}.", capital(&gain)),
+            // A price against rules that earn no credit is not quoted. Tables list it, so it is
+            // not denied either.
+            [Some(gain), None] if self.iter().any(is_price) => format!("{}.", capital(&gain)),
             [Some(gain), None] => format!("{}; {}.", capital(&gain), lack(false)),
             [None, Some(price)] => format!("{}; {}.", capital(&price), lack(true)),
             [None, None] if is_told.is_some() => "No other difference counts.".to_owned(),

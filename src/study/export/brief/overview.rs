@@ -112,10 +112,13 @@ fn describe_say(context: &Context) -> String {
         "The say is formal voting power; requests count by their money, if they ask for any."
             .to_owned();
     for (set, clauses) in all.iter().enumerate().take(if is_common { 1 } else { all.len() }) {
-        let side =
-            if is_common { String::new() } else { format!(" ({})", side_name(set, all.len())) };
+        let side = if is_common {
+            String::new()
+        } else {
+            format!(" {}:", capital(&side_name(set, all.len())))
+        };
         if !clauses.is_empty() {
-            text += &format!(" Alone{side}, {}.", list(clauses));
+            text += &format!("{side} Acting alone, {}.", list(clauses));
         }
     }
     text
