@@ -23,6 +23,8 @@ mod final_tables;
 
 mod amendments;
 
+mod comparison;
+
 pub mod experiment;
 
 pub mod export;

@@ -6,16 +6,11 @@
 //!
 //! Nothing here changes a run, and no byte of a result depends on threads, order or interruptions.
 
-#[doc(hidden)]
-pub mod authority;
 pub mod brief;
-pub mod compare;
 mod counterfactual;
 pub mod dead;
 pub mod estimates;
 mod execution;
-#[doc(hidden)]
-pub mod finding;
 #[doc(hidden)]
 pub mod front;
 mod honest_effect;
@@ -23,12 +18,8 @@ mod honest_runs;
 #[doc(hidden)]
 pub mod idle_axes;
 pub mod origin;
-mod power_balance;
-#[doc(hidden)]
-pub mod priced_change;
 mod recovery;
 pub mod reform;
-pub mod robustness;
 mod runner;
 pub mod sensitivity;
 mod stored;
@@ -37,9 +28,12 @@ pub mod tornado;
 pub mod verify;
 mod worker_cache;
 
+pub use crate::comparison::power_balance::measure_power;
+#[doc(hidden)]
+pub use crate::comparison::{authority, finding, priced_change};
+pub use crate::comparison::{compare, robustness};
 pub use counterfactual::{BESIDE, counterfactual};
 pub use execution::{Completion, Progress, RunOptions, RunRequest};
-pub use power_balance::measure_power;
 pub use recovery::{Recovery, RecoveryStatus};
 pub use runner::{RunResults, run_scenario};
 

@@ -3,7 +3,7 @@
 use super::attack_summary::{Attack, Mean};
 use super::obstruction_checks::Obstruction;
 use crate::amendments::Amendment;
-use crate::experiment::finding::Findings;
+use crate::comparison::finding::Findings;
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::Kind;
 use serde::Serialize;

@@ -9,7 +9,7 @@ use super::{
     Amendment, Attack, Halt, Mean, PlanEvaluator, Remedies, Remedy, SearchOptions, Vulnerabilities,
     rows, two_digits, under_attack,
 };
-use crate::experiment::finding::Findings;
+use crate::comparison::finding::Findings;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Money;
 use folkmoot_model::scenario::Scenario;

@@ -3,7 +3,7 @@
 //! Every scenario parameter that is not a rule belongs to one question. A question's parameters are
 //! varied together, in every rule set that has them.
 
-use super::questions::{
+use crate::comparison::questions::{
     KNOWN_PATHS, MANY, MUCH, QUESTIONS, Question, Respondent, SHARE, amendments, can_matter,
     matches_pattern,
 };

@@ -2,9 +2,9 @@
 //! in the order of the priorities, each eliminating those that are clearly worse than another that
 //! is left, unless that one's lead earns no credit.
 
-use super::credit::{Evidence, Funding};
-use super::criterion::{Criterion, EveryValue};
 use super::priority::Priorities;
+use crate::comparison::credit::{Evidence, Funding};
+use crate::comparison::criterion::{Criterion, EveryValue};
 use crate::quantity::failures::hardly_ever_has_quorum;
 use folkmoot_base::sort::StableSort;
 

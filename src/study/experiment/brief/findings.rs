@@ -1,8 +1,8 @@
 //! The differences between trials, as findings.
 
-use super::credit::criterion_like;
 use super::{Criterion, LEVEL, Trials};
-use crate::experiment::finding::{Finding, Findings, benefit_metrics};
+use crate::comparison::credit::criterion_like;
+use crate::comparison::finding::{Finding, Findings, benefit_metrics};
 use crate::quantity::{Quantity, Role};
 use folkmoot_base::stats::Kind;
 use folkmoot_model::metrics::WAIT_OF_KIND;

@@ -1,8 +1,8 @@
 //! The leads that a brief claims, and whether they hold under other assumptions.
 
-use super::criterion::Criterion;
 use super::priority::Priority;
 use super::trials::Trials;
+use crate::comparison::criterion::Criterion;
 
 /// Two values are about the same if they differ by less than this share of the larger, and the lead
 /// has shrunk to [`REMNANT`].

@@ -13,16 +13,12 @@
 //! Switching values: HM Treasury, "The Green Book" (2022), 5.63 and 5.64.
 
 mod assumptions;
-pub(super) mod credit;
-mod criterion;
 mod elimination;
 mod example_proposal;
 mod final_say;
 mod findings;
-mod labels;
 mod leads;
 mod priority;
-pub(super) mod questions;
 mod recommendation;
 mod robustness;
 mod rule_change;
@@ -30,37 +26,32 @@ mod screening;
 mod trial_runner;
 mod trials;
 
+pub use crate::comparison::criterion::{Criterion, Means, Values};
+pub use crate::comparison::{LEVEL, NoCredit, bounds};
 pub use crate::quantity::failures::hardly_ever_has_quorum;
-pub use credit::NoCredit;
-pub use criterion::{Criterion, Means, Values};
 pub use elimination::Shortlist;
 pub use example_proposal::{Attempt, End};
 
+pub use crate::comparison::questions::Respondent;
 pub use leads::LostLead;
 pub use priority::{Priorities, Priority};
-pub use questions::Respondent;
 pub use recommendation::Recommendation;
 #[doc(hidden)]
 pub use robustness::RangeRunner;
 pub use rule_change::Remedy;
-pub(crate) use trials::COST_THRESHOLDS;
 pub use trials::Trials;
 
+use crate::comparison::robustness::SampleSize;
 use crate::error::Error;
-use crate::experiment::robustness::SampleSize;
 use crate::runs::Pool;
 use crate::runs::variants::{Halt, unless_interrupted};
 use assumptions::{Assumption, questions};
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::stats::Paired;
 use folkmoot_model::scenario::{Parameter, Scenario};
 use screening::Screening;
 use std::sync::atomic::AtomicBool;
 use trial_runner::TrialRunner;
 use trials::PowerDetail;
-
-/// Level of every interval.
-pub const LEVEL: f64 = 0.95;
 
 /// What is compared, and how closely.
 pub struct BriefRequest<'a> {
@@ -174,20 +165,6 @@ impl AssumptionResult {
     pub fn taken(&self, set: usize) -> f64 {
         self.means[set][Criterion::Taken as usize].unwrap_or(0.0)
     }
-}
-
-/// The interval of a difference; where nothing varied the difference itself.
-pub fn bounds(found: &Paired) -> (f64, f64) {
-    found
-        .interval
-        .map_or((found.difference, found.difference), |interval| (interval.low, interval.high))
-}
-
-/// Returns a difference if it is significantly above 0.
-pub(super) fn significant_increase(found: &Paired) -> Option<f64> {
-    // Trials that all differ by the same have no interval, and a few of them prove nothing.
-    let is_proven = found.interval.is_some() || found.p.is_none_or(|p| p <= 1.0 - LEVEL);
-    (is_proven && bounds(found).0 > 0.0).then_some(found.difference)
 }
 
 /// Runs the analysis with the default priorities; `None` if `stop` was set. Calls `seen` as each

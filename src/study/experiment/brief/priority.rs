@@ -1,7 +1,7 @@
 //! What the readers of a brief care about, in order. The order decides which difference between
 //! rule sets counts first.
 
-use super::criterion::Criterion;
+use crate::comparison::criterion::Criterion;
 use crate::error::{Error, refusal};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::nearest_or_all;

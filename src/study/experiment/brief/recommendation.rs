@@ -1,12 +1,12 @@
 //! Recommends a rule set. A difference counts if it is significant, larger than the criterion's
 //! threshold, earns credit and, where the assumptions were checked, holds.
 
-use super::credit::{Evidence, NoCredit};
-use super::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
 use super::elimination::{Shortlist, eliminate};
 use super::priority::Priorities;
 use super::trials::Trials;
-use super::{LEVEL, bounds, significant_increase};
+use crate::comparison::credit::{Evidence, NoCredit};
+use crate::comparison::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
+use crate::comparison::{LEVEL, bounds, significant_increase};
 use crate::quantity::failures::hardly_ever_has_quorum;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 

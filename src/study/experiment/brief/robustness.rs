@@ -1,11 +1,12 @@
 //! The verdicts on the differences between trials, across the plausible assumptions.
 
-use super::trials::{COST_THRESHOLDS, PowerDetail, Trials};
+use super::trials::{PowerDetail, Trials};
 use super::{Criterion, LEVEL, Priorities};
-use crate::error::Error;
-use crate::experiment::robustness::{
+use crate::comparison::COST_THRESHOLDS;
+use crate::comparison::robustness::{
     Batch, Checker, Coverage, Robustness, SampleSize, StatedDifference, Threshold, Verdict, Worlds,
 };
+use crate::error::Error;
 use crate::quantity::HOURS;
 use crate::runs::variants::{Halt, unless_interrupted};
 use folkmoot_model::metrics::report_scope::ScopeMetric;

@@ -1,10 +1,10 @@
 //! Finds a small rule change that preserves the recommendation where an assumption would reverse
 //! it.
 
-use super::criterion::Criterion;
 use super::trial_runner::TrialRunner;
 use super::trials::{PowerDetail, Trials};
 use super::{BriefRequest, DecisiveAssumption, MAX_ANSWER_REPLICATES, bounds};
+use crate::comparison::criterion::Criterion;
 use crate::experiment::tornado::{Direction, moved_together};
 use crate::runs::variants::{Halt, Variant};
 use folkmoot_base::sort::StableSort;

@@ -1,12 +1,12 @@
 //! Runs the trials of a brief.
 
-use super::credit::Funding;
-use super::criterion::{Criterion, EVERY_CRITERION};
 use super::priority::Priorities;
 use super::trials::{CONTROL_METRICS, PAID_IN_METRIC, PowerDetail, Trials};
 use crate::command_line::without_attack;
-use crate::experiment::authority::Authority;
-use crate::experiment::finding::benefit_metrics;
+use crate::comparison::authority::Authority;
+use crate::comparison::credit::Funding;
+use crate::comparison::criterion::{Criterion, EVERY_CRITERION};
+use crate::comparison::finding::benefit_metrics;
 use crate::quantity::{Quantity, Role, moves_money, scope_metrics};
 use crate::runs::Status;
 use crate::runs::variants::{Evaluator, Halt, Sample};

@@ -1,12 +1,12 @@
 //! The runs of several rule sets with common random numbers, as far as the brief compares them.
 
-use super::credit::Funding;
-use super::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
 use super::priority::Priorities;
 use super::robustness::Verdicts;
 use super::trial_runner::{Measures, TrialRunner};
+use crate::comparison::authority::Authority;
+use crate::comparison::credit::Funding;
+use crate::comparison::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
 use crate::error::Error;
-use crate::experiment::authority::Authority;
 use crate::quantity::HOURS;
 use crate::runs::Run;
 use crate::runs::variants::{Halt, Sample, unless_interrupted};
@@ -68,15 +68,6 @@ pub(super) const CONTROL_METRICS: [&str; 9] = [
     "suspended_days_innocent",
     "exits",
     HOURS,
-];
-
-/// The smallest difference that counts in each cost.
-pub(crate) const COST_THRESHOLDS: [(&str, f64); 5] = [
-    ("exits", 0.5),
-    ("dismissed_innocent", 0.05),
-    ("suspended_days_innocent", 1.0),
-    ("control_cost", 1.0),
-    ("delivery_delay_median_days", 1.0),
 ];
 
 /// Makes runs with these metrics; `None` if it was stopped.

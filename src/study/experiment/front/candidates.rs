@@ -1,7 +1,7 @@
 //! The rule sets that the search tries, and which of them no other beats.
 
 use crate::amendments::{Amendment, deep_cuts, single_changes};
-use crate::experiment::robustness::is_below;
+use crate::comparison::robustness::is_below;
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Length, Scenario};
 

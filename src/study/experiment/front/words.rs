@@ -1,8 +1,8 @@
 //! The rule sets of a front in figures and words, for the terminal and the workbench.
 
 use super::{Finalist, Front, FrontRequest, HOURS, LONG_WAIT};
-use crate::experiment::finding::{Finding, Findings, Quantity};
-use crate::experiment::robustness::Robustness;
+use crate::comparison::finding::{Finding, Findings, Quantity};
+use crate::comparison::robustness::Robustness;
 use folkmoot_base::format;
 use folkmoot_base::stats::Paired;
 use folkmoot_base::text::capital;

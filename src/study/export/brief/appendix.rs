@@ -4,8 +4,8 @@
 use super::context::Context;
 use super::{Appendix, RuleSet};
 use super::{criteria, figures};
+use crate::comparison::robustness::Coverage;
 use crate::experiment::brief::{AssumptionResult, Criterion, Trials, bounds};
-use crate::experiment::robustness::Coverage;
 use crate::folder::csv_table;
 use crate::quantity::Scale;
 

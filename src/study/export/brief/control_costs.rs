@@ -4,8 +4,8 @@
 use super::context::Context;
 use super::criteria::ticks;
 use super::{Aspect, Cell, robustness};
-use crate::experiment::brief::COST_THRESHOLDS;
-use crate::experiment::finding::Finding;
+use crate::comparison::COST_THRESHOLDS;
+use crate::comparison::finding::Finding;
 use crate::quantity::{HOURS, Quantity};
 use folkmoot_base::stats::mean;
 use folkmoot_base::text::capital;

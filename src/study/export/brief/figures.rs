@@ -5,10 +5,10 @@ use super::context::Context;
 use super::verdict::Verdict;
 use super::{Cell, Tick};
 use super::{comparison_table, criteria, finding, robustness, sensitivity};
+use crate::comparison::robustness::{Coverage, FirstQuestion, Robustness};
 use crate::experiment::brief::{
     AssumptionResult, Criterion, DecisiveAssumption, LEVEL, Priorities, Priority, Shortlist, Trials,
 };
-use crate::experiment::robustness::{Coverage, FirstQuestion, Robustness};
 use folkmoot_base::stats::{Interval, proportion, t_interval};
 use folkmoot_base::text::capital;
 use serde::Serialize;

@@ -1,7 +1,7 @@
 //! The brief's title and lead, which rule set to choose, and what other priorities would choose.
 
 use super::context::Context;
-use crate::experiment::finding::{Finding, Role, Theme};
+use crate::comparison::finding::{Finding, Role, Theme};
 
 use super::control_costs;
 use super::verdict::Verdict;

@@ -85,7 +85,7 @@ pub fn html(page: &Handout) -> String {
 mod tests {
     use super::super::{Appendix, Doubt, Episode, ListedFinding, Overview, RuleSet, TimelineRow};
     use super::*;
-    use crate::experiment::authority::{Bar, ShownBody, ShownRow, ShownTable, WayLine};
+    use crate::comparison::authority::{Bar, ShownBody, ShownRow, ShownTable, WayLine};
     use folkmoot_model::story::authority::Cell;
 
     #[test]

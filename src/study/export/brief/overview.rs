@@ -4,9 +4,9 @@
 use super::context::Context;
 use super::control_costs;
 use super::thefts::Thefts;
-use crate::experiment::authority::{Authority, Bar, ShownTable, side_name};
+use crate::comparison::authority::{Authority, Bar, ShownTable, side_name};
+use crate::comparison::finding::{Finding, Role, Scale};
 use crate::experiment::brief::Criterion;
-use crate::experiment::finding::{Finding, Role, Scale};
 use folkmoot_base::format::{distinct, list, whole_percent};
 use folkmoot_base::text::{capital, counted};
 use serde::Serialize;

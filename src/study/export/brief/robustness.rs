@@ -7,8 +7,8 @@ use folkmoot_base::sort::StableSort;
 use std::cmp::Reverse;
 
 use super::verdict::Verdict;
+use crate::comparison::robustness::FirstQuestion;
 use crate::experiment::brief::Trials;
-use crate::experiment::robustness::FirstQuestion;
 use folkmoot_model::story::words::list;
 
 /// Returns the small print of a rule set that leads in a metric without a lead that holds; empty for

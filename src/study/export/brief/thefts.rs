@@ -1,8 +1,8 @@
 //! The brief's block on dishonest members: the named attacks of `stress` against each rule set.
 
 use super::overview::{ListedFinding, describe_worth};
+use crate::comparison::finding::Finding;
 use crate::experiment::brief::{BriefRequest, LEVEL};
-use crate::experiment::finding::Finding;
 use crate::stress::rows::attack_of;
 use crate::stress::words::{Wording, row_label};
 use crate::stress::{Attack, Halt, NamedAttacks, PlanEvaluator, Row, SearchOptions, named_attacks};

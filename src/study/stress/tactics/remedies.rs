@@ -9,7 +9,7 @@ use super::rounds::{Search, Setting, round};
 use super::{Outcome, Tactic};
 use crate::amendments::candidate_changes::against_tactics;
 use crate::command_line::Edit;
-use crate::experiment::finding::Findings;
+use crate::comparison::finding::Findings;
 use crate::stress::{Amendment, Halt, Mean};
 use folkmoot_base::sort::StableSort;
 use serde::Serialize;

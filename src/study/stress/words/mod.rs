@@ -9,7 +9,7 @@ pub use cards::change_cards;
 pub use summary::{ShownAttack, Summary};
 
 use super::{Attack, Goal, Mean, Row, SearchOptions, two_digits};
-use crate::experiment::finding::{Finding, Findings};
+use crate::comparison::finding::{Finding, Findings};
 use folkmoot_base::format::{self, list, percent, short, whole_percent};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;

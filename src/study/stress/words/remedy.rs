@@ -2,7 +2,7 @@
 
 use super::summary::leading;
 use super::{Wording, describe_price, row_label};
-use crate::experiment::authority::{Authority, ShownTable};
+use crate::comparison::authority::{Authority, ShownTable};
 use crate::stress::obstruction_checks::MAX_OBSTRUCTORS;
 use crate::stress::rows::{attack_of, worst};
 use crate::stress::{Amendment, Attack, Remedies, Remedy, Row, Vulnerabilities};

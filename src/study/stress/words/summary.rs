@@ -1,7 +1,7 @@
 //! The report of a stress test in finished words. The terminal, the page and the plot only lay it out.
 
 use super::{Wording, row_label};
-use crate::experiment::authority::ShownTable;
+use crate::comparison::authority::ShownTable;
 use crate::quantity::{duration_words, quoted};
 use crate::stress::rows::{MIN_RISE, attack_of};
 use crate::stress::{Attack, Goal, Remedies, Remedy, Row, Vulnerabilities};

@@ -1,8 +1,8 @@
 //! Findings in words.
 
 use super::{Finding, Scale};
-use crate::experiment::brief::bounds;
-use crate::experiment::robustness::Verdict;
+use crate::comparison::bounds;
+use crate::comparison::robustness::Verdict;
 use folkmoot_base::format;
 
 /// The most digits that are added so that two levels read differently.

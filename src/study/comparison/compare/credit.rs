@@ -1,8 +1,8 @@
 //! Marks the differences of a comparison that earn no credit, by the same rules as in a brief.
 
 use super::{LEVEL, Pair};
-use crate::experiment::brief::credit::{Evidence, Funding, criterion_like};
-use crate::experiment::brief::{Criterion, significant_increase};
+use crate::comparison::credit::{Evidence, Funding, criterion_like};
+use crate::comparison::{Criterion, significant_increase};
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::{Kind, mean};
 use folkmoot_model::metrics::{Column, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH};

@@ -1,10 +1,10 @@
 //! Gives each difference of a comparison its verdict across the plausible assumptions.
 
 use super::{CompareRequest, Comparison, LEVEL};
-use crate::error::Error;
-use crate::experiment::robustness::{
+use crate::comparison::robustness::{
     Batch, Checker, SampleSize, StatedDifference, Threshold, with_late_value,
 };
+use crate::error::Error;
 use crate::runs::variants::{Evaluator, Halt, unless_interrupted};
 use folkmoot_base::stats::mean;
 use std::sync::atomic::AtomicBool;

@@ -2,8 +2,8 @@
 //! `run` when the scenario names a rule under study.
 
 use super::Comparison;
+use crate::comparison::robustness::Robustness;
 use crate::error::Error;
-use crate::experiment::robustness::Robustness;
 use crate::final_tables::by_setting::paired_difference_cells;
 use crate::folder::{Folder, WITHOUT, cell, columns, table};
 use folkmoot_base::stats::{Interval, Method, Paired};
@@ -22,7 +22,7 @@ pub fn contrasts(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
 }
 
 /// As [`contrasts`], without the verdicts.
-pub(in crate::experiment) fn differences_table(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
+pub(crate) fn differences_table(verdict: &Comparison, labels: &[&str]) -> Vec<u8> {
     table::csv(rows(verdict, labels))
 }
 
@@ -60,7 +60,7 @@ pub fn differences(folder: &Folder) -> Result<Vec<(String, Paired)>, Error> {
 }
 
 /// As [`differences`], from any table of that form.
-pub(in crate::experiment) fn read_differences(path: &Path) -> Result<Vec<(String, Paired)>, Error> {
+pub(crate) fn read_differences(path: &Path) -> Result<Vec<(String, Paired)>, Error> {
     let mut found = Vec::new();
     let take = |row: &csv::StringRecord| {
         found.extend(parse_paired_row(row).map(|paired| (row[2].to_owned(), paired)))

@@ -17,15 +17,16 @@ mod credit;
 mod proposal_history;
 mod robustness;
 
+pub use super::LEVEL;
 pub use changed_outcomes::{Change, Changes, Example};
 pub use contrasts::{contrasts, differences};
-pub(super) use contrasts::{differences_table, read_differences};
+pub(crate) use contrasts::{differences_table, read_differences};
 pub use proposal_history::{Fates, ProposalOutcome, StageResult};
 #[doc(hidden)]
 pub use robustness::RangeCheck;
 
+use super::NoCredit;
 use super::authority::Authority;
-use super::brief::NoCredit;
 use super::power_balance::balance_of;
 use super::robustness::{Coverage, FirstQuestion, Robustness};
 use crate::error::Error;
@@ -37,9 +38,6 @@ use folkmoot_model::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicBool;
-
-/// Level of every interval.
-pub const LEVEL: f64 = 0.95;
 
 /// The input of [`compare`]: rule sets, metrics and the number of replicates.
 pub struct CompareRequest<'a> {
@@ -56,7 +54,7 @@ pub struct CompareRequest<'a> {
 impl CompareRequest<'_> {
     /// Returns the ids of the values in a [`PairedReplicate`]: the metrics, those that decide what
     /// earns credit, and those of each balance of power if formal power is compared.
-    pub(super) fn kept_metrics(&self) -> Vec<String> {
+    pub(crate) fn kept_metrics(&self) -> Vec<String> {
         let balances =
             self.scenarios.iter().filter(|_| self.compares_power()).flat_map(PowerBalance::ids);
         let further: BTreeSet<String> = balances
@@ -130,7 +128,7 @@ pub struct Comparison {
 impl Comparison {
     /// Assembles the results of [`compare_columns`] for two rule sets; what only whole runs can
     /// tell stays empty.
-    pub(super) fn of_one_pair(metrics: Vec<(Scores, Option<Paired>)>) -> Comparison {
+    pub(crate) fn of_one_pair(metrics: Vec<(Scores, Option<Paired>)>) -> Comparison {
         let (standings, family): (Vec<Scores>, Vec<Option<Paired>>) = metrics.into_iter().unzip();
         let contrast = |(metric, (paired, p_holm))| Contrast {
             metric,
@@ -155,7 +153,7 @@ impl Comparison {
 }
 
 /// Compares one metric under two rule sets, given its values by replicate; NaN stands for no value.
-pub(super) fn compare_columns(metric: &Column, columns: [&[f64]; 2]) -> (Scores, Option<Paired>) {
+pub(crate) fn compare_columns(metric: &Column, columns: [&[f64]; 2]) -> (Scores, Option<Paired>) {
     let run = |value: &f64| (Status::Ok, vec![Some(*value).filter(|value| !value.is_nan())]);
     let samples = columns.map(|values| Sample {
         metrics: vec![metric.id.clone()],

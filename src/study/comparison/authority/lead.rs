@@ -3,8 +3,8 @@
 
 use super::layout::{MIN_REQUESTS, count_in_words};
 use super::{Authority, Segment};
-use crate::experiment::brief::Criterion;
-use crate::experiment::finding::{Findings, Theme};
+use crate::comparison::Criterion;
+use crate::comparison::finding::{Findings, Theme};
 use folkmoot_base::format::{whole_percent, with_noun};
 use folkmoot_model::scenario::Scenario;
 

@@ -53,7 +53,7 @@ pub enum Criterion {
 }
 
 #[rustfmt::skip]
-pub(super) const EVERY_CRITERION: [Criterion; 20] = [
+pub(crate) const EVERY_CRITERION: [Criterion; 20] = [
     Criterion::Taken, Criterion::Paid, Criterion::Harmful, Criterion::Stopped, Criterion::Open, Criterion::Unpaid, Criterion::Wait, Criterion::Long, Criterion::Failed,
     Criterion::Power, Criterion::Blockers, Criterion::Autonomy, Criterion::Dependence, Criterion::Value, Criterion::Left, Criterion::Shortfall, Criterion::RunsOut, Criterion::Quorum,
     Criterion::WaitByMoney, Criterion::StoppedByMoney,
@@ -179,4 +179,13 @@ pub type Means = [Option<f64>; Criterion::ALL.len()];
 pub type Values = [Option<f64>; Criterion::COMPARED.len()];
 
 /// One number for each row, in the order of [`Criterion::EVERY`]; `None` where there is none.
-pub(super) type EveryValue = [Option<f64>; EVERY_CRITERION.len()];
+pub(crate) type EveryValue = [Option<f64>; EVERY_CRITERION.len()];
+
+/// The smallest difference that counts in each cost.
+pub(crate) const COST_THRESHOLDS: [(&str, f64); 5] = [
+    ("exits", 0.5),
+    ("dismissed_innocent", 0.05),
+    ("suspended_days_innocent", 1.0),
+    ("control_cost", 1.0),
+    ("delivery_delay_median_days", 1.0),
+];

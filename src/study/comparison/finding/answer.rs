@@ -1,7 +1,7 @@
 //! Ranks findings by what is at stake, and makes an answer of the first.
 
 use super::{Finding, Role, STANDSTILL, Theme};
-use crate::experiment::robustness::{FirstQuestion, Verdict};
+use crate::comparison::robustness::{FirstQuestion, Verdict};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
 

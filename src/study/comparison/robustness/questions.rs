@@ -3,7 +3,7 @@
 //! The brief's questions serve, except for those below. In these, `{who}` makes each group or body
 //! an assumption of its own, because rule sets differ in who decides; all cells count as one group.
 
-use crate::experiment::brief::questions::{
+use crate::comparison::questions::{
     KNOWN_PATHS, MANY, MUCH, QUESTIONS, Question, RATES, SHARE, matches_pattern, member,
 };
 use folkmoot_base::text::is_plural;

@@ -23,7 +23,7 @@ pub(crate) use overrides::is_below;
 pub use questions::question_about;
 pub use verdict::{Cause, FirstQuestion, Robustness, SecondHalf, Verdict};
 
-use crate::experiment::brief::{COST_THRESHOLDS, Criterion, LEVEL};
+use crate::comparison::{COST_THRESHOLDS, Criterion, LEVEL};
 use crate::facts::{Counter, KnownFacts};
 use crate::plan::cube::{Source, latin_hypercube};
 use crate::runs::variants::{Halt, Sample};

@@ -1,7 +1,7 @@
 //! Chooses the rows of the table that fit a screen or a page, and words their figures.
 
 use super::{Authority, RowFigures, side_name};
-use crate::experiment::brief::Criterion;
+use crate::comparison::Criterion;
 use crate::quantity::rounded;
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::text::{count, counted};

@@ -1,7 +1,7 @@
 //! What stands beside the levels of a finding in a table.
 
 use super::Finding;
-use crate::experiment::robustness::Verdict;
+use crate::comparison::robustness::Verdict;
 
 /// The verdict on a finding, or why it has none. The guide on verdicts defines each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -11,7 +11,7 @@ mod beneficiaries;
 mod remark;
 mod words;
 
-use crate::experiment::authority::MeanOf;
+use crate::comparison::authority::MeanOf;
 use crate::quantity::STANDSTILL;
 pub use crate::quantity::{
     Quantity, Role, Scale, Theme, attack_clause, attack_notice, headline_metrics, loss_metric,
@@ -25,8 +25,8 @@ pub use remark::Remark;
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
-use crate::experiment::brief::{LEVEL, NoCredit, bounds};
-use crate::experiment::robustness::{Robustness, Threshold, Verdict};
+use crate::comparison::robustness::{Robustness, Threshold, Verdict};
+use crate::comparison::{LEVEL, NoCredit, bounds};
 use folkmoot_base::stats::{Interval, Paired};
 use folkmoot_model::scenario::Scenario;
 

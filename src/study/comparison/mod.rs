@@ -1,0 +1,24 @@
+//! Judges the differences between rule sets, once for every report.
+//!
+//! The public paths of these items are under [`crate::experiment`].
+
+#[doc(hidden)]
+pub mod authority;
+pub mod compare;
+pub(crate) mod credit;
+pub(crate) mod criterion;
+#[doc(hidden)]
+pub mod finding;
+mod labels;
+pub(crate) mod power_balance;
+#[doc(hidden)]
+pub mod priced_change;
+pub(crate) mod questions;
+pub mod robustness;
+mod significance;
+
+pub use credit::NoCredit;
+pub(crate) use criterion::COST_THRESHOLDS;
+pub(crate) use criterion::Criterion;
+pub(crate) use significance::significant_increase;
+pub use significance::{LEVEL, bounds};
