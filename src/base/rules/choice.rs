@@ -400,14 +400,14 @@ impl Rule for Choice {
     fn provisions(&self, article: &Article) -> Prose {
         let Article { what, who, meeting, time, .. } = article;
         let most = match self.winners {
-            1 => "the proposal with the most votes passes".to_owned(),
-            n => format!("the {} proposals with the most votes pass", count(n)),
+            1 => "the request with the most votes passes".to_owned(),
+            n => format!("the {} requests with the most votes pass", count(n)),
         };
         Prose::of(format!("{what} goes to {who}{meeting}"))
-            .and(format!("every {} they choose among all proposals that wait", time(self.every)))
+            .and(format!("every {} they choose among all requests that wait", time(self.every)))
             .then(self.ballot.describe_rules())
             .and(format!("{most}, and the others lapse"))
-            .and("a tie for a winning place goes to the older proposal, and none passes without a vote")
+            .and("a tie for a winning place goes to the older request, and none passes without a vote")
             .and_if(self.or_none, "\"None of these\" is on the ballot, and nothing passes that comes behind it")
             .and_any(
                 self.quorum
@@ -448,7 +448,7 @@ impl Form {
             Form::RankedSnapshot => ranked.and("of two that are last, the older drops out; counting stops when two are left"),
             Form::Score => Prose::of(format!("a ballot gives each of them up to {TOP} points, which count as votes")),
             Form::Weighted => spread,
-            Form::Quadratic => spread.and("what it gives to a proposal counts by its square root"),
+            Form::Quadratic => spread.and("what it gives to a request counts by its square root"),
         }
     }
 }

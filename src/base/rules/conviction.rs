@@ -123,8 +123,8 @@ impl Rule for Conviction {
         let reach = exact_part(self.reach);
         let scale = exact_part(self.scale);
         Prose::of(format!("{} goes to {} to gather support{}", article.what, article.who, article.meeting))
-.and(format!("support builds up: in {} it moves halfway to the share of all votes behind the proposal", self.half_life))
-.and("the proposal passes once its support is above a bar, which rises with the share of the uncommitted money that it asks for")
+.and(format!("support builds up: in {} it moves halfway to the share of all votes behind the request", self.half_life))
+.and("the request passes once its support is above a bar, which rises with the share of the uncommitted money that it asks for")
 .and(format!("it must ask for less than {reach}"))
 .and(format!("the bar is {scale} divided by the square of the gap between its share and that limit"))
     }

@@ -191,7 +191,7 @@ impl Exit {
             ))
             .and(format!("until then a notice may{not} be taken back"))
             .and(format!("others have {} to join, and then all of them leave", time(window)))
-            .and("no new proposal is taken in that time"),
+            .and("no new request is taken in that time"),
             (None, Ticks(0)) => Prose::of("a member may leave on the day of giving notice"),
             (None, length) => {
                 Prose::of(format!("a member may leave {} after giving notice", time(length)))
@@ -209,7 +209,7 @@ impl Exit {
             .and_any(self.window.map(window))
             .and_if(
                 self.bound_by_yes,
-                "whoever has voted for a proposal may not give notice until it is decided",
+                "whoever has voted for a request may not give notice until it is decided",
             )
     }
 

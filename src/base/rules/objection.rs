@@ -28,7 +28,7 @@ impl Test {
     /// What the objector has to show, after `that`.
     pub fn provision(self) -> &'static str {
         match self {
-            Test::Harms => "the proposal does harm",
+            Test::Harms => "the request does harm",
             Test::IsNew => "the harm is new",
             Test::IsNotSafe => "it is not safe to try",
             Test::LimitsOwnRole => "it limits the objector's own role",

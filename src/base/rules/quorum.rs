@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 
 /// Why there is no game of a quorum that counts votes against.
 pub const PERVERSE: &str =
-    "a vote in favour can stop a proposal, because the quorum counts votes against";
+    "a vote in favour can stop a request, because the quorum counts votes against";
 
 /// Which ballots count towards the quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -60,7 +60,7 @@ impl ProposalCase<'_> {
             (stage.chair.is_some(), "the chair's casting vote decides a tie"),
             (
                 self.judging_body(id).is_some(),
-                "judges dismiss an objection only if they support the proposal",
+                "judges dismiss an objection only if they support the request",
             ),
             (stage.mechanism.bond() > Money(0), "everybody can afford to object"),
             (stage.mechanism.delegation().is_some(), "no votes are delegated"),
@@ -73,7 +73,7 @@ impl ProposalCase<'_> {
             (is_confirmed, "whoever is elected is confirmed"),
             (self.is_bypassed_by_lapse(id), "everybody votes"),
             (revises, "a revision changes nobody's mind"),
-            (self.scenario.organisation.protest.is_some(), "no protest delays the proposal"),
+            (self.scenario.organisation.protest.is_some(), "no protest delays the request"),
         ];
         notes.into_iter().filter_map(|(holds, note)| holds.then_some(note))
     }

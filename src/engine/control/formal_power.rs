@@ -42,7 +42,7 @@ pub(crate) struct ScopedPower {
     pub parts: Vec<Vec<PartValues>>,
 }
 
-/// The members, the share of the money, the say and the veto of a part of a seat.
+/// The members, the share of the money, the voting power and the veto of a part of a seat.
 pub(crate) type PartValues = [f64; 4];
 
 /// The flows under one version of the rules.

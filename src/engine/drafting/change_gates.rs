@@ -242,7 +242,7 @@ fn blind_vote(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
         return None;
     }
     let message = format!(
-        "members see nothing to gain from `{}`: it alters no outside check on ordinary proposals, and its `merit` is 0",
+        "members see nothing to gain from `{}`: it alters no outside check on ordinary requests, and its `merit` is 0",
         change.name
     );
     let hint = "say how good they think it is, as in `merit = 1` or `merit = -1`; at 0, errors of judgement decide the vote";

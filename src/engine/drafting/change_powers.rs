@@ -159,7 +159,7 @@ fn lasting_power(change: &Change, rules: &Scenario, moved: &Concentration) -> Op
     let message = format!(
         "the power of `{name}` outlives its {lasts}: {clause} that are submitted by then, {longer}"
     );
-    let hint = "write `pending = \"restart\"`, so that open proposals return to the usual route when it expires";
+    let hint = "write `pending = \"restart\"`, so that open requests return to the usual route when it expires";
     (change.pending == Pending::Finish)
         .then(|| Defect::new(Flaw::LastingPower, "lasts", message, hint))
 }

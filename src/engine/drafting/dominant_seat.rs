@@ -182,13 +182,13 @@ impl<'s> DecisiveSeat<'s> {
         };
         let message = match self.power {
             SeatPower::Pass => {
-                format!("{who} can pass any proposal in `{stage}` against all others")
+                format!("{who} can pass any request in `{stage}` against all others")
             }
             SeatPower::Stop => {
-                format!("{who} can block any proposal in `{stage}` against all others")
+                format!("{who} can block any request in `{stage}` against all others")
             }
             SeatPower::Boycott => {
-                format!("{who} can block any proposal in `{stage}` by not taking part")
+                format!("{who} can block any request in `{stage}` by not taking part")
             }
             SeatPower::Outweigh => format!("{who} outweighs all others together in `{stage}`"),
         };

@@ -31,7 +31,7 @@ pub(crate) fn cells(scenario: &Scenario) -> Vec<Finding> {
         scenario.cells.iter().zip(scenario.outlook().loads).filter(|(_, load)| *load > MAX_LOAD);
     let warning = |name: &str, load| {
         let message = format!(
-            "cell `{name}` is loaded to {} of its capacity, so its queue will grow",
+            "team `{name}` is loaded to {} of its capacity, so its queue will grow",
             percent(load)
         );
         let hint =
@@ -57,7 +57,7 @@ fn full_agenda_warning(scenario: &Scenario, id: BodyId, trial: &Observations) ->
     (n_items - 2.0 * math::sqrt(n_items) > f64::from(slots) * n_meetings).then(|| {
         let each = n_items / n_meetings;
         let message = format!(
-            "about {each:.1} proposals arrive per meeting of `{}`, which handles {slots}",
+            "about {each:.1} requests arrive per meeting of `{}`, which handles {slots}",
             body.name
         );
         let hint = format!(
@@ -74,11 +74,11 @@ fn queue_warning(context: &StageContext, sample: &StageSample) -> Option<Finding
     let n_sent = sample.n_opened + sample.n_queued;
     (n_queued >= FEWEST && 5 * n_queued >= n_sent).then(|| {
         let message = format!(
-            "{n_queued} of {n_sent} proposals are still queued for `{}` when the pilot runs end",
+            "{n_queued} of {n_sent} requests are still queued for `{}` when the pilot runs end",
             stage.name
         );
         let key = if stage.one_per.is_some() { "one_per" } else { "at_a_time" };
-        let hint = "admit more proposals, or expect many to stay undecided".to_owned();
+        let hint = "admit more requests, or expect many to stay undecided".to_owned();
         Finding { flaw: None, path: context.path(key), message, hint }
     })
 }

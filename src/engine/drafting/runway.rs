@@ -54,7 +54,7 @@ pub(crate) fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect
     if let Some((_, cell)) = budgets.max().filter(|_| set_aside > spare) {
         let set_aside = format::with_currency(&scenario.currency, &format::trimmed(set_aside, 2));
         let hint = format!(
-            "lower it, or let the cell decide alone: budgets reserve {set_aside}, which cannot fund work that \
+            "lower it, or let the team decide alone: budgets reserve {set_aside}, which cannot fund work that \
                 another body has a say in"
         );
         return Some(Defect::new(
@@ -121,7 +121,7 @@ fn too_little_money(
         ""
     };
     let message = format!(
-        "if every proposal were approved{changes}{costs}, the money would last {months:.1} months (a run lasts {horizon:.1} months)"
+        "if every request were approved{changes}{costs}, the money would last {months:.1} months (a run lasts {horizon:.1} months)"
     );
 
     let has_reserve = scenario.binding_reserve().is_some_and(|reserve| reserve.0 > 0);

@@ -27,7 +27,7 @@ pub(crate) fn defects(world: &World) -> Vec<Defect> {
     found.extend(idle_sanction_defects(scenario, sanctions));
     match sanctions.dismiss {
         Some(Dismissal::AtOnce) if sanctions.on.contains(&Trigger::Accusation) => {
-            let message = "one accuser is enough to have the proposer of a stopped proposal dismissed, without a hearing";
+            let message = "one accuser is enough to have the proposer of a stopped request dismissed, without a hearing";
             let hint = "write `on = [\"discovery\"]`, or let a body decide: `dismiss = { proposed = { body = ..., kind = ... } }`";
             found.push(Defect::new(Flaw::UnsafeSanction, "sanctions.on", message, hint));
         }
@@ -259,7 +259,7 @@ fn emptied_window_defect(context: &StageContext, sanctions: &Sanctions) -> Optio
         let name = &group.name;
         let stage = &context.stage().name;
         let message = format!(
-            "`{name}` holds every seat in `{stage}`: if its members are suspended or dismissed, every proposal passes it"
+            "`{name}` holds every seat in `{stage}`: if its members are suspended or dismissed, every request passes it"
         );
         let hint = format!("give a group that proposes nothing seats in `{}`, or require approval instead of silence", body.name);
         Defect::new(Flaw::UnsafeSanction, context.rule_path("body"), message, hint)
@@ -277,7 +277,7 @@ fn vacant_seat_defect(context: &StageContext, sanctions: &Sanctions) -> Option<D
     (is_at_risk && !context.is_for_motions()).then(|| {
         let name = &body.name;
         let stage = &context.stage().name;
-        let message = format!("`{name}` has one member and no successor: after a dismissal, no proposal passes `{stage}`");
+        let message = format!("`{name}` has one member and no successor: after a dismissal, no request passes `{stage}`");
         let hint = format!("give the member's group `replaced_after = \"42 days\"`, or a deputy a seat in `{name}`");
         Defect::new(Flaw::UnsafeSanction, context.rule_path("body"), message, hint)
     })
@@ -307,8 +307,7 @@ fn undecided_motion_defect(scenario: &Scenario, id: SourceId) -> Option<Defect> 
         "nobody decides on these motions: they cost nothing, and `{}` asks nobody at that cost",
         kind.name
     );
-    let hint =
-        "name a `kind` with a stage that has no `cost_above`, or add such a kind for motions";
+    let hint = "name a `kind` with a step that has no `cost_above`, or add such a kind for motions";
     Some(Defect::new(Flaw::GapOrOverlap, path, message, hint))
 }
 
@@ -332,7 +331,7 @@ fn skipped_stage_defects(scenario: &Scenario) -> Vec<Defect> {
             .filter(|(at, it)| ways[*at].is_none() && it.guard.cost_above.is_some())
         {
             let message = format!(
-                "stage `{}` is never entered: only motions take this route, and they cost nothing",
+                "step `{}` is never entered: only motions take this route, and they cost nothing",
                 stage.name
             );
             let path = format!("decisions.{}.route.{at}.when", kind.name);
@@ -340,7 +339,7 @@ fn skipped_stage_defects(scenario: &Scenario) -> Vec<Defect> {
                 Flaw::UnreachableStage,
                 path,
                 message,
-                "remove `when`, or the stage",
+                "remove `when`, or the step",
             ));
         }
     }

@@ -103,7 +103,7 @@ fn budget_defect(scenario: &Scenario, cell: &Cell) -> Option<Defect> {
         "this budget limits nothing: what `{name}` spends beyond it is paid from the common pool"
     );
     let hint = format!(
-        "a `budget` only sets money aside; to cap the cell's spending, replace it with `wallet = {terms}`, or add `limit = {terms}`"
+        "a `budget` only sets money aside; to cap the team's spending, replace it with `wallet = {terms}`, or add `limit = {terms}`"
     );
     work.any(is_unlimited)
         .then(|| Defect::new(Flaw::IdleControl, format!("cells.{name}.budget"), message, hint))
@@ -117,7 +117,7 @@ fn idle_control_defect(scenario: &Scenario, control: SpendingControl) -> Option<
     let (message, hint) = match control {
         SpendingControl::Kind(kind) => (
             format!(
-                "this limit applies to nothing: no proposal of kind `{}` pays out money",
+                "this limit applies to nothing: no request of kind `{}` pays out money",
                 scenario.kinds[kind.idx()].name
             ),
             "give a stream of this kind `pays = \"at_once\"`, or remove `limit`",
@@ -127,7 +127,7 @@ fn idle_control_defect(scenario: &Scenario, control: SpendingControl) -> Option<
                 "this limit applies to nothing: `{}` proposes no paid work and no purchases",
                 scenario.cells[cell.idx()].name
             ),
-            "give the cell `work`, or remove `limit`",
+            "give the team `work`, or remove `limit`",
         ),
         SpendingControl::Body(body) => (
             format!(
@@ -165,7 +165,7 @@ fn bypassed_limit_defect(scenario: &Scenario, id: BodyId) -> Option<Defect> {
         if approver == id {
             let is_skipped =
                 stages.all(|stage| stage.optional.is_some() || stage.is_skipped_if_urgent);
-            return is_skipped.then(|| format!("skips the stage of `{}`", body.name));
+            return is_skipped.then(|| format!("skips the step of `{}`", body.name));
         }
         let last_asked = scenario.kinds[source.kind.idx()]
             .route
@@ -182,7 +182,7 @@ fn bypassed_limit_defect(scenario: &Scenario, id: BodyId) -> Option<Defect> {
         let how = bands(&kind.route).iter().find_map(|band| bypass(source, band.cost()));
         Some((&kind.name, how.filter(|_| kind.limit.is_none())?))
     })?;
-    let message = format!("this limit does not cover a proposal of kind `{kind}` that {how}");
+    let message = format!("this limit does not cover a request of kind `{kind}` that {how}");
     let hint = format!(
         "unless that is intended, give `decisions.{kind}` a `limit`: it covers every way through the route"
     );
@@ -207,9 +207,9 @@ fn unpayable_stage_defect(scenario: &Scenario, id: KindId, stage: usize) -> Opti
         [most, costs.first()?.above?].map(|amount| exact_money(&scenario.currency, amount));
     let name = &route[stage].name;
     let message = format!(
-        "stage `{name}` decides on no payment: it is for costs above {least}, and this allows at most {most}"
+        "step `{name}` decides on no payment: it is for costs above {least}, and this allows at most {most}"
     );
-    let hint = "raise the amount, or remove the stage; to cap only smaller decisions, give the body that approves them a `limit`";
+    let hint = "raise the amount, or remove the step; to cap only smaller decisions, give the body that approves them a `limit`";
     Some(Defect::new(Flaw::UnreachableStage, control_path(scenario, control), message, hint))
 }
 
@@ -228,7 +228,7 @@ fn instalments_defect(scenario: &Scenario, id: KindId, terms: Instalments) -> Op
     let sources: Vec<&Source> = scenario.paying_sources().filter(buys).collect();
     if sources.is_empty() {
         let message = format!(
-            "these instalments never apply: no proposal of kind `{name}` pays for work or a purchase"
+            "these instalments never apply: no request of kind `{name}` pays for work or a purchase"
         );
         return idle(
             "",
@@ -265,7 +265,7 @@ fn instalments_defect(scenario: &Scenario, id: KindId, terms: Instalments) -> Op
     let [last, run] =
         [last_due, scenario.horizon.0.into()].map(|ticks| super::length(scenario, ticks));
     let message = format!(
-        "no proposal is ever paid in full: its last instalment is due after {last}, and a run lasts {run}"
+        "no request is ever paid in full: its last instalment is due after {last}, and a run lasts {run}"
     );
     let path = format!("decisions.{name}.instalments.every");
     let hint = "lower `count` or `every`, or lengthen the `horizon`";
@@ -297,7 +297,7 @@ fn whole_reserve_defect(scenario: &Scenario) -> Option<Defect> {
     let reserve = exact_money(&scenario.currency, reserve);
     let message =
         format!("the reserve of {reserve} takes all the money: {funds} is paid in during a run");
-    let hint = "lower `reserve`: it is the amount that proposals must leave in the pool";
+    let hint = "lower `reserve`: it is the amount that requests must leave in the pool";
     Some(Defect::new(
         Flaw::TightControl,
         control_path(scenario, SpendingControl::Reserve),
@@ -319,7 +319,7 @@ fn tight_control_defect(
         .filter(|(source, _)| applies_to(scenario, control, &scenario.sources[source.idx()]));
     let n_decided: u32 = covered.map(|(_, n)| n).sum();
     let cases = format!(
-        "{} of {} honest proposals in the pilot runs",
+        "{} of {} honest requests in the pilot runs",
         format::count(n_stopped),
         format::count(n_decided)
     );

@@ -72,13 +72,13 @@ pub(crate) fn cut_short(context: &StageContext) -> Option<Defect> {
         None if meets.longest_wait() <= limit => return None,
         None if meets.longest_wait() == meets.every => {
             format!(
-                "`{}` meets every {every}: a proposal that arrives more than {has} before a meeting is never heard",
+                "`{}` meets every {every}: a request that arrives more than {has} before a meeting is never heard",
                 body.name
             )
         }
         None => {
             format!(
-                "a proposal can wait {wait} for a meeting of `{}`, and is never heard if it waits more than {has}",
+                "a request can wait {wait} for a meeting of `{}`, and is never heard if it waits more than {has}",
                 body.name
             )
         }
@@ -119,10 +119,8 @@ pub(crate) fn outlasting(context: &StageContext) -> Option<Defect> {
     };
     let least = context.length(wait);
     let run = context.length(horizon);
-    let message = format!(
-        "no proposal can pass `{}` in less than {least}, and a run lasts {run}",
-        stage.name
-    );
+    let message =
+        format!("no request can pass `{}` in less than {least}, and a run lasts {run}", stage.name);
     (wait > horizon).then(|| {
         Defect::new(Flaw::UnreachableStage, path, message, "shorten it, or lengthen the `horizon`")
     })
@@ -168,13 +166,13 @@ pub(crate) fn office(context: &StageContext) -> Option<Defect> {
             body,
             "decides",
             "at",
-            &format!("write `at = \"any_day\"` in this stage{period}"),
+            &format!("write `at = \"any_day\"` in this step{period}"),
         );
     }
     let Judge::Body(judges) = stage.judge else { return None };
     let judges = Some(&scenario.bodies[judges.idx()])
         .filter(|body| body.seats(&scenario.groups) == 1 && stage.judging.is_none())?;
-    let hint = format!("write `judging = \"{}\"` in this stage", context.length(scenario.judging));
+    let hint = format!("write `judging = \"{}\"` in this step", context.length(scenario.judging));
     waits(judges, "judges objections", "judging", &hint)
 }
 

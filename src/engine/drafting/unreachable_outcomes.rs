@@ -54,8 +54,7 @@ pub(crate) fn defects(world: &World, context: &StageContext) -> Vec<Defect> {
             .all(|(group, proposes)| !proposes || group.purse < rule.bond)
     {
         let bond = exact_money(&scenario.currency, rule.bond);
-        let message =
-            format!("no proposer can afford the bond of {bond}, so every proposal lapses");
+        let message = format!("no proposer can afford the bond of {bond}, so every request lapses");
         found.push(Defect::new(
             Flaw::UnheldWeight,
             context.rule_path("bond"),
@@ -102,7 +101,7 @@ fn beneficiary_defects(
     let (who, why) = if context.stage().recused_groups.is_empty() {
         (
             format!("the beneficiaries of `{stream}`"),
-            format!("benefits from the proposals of `{stream}` and "),
+            format!("benefits from the requests of `{stream}` and "),
         )
     } else {
         ("the recused groups".to_owned(), String::new())
@@ -130,7 +129,7 @@ fn beneficiary_defects(
     }
 
     let (flaw, so) = if context.is_veto() {
-        (Flaw::FutileObjections, "nobody is left to object, and every such proposal passes")
+        (Flaw::FutileObjections, "nobody is left to object, and every such request passes")
     } else {
         (Flaw::UnmetQuorum, "nobody is left to decide")
     };
@@ -201,7 +200,7 @@ fn recusal_defects(context: &StageContext, body: &Body, seats: &[SeatHolder]) ->
     let recused = |defect: Defect| {
         let message = if defect.is_fatal {
             format!(
-                "no proposal by a member of `{}` can pass: too few members are left to approve it",
+                "no request by a member of `{}` can pass: too few members are left to approve it",
                 body.name
             )
         } else {
@@ -233,7 +232,7 @@ fn futile_objection_defect(
     let (path, message, hint) = if let Some(appeal) = ineffective_appeal_stage(context) {
         let name = &appeal.stage().name;
         let message = format!(
-            "objections stop nothing: they lead to `{name}`, and a proposal blocked there still continues"
+            "objections stop nothing: they lead to `{name}`, and a request blocked there still continues"
         );
         (appeal.path("on_block"), message, "write `on_block = \"reject\"`".to_owned())
     } else if rule.grounds().is_some_and(<[_]>::is_empty) {
@@ -245,7 +244,7 @@ fn futile_objection_defect(
     } else if body.drawn.is_none() && blocks(poorest) && !blocks(rule.bond()) {
         let bond = exact_money(&context.scenario.currency, rule.bond());
         let message = format!(
-            "too few members of `{}` can afford the bond of {bond} to block a proposal",
+            "too few members of `{}` can afford the bond of {bond} to block a request",
             body.name
         );
         (

@@ -124,9 +124,9 @@ fn moot_cap(Stage { name, guard, .. }: &Stage, costs: &[CostBand]) -> Option<Def
             || guard.cost_at_most.is_some_and(|top| band.at_most.is_none_or(|most| most > top))
     };
     let message = format!(
-        "this limit has no effect: an escalated proposal reaches `{name}` whatever it costs"
+        "this limit has no effect: an escalated request reaches `{name}` whatever it costs"
     );
-    let hint = "remove `when` here; to escalate only some costs, use `when` to split the stage that escalates";
+    let hint = "remove `when` here; to escalate only some costs, use `when` to split the step that escalates";
     (guard.only_escalated && costs.iter().any(exceeds))
         .then(|| Defect::new(Flaw::GapOrOverlap, "when", message, hint))
 }
@@ -153,10 +153,10 @@ fn moot_end(route: &Route, id: StageId, costs: &[CostBand]) -> Option<Defect> {
     };
     let what = if takes_objections { "objections stop" } else { "a no vote stops" };
     let message = format!(
-        "{what} nothing in `{}`: a blocked proposal continues as if it had passed",
+        "{what} nothing in `{}`: a blocked request continues as if it had passed",
         stage.name
     );
-    let hint = "unless the stage is only meant to advise or delay, write `on_block = \"reject\"`";
+    let hint = "unless the step is only meant to advise or delay, write `on_block = \"reject\"`";
     (!costs.is_empty() && costs.iter().all(is_idle))
         .then(|| Defect::new(Flaw::FutileObjections, "on_block", message, hint))
 }
@@ -195,21 +195,21 @@ fn unreachable_stage_defect(Kind { route, .. }: &Kind, at: usize) -> Defect {
         .filter(|_| !stage.guard.only_escalated);
     let (why, hint) = match before {
         Some(Stage { name, .. }) => (
-            format!("proposals that pass `{name}` do not continue to it"),
+            format!("requests that pass `{name}` do not continue to it"),
             format!("write `on_pass = \"continue\"` in `{name}`"),
         ),
         None => (
             route
                 .iter()
                 .find_map(in_vain)
-                .unwrap_or_else(|| "no proposal reaches the stages that lead to it".to_owned()),
-            format!("add `on_block = {{ escalate = \"{name}\" }}` to a stage that can block"),
+                .unwrap_or_else(|| "no request reaches the steps that lead to it".to_owned()),
+            format!("add `on_block = {{ escalate = \"{name}\" }}` to a step that can block"),
         ),
     };
     Defect::new(
         Flaw::UnreachableStage,
         "only",
-        format!("stage `{name}` is never entered: {why}"),
+        format!("step `{name}` is never entered: {why}"),
         hint,
     )
 }
@@ -251,18 +251,18 @@ fn cost_range_defect(
         (None, None) => return None,
         (_, Some(top)) if up_to(top) < 0.5 => format!("write `cost_at_most = {median}`"),
         _ => format!(
-            "keep the stage if it guards against a large theft; if it is meant for the most expensive 10 % of \
+            "keep the step if it guards against a large theft; if it is meant for the most expensive 10 % of \
                 honest work, write `cost_above = {}`",
             quantile(0.9).saturating_sub(1)
         ),
     };
     let message = format!(
-        "stage `{}` is almost never reached: fewer than 1 in 1000 honest proposals fall within its cost limits",
+        "step `{}` is almost never reached: fewer than 1 in 1000 honest requests fall within its cost limits",
         stage.name
     );
     let median = exact_money(currency, Money(median * Money::MAJOR));
     let hint = format!(
-        "the median proposal costs {median}: {mend} and adjust the adjacent stage's limit to match"
+        "the median request costs {median}: {mend} and adjust the adjacent step's limit to match"
     );
     Some(Defect::new(Flaw::UnreachableStage, "when", message, hint))
 }

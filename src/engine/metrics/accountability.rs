@@ -66,7 +66,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "net_loss_share",
-        name: "money stolen for good",
+        name: "money stolen and not recovered",
         unit: Unit::Share,
         better: Better::Down,
         definition: "Money stolen and not recovered, as a share of all money paid in.",

@@ -41,7 +41,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "motivation",
-        name: "motivation of the cells",
+        name: "motivation of the teams",
         unit: Unit::Score,
         better: Better::Up,
         definition: "Motivation of the cells, 0.1 to 1.5; mean over cells and over the run.",
@@ -51,7 +51,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "cell_drift",
-        name: "drift of the cells",
+        name: "drift of the teams",
         unit: Unit::Distance,
         better: Better::Down,
         definition: "Distance between a cell's position and the purpose; mean over cells and over the run.",

@@ -70,7 +70,7 @@ pub(crate) const FAMILIES: &[Family] = &[
     },
     Family {
         id: "stage_banzhaf_<group>",
-        name: "last-stage power of <group> (Banzhaf)",
+        name: "last-step power of <group> (Banzhaf)",
         unit: Unit::Share,
         better: Better::Neither,
         topic: Topic::Power,

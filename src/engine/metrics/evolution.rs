@@ -108,7 +108,7 @@ pub(crate) const METRICS: &[Optional<Metric>] = &[
     (
         Metric {
             id: "restarted_share",
-            name: "proposals restarted",
+            name: "requests restarted",
             unit: Unit::Share,
             better: Better::Down,
             definition: "Share of the proposals submitted that had to begin again under other rules. Only where a change has \
@@ -135,7 +135,7 @@ pub(crate) const METRICS: &[Optional<Metric>] = &[
     (
         Metric {
             id: "cells_open",
-            name: "open cells",
+            name: "open teams",
             unit: Unit::Count,
             definition: "Number of cells that have formed and not closed; for a run, at its end. Only where the members of a \
                          cell come and go.",

@@ -151,7 +151,7 @@ pub(crate) const MISSING: &[Metric] = &[
     },
     Metric {
         id: "ended_locked",
-        name: "ended with a locked stage",
+        name: "ended with a locked step",
         unit: Unit::YesNo,
         better: Better::Down,
         definition: "Whether some stage could pass nothing at the end, even if all its remaining members agreed, and no election \

@@ -31,7 +31,7 @@ const MIN_SHOWN_DIFFERENCE: f64 = 0.005;
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "formal_power_top",
-        name: "say of the top member",
+        name: "largest share of voting power",
         is_headline: true,
         definition: "Largest share of formal power that one member holds, in office or through elections and delegation.",
         value: Value::Apart {
@@ -100,7 +100,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         }),
     ),
     by_group(
-        ["formal_power_<group>", "say of <group>"],
+        ["formal_power_<group>", "voting power of <group>"],
         "Share of the power to get requests paid that the rules give <group>, as holders of seats and delegates; routes count by \
          the money that each can pay. For a run, the mean over its days.",
         SHAPLEY,
@@ -172,7 +172,7 @@ pub struct PowerBalance {
     /// The days that `funder_dependence` looks ahead: `leverage.horizon`; `None` if the scenario is
     /// not known.
     pub horizon_days: Option<f64>,
-    /// Whether only an adversary proposes anything, so that honest runs have no say to measure.
+    /// Whether only an adversary proposes anything, so that honest runs have no voting power to measure.
     #[doc(hidden)]
     #[serde(skip)]
     pub has_no_requests: bool,
@@ -213,7 +213,7 @@ impl GroupBalance {
 impl PowerBalance {
     /// The names of the money given, and of the measures other than influence on direction.
     pub const LABELS: [&'static str; 4] =
-        ["money given", "say", "decisions swung", "reserves short within the horizon"];
+        ["money given", "voting power", "decisions swung", "reserves short within the horizon"];
 
     /// The name of [`GroupBalance::influence`].
     pub const INFLUENCE_LABEL: &'static str = "influence on direction";
@@ -292,12 +292,12 @@ impl PowerBalance {
     pub fn headline(&self) -> String {
         let Some((group, top)) = self.strongest().zip(self.top_member) else {
             if self.has_no_requests {
-                return "The say was not measured: without an attack, nobody proposes anything."
+                return "Voting power was not measured: without an attack, nobody proposes anything."
                     .to_owned();
             }
 
-            let what = if self.is_about_spending { "request for money" } else { "proposal" };
-            return format!("Nobody has a say: no {what} could pass in any run.");
+            let what = if self.is_about_spending { "request for money" } else { "request" };
+            return format!("Nobody has voting power: no {what} could pass in any run.");
         };
         let s = |group: &GroupBalance| verb_ending_after(&group.name);
         let has = |group: &GroupBalance| if s(group).is_empty() { "have" } else { "has" };
@@ -308,7 +308,7 @@ impl PowerBalance {
         });
         let over = if self.is_about_spending { " over spending" } else { "" };
         let mut text = format!(
-            "the {}{gives} {} {} of the say{over}",
+            "the {}{gives} {} {} of the voting power{over}",
             group.name,
             has(group),
             whole_percent(share)

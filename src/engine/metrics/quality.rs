@@ -17,7 +17,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "harm_passed_share",
-        name: "bad or dishonest requests passed",
+        name: "harmful or dishonest requests passed",
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Quality,
@@ -27,7 +27,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "harm_passed_share_honest",
-        name: "bad requests passed",
+        name: "harmful requests passed",
         unit: Unit::Share,
         better: Better::Down,
         is_headline: true,
@@ -105,7 +105,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "good_delayed_days",
-        name: "wait of good proposals",
+        name: "wait of good requests",
         unit: Unit::Days,
         better: Better::Down,
         definition: "Mean time from submission to decision of good proposals that were carried out.",
@@ -160,7 +160,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "innovation_share",
-        name: "risky good proposals carried out",
+        name: "risky good requests carried out",
         unit: Unit::Share,
         better: Better::Up,
         definition: "Share of the good proposals with above-median risk that were carried out.",

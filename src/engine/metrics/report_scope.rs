@@ -47,7 +47,7 @@ pub enum ScopeMetric {
     Refused,
     /// Harmful requests that passed, as a share of all.
     WeakPassed,
-    /// Good requests that were refused, as a share of all.
+    /// Good requests that were rejected, as a share of all.
     GoodRefused,
     TopSay,
     Row(usize, RowSum),
@@ -102,13 +102,13 @@ impl ReportScope {
         rows.filter(|(_, row)| row.is_included && row.pays == pays).collect()
     }
 
-    /// Returns whether its wait weighs requests by their money, as the say does: over several rows
+    /// Returns whether its wait weighs requests by their money, as voting power does: over several rows
     /// that pay.
     pub fn weighs_by_money(&self) -> bool {
         self.pays() && self.counted_rows().len() > 1
     }
 
-    /// Returns the metrics behind the figures of the rows and the say by seat.
+    /// Returns the metrics behind the figures of the rows and voting power by seat.
     pub fn details(&self) -> Vec<ScopeMetric> {
         use PartMeasure::{Members, Paid, Say, Veto};
         use RowSum::{DaysWaited, Money, Refused, Requests};

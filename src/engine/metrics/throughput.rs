@@ -122,7 +122,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "backlog",
-        name: "proposals waiting",
+        name: "requests waiting",
         unit: Unit::Count,
         better: Better::Down,
         definition: "Mean number of open proposals over the run; in a time series, since the previous reporting date.",
@@ -131,7 +131,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "lapsed_share",
-        name: "lapsed proposals",
+        name: "lapsed requests",
         unit: Unit::Share,
         better: Better::Down,
         definition: "Share of decided proposals that lapsed because a quorum was missed or time ran out.",

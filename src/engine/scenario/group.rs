@@ -40,7 +40,7 @@ pub struct Group {
     pub alone: bool,
     /// How much a member knows about the subject of proposals, from 0 (nothing) to 1 (everything).
     pub context: Distribution,
-    /// How bad a proposal must look before a member objects, in standard deviations of merit.
+    /// How harmful a proposal must look before a member objects, in standard deviations of merit.
     pub theta: Distribution,
     /// How far from zero a member's judgement must be before the member takes a side, in units of
     /// merit.

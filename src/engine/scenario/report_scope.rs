@@ -7,7 +7,7 @@ use super::Scenario;
 use super::cost_band::CostBand;
 use folkmoot_base::units::KindId;
 
-/// The rows of a table of who decides what, and the seats among which the say is divided.
+/// The rows of a table of who decides what, and the seats among which voting power is divided.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ReportScope {
     /// Every row that has figures.
@@ -21,7 +21,7 @@ pub struct ReportScope {
 pub struct ScopeRow {
     pub kind: String,
     pub band: CostBand,
-    /// Whether the findings and the say are about it.
+    /// Whether the findings and voting power are about it.
     pub is_included: bool,
     /// Whether honest members ask for money there.
     pub pays: bool,

@@ -156,7 +156,7 @@ people! {
     /// How much a member knows about the subject of proposals, from 0 (nothing) to 1 (everything).
     /// Default: the archetype's, assumed.
     context: DistributionSpec,
-    /// How bad a proposal must look before a member objects, in standard deviations of merit.
+    /// How harmful a proposal must look before a member objects, in standard deviations of merit.
     /// Default: the archetype's, assumed.
     theta: DistributionSpec,
     /// How far from zero a member's judgement must be before the member takes a side, in units of
@@ -287,7 +287,7 @@ pub struct MemberFile {
     /// How much this member knows about the subject of proposals, 0 to 1. Absent: the group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub context: Option<Ratio>,
-    /// How bad a proposal must look before this member objects, in units of merit. Absent: the
+    /// How harmful a proposal must look before this member objects, in units of merit. Absent: the
     /// group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub theta: Option<Number>,

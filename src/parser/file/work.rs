@@ -208,7 +208,7 @@ pub struct WorkFile {
     /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.
     #[serde(default = "default_risk")]
     pub risk: DistributionSpec,
-    /// Whether a proposer withholds ideas that the proposer judges to be bad. Default: true.
+    /// Whether a proposer withholds ideas that the proposer judges to be harmful. Default: true.
     #[serde(default = "default_selective")]
     pub selective: bool,
     /// Whether proposers adjust a proposal's position and cost to how often earlier proposals of
@@ -251,7 +251,7 @@ pub struct ProposalsFile {
     /// Risk of a proposal, from 0. Default: exponential with mean 0.3, assumed.
     #[serde(default = "default_risk")]
     pub risk: DistributionSpec,
-    /// Whether a proposer withholds ideas that the proposer judges to be bad. Default: true.
+    /// Whether a proposer withholds ideas that the proposer judges to be harmful. Default: true.
     #[serde(default = "default_selective")]
     pub selective: bool,
     /// Whether proposers adjust a proposal's position and cost to how often earlier proposals of

@@ -226,7 +226,7 @@ impl Rule for Dispute {
             Answers::Doubling => (
                 claim
                     .and(format!(
-                        "a member may challenge the proposal{meeting} by staking twice as much"
+                        "a member may challenge the request{meeting} by staking twice as much"
                     ))
                     .and("each side may answer by doubling the stake again")
                     .and(format!("the side whose stake goes unanswered for {window} prevails")),

@@ -176,7 +176,7 @@ impl Rule for Jury {
             count(self.jurors)
         ))
         .and(format!("the jury has {} to rule{meeting}", time(self.period)))
-        .and("the proposal passes if more jurors are for it than against; on a tie it lapses")
+        .and("the request passes if more jurors are for it than against; on a tie it lapses")
         .then((self.appeals > 0).then_some(appeals))
         .and_if(self.fee.0 > 0, format!("{payer} pays {} for each juror", money(self.fee)))
         .and_if(self.stake.0 > 0, format!("each juror stakes {}", money(self.stake)))

@@ -98,7 +98,7 @@ impl Config {
             .and(format!("if {second} still protest by then, they leave, and decisions wait another {}", time(rage_quit)))
             .and(format!("they wait {least} for their money, plus {growth} for each such departure in a row, but {most} at most"))
             .and(format!("a smaller protest ends {} after its time is up, unless it grows again", time(self.deactivation)))
-            .and(format!("proposals from before the protest then have {} to go ahead", time(self.cooldown)))
-            .and("no new proposal is taken in these last two periods")
+            .and(format!("requests from before the protest then have {} to go ahead", time(self.cooldown)))
+            .and("no new request is taken in these last two periods")
     }
 }

@@ -149,17 +149,17 @@ impl Sharing {
         };
         let matching = |gives: Factor| {
             Prose::of(format!("on top of that, members direct gifts from the common money, {gives} for each vote that they have"))
-                .and("a member's gift goes in equal parts to the proposals that the member approves")
-                .and("the round tops up a proposal's gifts to the square of the sum of their square roots")
+                .and("a member's gift goes in equal parts to the requests that the member approves")
+                .and("the round tops up a request's gifts to the square of the sum of their square roots")
                 .and("if its money falls short, all top-ups are cut in proportion")
         };
         match self {
             Sharing::Greedy => Prose::of(first("those with the most votes in favour")),
-            Sharing::EqualShares => Prose::of("the money is divided, by their votes, among the members who approve any proposal")
-                .and("a proposal passes if its supporters can pay for it together out of their parts")
+            Sharing::EqualShares => Prose::of("the money is divided, by their votes, among the members who approve any request")
+                .and("a request passes if its supporters can pay for it together out of their parts")
                 .and("the one that spreads its cost most thinly comes first; a tie goes to the older"),
             Sharing::BestScores { least } => Prose::of("a vote in favour scores a point, and an abstention half a point")
-                .and(format!("a proposal needs {} of the points that its ballots could give", at_least(least, exact_part)))
+                .and(format!("a request needs {} of the points that its ballots could give", at_least(least, exact_part)))
                 .and(first("those with the best average")),
             Sharing::Quadratic { gives } => matching(gives),
             Sharing::Pairwise { gives, bound } => matching(gives).and(format!(
@@ -335,12 +335,12 @@ impl Rule for Round {
         let Article { what, who, meeting, time, money, .. } = article;
         Prose::of(format!("{what} goes to {who}{meeting}"))
             .and(format!(
-                "every {} they share out up to {} among the proposals that wait",
+                "every {} they share out up to {} among the requests that wait",
                 time(self.every),
                 money(self.budget)
             ))
             .then(self.by.describe_rules(money))
-            .and("a proposal gets all that it asks for, or it lapses")
+            .and("a request gets all that it asks for, or it lapses")
     }
 
     fn tempo(&self, _at_meeting: bool) -> Tempo {

@@ -95,7 +95,7 @@ impl Kind {
             let name = &lower.name;
             let limit = top.major();
             let message = format!(
-                "limits overlap: a proposal that costs {costs} needs both `{name}` and `{upper}`"
+                "limits overlap: a request that costs {costs} needs both `{name}` and `{upper}`"
             );
             let hint = format!(
                 "if one is enough, write `cost_above = {limit}` here, or lower the upper limit of `{name}`"
@@ -128,12 +128,12 @@ fn gap_defect(
     let place = route.iter().position(borders).unwrap_or_default();
     let costs = describe_cost_range(currency, above, up_to);
     let message = if is_undecided {
-        format!("`{name}` accepts a proposal that costs {costs} without a decision")
+        format!("`{name}` accepts a request that costs {costs} without a decision")
     } else if up_to == NO_LIMIT {
-        format!("a proposal that costs {costs} passes fewer stages than a slightly cheaper one")
+        format!("a request that costs {costs} passes fewer steps than a slightly cheaper one")
     } else {
         format!(
-            "a proposal that costs {costs} passes fewer stages than a cheaper or a more expensive one"
+            "a request that costs {costs} passes fewer steps than a cheaper or a more expensive one"
         )
     };
     let mend = match (above, up_to) {
@@ -142,7 +142,7 @@ fn gap_defect(
         _ => format!("write `cost_at_most = {}`", up_to.major()),
     };
     let hint = format!(
-        "{mend}, or add a stage for it: `timelock = {{ delay = \"0 days\" }}` if no decision is needed"
+        "{mend}, or add a step for it: `timelock = {{ delay = \"0 days\" }}` if no decision is needed"
     );
     Defect::new(Flaw::GapOrOverlap, format!("decisions.{name}.route.{place}.when"), message, hint)
 }

@@ -55,7 +55,7 @@ impl Resolver<'_, '_> {
                         .any(|step| step.inflow().is_some())
                 {
                     let message = format!(
-                        "the insiders cannot submit proposals: members of `{body}` may not propose `{name}`"
+                        "the insiders cannot submit requests: members of `{body}` may not propose `{name}`"
                     );
                     self.warn(
                         "adversary.insiders",

@@ -137,7 +137,7 @@ impl<'a> Resolver<'a, '_> {
                     "`{}` waits for the next meeting after the one that ends `{}`",
                     stage.name, before.name
                 );
-                let hint = "for one meeting, as with a double majority, add `same_meeting = true` to this stage; \
+                let hint = "for one meeting, as with a double majority, add `same_meeting = true` to this step; \
                             for two readings, `same_meeting = false`";
                 self.warn(&path, message, hint);
             }
@@ -156,8 +156,8 @@ impl<'a> Resolver<'a, '_> {
                 "move the queue to the stage before, or remove `same_meeting`",
             );
         } else if !follows_meeting {
-            let message = "this key has no effect: no stage at a meeting leads to this one";
-            self.warn(path, message, "write it in the later of the two stages");
+            let message = "this key has no effect: no step at a meeting leads to this one";
+            self.warn(path, message, "write it in the later of the two steps");
         }
     }
 }

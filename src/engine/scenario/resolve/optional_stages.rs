@@ -18,7 +18,7 @@ impl Resolver<'_, '_> {
                     || it.guard.only_escalated
                     || it.mechanism.asks() == Asks::Nothing
             }) {
-                let message = "a proposal that skips every optional stage is accepted without anybody being asked";
+                let message = "a request that skips every optional step is accepted without anybody being asked";
                 self.warn(&path, message, "remove `optional` from the last of the alternatives");
             }
         }
@@ -58,7 +58,7 @@ impl Resolver<'_, '_> {
             self.warn(
                 &format!("decisions.{kind}.urgent.skips"),
                 message,
-                "keep one stage that decides, such as an `executive`",
+                "keep one step that decides, such as an `executive`",
             );
         }
     }

@@ -143,9 +143,9 @@ impl Resolver<'_, '_> {
                     format!("cells.{name}.people")
                 };
                 let message = format!(
-                    "this key has no effect: `{name}` neither meets, elects nor decides in a stage with a `period` or `window`"
+                    "this key has no effect: `{name}` neither meets, elects nor decides in a step with a `period` or `window`"
                 );
-                let hint = "in other stages, even with `lapses_after`, `attention` sets how soon members respond";
+                let hint = "in other steps, even with `lapses_after`, `attention` sets how soon members respond";
                 self.warn(&format!("{table}.turnout"), message, hint);
             }
         }

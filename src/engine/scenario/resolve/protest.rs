@@ -46,7 +46,7 @@ impl Resolver<'_, '_> {
             && !self.file.decisions.0.iter().any(|(_, kind)| kind.route.iter().any(held))
         {
             let hint = "give a `timelock` the key `held_by_protest = true`";
-            self.warn("protest", "a protest delays no stage", hint);
+            self.warn("protest", "a protest delays no step", hint);
         }
         let parts =
             |share: Ratio| share.floor_of(WHOLE) + u64::from(share.strictly_above().is_some());

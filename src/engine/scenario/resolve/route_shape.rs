@@ -26,11 +26,9 @@ impl Resolver<'_, '_> {
             let called = |other: &Stage| other.escalates_to(StageId::at(i));
             if stage.guard.only_escalated && !route.iter().any(called) {
                 let message =
-                    format!("stage `{}` is never entered: no stage escalates to it", stage.name);
-                let hint = format!(
-                    "add `on_block = {{ escalate = \"{}\" }}` to another stage",
-                    stage.name
-                );
+                    format!("step `{}` is never entered: no step escalates to it", stage.name);
+                let hint =
+                    format!("add `on_block = {{ escalate = \"{}\" }}` to another step", stage.name);
                 self.report_defects([Defect::new(
                     Flaw::UnreachableStage,
                     format!("{path}.{i}.only"),

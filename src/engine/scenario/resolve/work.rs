@@ -230,7 +230,7 @@ impl Resolver<'_, '_> {
         }
         for (i, (name, _)) in self.file.decisions.0.iter().enumerate() {
             if !sources.iter().any(|source| source.kind.idx() == i) {
-                let hint = "give a cell's work this `kind`, or add a stream for it under `[proposals.NAME]`";
+                let hint = "give a team's work this `kind`, or add a stream for it under `[proposals.NAME]`";
                 let message = format!("nothing of kind `{name}` is ever proposed");
                 self.report_defects([Defect::new(
                     Flaw::UnreachableStage,
