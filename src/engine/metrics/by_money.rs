@@ -28,7 +28,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "good requests rejected",
         unit: Unit::Share,
         better: Better::Down,
-        definition: "Share of the money asked for by good, honest proposals that was rejected, lapsed or was cancelled by a \
+        definition: "Share of the money asked for by good, honest proposals that was refused, lapsed or was cancelled by a \
                      review; by number if none asks for any.",
         value: Value::OfRun(|r| {
             let stopped = |l: &History| if l.stopped() { 1.0 } else { l.withheld_share };
