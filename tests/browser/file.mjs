@@ -55,7 +55,7 @@ async function prepare({ page, click }) {
   await click('Close')
   for (const [label, name] of [['Votes follow money', 'By money'], ['Meet twice as often', 'Often']]) {
     await page.getByLabel(label).click()
-    await click('Keep this proposal')
+    await click('Keep this amendment')
     await page.getByLabel('Name', { exact: true }).fill(name)
     await click('Keep')
     await page.locator('.named').getByText(name).waitFor()
@@ -158,7 +158,7 @@ async function assertShowsStoredMeeting(page) {
   assert.match(await text(page, '.lever >> nth=0'), /4\s000/)
 }
 
-task('a link of 0.3.0 opens with its proposals and events', async (open) => {
+task('a link of 0.3.0 opens with its amendments and events', async (open) => {
   const fragment = readFileSync('tests/releases/5ecc6b15/workbench/link.txt', 'utf8').trim()
   await assertShowsStoredMeeting(await open(site + fragment))
 })
@@ -184,13 +184,13 @@ task('a full storage is announced, and its older copy is not taken for the lates
         size >>= 1
       }
     }
-    // Room for a longer name, but not for a further proposal.
+    // Room for a longer name, but not for a further amendment.
     const others = Object.keys(localStorage).filter((key) => key.startsWith('other'))
     const smallest = others.sort((a, b) => localStorage[a].length - localStorage[b].length)[0]
     localStorage.setItem(smallest, localStorage[smallest].slice(30))
   })
   await page.getByLabel('Meet twice as often').click()
-  await tools(page).click('Keep this proposal')
+  await tools(page).click('Keep this amendment')
   await page.getByLabel('Name', { exact: true }).fill('Often')
   await tools(page).click('Keep')
 
@@ -220,7 +220,7 @@ test('Firefox takes pasted bylaws, and presents their amendment', async (context
 
   await click('Show what happens')
   await page.locator('#present').click()
-  for (const title of ['Who decides what', 'Today', 'Today', 'The proposal']) {
+  for (const title of ['Who decides what', 'Today', 'Today', 'The amendment']) {
     await page.waitForSelector(`.slide[aria-busy=false][data-slide="${title}"]`)
     await page.keyboard.press('ArrowRight')
   }

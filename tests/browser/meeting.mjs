@@ -36,12 +36,13 @@ function assertNear(found, expected, margin) {
   assert.ok(Math.abs(found - expected) <= margin, `${found} is not within ${margin} of ${expected}`)
 }
 
-/** The metrics of the requests that a proposal concerns, by the start of their labels. */
+/** The metrics of the requests that an amendment concerns, by the start of their labels. */
 const SCOPED = {
   'wait for these requests': 'scope_wait_days',
-  'requests refused': 'scope_refused_share',
-  'weak requests that pass': 'scope_weak_passed_share',
-  'good requests refused': 'scope_good_refused_share',
+  'wait (weighted by amount)': 'scope_wait_days',
+  'requests rejected': 'scope_refused_share',
+  'requests that are harmful but pass': 'scope_weak_passed_share',
+  'requests that are good but rejected': 'scope_good_refused_share',
 }
 
 /** The figures on a page must be the means of `compare`, for this command of the workbench. */
@@ -101,7 +102,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await settled(page)
   assert.match(await text(page, '.map'), /Foundation €600 000 City €250 000 Trust €50 000 .*Steering committee .*Water Food Housing Youth Research/)
   assert.doesNotMatch(await text(page, 'body'), /warning|theft|stole|dishonest/i)
-  assertNear(number(await headline(), /^The Steering committee has (\d+) % of the say/), 88, 8)
+  assertNear(number(await headline(), /^The Steering committee has (\d+) % of the voting power/), 88, 8)
   await inspect(bench, page, 'meeting')
   const first = await means(page)
 
@@ -122,7 +123,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   assertNear(number(await headline(), /^The wait for these requests falls from ([\d.]+) days to 0\.\d/), 6.6, 1)
   assertNear(number(await text(page, '.figures'), /decide alone [\d.]+ % now (\d+) %/), 38, 3)
   assert.match(await text(page, '.habits'), /^Is this you\? .*equests decided a year/)
-  assert.match(await text(page, '.figures'), /Wait for these requests [\d.]+ days now [\d.]+ days .* Weak requests that pass \d+ of 100 now/)
+  assert.match(await text(page, '.figures'), /Wait for these requests [\d.]+ days now [\d.]+ days .* Requests that are harmful but pass \d+ of 100 now/)
   await page.getByLabel('A community seat').click()
   await page.waitForSelector('.seats i:nth-child(6).new')
   await settled(page)
@@ -130,7 +131,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
 
   await page.getByLabel(NOTICE).click()
   await settled(page)
-  const runsOut = new RegExp(`^If ${NOTICE}, the money runs out in month (\\d+) of 24 The proposal does not make it last longer\\.`)
+  const runsOut = new RegExp(`^If ${NOTICE}, the money runs out in month (\\d+) of 24 The amendment does not make it last longer\\.`)
   assertNear(number(await headline(), runsOut), 21, 2)
   assertNear(number(await text(page, '[data-figure=money_spent]'), /€([\d ]+) without the event/), 570_000, 40_000)
   assertNear((await means(page)).money_spent[0], 460_000, 30_000)
@@ -157,7 +158,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
 
   // The printout has what was ticked and nothing else, on one sheet.
   await page.emulateMedia({ media: 'print' })
-  const ticked = new RegExp(`^Proposal: A team .* Proposal: A community seat .* Event: ${NOTICE}\\. Printed on \\d+ \\w+ \\d{4}\\.$`)
+  const ticked = new RegExp(`^Amendment: A team .* Amendment: A community seat .* Event: ${NOTICE}\\. Printed on \\d+ \\w+ \\d{4}\\.$`)
   assert.match(await text(page, '.printed'), ticked)
   assert.doesNotMatch(await text(page, 'main'), /pays half|stays away|Click a part/)
   if (process.env.FOLKMOOT_PICTURES) await page.screenshot({ path: `${process.env.FOLKMOOT_PICTURES}/printout.png`, fullPage: true })
@@ -195,8 +196,8 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await assertAsCompare(bench, phone, command, 200)
   await inspect(bench, phone, 'home')
   const slides = await walkThroughDeck(bench, phone, 'slide')
-  assert.deepEqual(slides.map((slide) => slide.title), ['Who decides what', 'Today', 'The proposal', NOTICE, 'The worst attack', 'Side by side'])
-  assert.match(slides[2].sentence, /^The say of the teams rises from \d+ % to \d+ %$/)
+  assert.deepEqual(slides.map((slide) => slide.title), ['Who decides what', 'Today', 'The amendment', NOTICE, 'The worst attack', 'Side by side'])
+  assert.match(slides[2].sentence, /^The voting power of the teams rises from \d+ % to \d+ %$/)
   assert.match(slides[4].sentence, /^Today .* could take €\d/)
   await moveLimit(phone, 3)
   await phone.locator('.passage ins').getByText('6 000').waitFor()
@@ -265,16 +266,16 @@ task('start: by keyboard alone, with markup for a name, and the answers can be r
   }
 })
 
-task('proposals: three are kept beside the present rules, and settings travel as a line', null, async (bench, page) => {
+task('amendments: three are kept beside the present rules, and settings travel as a line', null, async (bench, page) => {
   await describeValley(bench)
   for (const [label, name] of [['Votes follow money', 'By money'], ['Funders only object', 'Object'], ['A facilitator leads', 'Led']]) {
     await page.getByLabel(label).click()
-    await bench.click('Keep this proposal')
+    await bench.click('Keep this amendment')
     await page.getByLabel('Name', { exact: true }).fill(name)
     await bench.click('Keep')
     await page.locator('.named').getByText(name).waitFor()
   }
-  // The second proposal rules out the first.
+  // The second amendment rules out the first.
   assert.ok(!(await page.getByLabel('Votes follow money').isChecked()))
   await bench.click('By money')
   await page.locator('.kept [aria-pressed=true]', { hasText: 'By money' }).waitFor()
@@ -353,11 +354,11 @@ task('shapes: a co-operative of sixty households, by mouse', null, async (bench,
   await inspect(bench, page, 'cooperative')
 })
 
-task('jobs: suggestions become proposals, and the present rules get a brief', readFileSync('scenarios/funder_control.toml', 'utf8'), async (bench, page) => {
+task('jobs: suggestions become amendments, and the present rules get a brief', readFileSync('scenarios/funder_control.toml', 'utf8'), async (bench, page) => {
   await bench.click('Details')
   await bench.click('Make the brief')
   await finishJob(page)
-  assert.match(bench.shell('cat output/workbench/partnership/brief/brief.html'), /The funders have \d+\s% of the say[^]*Money left/)
+  assert.match(bench.shell('cat output/workbench/partnership/brief/brief.html'), /The funders have \d+\s% of the voting power[^]*Money left/)
   await bench.click('Meeting view')
   await bench.click('Suggest better rules')
   await page.locator('dialog h2', { hasText: 'Better rules' }).waitFor()
@@ -380,7 +381,7 @@ task('jobs: a stress test runs to its end, with an attack to watch and a change 
   await page.getByRole('button', { name: 'Try it' }).first().click()
   await page.locator('.figure .before').first().waitFor()
   await settled(page, 200, '')
-  assert.match(await text(page, '.what-ifs'), /The proposal: /)
+  assert.match(await text(page, '.what-ifs'), /The amendment: /)
 })
 
 task('a window that is too short is explained, and a button lengthens it', PARTNERSHIP.replace('"72 hours"', '"1 day"'), async (bench, page) => {

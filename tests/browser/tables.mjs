@@ -121,7 +121,7 @@ task('a workshop is entered by mouse, with the same text as by one paste', async
   assert.equal(await page.locator('textarea').inputValue(), byMouse)
 })
 
-task('an amendment is marked in its cell, moves the say, and is presented', async (bench, page) => {
+task('an amendment is marked in its cell, moves voting power, and is presented', async (bench, page) => {
   await bench.paste(bylaws('workshop'))
   await bench.propose()
   await bench.split('Contract', '3000')
@@ -131,11 +131,11 @@ task('an amendment is marked in its cell, moves the say, and is presented', asyn
   await inspect(bench, page, 'tables')
 
   await bench.click('Show what happens')
-  await page.locator('.lede', { hasText: /say of the other Full members rises/ }).waitFor()
+  await page.locator('.lede', { hasText: /voting power of the other Full members rises/ }).waitFor()
   await page.waitForSelector('.findings:not(.stale)[data-runs="200"]')
   await inspect(bench, page, 'workshop')
   const slides = await walkThroughDeck(bench, page, 'workshop')
-  assert.match(slides[2].sentence, /^The say of the other Full members rises .* decisions (may )?come later$/)
+  assert.match(slides[2].sentence, /^The voting power of the other Full members rises .* decisions (may )?come later$/)
 })
 
 task('residents send large expenses to their meeting, with the figures of compare', async (bench, page) => {

@@ -34,11 +34,11 @@ Examples:
   folkmoot brief partnership.toml --interactive --replicates 20 --out home
 
 With --interactive, brief.html is the meeting view of the workbench, to try without Folkmoot: the
-first rule set is the present rules, and the second the proposal. One rule set without that option
+first rule set is the present rules, and the second the amendment. One rule set without that option
 gives the same page without controls. Their --json is {headline, figures, say, method, ...}.
 
-The page shows who decides what, who has the say over the requests that the rule sets treat
-differently, the largest gains and prices, and what dishonest members could take; --honest and
+The page shows who decides what, who has voting power over the requests that the rule sets treat
+differently, the largest gains and drawbacks, and what dishonest members could take; --honest and
 --quick leave that out. All are measured against the first rule set, so put the present rules first.
 It says `Choose` only with --priority, or if one rule set is better in every finding that counts.
 --json and --for researchers always have the choice by the priorities.
@@ -47,13 +47,13 @@ quorum, it ends in a standstill clearly more often than another, or it delivers 
 the best positive value. Among the rest, the first difference that is significant, larger than its
 threshold and holds decides, in the order of --priority. A lead that comes from doing less, or from
 running out of money, earns no credit. Thresholds are 5 percentage points unless stated:
-  power      the say of the top member; requests that teams decide alone; the shortfall
+  power      the largest share of voting power; requests that teams decide alone; the shortfall
              if the largest funder leaves
   delivery   useful work (5 %); requests left undecided, or unfunded (15 points); good requests
-             rejected; bad requests passed
+             rejected; harmful requests passed
   safety     runs that end in a standstill, or without money (10 points); money lost to theft and
              audits (1 % of all money); funders who leave
-  speed      the wait by the money asked for, then that for the amended kind (1 day)
+  speed      the wait, weighted by amount, then that for the amended kind (1 day)
 A lead holds if it is kept in nine of ten plausible sets of assumptions, as in `folkmoot compare`.
 Only such a lead puts a rule set out. The page may end with the assumption to find out first.
 --for researchers and --json also halve and double each assumption.

@@ -24,15 +24,15 @@ Examples:
 
 Drafting flaws are reported as warnings, each with a suggested fix. In JSON a warning is
 {kind, place, found, expected, hint}, and `kind` is null or one of:
-  gap_or_overlap      the cost limits of stages leave a gap or overlap
+  gap_or_overlap      the cost limits of steps leave a gap or overlap
   rounded_threshold   rounding changes a threshold: 66.7% of nine seats is seven, but 2/3 is six
   unmet_quorum        a quorum is met less than one time in ten
-  unreachable_stage   no proposal reaches a stage
+  unreachable_stage   no request reaches a step
   decisive_seat       one seat can pass or block everything, although no rule grants that power
-  short_window        a stage ends before members have read the proposal
+  short_window        a step ends before members have read the request
   office_at_meeting   a decision by one person has to wait for a meeting
   unheld_weight       nobody holds what votes are weighted by
-  futile_objections   objections can never block a proposal
+  futile_objections   objections can never block a request
   short_runway        the money runs out before the run ends
   idle_control        a budget, limit, wallet, audit, sanction, recusal or casting vote does nothing
   tight_control       a limit, a wallet, the reserve or instalments stop much of the honest work
@@ -46,12 +46,12 @@ Drafting flaws are reported as warnings, each with a suggested fix. In JSON a wa
   unfilled_seats      a term limit or a cap for each group leaves too few eligible candidates
   split_identities    one holder gains weight by using many names, and nobody checks them
 Where rules change, every version is checked, and each change is tried with its prerequisites.
-Participation is measured in a few pilot runs without the adversary; no files are written. A stage
-that these runs seldom reach is tested with extra proposals. If it still cannot be tested, it is
+Participation is measured in a few pilot runs without the adversary; no files are written. A step
+that these runs seldom reach is tested with extra requests. If it still cannot be tested, it is
 listed (`untried`).
 
 The limits for one run are the same on every machine: an estimated 400 MB of memory (about 500 000
-members), 100 000 expected proposals (submitted or not), 10 million ticks, and 200 000 values
+members), 100 000 expected requests (submitted or not), 10 million ticks, and 200 000 values
 (reporting dates times metrics). A scenario above a limit is rejected, and the error names the key
 responsible. In a sweep, such a design point becomes a row marked `too_large`.
 
@@ -62,7 +62,7 @@ A scenario or experiment file is limited to 2 MB, and a table of members to 32 M
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Args {
-    /// The scenario file, or a saved meeting, whose present rules and proposal are checked
+    /// The scenario file, or a saved meeting, whose present rules and amendment are checked
 
     #[arg(required_unless_present = "schema")]
     scenario: Option<PathBuf>,
@@ -136,10 +136,10 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
     let parts = [
         count_of(report.parties, "member") + if scenario.evolves() { " on day 0" } else { "" },
         count_with(scenario.bodies.len(), "body", "bodies"),
-        count_of(scenario.cells.len(), "cell"),
+        count_of(scenario.cells.len(), "team"),
         count_of(
             scenario.sources.iter().filter(|source| !source.is_motion).count(),
-            "proposal stream",
+            "request stream",
         ),
         count_with(scenario.kinds.len(), "kind of decision", "kinds of decision"),
     ];
@@ -156,7 +156,7 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
     let proposals = format::fixed(scenario.demand.proposals(), 0);
     let memory = in_bytes(scenario.demand.bytes());
     text += &format!(
-        "a run has {ticks}, {dates} and about {proposals} proposals, and needs about {memory} of memory\n"
+        "a run has {ticks}, {dates} and about {proposals} requests, and needs about {memory} of memory\n"
     );
     let loads: Vec<String> = report
         .loads
@@ -165,13 +165,13 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
         .collect();
     if !loads.is_empty() {
         text += &format!(
-            "if every proposal were approved, the load on cells would be: {}\n",
+            "if every request were approved, the load on teams would be: {}\n",
             loads.join(", ")
         );
     }
     if let Some(months) = report.runway_months {
         let horizon = scenario.outlook().horizon_months;
-        text += if loads.is_empty() { "if every proposal were approved," } else { "and" };
+        text += if loads.is_empty() { "if every request were approved," } else { "and" };
         let changes = if scenario.live_changes().is_empty() {
             ""
         } else {

@@ -31,10 +31,10 @@ meaning of every column), the scenario with all defaults written out, plots and 
 scenario, seed and number of runs always give the same bytes, regardless of threads, interruptions
 and the order of execution.
 
-The summary fits one screen: who decides what (authority.csv) and who has the say (say.csv) if
+The summary fits one screen: throughput (authority.csv) and the power balance (say.csv) if
 everybody is honest, then what the scenario's attack costs (without_attack.csv). The plots show the
-same honest runs, and the money under attack too. The other tables include the attack. --all adds every metric and what each stage did; stages.csv has the totals over all runs.
-A member or group is decisive in a stage if the outcome would have been different without them.
+same honest runs, and the money under attack too. The other tables include the attack. --all adds every metric and what each step did; stages.csv has the totals over all runs.
+A member or group is decisive in a step if the outcome would have been different without them.
 
 If the scenario names the rule that its question is about, as in
 `without = \"decisions.operational.route.review\"`, each run is repeated without that rule, using

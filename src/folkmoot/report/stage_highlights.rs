@@ -39,7 +39,7 @@ pub(crate) fn highlights(scenario: &Scenario, stages: &[StageTotals]) -> Option<
     );
     let sentences: Vec<String> = remarks.into_iter().map(|(.., words)| words).collect();
     Some(match runs {
-        _ if sentences.is_empty() => "No stage stands out.".to_owned(),
+        _ if sentences.is_empty() => "No step stands out.".to_owned(),
         1 => format!("{}.", capital(&sentences.join("; "))),
         _ => format!("Across all {} runs: {}.", format::count(runs), sentences.join("; ")),
     })
@@ -51,7 +51,7 @@ pub(crate) fn stage_name(scenario: &Scenario, totals: &StageTotals) -> String {
     } else {
         String::new()
     };
-    format!("the {} stage{kind}", scenario.called(&totals.stage))
+    format!("the {} step{kind}", scenario.called(&totals.stage))
 }
 
 /// What is done with a proposal, after `is` or `were`.
@@ -68,7 +68,7 @@ pub(crate) fn describe_next(scenario: &Scenario, totals: &StageTotals, next: Nex
                 .filter(|kind| kind.name == totals.kind);
             let kind = kinds.find(|kind| kind.route.iter().any(|stage| stage.name == totals.stage));
             let kind = kind.expect("totals are of this scenario");
-            format!("referred to the {} stage", scenario.called(&kind.route[id.idx()].name))
+            format!("referred to the {} step", scenario.called(&kind.route[id.idx()].name))
         }
     }
 }
@@ -95,7 +95,7 @@ fn stage_remark(
     }
     let [harmful, good] = harmful_and_good_ended(counts);
     if counts.came_in == 0 {
-        Some((RemarkPriority::Routine, 0, "no proposal ever arrived".to_owned()))
+        Some((RemarkPriority::Routine, 0, "no request ever arrived".to_owned()))
     } else if stage.mechanism.asks() == Asks::Nothing || harmful == 0 {
         None
     } else if counts.passed == counts.ended() {
@@ -227,11 +227,11 @@ fn main_obstacle(
 fn counted_things(stage: &Stage) -> (&'static str, &'static str) {
     let endings = [stage.on_pass, stage.on_block, stage.on_lapse];
     if endings.iter().any(|next| matches!(next, Next::Revise { .. })) {
-        ("drafts", " (each revision of a proposal is another draft)")
+        ("drafts", " (each revision of a request is another draft)")
     } else if matches!(&stage.mechanism, Mechanism::Jury(rule) if rule.appeals > 0) {
         ("cases", " (each appeal is another case)")
     } else {
-        ("proposals", "")
+        ("requests", "")
     }
 }
 

@@ -49,10 +49,10 @@ pub(super) fn noun(indicator: Indicator) -> &'static str {
     match indicator {
         Indicator::TheftsFound => "the number of thefts found",
         Indicator::Suspected => "the number of thefts found or suspected",
-        Indicator::Completed => "the number of proposals delivered",
+        Indicator::Completed => "the number of requests delivered",
         Indicator::Exits => "the number of members who left",
         Indicator::DelayDays => "the median number of days to a decision",
-        Indicator::Backlog => "the number of open proposals",
+        Indicator::Backlog => "the number of open requests",
         Indicator::RunwayDays => "the number of days for which the money lasts",
         Indicator::Members => "the number of members",
     }

@@ -36,7 +36,7 @@ pub fn sentences(scenario: &Scenario, procedure: &Procedure) -> String {
         procedure.bypassed.iter().map(|stage| scenario.called(&route[stage.idx()].name)).collect();
     let silence = if procedure.control.is_ok() && !lapsing.is_empty() {
         format!(
-            " If the proposal lapses in the {} stage it goes on, and fewer members may then be enough.",
+            " If the request lapses in the {} step it goes on, and fewer members may then be enough.",
             joined(&lapsing, "or")
         )
     } else {
@@ -69,7 +69,7 @@ fn describe_referral(scenario: &Scenario, procedure: &Procedure) -> String {
     let stage = scenario.called(&scenario.kinds[procedure.kind.idx()].route[stage.idx()].name);
     let body = scenario.called(&scenario.bodies[body.idx()].name);
     format!(
-        " Beyond the limit of the {body}, a proposal goes on to the {stage} stage. {}",
+        " Beyond the limit of the {body}, a request goes on to the {stage} step. {}",
         told(scenario, control)
     )
 }
@@ -85,10 +85,10 @@ fn who_stands_aside(scenario: &Scenario, procedure: &Procedure) -> String {
         }),
         Some(Motion { is_amendment: true, .. }) => None,
         Some(_) if scenario.body_confirmed_by(procedure.source).is_some() => {
-            Some("Suppose that the candidate has no seat in these stages. ".to_owned())
+            Some("Suppose that the candidate has no seat in these steps. ".to_owned())
         }
         Some(Motion { accused: None, .. }) => {
-            Some("Suppose that the accused has no seat in these stages. ".to_owned())
+            Some("Suppose that the accused has no seat in these steps. ".to_owned())
         }
         Some(Motion { accused: Some(party), .. }) => Some(format!(
             "Suppose that {} is accused, and so has no say. ",
@@ -127,7 +127,7 @@ pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String
     };
     let largest = procedure.largest_payment;
     let mut found = Vec::from_iter(largest.map(|(most, by)| {
-        format!("No proposal above {} can be paid: that is {}.", money(most), called(by))
+        format!("No request above {} can be paid: that is {}.", money(most), called(by))
     }));
     if source.pays == Pays::Nothing
         || procedure.control.as_ref().is_err_and(|why| *why == ABOVE_LIMIT)
@@ -142,10 +142,8 @@ pub fn spending_bounds(scenario: &Scenario, procedure: &Procedure) -> Vec<String
         bodies.filter_map(|id| Some((SpendingControl::Body(id), scenario.bodies[id.idx()].limit?)));
     for (control, limit) in scenario.limits_on(source, Approvers::default()).chain(of_bodies) {
         let is_avoidable = matches!(control, SpendingControl::Body(id) if !approvers.iter().all(|by| by.includes(id)));
-        let each = limit
-            .request
-            .filter(|_| is_avoidable)
-            .map(|most| format!("{} a proposal", money(most)));
+        let each =
+            limit.request.filter(|_| is_avoidable).map(|most| format!("{} a request", money(most)));
         let total = super::limit_words::totals(limit, &money);
         let amounts = each.into_iter().chain(total).collect::<Vec<_>>();
         let when = if is_avoidable { ", if it approves last" } else { "" };
@@ -192,7 +190,7 @@ pub fn dismissal_without_motion(scenario: &Scenario) -> Option<String> {
         .as_ref()
         .filter(|sanctions| sanctions.dismiss == Some(Dismissal::AtOnce))?;
     let accuser =
-        " One member who names self-dealing can have the proposer of a stopped proposal dismissed.";
+        " One member who names self-dealing can have the proposer of a stopped request dismissed.";
     let accuser = if sanctions.on.contains(&Trigger::Accusation) { accuser } else { "" };
     Some(format!(
         "A member against whom a case opens is dismissed at once: nobody votes on it, and nobody can prevent it.{accuser}"

@@ -21,9 +21,9 @@ pub fn power_notes(scenario: &Scenario) -> Vec<String> {
     let mut notes = Vec::new();
     if !scope.other_kinds.is_empty() || scope.amendments_differ {
         let subject = if pays {
-            "The say is about spending."
+            "Voting power is about spending."
         } else {
-            "Nothing is paid, so the say counts proposals."
+            "Nothing is paid, so voting power counts requests."
         };
         notes.push(subject.to_owned());
         notes.extend(describe_kinds(&scope));
@@ -36,7 +36,9 @@ pub fn power_notes(scenario: &Scenario) -> Vec<String> {
         ));
     }
     if scope.is_approximate {
-        notes.push("The say is approximate here: a part of the rules is no plain vote.".to_owned());
+        notes.push(
+            "Voting power is approximate here: a part of the rules is no plain vote.".to_owned(),
+        );
     }
     notes
 }

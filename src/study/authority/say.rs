@@ -253,6 +253,6 @@ impl Authority {
         };
         let say = whole_percent(most.say[0]);
         let over = self.scope_in_words();
-        Some(format!("The {}{gives} {has} {say} of the say over {over}", most.name))
+        Some(format!("The {}{gives} {has} {say} of the voting power over {over}", most.name))
     }
 }

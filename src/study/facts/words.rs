@@ -211,12 +211,12 @@ impl Assumed<'_> {
         let requests = requests(self.tally.scenario, kind);
         let failed = odds(1.0 - counts.passed_share()?);
         if self.is_stated(kind, Measure::Decided) {
-            return Some(format!("The simulation refuses {failed} of the {requests}."));
+            return Some(format!("The simulation rejects {failed} of the {requests}."));
         }
 
         let yearly = yearly(self.tally.rate(counts.n_decided(), DAYS_PER_YEAR)?);
         Some(format!(
-            "The simulation decides about {yearly} {requests} a year, and refuses {failed}."
+            "The simulation decides about {yearly} {requests} a year, and rejects {failed}."
         ))
     }
 

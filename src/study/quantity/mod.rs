@@ -67,7 +67,7 @@ pub struct Quantity {
     pub is_more_better: Option<bool>,
     pub theme: Theme,
     pub role: Role,
-    /// The group whose say it is, as people call it.
+    /// The group whose voting power it is, as people call it.
     pub group: Option<String>,
     /// What goes before the label in a sentence.
     pub(crate) article: &'static str,
@@ -87,7 +87,7 @@ const SHOWN: [(&str, &str, &str, Theme, Role); 24] = [
     ("formal_power_top", THE, "one member\u{2019}s share", Theme::Power, Role::Headline),
     ("team_autonomy_share", SHARE_OF, "of their own requests", Theme::Power, Role::Headline),
     ("funder_shortfall", THE, "of the plans to the end of the run", Theme::Power, Role::Headline),
-    (POOLED_WAIT, THE, "on average, by the money asked for", Theme::Speed, Role::Headline),
+    (POOLED_WAIT, THE, "on average, weighted by amount", Theme::Speed, Role::Headline),
     ("delivered_value_per_month", "", "what the money achieves", Theme::Delivery, Role::Headline),
     ("good_blocked_by_money_share", SHARE_OF, "of all good requests, by their money", Theme::Delivery, Role::Headline),
     ("harm_passed_share_honest", SHARE_OF, "of all honest requests that would do harm", Theme::Delivery, Role::Headline),
@@ -201,18 +201,23 @@ impl Quantity {
         let is_whole = scenario.scope.as_ref().is_none_or(|scope| scope.is_whole());
         let wait = if is_whole { "wait for a decision" } else { "wait for these requests" };
         let is_by_money = scenario.scope.as_ref().is_some_and(|scope| scope.weighs_by_money());
-        let wait = if is_by_money { format!("{wait} (by money)") } else { wait.to_owned() };
+        let wait = if is_by_money { "wait (weighted by amount)" } else { wait };
         let (article, label, scale, theme) = match metric {
-            ScopeMetric::TopSay => (THE, "say of the top member", Scale::Share, Theme::Power),
-            ScopeMetric::Wait => (THE, wait.as_str(), Scale::Time("day"), Theme::Speed),
+            ScopeMetric::TopSay => {
+                (THE, "largest share of voting power", Scale::Share, Theme::Power)
+            }
+            ScopeMetric::Wait => (THE, wait, Scale::Time("day"), Theme::Speed),
             ScopeMetric::WeakPassed => {
-                (NUMBER_OF, "weak requests that pass", Scale::OfHundred, Theme::Delivery)
+                (NUMBER_OF, "requests that are harmful but pass", Scale::OfHundred, Theme::Delivery)
             }
-            ScopeMetric::GoodRefused => {
-                (NUMBER_OF, "good requests refused", Scale::OfHundred, Theme::Delivery)
-            }
+            ScopeMetric::GoodRefused => (
+                NUMBER_OF,
+                "requests that are good but rejected",
+                Scale::OfHundred,
+                Theme::Delivery,
+            ),
             ScopeMetric::Refused | ScopeMetric::Row(..) | ScopeMetric::Part(..) => {
-                (SHARE_OF, "requests refused", Scale::Share, Theme::Delivery)
+                (SHARE_OF, "requests rejected", Scale::Share, Theme::Delivery)
             }
         };
         Quantity {
@@ -266,7 +271,13 @@ impl Quantity {
         let group = scenario.people(at);
         let theme = Theme::Power;
         let role = Role::Headline;
-        Quantity { label: format!("say of the {group}"), group: Some(group), theme, role, ..self }
+        Quantity {
+            label: format!("voting power of the {group}"),
+            group: Some(group),
+            theme,
+            role,
+            ..self
+        }
     }
 
     /// Kinds of decision count by the money that they move. One that moves none counts by itself.

@@ -40,7 +40,7 @@ impl Meeting {
         };
         let what_ifs = choices(pair, &settings);
         let describe = |choice: &Choice| {
-            format!("{}: {}.", if choice.is_event { "Event" } else { "Proposal" }, choice.label)
+            format!("{}: {}.", if choice.is_event { "Event" } else { "Amendment" }, choice.label)
         };
         let has_other_changes = has_other_changes(pair, &settings);
         let changes: Vec<String> = changes(pair).into_iter().map(|change| change.text).collect();
@@ -64,9 +64,9 @@ impl Meeting {
 fn describe_proposal(pair: &Pair, changes: &[String]) -> String {
     let rows = describe_changed_rows(pair.scenarios());
     if rows.is_empty() {
-        return format!("The proposal: {}.", changes.join("; "));
+        return format!("The amendment: {}.", changes.join("; "));
     }
-    format!("The proposal: {}", rows.join(" "))
+    format!("The amendment: {}", rows.join(" "))
 }
 
 /// Keeps the draft under a name, in place of any proposal of that name.
@@ -74,12 +74,12 @@ pub(crate) fn keep(session: &mut Session, name: &str) -> Result<(), Rejection> {
     let name = checked_name(name, "Name")?.to_owned();
     let pair = session.valid_pair()?;
     if pair.is_unchanged() {
-        return Err(Rejection::invalid("There is no proposal yet. Change a rule first."));
+        return Err(Rejection::invalid("There is no amendment yet. Change a rule first."));
     }
     let mut named = session.named.clone();
     named.retain(|other| other.name != name);
     if named.len() == MAX_NAMED_PROPOSALS {
-        return Err(Rejection::invalid("Three proposals are kept already. Remove one first."));
+        return Err(Rejection::invalid("Three amendments are kept already. Remove one first."));
     }
     named.push(NamedProposal { name, texts: session.texts.clone() });
     session.set_named(named);
@@ -109,7 +109,7 @@ fn replace_draft(session: &mut Session, text: String) -> Result<(), Rejection> {
 /// Makes a named proposal the draft.
 pub(crate) fn recall(session: &mut Session, name: &str) -> Result<(), Rejection> {
     let found = session.named.iter().find(|it| it.name == name).cloned();
-    let unknown = || Rejection::invalid(format!("There is no proposal \u{2018}{name}\u{2019}."));
+    let unknown = || Rejection::invalid(format!("There is no amendment \u{2018}{name}\u{2019}."));
     let text = found.ok_or_else(unknown)?.applied_to(&session.texts[0])?;
     replace_draft(session, text)
 }

@@ -51,7 +51,7 @@ fn in_plain_words(problem: &Problem, text: &str) -> Option<String> {
     let parts = part_names(&tree);
     let piece = |(at, piece): (usize, &str)| {
         if at % 2 == 0 {
-            return Some(piece.replace("proposal", "request"));
+            return Some(piece.to_owned());
         }
         let name = tree.at(&join("names", piece)).map(|name| name.plain().to_owned());
         let name = name.unwrap_or_else(|| piece.replace('_', " "));

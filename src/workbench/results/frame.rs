@@ -126,7 +126,7 @@ fn headline(pair: &Pair, trials: &Trials, findings: &Findings) -> [String; 2] {
         let how = if indirect.is_some() { " indirectly" } else { "" };
         let power = indirect.or(in_office).map(|(group, share)| {
             format!(
-                "Most of the say{over} lies{how} with the {}: {}",
+                "Most of the voting power{over} lies{how} with the {}: {}",
                 group.name,
                 format::whole_percent(share)
             )

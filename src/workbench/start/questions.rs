@@ -20,7 +20,7 @@ const QUESTIONS: [(&str, [&str; 2], &str); 6] = [
     ("Who steers?", ["", ""], "{title} is steered by the {committee}, with {core} members who meet every {meets} days. {rule}"),
     ("Who does the work?", ["team", "{team_name}"], "Together they make {requests} requests a month, of about {cost} each."),
     ("What counts as a small or a large request?", ["", ""], "A team may spend up to {small} alone. Above {large} a request is large."),
-    ("What say do funders have on large requests?", ["", ""], "{say}"),
+    ("What role do funders have in large requests?", ["", ""], "{say}"),
     ("Can a funder leave and take back unspent money?", ["", ""], "{exit}"),
 ];
 
@@ -43,7 +43,7 @@ pub(crate) const FIELDS: [(&str, &str, &[&str], &[&str]); 18] = [
     ("cost", "Typical cost of a request", &["6 000"], &[]),
     ("small", "Most that a team spends alone", &["2 000"], &[]),
     ("large", "Cost above which a request is large", &["10 000"], &[]),
-    ("say", "Say of the funders", &["0"], &["They can object", "They vote at meetings", "They vote online", "None"]),
+    ("say", "Role of the funders", &["0"], &["They can object", "They vote at meetings", "They vote online", "None"]),
     ("exit", "Right to leave", &["0"], &["Yes, with 30 days\u{2019} notice", "Yes, at once", "No"]),
 ];
 

@@ -25,7 +25,7 @@ const N_ATTACK_RUNS: u64 = 50;
 /// The most bars on the slide of attacks.
 const MAX_BARS: usize = 8;
 
-const DRAFT: &str = "The proposal";
+const DRAFT: &str = "The amendment";
 
 /// The body of `POST /api/slide`.
 #[derive(Clone, Copy, serde::Deserialize)]

@@ -165,7 +165,7 @@ impl Setup {
         }
         if self.named.len() > MAX_NAMED_PROPOSALS {
             return Err(Rejection::invalid(
-                "Expected a meeting with up to three kept proposals, found more. Ask its sender for the file again.",
+                "Expected a meeting with up to three kept amendments, found more. Ask its sender for the file again.",
             ));
         }
         Ok(if self.model_version.as_deref() == Some(MODEL_VERSION) {

@@ -16,8 +16,9 @@ fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order(
     let place = Place::new();
     let text = summary(&place, &["small.toml"]);
     let parts = [
-        "of the say over spending",
-        "Who decides what",
+        "of the voting power over spending",
+        "Throughput: who decides what",
+        "Power balance",
         "one member can stop",
         "What changes with ‘review’?",
         "If three of the core team overcharge",
@@ -31,7 +32,7 @@ fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order(
     for part in [
         "What did each rule do?",
         "governance_hours_per_decision",
-        "Here: stage `review` of `operational`.",
+        "Here: step `review` of `operational`.",
     ] {
         assert!(all.contains(part) && !text.contains(part), "{part}");
     }

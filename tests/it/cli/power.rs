@@ -567,7 +567,7 @@ fn the_whole_way_says_what_electing_is_worth() {
         power to act 0.4278 (the share of coalitions that can pass a proposal); exact; both sides find
         candidates; a tied election goes against the proposal
     "#]]
-    .assert_eq(&said[said.find("grants:").expect("a kind")..said.find("\nSTAGE BY").expect("stages")]);
+    .assert_eq(&said[said.find("grants:").expect("a kind")..said.find("\nSTEP BY").expect("stages")]);
 }
 
 #[test]

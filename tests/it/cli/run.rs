@@ -30,7 +30,7 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
     let text = stdout(&done);
     for part in [
         "24 runs of three months",
-        "Who has the say",
+        "Power balance",
         "To reproduce: folkmoot run small.toml --seed 7 --replicates 24",
     ] {
         assert!(text.contains(part), "`{part}` in\n{text}");

@@ -194,7 +194,7 @@ fn compare_and_brief_follow_proposals_through_a_stage_that_a_change_adds() {
     place.write("s.toml", format!("{BASE}{change}"));
     let lax = ["s.toml", "--with", "lax:changes.strict=none"];
     let compared = place.printed(&[&["compare", "--all", "--replicates", "3"], &lax[..]].concat());
-    assert!(compared.contains("stage audit"), "{compared}");
+    assert!(compared.contains("step audit"), "{compared}");
     place.printed(&[&["brief", "--quick", "--replicates", "3"], &lax[..]].concat());
     let page = place.read("output/brief/brief.html");
     assert!(page.contains("How the organisation changes") && page.contains("not in these rules"));

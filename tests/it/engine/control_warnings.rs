@@ -62,7 +62,7 @@ const WARNINGS: &[(Flaw, &str, &str, &str)] = &[
     (UnmetQuorum, "without the beneficiaries of `team`",
         "ROUTE=[{ council = { body = 'board', approvals = 6 }, recuse = 'beneficiaries' }] & people.chair.own_benefit=1 & people.chair.GAIN",
         "STAGE.council.approvals=3"),
-    (IdleControl, "no proposal of kind `conduct` pays", "DISMISS & decisions.conduct.limit.request=100",
+    (IdleControl, "no request of kind `conduct` pays", "DISMISS & decisions.conduct.limit.request=100",
         "BUY & proposals.buy.kind=conduct & proposals.buy.body=team"),
     (IdleControl, "`idle` proposes no paid work", "cells.idle={ members = 2, limit.request = 100 }",
         "cells.idle.work={ arrivals = '1 per month', size = 100 }"),

@@ -155,7 +155,7 @@ fn the_trace_and_the_summary_name_a_lock() {
     );
     assert!(
         words(&["run", "safe.toml", "--replicates", "3"])
-            .contains("In 100 % of runs a stage ended up locked")
+            .contains("In 100 % of runs a step ended up locked")
     );
 }
 

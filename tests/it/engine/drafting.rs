@@ -98,7 +98,7 @@ const PLANTED: &[(Flaw, &[(&str, &str)])] = &[
         ("CHAIR; VOTE, when.cost_above = 2000000", "1.when"),
         ("CHAIR; VOTE, when.cost_at_most = 20", "1.when"),
         ("VOTE & proposals.grants.arrivals=0 per month", "proposals.grants"),
-        ("CHAIR; VOTE, when.cost_above = 900000", "keep the stage if it guards & 1.when.cost_above=20000"),
+        ("CHAIR; VOTE, when.cost_above = 900000", "keep the step if it guards & 1.when.cost_above=20000"),
         ("timelock.delay = '2 years'; VOTE", "shorten it & 0.timelock.delay=2 days"),
         ("SIGN & bodies.board.meets.every=2 years", "shorten it & bodies.board.meets.every=30 days"),
     ]),

@@ -131,7 +131,7 @@ fn only_the_condition_that_holds_is_told_with_its_value_and_bounds() {
             "2 joined, 0 left",
         ],
     );
-    assert!(!whole.contains("open proposals"), "{whole}");
+    assert!(!whole.contains("open requests"), "{whole}");
     let follow = |name| {
         narrate(
             &scenario,

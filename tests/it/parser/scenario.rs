@@ -170,7 +170,7 @@ fn a_gap_between_limits_is_pointed_out() {
     let large_only = small(rule, &format!("when = {{ cost_above = 5_000 }}\n{rule}"));
     assert!(
         said(&large_only)
-            .contains("`operational` accepts a proposal that costs up to 5 000 without a decision")
+            .contains("`operational` accepts a request that costs up to 5 000 without a decision")
     );
 }
 

@@ -249,7 +249,7 @@ fn an_attack_is_presented_as_a_test_and_honest_removes_every_word_of_it() {
         page.contains("if two of the members were dishonest and overcharged every month")
             && between(&page, "Money lost", "</th>").contains("if two of the members overcharge")
     );
-    assert!(between(&page, "class=\"lead\"", "</p>").contains("The say moves"));
+    assert!(between(&page, "class=\"lead\"", "</p>").contains("Voting power moves"));
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack, "--honest"]]);
     let page = between(&page, "<main>", "<footer");
     assert!(page.contains("nobody is dishonest"));

@@ -204,7 +204,7 @@ fn a_comparison_reads_in_plain_words() {
                                             now      proposed
         If three of the core team overcharge
           long wait                         13 days  12 days   too small
-          bad or dishonest requests passed  50 %     51 %      too small
+          harmful or dishonest requests passed  50 %     51 %      too small
           captured                          100 %    100 %     the same
           Under both rule sets the money runs out in month 20 to 22 of 24 (65 % to 70 % of runs).
 
@@ -290,7 +290,8 @@ fn the_answer_is_about_honest_runs_and_the_table_of_metrics_comes_on_request() {
     let (honest, _) = verdict_and_rows(&[board, "--honest"]);
     let (answer, rows) = verdict_and_rows(&[board]);
     assert!(
-        honest.contains("(by money) rises from ") && answer.starts_with(honest.trim_end()),
+        honest.contains("(weighted by amount) rises from ")
+            && answer.starts_with(honest.trim_end()),
         "{honest}\n{answer}"
     );
     assert!(rows.is_empty(), "{rows:?}");

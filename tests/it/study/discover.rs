@@ -107,7 +107,7 @@ fn tables_and_picture_say_the_same_and_are_those_of_the_last_search() {
     if cfg!(feature = "plots") {
         let drawn = read("table/plots/boxes.svg");
         assert!(
-            drawn.contains("<title>Bad or dishonest requests passed &gt; 50%: ")
+            drawn.contains("<title>Harmful or dishonest requests passed &gt; 50%: ")
                 && !drawn.contains("NaN")
         );
     }

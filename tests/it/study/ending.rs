@@ -24,7 +24,8 @@ fn the_first_lines_say_of_each_metric_which_setting_is_best_and_which_worst() {
     let unwrapped = text.replace("\n ", "");
     let lines: Vec<_> = unwrapped.lines().collect();
     assert_eq!(lines[..2], ["What if?", ""]);
-    for (line, name) in lines[2..].iter().zip(["bad or dishonest requests passed", "long wait"]) {
+    for (line, name) in lines[2..].iter().zip(["harmful or dishonest requests passed", "long wait"])
+    {
         assert!(line.starts_with(&format!("{name} (lower is better): ")), "{text}");
     }
     assert!(lines[3].contains("window = 24 hours") && lines[3].contains(" is worst, "), "{text}");

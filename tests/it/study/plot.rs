@@ -66,11 +66,14 @@ fn whatever_fits_is_drawn_with_its_finding_as_title() {
     assert_eq!(skipped, ["ribbon", "intervals", "multiples", "ecdf", "time"]);
     assert_eq!(found["written"].as_array().map(Vec::len), Some(4));
     for (kind, told) in [
-        ("map", "Bad or dishonest requests passed: 10.1 % at best, 30.2 % at worst"),
-        ("multiples", "Bad or dishonest requests passed: lowest with seats = 1, whatever window"),
+        ("map", "Harmful or dishonest requests passed: 10.1 % at best, 30.2 % at worst"),
+        (
+            "multiples",
+            "Harmful or dishonest requests passed: lowest with seats = 1, whatever window",
+        ),
         (
             "front",
-            "Window = 1 days, seats = 1 beats all others in decisions a month and bad or dishonest requests passed",
+            "Window = 1 days, seats = 1 beats all others in decisions a month and harmful or dishonest requests passed",
         ),
     ] {
         let front = ["--front", "decisions_per_month,harm_passed_share", "--kind", kind];
@@ -112,7 +115,7 @@ fn luck_is_not_drawn_as_a_finding() {
     drawn(&place, &["--kind", "intervals"]);
     assert_eq!(
         title(&place, "intervals"),
-        "Bad or dishonest requests passed: no significant difference between the 2 settings of rule"
+        "Harmful or dishonest requests passed: no significant difference between the 2 settings of rule"
     );
 }
 
@@ -135,7 +138,7 @@ fn a_sampled_design_is_drawn_axis_by_axis() {
     assert!(
         told.starts_with("\u{2018}a\u{2019} explains 9")
             && told.ends_with(
-                "of the variance of \u{2018}bad or dishonest requests passed\u{2019}, more than any other"
+                "of the variance of \u{2018}harmful or dishonest requests passed\u{2019}, more than any other"
             ),
         "{told}"
     );

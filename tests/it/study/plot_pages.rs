@@ -104,7 +104,7 @@ fn the_numbers_in_the_power_plot_are_those_of_the_summary() {
 
     let text = drawn.join(" ");
     assert!(
-        text.contains(&format!("top member has {} of", means("formal_power_top")[0])),
+        text.contains(&format!("strongest member has {} of", means("formal_power_top")[0])),
         "{text}"
     );
     assert!(
@@ -136,5 +136,5 @@ fn results_without_formal_power_are_drawn_under_the_names_of_what_they_have() {
             && power.contains("Reserves short")
             && front.contains("most decisive group")
     );
-    assert!(!(power + &front).to_lowercase().contains("formal power"));
+    assert!(!(power + &front).to_lowercase().contains("voting power"));
 }

@@ -128,7 +128,7 @@ fn an_experiment_is_swept_and_its_effects_are_those_of_its_tables() {
     if cfg!(feature = "plots") {
         let svg = place.read("output/what/plots/sensitivity.svg");
         assert!(
-            svg.contains("Bad or dishonest requests passed: depends most on ")
+            svg.contains("Harmful or dishonest requests passed: depends most on ")
                 && !svg.contains("NaN")
         );
     }

@@ -199,8 +199,8 @@ fn an_ending_is_told_by_what_follows_from_it() {
         (
             "stakeholder_veto",
             &[
-                "were referred to the discussion stage",
-                "A proposal that passes the rest stage is rejected",
+                "were referred to the discussion step",
+                "A request that passes the rest step is rejected",
                 "- - 21.0",
             ],
         ),

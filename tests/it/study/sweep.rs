@@ -49,7 +49,7 @@ fn a_sweep_leaves_a_row_per_run_and_a_summary_per_point() {
     let text = stdout(&done);
     for part in [
         "4 settings of 2 levers, 48 runs of 90 days, seed 7.",
-        "window    seats  bad or dishonest requests passed",
+        "window    seats  harmful or dishonest requests passed",
         "To reproduce: folkmoot sweep what.toml",
     ] {
         assert!(text.contains(part), "`{part}` in\n{text}");
@@ -594,7 +594,7 @@ fn levers_make_a_picture_however_many_they_are() {
     swept(&place, "three", &["--replicates", "2"]);
     assert_eq!(drawn("three"), drawn("two"));
     let svg = String::from_utf8_lossy(&place.results("two")["plots/levers.svg"]).into_owned();
-    assert!(svg.contains("<title>Bad or dishonest requests passed: ") && !svg.contains("NaN"));
+    assert!(svg.contains("<title>Harmful or dishonest requests passed: ") && !svg.contains("NaN"));
 }
 
 #[test]

@@ -151,7 +151,7 @@ fn a_meeting_opens_without_an_event_that_does_not_fit_and_says_so() {
 fn a_meeting_with_more_than_three_kept_proposals_is_refused() {
     let mut setup = json!(with_members());
     setup["named"] = json!(vec![setup["named"][0].clone(); 4]);
-    assert!(opened(&setup).is_err_and(|message| message.contains("up to three kept proposals")));
+    assert!(opened(&setup).is_err_and(|message| message.contains("up to three kept amendments")));
 }
 
 #[test]

@@ -172,7 +172,7 @@ fn an_edit_of_the_map_that_cannot_be_made_changes_nothing() {
             json!({ "op": "settings", "settings": { "meet_twice": [], "unknown": [] } }),
             "These rules offer no",
         ),
-        (json!({ "op": "keep_proposal", "name": "A" }), "There is no proposal yet."),
+        (json!({ "op": "keep_proposal", "name": "A" }), "There is no amendment yet."),
     ] {
         let found = edit(&mut session, operation).unwrap_err();
         assert!(found.starts_with(message), "{found}");
@@ -213,7 +213,7 @@ fn the_headline_answers_the_question_of_the_what_if() {
             json!({ "funder_pays_half": ["lead_funder"] }),
             "If the lead funder pays half, the money runs out in month ",
         ),
-        (json!({ "team_limit": ["6000"] }), "The say of the top member falls"),
+        (json!({ "team_limit": ["6000"] }), "The largest share of voting power falls"),
     ] {
         let [title, ..] = headline(&mut presenter, settings.clone(), 60);
         assert!(title.contains(part), "{settings}: {title}");

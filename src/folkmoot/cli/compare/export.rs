@@ -82,7 +82,7 @@ fn rule_set_plots<'t>(
         plots[0].1 = Picture {
             title: shift
                 .map(|it| it.trim_end_matches('.').to_owned())
-                .unwrap_or_else(|| format!("Who has the say over {}", authority.scope_in_words())),
+                .unwrap_or_else(|| format!("Voting power over {}", authority.scope_in_words())),
             question: names.collect::<Vec<_>>().join(" "),
             note: format!("{attack} Means of {} runs of each rule set.", report.replicates),
             command,
@@ -101,7 +101,7 @@ fn rule_set_plots<'t>(
 const MAX_PLOTTED_FINDINGS: usize = 8;
 
 /// Returns whether the second rule set is the better. A lead without credit is no gain, but a risk
-/// that rises is still a price.
+/// that rises is still a drawback.
 fn side_of(finding: &Finding) -> Option<bool> {
     finding.is_gain().filter(|is_gain| !is_gain || finding.no_credit.is_none())
 }

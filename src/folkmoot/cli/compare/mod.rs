@@ -41,7 +41,7 @@ Examples:
 
 For each rule set against the first, the screen gives the answer, the changed rows of the table of
 who decides what, and the findings: first with nobody dishonest, then under the scenario's attack.
-The wait, the refusals and the say are those of the changed rows; their ids begin with `scope_`.
+Waits, rejections and voting power are those of the changed rows; their ids begin with `scope_`.
 --all adds every finding, every metric with its interval, and the requests that ended differently;
 so does --metrics, for the metrics that it names. These tables and the CSV files include the attack.
 
@@ -53,7 +53,7 @@ whose ranges `folkmoot explain --defaults` prints. Its verdict is the first that
               other metrics 5 %); or it is not significant, and the screen says `could be chance`
   holds       the same rule set leads by the threshold in nine sets of ten, net of reversals
   may vanish  otherwise
-The counts beside it are of the sets in which the lead is kept, or reversed; they include luck.
+The counts beside it are of the sets in which the lead is kept, or reversed, if only by chance.
 With --all, --metrics, --json or --out, up to three findings get a tipping point: the value of one
 assumption at which it is gone. --no-verdicts skips this check, and so do fewer than 100 replicates.
 
@@ -74,8 +74,8 @@ An interval covers the true difference in about 95 % of comparisons. For a metri
 outliers, such as capture_day, coverage with 20 runs is only 55 to 70 %. No interval accounts for
 events that occurred in none of the runs.
 
-Proposals are matched across rule sets by source and idea number. Where the outcome changed, the
-output shows the first stage that ended differently, and two `folkmoot trace` commands for details.
+Requests are matched across rule sets by source and idea number. Where the outcome changed, the
+output shows the first step that ended differently, and two `folkmoot trace` commands for details.
 
 --tactics searches each rule set for what groups can gain by acting as blocs. A leading finding then
 survives, is gone or is reversed under each side's best tactic and its reply.
@@ -121,7 +121,7 @@ pub(crate) struct Args {
     #[command(flatten)]
     sets: EditOptions,
     /// Metrics to compare
-    /// [default: all organisation-wide metrics, the wait by kind of decision and the say and benefit by group]
+    /// [default: all organisation-wide metrics, the wait by kind of decision, and voting power and benefit by group]
     #[arg(long, alias = "metric", value_name = "ID,...", value_delimiter = ',')]
     metrics: Vec<String>,
     /// Add every metric with its interval, and the requests that ended differently

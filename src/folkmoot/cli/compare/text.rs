@@ -187,8 +187,8 @@ fn render_changed_outcomes(report: &CompareReport, pair: &Pair) -> String {
     let both = changes.matched;
     let changed = changes.changed;
     let mut text = format!(
-        "\n{one} proposals were submitted in {a}, {other} in {b}, {both} of them in both.\n\
-         The outcome changed for {changed} of these proposals, over all runs.\n"
+        "\n{one} requests were submitted in {a}, {other} in {b}, {both} of them in both.\n\
+         The outcome changed for {changed} of these requests, over all runs.\n"
     );
     let kinds = changes.kinds();
     for change in kinds.iter().take(MAX_LISTED_CHANGES) {
@@ -202,6 +202,12 @@ fn render_changed_outcomes(report: &CompareReport, pair: &Pair) -> String {
     text
 }
 
+/// Returns a stored description with the screen's word for a stage. The stored text must stay as
+/// it is, because a resumed comparison groups its changes by it.
+fn with_step(stored: &str) -> String {
+    stored.replacen("stage ", "step ", 1)
+}
+
 fn describe_change(change: &Change, variants: [&Alternative; 2], letters: [char; 2]) -> String {
     let ends =
         change.outcomes.map(|outcome| outcome.map_or("still open at the end", words::outcome));
@@ -212,13 +218,14 @@ fn describe_change(change: &Change, variants: [&Alternative; 2], letters: [char;
     }
     // Where no stage ended otherwise, the endings say it all.
     if change.parted.iter().zip(ends).any(|(parted, end)| parted != end) {
-        text += &format!(". In {a}, {}; in {b}, {}", change.parted[0], change.parted[1]);
+        let [in_a, in_b] = change.parted.each_ref().map(|parted| with_step(parted));
+        text += &format!(". In {a}, {in_a}; in {b}, {in_b}");
     }
     text += ".\n";
     let example = &change.example;
     text += &format!("  {} of replicate {}:\n", example.proposal, example.replicate);
     for ((letter, told), variant) in letters.iter().zip(&example.told).zip(variants) {
-        text += &format!("    {letter}: {told}.\n");
+        text += &format!("    {letter}: {}.\n", with_step(told));
         text +=
             &format!("       {}\n", variant.trace_command(example.replicate, &example.proposal));
     }

@@ -9,7 +9,7 @@ use crate::story::constitution::{PowerShift, Redline, Shift};
 use crate::story::words::{decisions, list};
 use folkmoot_base::format;
 
-const POWER_NOTE: &str = "Power is a group's share of the voting power across all stages (the Shapley-Shubik index), if everybody takes part.";
+const POWER_NOTE: &str = "Power is a group's share of the voting power across all steps (the Shapley-Shubik index), if everybody takes part.";
 const SCOPE_NOTE: &str = "Only the rules are compared here, not how people behave or what an adversary does; `folkmoot compare` runs both.";
 
 /// Describes the changes from the first rule set to the second.
@@ -36,7 +36,7 @@ fn render_rule_diff(RuleDiffReport { changes, shifts, .. }: &RuleDiffReport) -> 
         return text + "\nThe text of the rules is identical.\n";
     }
     if shifts.is_empty() {
-        text += "\nThe best and worst decision times are unchanged, and so is who can pass or block a proposal.\n";
+        text += "\nThe best and worst decision times are unchanged, and so is who can pass or block a request.\n";
     }
     text += "\nWhat changes in the text\n";
     for redline @ Redline { removed, added, .. } in changes {

@@ -110,7 +110,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let report = ExplainReport::new(&scenario, &args.scenario, &args.sets)?;
     let diagram = Picture {
         title: scenario.display_name(),
-        question: "Which route does a proposal take?".to_owned(),
+        question: "Which route does a request take?".to_owned(),
         note: "Steps are numbered as in the text of the rules, which has them in full.".to_owned(),
         command: &Line::new("explain").words([args.scenario.display()]).sets(&args.sets).0,
         drawn: Chart::Routes(&report.annex.routes),
@@ -134,7 +134,7 @@ fn render_documents<'a>(
     let articles = render_markdown(scenario, &report.chapters);
     let note = "The diagram is an aid to reading; only the articles are binding.";
     let constitution = format!(
-        "{articles}\n## Annex. The route of a proposal\n\n{note}\n\n```mermaid\n{routes}```\n"
+        "{articles}\n## Annex. The route of a request\n\n{note}\n\n```mermaid\n{routes}```\n"
     );
     let nested = articles.replace("\n## ", "\n#### ");
     let nested = nested.split_once("\n\n").map_or("", |(_title, articles)| articles);

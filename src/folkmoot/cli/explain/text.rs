@@ -8,7 +8,7 @@ use crate::story::blocs::describe_blocs;
 
 use crate::text::capital;
 
-const POWER_CAVEAT: &str = "\"Power\" assumes that everybody takes part. If some are absent, fewer may be able to pass or block a proposal.";
+const POWER_CAVEAT: &str = "\"Power\" assumes that everybody takes part. If some are absent, fewer may be able to pass or block a request.";
 
 /// The table of who decides what, every chapter, and after each kind of decision what follows from its rules.
 pub(crate) fn render_plain(scenario: &Scenario, report: &ExplainReport) -> String {

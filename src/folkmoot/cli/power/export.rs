@@ -105,7 +105,7 @@ pub(crate) fn attach_files<'r>(
     if !unplotted.is_empty() {
         unplotted.dedup();
         messages::say(&format!(
-            "no plot for stages whose seats all have equal weight and power: {}",
+            "no plot for steps whose seats all have equal weight and power: {}",
             unplotted.join(", ")
         ));
     }

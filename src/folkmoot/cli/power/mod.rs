@@ -26,8 +26,8 @@ Examples:
   printf 'name,weight\\nAda,5\\nBen,4\\nCy,3\\n' > shares.csv
   folkmoot power --table shares.csv --quota 2/3 --json
   folkmoot new partnership
-  folkmoot power partnership.toml                balance of power, then by route and by stage
-  folkmoot power partnership.toml --out power/   whole_way.csv, power.csv by stage, plots
+  folkmoot power partnership.toml                power balance, then by route and by step
+  folkmoot power partnership.toml --out power/   whole_way.csv, power.csv by step, plots
 
 A quota is a number of votes (`8`) or a share of all votes (`60%`, `2/3`). Reaching it is enough.
 With `>` in front (`'> 50%'`) it must be exceeded, so a tie fails.
@@ -45,17 +45,17 @@ Indices for each seat:
 The last three are computed for up to 20 seats. Indices are exact if counting takes only seconds,
 and otherwise sampled, with 95 % intervals; the output states which method was used.
 
-For a scenario, the output starts with the balance of power that `run` reports: formal power, say
-over direction, decisions swung and reserves short within the horizon, as means over simulated runs.
+For a scenario, the output starts with the power balance that `run` reports: voting power, influence
+on direction, decisions swung and reserves short within the horizon, as means over simulated runs.
 
 In the two parts that follow, every member is assumed to vote for or against, with the weights at
-the start of replicate 0. The first covers all stages together, for each kind and size of decision:
-who can carry a proposal, who can stop it, how much power electing a body gives, and the
+the start of replicate 0. The first covers all steps together, for each kind and size of decision:
+who can carry a request, who can stop it, how much power electing a body gives, and the
 indices of each member and group. A group's Banzhaf and Shapley indices are the sums over its
 members; for the other three indices the group votes as a bloc. Motions to dismiss or remove a
 member are listed too, and so are the limits, wallets and reserve that bound what can be paid.
 
-The second part covers each stage separately. In a stage that passes a proposal unless members
+The second part covers each step separately. In a step that passes a request unless members
 object, the coalitions are sets of objectors. Banzhaf and Shapley are then the same for carrying and
 stopping; prevent and initiate refer to carrying; Deegan-Packel, Holler and Johnston refer to
 stopping.
@@ -109,7 +109,7 @@ pub struct Args {
     /// Random seed for sampled indices [default: 1, or the scenario's seed]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
-    /// Runs for the balance of power; 0 leaves it out
+    /// Runs for the power balance; 0 leaves it out
     /// [default: from the scenario, fewer if it is large]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(..=BESIDE), requires = "scenario")]
     replicates: Option<u64>,

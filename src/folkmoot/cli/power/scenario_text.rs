@@ -16,9 +16,9 @@ use crate::units::Money;
 use folkmoot_base::format::{count_of, exact_money, whole_percent};
 use std::cmp::Reverse;
 
-const COALITION_NOTE: &str = "A coalition can carry a proposal if the proposal passes even when all other members vote against it and \
-    their objections are upheld. A coalition can stop a proposal if all other members together cannot carry it. A member with \
-    several seats uses them all in the same way. Not considered: staying away to break a quorum, who may submit proposals, who \
+const COALITION_NOTE: &str = "A coalition can carry a request if the request passes even when all other members vote against it and \
+    their objections are upheld. A coalition can stop a request if all other members together cannot carry it. A member with \
+    several seats uses them all in the same way. Not considered: staying away to break a quorum, who may submit requests, who \
     speaks first, and whether the money is available.";
 
 /// In place of a sampled Banzhaf share whose margin is larger than itself.
@@ -50,12 +50,12 @@ fn describe_finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String
     let absence =
         fewest.filter(|(n, _)| (*n as usize) < stop).map_or_else(String::new, |(n, stage)| {
             format!(
-                " By staying away, {n} can stop it: the {} stage then misses its quorum.",
+                " By staying away, {n} can stop it: the {} step then misses its quorum.",
                 scenario.called(&stage)
             )
         });
     let sentence = format!(
-        "In {what}{when}, {carry} of the {n} members with a say can carry a proposal against all others and {stop} can stop it.{absence}"
+        "In {what}{when}, {carry} of the {n} members with a say can carry a request against all others and {stop} can stop it.{absence}"
     );
     Some(wrapped(&message_line(&sentence), "") + "\n")
 }
@@ -76,11 +76,11 @@ pub(crate) fn render_report(scenario: &Scenario, report: &PowerReport) -> String
             let legend = wrapped(&balance_text::legend(balance, true), "");
             let attack = balance_text::render_attack_notice(scenario);
             format!(
-                "\nBALANCE OF POWER\nMeans of {runs}, seed {}.\n{attack}{table}{legend}\n",
+                "\nPOWER BALANCE\nMeans of {runs}, seed {}.\n{attack}{table}{legend}\n",
                 scenario.seed
             )
         }
-        None => "No run is simulated; `--replicates N` adds the balance of power.\n".to_owned(),
+        None => "No run is simulated; `--replicates N` adds the power balance.\n".to_owned(),
     };
     text += &format!(
         "Below, members and weights are taken from the start of replicate 0, seed {}.\n",
@@ -101,10 +101,11 @@ pub(crate) fn render_report(scenario: &Scenario, report: &PowerReport) -> String
             "",
         );
     }
-    text += &format!("\nPOWER ACROSS ALL STAGES\n{}", wrapped(COALITION_NOTE, ""));
+    text += &format!("\nPOWER ACROSS ALL STEPS\n{}", wrapped(COALITION_NOTE, ""));
     text.extend(report.whole_way.iter().map(|route| route_text(scenario, route)));
     text.extend(report.dismissal.iter().map(|words| dismissal_text(words)));
-    text += "\nSTAGE BY STAGE\nEach stage on its own, assuming that every member votes for or against.\n";
+    text +=
+        "\nSTEP BY STEP\nEach step on its own, assuming that every member votes for or against.\n";
     text.extend(report.stages.iter().map(|stage| stage_text(scenario, stage)));
     text.extend(report.changes.iter().map(|change| change_text(scenario, report, change)));
     text
@@ -137,8 +138,8 @@ fn change_text(scenario: &Scenario, report: &PowerReport, change: &PowerUnderCha
         .iter()
         .map(|[kind, stage]| format!("{} / {}", scenario.called(kind), scenario.called(stage)));
     let removed = Some(removed.collect::<Vec<_>>()).filter(|stages| !stages.is_empty());
-    let removed = removed
-        .map_or_else(String::new, |stages| format!(" No longer a stage: {}.", list(&stages)));
+    let removed =
+        removed.map_or_else(String::new, |stages| format!(" No longer a step: {}.", list(&stages)));
     let mut text =
         format!("\n{}\n", message_line(&format!("UNDER {}", scenario.called(&change.under))));
     text +=
@@ -167,7 +168,7 @@ fn route_text(scenario: &Scenario, route: &RoutePower) -> String {
 }
 
 fn dismissal_text(words: &str) -> String {
-    format!("\ndismissal: no stage\n{}", wrapped(words, ""))
+    format!("\ndismissal: no step\n{}", wrapped(words, ""))
 }
 
 fn stage_text(scenario: &Scenario, stage: &AtRest) -> String {
@@ -228,9 +229,9 @@ fn route_heading(scenario: &Scenario, route: &RoutePower) -> String {
         }
     };
     match &route.stages.iter().map(|stage| scenario.called(stage)).collect::<Vec<_>>()[..] {
-        [] => format!("{what}: no stage"),
-        [only] => format!("{what}: stage {only}"),
-        stages => format!("{what}: stages {}", list(stages)),
+        [] => format!("{what}: no step"),
+        [only] => format!("{what}: step {only}"),
+        stages => format!("{what}: steps {}", list(stages)),
     }
 }
 
@@ -248,7 +249,7 @@ fn election_text(scenario: &Scenario, election: &ElectionPower) -> String {
         "Power through elections: assume that those elected vote as their voters wish. {worth}{}",
         election.in_words
     );
-    let notes = ["both sides find candidates", "a tied election goes against the proposal"];
+    let notes = ["both sides find candidates", "a tied election goes against the request"];
     let table = election
         .power
         .as_ref()
@@ -308,7 +309,7 @@ fn power_table(scenario: &Scenario, power: &GamePower, notes: &[&str]) -> String
     };
     let notes: String = notes.iter().map(|note| format!("; {note}")).collect();
     let footer = format!(
-        "power to act {} (the share of coalitions that can pass a proposal); {method}{notes}",
+        "power to act {} (the share of coalitions that can pass a request); {method}{notes}",
         format_estimate(Some(power.act))
     );
     format!("\n{}{}", aligned_table(rows), wrapped(&footer, ""))

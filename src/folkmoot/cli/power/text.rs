@@ -124,12 +124,12 @@ fn render_body_summary(sheet: &Sheet, label: Label) -> String {
         [
             "nakamoto_pass".to_owned(),
             few(power.nakamoto_pass),
-            "fewest seats that can carry a proposal".to_owned(),
+            "fewest seats that can carry a request".to_owned(),
         ],
         [
             "nakamoto_block".to_owned(),
             few(power.nakamoto_block),
-            "fewest seats that can stop every proposal".to_owned(),
+            "fewest seats that can stop every request".to_owned(),
         ],
     ];
     if let Some(held) = &sheet.concentration {

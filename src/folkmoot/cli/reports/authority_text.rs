@@ -95,6 +95,11 @@ fn render_row(row: &ShownRow, widths: &Widths) -> String {
 
 /// Renders the heading and the rows; nothing if there is no kind of decision.
 pub(crate) fn render_rows(table: &ShownTable) -> String {
+    render_rows_under(HEADING, table)
+}
+
+/// Renders the rows under another heading than that of [`render_rows`].
+pub(crate) fn render_rows_under(title: &str, table: &ShownTable) -> String {
     if table.rows.is_empty() {
         return String::new();
     }
@@ -102,7 +107,7 @@ pub(crate) fn render_rows(table: &ShownTable) -> String {
     let mut cells = table.rows.iter().flat_map(|row| &row.lines).flat_map(|line| &line.cells);
     let key = if cells.any(|cell| cell.is_changed) { " (* differs)" } else { "" };
 
-    let heading = padded(&format!("{HEADING}{key}"), 4 + widths.label + widths.side + widths.way);
+    let heading = padded(&format!("{title}{key}"), 4 + widths.label + widths.side + widths.way);
     let mut text = (heading + &widths.figures(&table.headings)).trim_end().to_owned() + "\n";
     text.extend(table.rows.iter().map(|row| render_row(row, &widths)));
     if !table.note.is_empty() {
@@ -143,7 +148,8 @@ pub(crate) fn render_say(authority: &Authority, max_rows: usize) -> String {
     segments.sort_by(|a, b| size(&b.say, &b.money_share).total_cmp(&size(&a.say, &a.money_share)));
     let n_hidden = segments.split_off(max_rows.min(segments.len())).len();
 
-    let mut rows = vec![["  (members)", "pays", "say", "one member can stop"].map(str::to_owned)];
+    let mut rows =
+        vec![["  (members)", "pays", "voting power", "one member can stop"].map(str::to_owned)];
     for segment in segments {
         let n = segment.members[0].round();
         let members = if n > 1.0 { format!(" ({})", count(n)) } else { String::new() };

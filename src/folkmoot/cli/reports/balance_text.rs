@@ -16,9 +16,9 @@ pub(crate) fn legend(balance: &PowerBalance, with_reserves: bool) -> String {
     let (goal, stopped) = if balance.is_about_spending {
         ("a request paid", "money")
     } else {
-        ("a proposal passed", "proposals")
+        ("a request passed", "requests")
     };
-    let mut text = format!("Say: formal power, a group\u{2019}s share in getting {goal}.");
+    let mut text = format!("Voting power: a group\u{2019}s share in getting {goal}.");
     if balance.has_indirect_power() {
         text += " Indirectly: the same if electors hold the seats that they fill, and nobody delegates.";
     }
@@ -68,15 +68,15 @@ pub(crate) fn render_table(
     render_columns(balance, if with_reserves { 6 } else { 5 }, max_groups)
 }
 
-/// As [`render_table`], with the money given, the say and the vetoes only.
+/// As [`render_table`], with the money given, voting power and the vetoes only.
 pub(crate) fn render_summary(balance: &PowerBalance, max_groups: usize) -> String {
     render_columns(balance, 3, max_groups)
 }
 
 fn render_columns(balance: &PowerBalance, n_columns: usize, max_groups: usize) -> String {
-    let [money, formal, swung, _] = PowerBalance::LABELS;
+    let [_, formal, swung, _] = PowerBalance::LABELS;
     let columns: [(&str, bool, fn(&GroupBalance) -> Option<f64>); 6] = [
-        (money, true, |group| group.money_given),
+        ("pays", true, |group| group.money_given),
         (formal, true, |group| group.formal_power),
         ("one member can stop", true, |group| group.veto_share),
         (PowerBalance::INFLUENCE_LABEL, has_influence(balance), |group| group.influence),

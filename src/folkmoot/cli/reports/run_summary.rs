@@ -1,4 +1,4 @@
-//! The first screen of `run`: the answer, who decides what, who has the say, and what an attack costs.
+//! The first screen of `run`: the answer, throughput, the power balance, and what an attack costs.
 
 use super::run_text::{caveats, metric_mean};
 use super::timeline_text::{render_recovery, render_timeline};
@@ -55,14 +55,17 @@ impl Levels<'_> {
     /// Renders up to so many rows of who decides what, and of the say.
     fn tables(&self, n_rows: usize, n_seats: usize) -> String {
         let authority = self.report.authority;
-        let rows = authority_text::render_rows(&authority.shown(n_rows));
+        let rows = authority_text::render_rows_under(
+            "Throughput: who decides what",
+            &authority.shown(n_rows),
+        );
         // Older folders have the say by group only.
         let say = if authority.say.is_empty() {
             balance_text::render_summary(&self.balance(), n_seats)
         } else {
             authority_text::render_say(authority, n_seats)
         };
-        format!("\n{rows}\nWho has the say\n{say}")
+        format!("\n{rows}\nPower balance\n{say}")
     }
 
     /// Renders the name of the rule set, the answer on power and throughput, and its caveats.
@@ -119,7 +122,7 @@ fn throughput(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) -> Option
                 Quantity::of("money_spent", scenario).level(spent, None)
             )
         });
-    let weight = if asks_for_money(scenario) { ", weighted by money" } else { "" };
+    let weight = if asks_for_money(scenario) { ", weighted by amount" } else { "" };
     Some(format!(
         "The organisation takes about {rate} a {period}{spent}, and the {} is {}{weight}.",
         wait.label,
@@ -175,7 +178,7 @@ fn closing(report: &RunReport, scenario: &Scenario, out: &Path, again: &str) -> 
     let attack = if is_attacked && !plots.is_dir() { " (with the attack)" } else { "" };
     let (what, folder) = if plots.is_dir() { ("Plots", plots.as_path()) } else { ("Tables", out) };
     format!(
-        "Means of {} of {length} under the stated assumptions; not a forecast.\n{}{what}: {}{attack}\nTo reproduce: {again}\nMore: --resume --all (every metric and stage, with intervals)\n",
+        "Means of {} of {length} under the stated assumptions; not a forecast.\n{}{what}: {}{attack}\nTo reproduce: {again}\nMore: --resume --all (every metric and step, with intervals)\n",
         count_of(runs.total(), "run"),
         failed.unwrap_or_default(),
         message_line(&folder.to_string_lossy())

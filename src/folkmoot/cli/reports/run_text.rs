@@ -113,8 +113,8 @@ pub(super) fn caveats(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -
     });
     let locked = mean("ended_locked").filter(|share| *share > 0.0).map(|share| {
         format!(
-            "In {} of runs a stage ended up locked: too few members or votes were left for anything to pass. Its automatic \
-             rejections do not count as decisions. `folkmoot trace` names the stage and the day.", whole_percent(share)
+            "In {} of runs a step ended up locked: too few members or votes were left for anything to pass. Its automatic \
+             rejections do not count as decisions. `folkmoot trace` names the step and the day.", whole_percent(share)
         )
     });
     [locked, undecided, no_quorum, unfunded]
@@ -192,7 +192,7 @@ fn name_stage(id: &str, scenario: &Scenario) -> Option<String> {
         .filter(|_| ["gini_weight", "hhi_weight", "theil_weight"].contains(&id))?;
     let kind = &scenario.kinds[scenario.sources[source.idx()].kind.idx()];
     let when = if scenario.live_changes().is_empty() { "Here" } else { "On day 0" };
-    Some(format!(" {when}: stage `{}` of `{}`.", kind.route[stage.idx()].name, kind.name))
+    Some(format!(" {when}: step `{}` of `{}`.", kind.route[stage.idx()].name, kind.name))
 }
 
 /// Lists the causes of a metric with their shares of runs; empty if it has none.

@@ -15,8 +15,8 @@ use folkmoot_base::format;
 const MIN_DECISIONS_FOR_SHARE: u64 = 10;
 
 /// Explains the columns whose headings are not enough.
-const LEGEND: &str = "Harmful passed, good passed: shares of the harmful (thefts included) and good proposals that finished \
-                   this stage. Decisive: the outcome would have been different without them; \"some member\" may be a \
+const LEGEND: &str = "Harmful passed, good passed: shares of the harmful (thefts included) and good requests that finished \
+                   this step. Decisive: the outcome would have been different without them; \"some member\" may be a \
                    different member each time.";
 
 const NOT_MEASURABLE_LABEL: &str = "not measurable";
@@ -41,11 +41,11 @@ pub(crate) fn render(scenario: &Scenario, report: &RunReport) -> String {
         notes.extend(routing_notes(scenario, stage, totals));
     }
     if rows.iter().any(|row| row.last().is_some_and(|turned| turned == NOT_MEASURABLE_LABEL)) {
-        let when = "if a stage can end before everybody has responded, or if it compares proposals";
+        let when = "if a step can end before everybody has responded, or if it compares requests";
         notes.insert(1, format!("Who was decisive is {NOT_MEASURABLE_LABEL} {when}."));
     }
     if scenario.changes.iter().any(|change| !change.never && !change.edits.is_empty()) {
-        notes.push("A stage is counted by its name, over all versions of the rules.".to_owned());
+        notes.push("A step is counted by its name, over all versions of the rules.".to_owned());
     }
     format!(
         "\nWhat did each rule do?\n{}\n{}{}",
@@ -65,7 +65,7 @@ fn routing_notes(scenario: &Scenario, stage: &Stage, totals: &StageTotals) -> Ve
     ];
     let said = |(ends, next, _)| {
         format!(
-            "A proposal that {ends} {} is {}.",
+            "A request that {ends} {} is {}.",
             stage_name(scenario, totals),
             describe_next(scenario, totals, next)
         )

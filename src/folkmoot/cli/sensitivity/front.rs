@@ -66,12 +66,12 @@ fn labelled(front: &Front) -> impl Iterator<Item = (String, &Finalist)> {
 fn headline(front: &Front) -> String {
     let tried = count_of(front.n_screened, "rule set");
     match front.members.iter().filter(|member| member.is_confirmed).count() {
-        0 => format!("None of {tried} is surely better"),
+        0 => format!("None of {tried} is clearly better"),
         n => format!("Of {tried}, {} a gain that holds", count_with(n, "has", "have")),
     }
 }
 
-/// Words the gain and the price of the first rule set whose gain holds, or else that may gain.
+/// Words the gain and the drawback of the first rule set whose gain holds, or else that may gain.
 fn describe_best(request: &FrontRequest, front: &Front) -> Option<String> {
     let all = labelled(front)
         .skip(1)
@@ -84,7 +84,7 @@ fn describe_best(request: &FrontRequest, front: &Front) -> Option<String> {
         .robustness
         .as_ref()
         .map(|it| format!(": {} sets of assumptions", it.describe_counts()));
-    let price = findings.largest(false).map(|it| format!(" The price: {}.", it.clause()));
+    let price = findings.largest(false).map(|it| format!(" The drawback: {}.", it.clause()));
     Some(format!(
         "With {label}, {}{}.{}",
         gain.clause(),

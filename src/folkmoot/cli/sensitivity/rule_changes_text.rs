@@ -46,7 +46,7 @@ fn describe_method(request: &ReformRequest, found: &Reforms) -> String {
     );
     let finals = format!(
         "The numbers above come from {} new runs of each of the most promising changes. In brackets: 95 % intervals \
-             of the difference, simultaneous over these changes. Gains and prices are those of \
+             of the difference, simultaneous over these changes. Gains and drawbacks are those of \
          `folkmoot compare --honest` with as many runs, which also gives their verdicts.",
         FINAL_FACTOR * replicates
     );

@@ -31,13 +31,13 @@ impl TextRenderer<'_> {
         let costs = organisation.treasury.costs.map(|costs| {
             let amount = self.fmt_money(costs.amount);
             let every = costs.interval().after_every();
-            Prose::of(format!("fixed costs of {amount} are paid at the start and every {every}, before any proposal"))
+            Prose::of(format!("fixed costs of {amount} are paid at the start and every {every}, before any request"))
                 .and("what cannot be paid is owed, and is paid from the next money")
         });
         let reserve = organisation.treasury.reserve.map(|reserve| {
             let uses = if costs.is_some() { "fixed costs and audits," } else { "audits" };
             Prose::of(format!(
-                "proposals, budgets and wallets must leave a reserve of {} uncommitted",
+                "requests, budgets and wallets must leave a reserve of {} uncommitted",
                 self.fmt_money(reserve)
             ))
             .and(format!("the reserve can still pay for {uses} and for members who leave"))
@@ -121,7 +121,7 @@ impl TextRenderer<'_> {
             let above = terms.cost_above.map_or_else(String::new, |least| format!(" above {}", self.fmt_money(least)));
             let parts = counted(terms.count, "equal instalment");
             Prose::of(format!(
-                "an accepted proposal{above} is paid in {parts}, the first at once and then one every {}",
+                "an accepted request{above} is paid in {parts}, the first at once and then one every {}",
                 terms.every
             ))
             .and_if(
@@ -138,7 +138,7 @@ impl TextRenderer<'_> {
         Prose::default()
             .and_any(
                 refilled.map(|body| {
-                    format!("a proposal may refill the wallet of {}", self.the_body(body))
+                    format!("a request may refill the wallet of {}", self.the_body(body))
                 }),
             )
             .and_any(
@@ -163,15 +163,15 @@ impl TextRenderer<'_> {
             stage.mechanism.asks() == Asks::Objection && stage.decider == Decider::Body(id)
         });
         let approval = body.limit.map(|limit| {
-            Prose::of(format!("unless another body approves a proposal later, {name} may approve {}", self.limit_text(limit)))
+            Prose::of(format!("unless another body approves a request later, {name} may approve {}", self.limit_text(limit)))
                 .and_if(limit.beyond.is_some(), "what exceeds this is referred to a higher body")
-.and("this limits what is committed, and also covers a proposal that goes on although the body has not passed it")
+.and("this limits what is committed, and also covers a request that goes on although the body has not passed it")
                 .and_if(can_object, "it does not cover one that another body has approved, and that this one may only object to")
         });
         let wallet = body.wallet.map(|wallet| {
             let holds =
                 crate::story::limit_words::wallet(self.scenario, id, &|it| self.fmt_money(it));
-            Prose::of(format!("the proposals of {name} are paid only from {holds}")).and_any(
+            Prose::of(format!("the requests of {name} are paid only from {holds}")).and_any(
                 wallet.interval().map(|every| {
                     format!("the wallet is topped up to that amount every {}", every.after_every())
                 }),
@@ -230,9 +230,9 @@ impl TextRenderer<'_> {
     /// A case, from the finding to the ruling.
     fn case_clause(&self, sanctions: &Sanctions) -> Prose {
         let trigger = |trigger: &Trigger| match trigger {
-            Trigger::Discovery => "a theft from its proposal is discovered".to_owned(),
+            Trigger::Discovery => "a theft from its request is discovered".to_owned(),
             Trigger::Accusation => {
-                "its proposal is stopped and any member has named self-dealing".to_owned()
+                "its request is stopped and any member has named self-dealing".to_owned()
             }
         };
         let triggers: Vec<String> = sanctions.on.iter().map(trigger).collect();
@@ -250,7 +250,7 @@ impl TextRenderer<'_> {
         let suspension =
             sanctions.suspend.map(|longest| self.suspension_clause(sanctions, longest));
         let dismissal =
-            "a dismissed member leaves, with open proposals void and unpaid instalments cancelled";
+            "a dismissed member leaves, with open requests void and unpaid instalments cancelled";
         match sanctions.dismiss {
             None => opening.then(suspension).and("nobody is dismissed"),
             Some(Dismissal::AtOnce) => opening.and("the accused is dismissed on the same day, without a hearing").and(dismissal),
@@ -292,7 +292,7 @@ impl TextRenderer<'_> {
         });
         beginning
             .and_any(cap)
-            .and("a suspended member holds no seat and does no work, and that member's proposals are not paid")
+            .and("a suspended member holds no seat and does no work, and that member's requests are not paid")
             .then(appeal)
     }
 
@@ -339,7 +339,7 @@ impl TextRenderer<'_> {
     /// `at most €5 000 for one proposal and €20 000 in each period of 90 days`.
     pub(super) fn limit_text(&self, limit: Limit) -> String {
         let each =
-            limit.request.map(|largest| format!("{} for one proposal", self.fmt_money(largest)));
+            limit.request.map(|largest| format!("{} for one request", self.fmt_money(largest)));
         let totals = limit_words::totals(limit, &|amount| self.fmt_money(amount));
         let start = limit.per.map_or_else(String::new, |_| {
             format!(" (a run starts on {})", String::from(self.scenario.starts_on))

@@ -25,7 +25,7 @@ pub(in crate::story) fn alterations(change: &Change, versions: [&Scenario; 2]) -
         versions.map(|scenario| TextRenderer { scenario }.rule_chapters()),
     );
     let redline = |subject, [removed, added]: [Prose; 2]| Redline {
-        chapter: "Proposals".to_owned(),
+        chapter: "Requests".to_owned(),
         subject,
         removed,
         added,
@@ -253,7 +253,7 @@ impl TextRenderer<'_> {
                 if scenario.cells.iter().any(|cell| cell.group == group) =>
             {
                 format!(
-                    "{} closes: its members leave, its proposals are withdrawn and its unspent money is freed",
+                    "{} closes: its members leave, its requests are withdrawn and its unspent money is freed",
                     the_group(scenario, group)
                 )
             }
@@ -321,11 +321,11 @@ impl TextRenderer<'_> {
             "it happens only once"
         };
         let pending = match change.pending {
-            Pending::Finish => "open proposals keep the steps under which they were made",
+            Pending::Finish => "open requests keep the steps under which they were made",
             Pending::Restart if change.lasts.is_some() => {
-                "when it begins or expires, open proposals whose steps it alters start again"
+                "when it begins or expires, open requests whose steps it alters start again"
             }
-            Pending::Restart => "open proposals whose steps it alters start again",
+            Pending::Restart => "open requests whose steps it alters start again",
         };
         let overrides = self.change_names(change.overrides);
         Prose::default()

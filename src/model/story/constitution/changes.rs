@@ -265,7 +265,7 @@ fn power_shift_text(
 ) -> Shift {
     let clerks = scenarios.map(|scenario| TextRenderer { scenario });
     let team = (0..2).find_map(|side| {
-        Some(format!(", for a proposal from {}", clerks[side].the_body(ways[side]?.own?)))
+        Some(format!(", for a request from {}", clerks[side].the_body(ways[side]?.own?)))
     });
     let indices = |side: usize| {
         let scenario = scenarios[side];

@@ -15,8 +15,8 @@ impl TextRenderer<'_> {
     /// What holds for every kind of decision.
     pub(super) fn general_rules_chapter(&self) -> Chapter {
         let stages = || self.scenario.kinds.iter().flat_map(|kind| &kind.route);
-        let steps = Prose::of("a proposal takes the steps that apply to it in order, and is accepted once it passes them all")
-            .and("unless a step says otherwise, each member has one vote, and a proposal that does not pass ends there")
+        let steps = Prose::of("a request takes the steps that apply to it in order, and is accepted once it passes them all")
+            .and("unless a step says otherwise, each member has one vote, and a request that does not pass ends there")
             .and("what is accepted is paid from the uncommitted money, which is all that is not yet spent or promised");
         let objects =
             stages().any(|stage| matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent));
@@ -100,35 +100,32 @@ impl TextRenderer<'_> {
         let open = |most| {
             format!(
                 "a member may have {} open at a time; further ones wait",
-                counted(most, "proposal")
+                counted(most, "request")
             )
         };
         let pause = |pause| {
             format!(
-                "after a proposal has failed, its proposer's next one waits {}",
+                "after a request has failed, its proposer's next one waits {}",
                 self.fmt_time(pause)
             )
         };
         let holding = |held| {
             format!(
-                "a proposal needs {} behind it when it is made and when it is carried out",
+                "a request needs {} behind it when it is made and when it is carried out",
                 self.format_tokens(held)
             )
         };
         let expels = |body| {
             format!(
-                "a proposal may expel {}, who then leaves with a proportional share of uncommitted money",
+                "a request may expel {}, who then leaves with a proportional share of uncommitted money",
                 self.any_of(body)
             )
         };
         let admits = |group: GroupId| {
-            format!(
-                "a proposal may admit one newcomer to the {}",
-                self.scenario.people(group.idx())
-            )
+            format!("a request may admit one newcomer to the {}", self.scenario.people(group.idx()))
         };
-        Prose::of(format!("{who} may make a proposal"))
-            .and_if(!kind.moves_money, "a proposal may not ask for money")
+        Prose::of(format!("{who} may make a request"))
+            .and_if(!kind.moves_money, "a request may not ask for money")
             .and_if(
                 sources().any(|source| source.pays == Pays::Budgets && source.refills.is_none()),
                 "it may divide money among the budgets of the teams",
@@ -150,14 +147,12 @@ impl TextRenderer<'_> {
             .and_any(rule.holding.map(holding))
             .and_if(
                 rule.bars_thieves,
-                "a member caught stealing may make no more proposals, and any open ones are void",
+                "a member caught stealing may make no more requests, and any open ones are void",
             )
             .and_any(kind.urgent_share.map(|share| {
-                format!(
-                    "{share} of honest proposals are emergencies, which may be made at any time"
-                )
+                format!("{share} of honest requests are emergencies, which may be made at any time")
             }))
-            .and_if(kind.route.is_empty(), "every proposal is accepted as it is made")
+            .and_if(kind.route.is_empty(), "every request is accepted as it is made")
             .then(self.tasks_clause(id))
             .then(self.payment_clause(id))
     }
@@ -186,12 +181,12 @@ impl TextRenderer<'_> {
         let queue = |most| {
             format!(
                 "this step takes {} at a time; the others wait in order",
-                counted(most, "proposal")
+                counted(most, "request")
             )
         };
         let pace = |period| {
             format!(
-                "one proposal enters this step every {}; the others wait in order",
+                "one request enters this step every {}; the others wait in order",
                 self.fmt_time(period)
             )
         };
@@ -226,7 +221,7 @@ impl TextRenderer<'_> {
             .and_any(
                 stage
                     .optional
-                    .map(|share| format!("this step is optional: {share} of proposals are taken to it, and the others skip it")),
+                    .map(|share| format!("this step is optional: {share} of requests are taken to it, and the others skip it")),
             )
             .and_any(stage.own_quorum().map(meeting_quorum_text))
 .and_if(stage.is_at_same_meeting, same_meeting_text(route, at))
@@ -237,10 +232,10 @@ impl TextRenderer<'_> {
             .and_if(counts_recused, "those who stand aside still count as present for the quorum of the meeting")
             .then(self.objection_clause(kind, stage))
             .and_any(
-                stage.lapses_after.map(|limit| format!("a proposal that is still open after {} lapses", self.fmt_time(limit))),
+                stage.lapses_after.map(|limit| format!("a request that is still open after {} lapses", self.fmt_time(limit))),
             )
             .then(self.describe_next_step(Ending::Pass, passes, stage.on_pass))
-            .and_any(stage.beyond.map(|higher| format!("if the proposal passes but exceeds their limit, it is referred to step {}, whatever it costs", higher.idx() + 1)))
+            .and_any(stage.beyond.map(|higher| format!("if the request passes but exceeds their limit, it is referred to step {}, whatever it costs", higher.idx() + 1)))
 .then(self.describe_next_step(Ending::Block, rule.outcome(Ending::Block), stage.on_block))
             .then(self.describe_next_step(Ending::Lapse, "it lapses", stage.on_lapse))
             .and_any(stage.at_a_time.map(queue))
@@ -264,17 +259,17 @@ impl TextRenderer<'_> {
             .map(|(step, _)| step.to_string())
             .collect();
         match (self.describe_cost_range(guard.cost_above, guard.cost_at_most), follows) {
-            _ if guard.only_escalated && from.is_empty() => "a proposal referred here".to_owned(),
+            _ if guard.only_escalated && from.is_empty() => "a request referred here".to_owned(),
             _ if guard.only_escalated => {
-                format!("a proposal referred from step {}", joined(&from, "or"))
+                format!("a request referred from step {}", joined(&from, "or"))
             }
-            (None, _) if route[at].optional.is_some() => "a proposal that is taken here".to_owned(),
-            (None, false) if has_alternative => "every other proposal".to_owned(),
-            (None, true) if has_alternative => "every other proposal then".to_owned(),
-            (None, false) => "every proposal".to_owned(),
-            (None, true) => "every proposal then".to_owned(),
-            (Some(costs), false) => format!("a proposal {costs}"),
-            (Some(costs), true) => format!("a proposal {costs} then"),
+            (None, _) if route[at].optional.is_some() => "a request that is taken here".to_owned(),
+            (None, false) if has_alternative => "every other request".to_owned(),
+            (None, true) if has_alternative => "every other request then".to_owned(),
+            (None, false) => "every request".to_owned(),
+            (None, true) => "every request then".to_owned(),
+            (Some(costs), false) => format!("a request {costs}"),
+            (Some(costs), true) => format!("a request {costs} then"),
         }
     }
 
@@ -331,7 +326,7 @@ impl TextRenderer<'_> {
                 "no ground for an objection is admitted".to_owned()
             } else {
                 format!(
-                    "an objection counts only on the ground that the proposal is {}",
+                    "an objection counts only on the ground that the request is {}",
                     joined(&grounds, "or")
                 )
             }
@@ -390,7 +385,7 @@ impl TextRenderer<'_> {
         // After sentences on objections and votes, `it` would be one of those.
         let case = case
             .strip_prefix("it ")
-            .map_or_else(|| case.to_owned(), |rest| format!("the proposal {rest}"));
+            .map_or_else(|| case.to_owned(), |rest| format!("the request {rest}"));
         let then = |what: &str| Prose::of(format!("if {case}, {what}"));
         match next {
             Next::Continue => (ending != Ending::Pass).then(|| then("it continues anyway")),

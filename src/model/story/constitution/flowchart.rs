@@ -117,10 +117,10 @@ impl TextRenderer<'_> {
             let stage = idx.checked_sub(1).and_then(|at| route.get(at));
             let title = match stage {
                 Some(stage) => format!("{idx}. {}", capital(&self.scenario.called(&stage.name))),
-                None if idx == 0 => format!("Proposal: {}", self.scenario.called(name)),
+                None if idx == 0 => format!("Request: {}", self.scenario.called(name)),
                 None => "Accepted".to_owned(),
             };
-            let idle = if outlets.is_empty() { " No proposal reaches this step." } else { "" };
+            let idle = if outlets.is_empty() { " No request reaches this step." } else { "" };
             let text = stage.map_or_else(String::new, |stage| self.stage_summary(stage) + idle);
             Station { title, text, arrows: self.stage_arrows(idx, stage, outlets, &tops) }
         };

@@ -35,7 +35,7 @@ impl TextRenderer<'_> {
         });
         let slots =
             |slots| format!("it takes up at most {}, the oldest first", counted(slots, "item"));
-        let notice = format!("a proposal needs notice of {}", self.fmt_time(rules.notice));
+        let notice = format!("a request needs notice of {}", self.fmt_time(rules.notice));
         let forfeit = |n| {
             format!(
                 "an elected member who misses {} loses the seat, and may not stand before that term ends",
@@ -69,7 +69,7 @@ impl TextRenderer<'_> {
 
     fn without_quorum(&self, meets: &Meetings) -> String {
         let Some(Reconvening { after, quorum, is_regular_only }) = meets.convening.reconvene else {
-            return "otherwise its proposals wait for the next meeting".to_owned();
+            return "otherwise its requests wait for the next meeting".to_owned();
         };
         let needs = match quorum.filter(|quorum| !quorum.is_nominal()) {
             None => "and those who come then decide".to_owned(),
@@ -90,10 +90,10 @@ impl TextRenderer<'_> {
             special.bodies.iter().map(|body| format!("a majority of {}", self.the_body(*body)));
         let callers: Vec<String> = share.into_iter().chain(number).chain(bodies).collect();
         let called = if callers.is_empty() {
-            "a special meeting is called for any proposal that waits".to_owned()
+            "a special meeting is called for any request that waits".to_owned()
         } else {
             format!(
-                "{} can call a special meeting for a proposal that they support",
+                "{} can call a special meeting for a request that they support",
                 joined(&callers, "or")
             )
         };
@@ -102,7 +102,7 @@ impl TextRenderer<'_> {
             notice => format!("with notice of {}", self.fmt_time(notice)),
         };
         let notice = if special.called.num < special.called.den {
-            format!("{notice} (somebody tries for {} of the proposals)", special.called)
+            format!("{notice} (somebody tries for {} of the requests)", special.called)
         } else {
             notice
         };
@@ -126,7 +126,7 @@ pub(super) fn who_must_attend(quorum: MeetingQuorum, of_members: &str) -> String
 /// Says when a stream with dates brings its proposals.
 pub(super) fn dates_clause(who: &str, name: &str, dates: &Dates) -> String {
     format!(
-        "one proposal for {name} is brought from {who} each year on {}{}",
+        "one request for {name} is brought from {who} each year on {}{}",
         list(&dates.last_dates()),
         start(dates)
     )
@@ -148,7 +148,7 @@ pub(super) fn windows_clause(windows: &Dates) -> String {
         )
     };
     format!(
-        "proposals are accepted for consideration only {when}{}, and wait at other times",
+        "requests are accepted for consideration only {when}{}, and wait at other times",
         start(windows)
     )
 }

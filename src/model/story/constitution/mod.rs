@@ -136,7 +136,7 @@ impl TextRenderer<'_> {
         let who = Prose::of(format!("{} may protest", self.any_of(protest.body)))
             .then(protest.weighting.provisions());
         let rule = who.then(protest.config.provisions(protest.rage_quit.0.into(), &time));
-        Some(rule.and("a proposal is held back only at a step that says so"))
+        Some(rule.and("a request is held back only at a step that says so"))
     }
 
     /// `stakeholders`, `research team`.

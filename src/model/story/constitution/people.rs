@@ -176,7 +176,7 @@ impl TextRenderer<'_> {
                 format!("further seats are held ex officio by {}", list(&ex_officio)),
             )
             .and_any(body.drawn.map(|n| {
-                format!("for each proposal, {} of them must be drawn by lot to decide", count(n))
+                format!("for each request, {} of them must be drawn by lot to decide", count(n))
             }))
             .then(body.meets.as_ref().map(|meets| self.meetings_clause(meets, attendees)))
             .then(self.discussion_clause(body))
@@ -201,12 +201,12 @@ impl TextRenderer<'_> {
         });
         let liaison = body.liaison.map(|group| {
             format!(
-                "{} is its liaison, and reports on every proposal that it discusses",
+                "{} is its liaison, and reports on every request that it discusses",
                 holder(group)
             )
         });
         Prose::default()
-            .and_if(body.forum, "outside meetings, its members discuss proposals on a forum")
+            .and_if(body.forum, "outside meetings, its members discuss requests on a forum")
             .and_any(facilitator)
             .and_any(liaison)
             .and_if(body.facilitator.or(body.liaison).is_some(), "such a role gives no vote")

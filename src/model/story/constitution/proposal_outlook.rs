@@ -78,7 +78,7 @@ impl TextRenderer<'_> {
         let any = if self.scenario.kinds[kind.idx()].moves_money {
             "for any amount"
         } else {
-            "for any proposal"
+            "for any request"
         };
         self.describe_cost_range(band.above, band.at_most).unwrap_or_else(|| any.to_owned())
     }
@@ -86,7 +86,7 @@ impl TextRenderer<'_> {
     /// Of teams that decide for themselves, one stands for all.
     fn describe_control(&self, procedure: &Procedure, has_peers: bool) -> String {
         let team = procedure.own.filter(|_| has_peers && procedure.proposer.is_none());
-        let example = team.map(|own| format!("Take a proposal from {}. ", self.the_body(own)));
+        let example = team.map(|own| format!("Take a request from {}. ", self.the_body(own)));
         example.unwrap_or_default() + &sentences(self.scenario, procedure)
     }
 
@@ -107,15 +107,15 @@ impl TextRenderer<'_> {
             _ => format!("{word} {}", length(clock, time)),
         };
         let soonest = Prose::of(match best {
-            None => "the time limits do not allow any proposal to be accepted".to_owned(),
-            Some(Ticks(0)) => "at best a proposal is accepted on the day it is made".to_owned(),
-            Some(best) => format!("at best a proposal is accepted {}", when("after", best)),
+            None => "the time limits do not allow any request to be accepted".to_owned(),
+            Some(Ticks(0)) => "at best a request is accepted on the day it is made".to_owned(),
+            Some(best) => format!("at best a request is accepted {}", when("after", best)),
         });
         let recesses: Vec<String> =
             recesses.into_iter().map(|recess| self.fmt_time(recess)).collect();
         let sentences = match worst {
             _ if begin(&kind.route, cost) == Step::Passed && kind.windows.is_none() => {
-                Prose::of(format!("no step applies, so a proposal is accepted at once{but}"))
+                Prose::of(format!("no step applies, so a request is accepted at once{but}"))
             }
             Ok(worst) if !unless.is_empty() => {
                 let others: Vec<String> = unless
@@ -140,7 +140,7 @@ impl TextRenderer<'_> {
                     )
             }
             Ok(worst) if best == Some(worst) => Prose::of(format!(
-                "a proposal that succeeds is accepted {}",
+                "a request that succeeds is accepted {}",
                 when("after exactly", worst)
             )),
             Ok(worst) => soonest.and(format!("at worst it is decided {}", when("after", worst))),

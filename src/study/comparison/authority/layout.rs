@@ -72,7 +72,7 @@ impl Authority {
         let has_figures = self.figures.iter().flatten().any(Option::is_some);
         let mut with_requests = chosen.iter().filter(|at| !rows[**at].is_motion);
         let refused =
-            if with_requests.all(|at| rows[*at].is_round) { "not funded" } else { "refused" };
+            if with_requests.all(|at| rows[*at].is_round) { "not funded" } else { "rejected" };
         ShownTable {
             headings: if has_figures { vec!["a year", "wait, days", refused] } else { Vec::new() },
             rows: chosen.iter().map(|at| self.shown_row(*at, has_figures)).collect(),

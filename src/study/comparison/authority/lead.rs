@@ -87,7 +87,7 @@ impl Authority {
             format!("the {} ({before} to {after})", it.name)
         });
         let scope = if self.is_whole() { "" } else { " over them" };
-        Some(format!("The say{scope} moves from {from} to {to}."))
+        Some(format!("Voting power{scope} moves from {from} to {to}."))
     }
 
     /// Returns whether the rule sets differ in a check on spending.

@@ -101,7 +101,7 @@ impl Findings {
             |is_gain| self.largest(!is_gain),
         );
         let is_price = other.map_or(side == Some(true), |it| it.is_gain() == Some(false));
-        let noun = if is_price { "price" } else { "gain" };
+        let noun = if is_price { "drawback" } else { "gain" };
         let is_small_counterpart = |it: &Finding| {
             it.quantity.role == Role::Headline
                 && it.is_nearly_counted()
@@ -127,7 +127,7 @@ impl Findings {
             counterpart: match other {
                 Some(it) => format!("The {noun}: {}.", it.clause()),
                 None if side.is_some() && self.iter().any(is_small_counterpart) => {
-                    format!("No {noun} is large enough to count.")
+                    format!("There is no notable {noun}.")
                 }
                 None => {
                     side.map_or_else(String::new, |_| format!("No {noun} shows in {LOOKED_AT}."))
@@ -147,14 +147,14 @@ impl Findings {
             all.find(is_new).or_else(|| self.largest(is_gain))
         };
         let lack = |is_gain: bool| {
-            let noun = if is_gain { "gain" } else { "price" };
+            let noun = if is_gain { "gain" } else { "drawback" };
             let leans = |it: &Finding| {
                 it.quantity.role == Role::Headline
                     && (it.is_nearly_counted() || it.counts())
                     && it.is_gain() == Some(is_gain)
             };
             if self.iter().any(leans) {
-                format!("no {noun} counts")
+                format!("there is no notable {noun}")
             } else {
                 format!("no {noun} shows in {LOOKED_AT}")
             }
@@ -195,7 +195,7 @@ impl Findings {
                 let is_shared = 3.0 * gain.paired.difference < -2.0 * loss.paired.difference;
                 let others = if is_shared { " and others" } else { "" };
                 let verb = if finding.may_hold() { "moves" } else { "may move" };
-                format!("the say {verb} from the {from} ({}) to the {to}{others}", loss.span())
+                format!("voting power {verb} from the {from} ({}) to the {to}{others}", loss.span())
             }
             None => finding.clause(),
         }
@@ -258,11 +258,11 @@ mod tests {
         let faster = "The wait for a decision falls from 29 days to 4.";
         assert_eq!(
             answer(&[(WORK, 1.0, 0.9), (WAIT, 29.0, 4.0)]),
-            format!("{faster} The price: useful work falls by 10 %.")
+            format!("{faster} The drawback: useful work falls by 10 %.")
         );
         assert_eq!(
             answer(&[(WORK, 1.0, 0.99), (WAIT, 29.0, 4.0)]),
-            format!("{faster} No price shows in useful work, wrong decisions or the money.")
+            format!("{faster} No drawback shows in useful work, wrong decisions or the money.")
         );
         assert!(
             answer(&[(WORK, 1.0, 0.7), (WAIT, 29.0, 4.0)])

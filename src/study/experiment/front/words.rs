@@ -38,7 +38,11 @@ pub fn rows(request: &FrontRequest, front: &Front, set: &Finalist) -> Vec<[Strin
         let level = mean(set, id).map_or("no value".to_owned(), |mean| quantity.level(mean, base));
         let verdict = findings.get(id).map(|it| match it.is_gain().filter(|_| it.counts()) {
             Some(is_gain) => {
-                format!("a {}, {}", if is_gain { "gain" } else { "price" }, it.remark_with_count())
+                format!(
+                    "a {}, {}",
+                    if is_gain { "gain" } else { "drawback" },
+                    it.remark_with_count()
+                )
             }
             None => it.remark_with_count(),
         });

@@ -23,7 +23,7 @@ type ChartColumn = (&'static str, fn(&GroupBalance) -> Option<f64>);
 const COLUMNS: [ChartColumn; 3] = [
     (PowerBalance::LABELS[0], |group| group.money_given),
     (PowerBalance::LABELS[1], |group| group.formal_power),
-    ("indirect say", |group| group.indirect_power),
+    ("indirect power", |group| group.indirect_power),
 ];
 
 /// Vetoes over less of the money are not mentioned, and no more groups are named.
@@ -92,14 +92,14 @@ pub(crate) fn power_chart(context: &Context) -> Power {
         columns: columns.iter().map(|(label, ..)| (*label).to_owned()).collect(),
         sets: context.balances.iter().map(rows).collect(),
         note: format!(
-            "The say is a group\u{2019}s share in deciding on {}, as the rules allow.{}",
+            "Voting power is a group\u{2019}s share in deciding on {}, as the rules allow.{}",
             if context.balances[0].is_about_spending {
                 "the money that is asked for"
             } else {
                 "the requests"
             },
             if has_indirect {
-                " The indirect say counts electors in place of those whom they elect."
+                " The indirect power counts electors in place of those whom they elect."
             } else {
                 ""
             }
@@ -132,7 +132,7 @@ fn describe_veto_shares(context: &Context) -> String {
         (!named.is_empty()).then(|| format!("under {}, {}", context.name(set), list(&named)))
     };
     let clauses: Vec<_> = context.sets().filter_map(of_set).collect();
-    let what = if context.balances[0].is_about_spending { "Money" } else { "Proposals" };
+    let what = if context.balances[0].is_about_spending { "Money" } else { "Requests" };
     if clauses.is_empty() {
         String::new()
     } else {

@@ -79,7 +79,7 @@ pub(crate) fn summarise_assumptions(context: &Context) -> String {
     let choice = match context.verdict {
         Verdict::Equivalent => "no rule set is better by what matters".to_owned(),
         Verdict::NoQuorum => "no rule set can be recommended".to_owned(),
-        Verdict::Inconclusive => format!("neither {best} nor {next} is surely better"),
+        Verdict::Inconclusive => format!("neither {best} nor {next} is clearly better"),
         Verdict::Better(_) => format!("{best} is the best choice"),
     };
     match context.brief.switches.as_slice() {

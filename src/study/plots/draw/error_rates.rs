@@ -24,7 +24,7 @@ pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
     let (Some(harm), Some(good)) =
         (story.summary(HARM_PASSED_METRIC), story.summary(GOOD_BLOCKED_METRIC))
     else {
-        return panel::draw_placeholder(canvas, frame, "no run had both bad and good requests");
+        return panel::draw_placeholder(canvas, frame, "no run had both harmful and good requests");
     };
     let reach = |end: f64, of: fn(&(f64, f64)) -> f64| {
         let largest = pairs.iter().map(of).fold(end.max(0.05), f64::max);
@@ -38,7 +38,7 @@ pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
         frame,
         &across,
         " %",
-        "bad requests passed, of all honest requests that would do harm",
+        "harmful requests passed, of all honest but harmful requests",
     );
     let at = |harm: f64, good: f64| {
         (
@@ -52,7 +52,7 @@ pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
     }
     draw_mean_cross(canvas, harm, good, at);
     let lines = [
-        format!("{} of bad requests passed", Notation::PERCENT.words(harm)),
+        format!("{} of harmful requests passed", Notation::PERCENT.words(harm)),
         format!("{} of good requests rejected", Notation::PERCENT.words(good)),
     ];
     let dots: Vec<(f64, f64)> = pairs.iter().map(|&(harm, good)| at(harm, good)).collect();

@@ -76,7 +76,7 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
             canvas.lines(&facts, frames[1].top - 6.0, NAME);
             if let Some(lines) = &lines {
                 let note = "mean share under the rules and seats of each date; bands hold the middle half of the runs";
-                let room = add_heading(canvas, frames[2], "How does the say shift?", note);
+                let room = add_heading(canvas, frames[2], "How does voting power shift?", note);
                 lines::draw(canvas, room, lines, lines::label_width(lines), &marks);
             }
         }),
@@ -147,7 +147,7 @@ fn key_facts(set: &RuleSetSummary) -> impl Iterator<Item = String> {
     let top = set
         .power
         .top_member
-        .map(|share| format!("The top member has {} of the say.", percent(share)));
+        .map(|share| format!("The strongest member has {} of the voting power.", percent(share)));
     let shortfall = set.mean(SHORTFALL).map(|share| {
         format!(
             "{}: {} of the spending planned until the end of the run.",
@@ -222,7 +222,7 @@ fn title(set: &RuleSetSummary, measures: &[Measure]) -> Option<String> {
         .filter(|behind| set.power.has_indirect_power() && behind.name != name)
     {
         let text = format!(
-            "{name} hold{s} the most say{over} ({share}); indirectly, {} ({})",
+            "{name} hold{s} the most voting power{over} ({share}); indirectly, {} ({})",
             behind.name, behind.share
         );
         return Some(capital(&text));
@@ -234,7 +234,7 @@ fn title(set: &RuleSetSummary, measures: &[Measure]) -> Option<String> {
         Some(giver) => format!("; {} give{} the most money ({})", giver.name, giver.s, giver.share),
         None => String::new(),
     };
-    Some(capital(&format!("{name} hold{s} the most say{over} ({share}){money}")))
+    Some(capital(&format!("{name} hold{s} the most voting power{over} ({share}){money}")))
 }
 
 fn comparison_title(sets: &[RuleSetSummary], measures: &[Measure]) -> String {
@@ -255,12 +255,12 @@ fn comparison_title(sets: &[RuleSetSummary], measures: &[Measure]) -> String {
     if let ([(_, first), _, .., (_, last)], true) =
         (&tops[..], has_formal && name(sets.first()) != name(sets.last()))
     {
-        return format!("The say moves from {first} to {last}");
+        return format!("Voting power moves from {first} to {last}");
     }
     tops.stable_sort_by(|a, b| a.0.total_cmp(&b.0));
     match tops.as_slice() {
         [(_, one), (_, other)] if has_formal => {
-            format!("The say is greatest for {one}, and for {other}")
+            format!("Voting power is greatest for {one}, and for {other}")
         }
         [(_, low), .., (_, high)] => {
             format!("{}, largest share: from {low} to {high}", capital(measure.label))

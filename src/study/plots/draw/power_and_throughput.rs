@@ -42,7 +42,7 @@ pub(crate) fn page(sets: &[RuleSetSummary]) -> Page<'_> {
     let n_with = |id: &str| sets.iter().filter(|set| set.metrics.contains_key(id)).count();
     let is_formal = n_with(RuleSetSummary::BALANCE) >= n_with(DECISIVE).min(2);
     let (id, up) = if is_formal {
-        (RuleSetSummary::BALANCE, "Say of the top member")
+        (RuleSetSummary::BALANCE, "Largest share of voting power")
     } else {
         (DECISIVE, "Decisive role of the most decisive group")
     };
@@ -67,7 +67,7 @@ pub(crate) fn page(sets: &[RuleSetSummary]) -> Page<'_> {
         notes: format!(
             "Dots are means over runs; lines through them are 95 % intervals. Labels give the wait for a \
              decision{}. Useful work is the merit of completed work times its size.{missing}",
-            if is_formal { ", and the group with the most say" } else { "" }
+            if is_formal { ", and the group with the most voting power" } else { "" }
         ),
         rows: vec![panel::row((220.0 + 22.0 * points.len() as f64).min(520.0))],
         draw: Box::new(move |canvas, rows| {
@@ -122,16 +122,16 @@ fn title(points: &[Point]) -> String {
         is_clear.then(|| format!("\u{2018}{}\u{2019}", best.set.name))
     };
     let finding = match (best(0, 1.0), best(1, -1.0)) {
-        _ if points.len() < 2 => return "The say of the top member against useful work".to_owned(),
+        _ if points.len() < 2 => return "Power balance against throughput".to_owned(),
         (Some(work), Some(say)) if work == say => {
-            format!("{work} gets the most done and shares the say most evenly")
+            format!("{work} gets the most done and shares power most evenly")
         }
         (Some(work), Some(say)) => {
-            format!("{work} gets the most done; {say} shares the say most evenly")
+            format!("{work} gets the most done; {say} shares power most evenly")
         }
         (Some(work), None) => format!("{work} gets the most done"),
-        (None, Some(say)) => format!("{say} shares the say most evenly"),
-        (None, None) => "no rule set alone leads in useful work or the say".to_owned(),
+        (None, Some(say)) => format!("{say} shares power most evenly"),
+        (None, None) => "no rule set clearly leads in throughput or power balance".to_owned(),
     };
     format!("If our assumptions are right, {finding}")
 }

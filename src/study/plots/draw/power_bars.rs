@@ -54,7 +54,7 @@ pub(crate) const MONEY: Measure = Measure {
 /// Formal power.
 pub(crate) const FORMAL: Measure = Measure {
     label: PowerBalance::LABELS[1],
-    definition: "Say: how often the rules make a group's support the deciding one (Shapley-Shubik index), weighted by the \
+    definition: "Voting power: how often the rules make a group's support the deciding one (Shapley-Shubik index), weighted by the \
                  money requested.",
     note: "what the rules allow",
     family: "formal_power",

@@ -156,7 +156,7 @@ fn metric_id(family: &str, name: &str) -> String {
     format!("{family}_{}", snake_case(name))
 }
 
-/// Bad requests passed and good ones rejected, which are drawn run by run.
+/// Harmful requests passed and good ones rejected, which are drawn run by run.
 pub(super) const ERROR_METRICS: [&str; 2] =
     ["harm_passed_share_honest", "good_blocked_by_money_share"];
 

@@ -12,7 +12,7 @@ use crate::plots::Picture;
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::{capital, shortened};
 
-pub(super) const CAPTION: &str = "The say is formal voting power. Each member counts with the smallest body in which the member \
+pub(super) const CAPTION: &str = "Who decides: shares of voting power. Each member counts with the smallest body in which the member \
     sits. Who pays: pledges and dues.";
 
 const BAR_HEIGHT: f64 = 30.0;

@@ -16,7 +16,7 @@ const Y_LABEL_WIDTH: f64 = 62.0;
 pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     let (stages, left_out) = stage_flow::rows(&story.stages);
     let left_out = if left_out > 0 {
-        format!(" {left_out} less busy stages are only in stages.csv.")
+        format!(" {left_out} less busy steps are only in stages.csv.")
     } else {
         String::new()
     };
@@ -33,8 +33,8 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
         subject: "throughput",
         signs: Vec::new(),
         notes: format!(
-            "Means over runs. A request counts each time that it enters a stage, and may skip \
-             stages. Lapsed: neither passed nor stopped. The rest were still open at the end.{left_out}"
+            "Means over runs. A request counts each time that it enters a step, and may skip \
+             steps. Lapsed: neither passed nor stopped. The rest were still open at the end.{left_out}"
         ),
         rows: vec![
             panel::row(PLOT_HEIGHT + phases::height(&marks)),
@@ -44,7 +44,7 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
             add_heading(canvas, rows[1], "Where do requests go, and how long do they wait?", "");
             let room = Frame { top: rows[1].top + 24.0, ..rows[1] };
             if stages.is_empty() {
-                panel::draw_placeholder(canvas, room, "no request entered a stage");
+                panel::draw_placeholder(canvas, room, "no request entered a step");
             } else {
                 stage_flow::draw(canvas, room, story, &stages);
             }

@@ -61,7 +61,7 @@ pub(crate) fn money(story: &Story) -> Option<String> {
         None => with_currency(sign, &format_per_hundred(share)),
     };
     let recovered = of_attack("money_recovered").unwrap_or(0.0);
-    let for_good = if recovered > 0.0 { " for good" } else { "" };
+    let for_good = if recovered > 0.0 { " and not recovered" } else { "" };
     let taken = taken.filter(|taken| *taken > 0.0).map(|taken| part((taken - recovered).max(0.0)));
     let taken = taken.map_or_else(String::new, |taken| {
         format!("; in the supposed attack, {taken} is stolen{for_good}")

@@ -13,9 +13,9 @@ const ROW_HEIGHT: f64 = 34.0;
 const NAME_WIDTH: f64 = 190.0;
 const VERDICT_WIDTH: f64 = 190.0;
 
-const SIGNS: &str = "Each bar is all sets of assumptions. Teal: the proposal is better; orange: it is worse; plum: a \
+const SIGNS: &str = "Each bar is all sets of assumptions. Teal: the amendment is better; orange: it is worse; plum: a \
     shift that is neither; grey: too small to count. A finding holds if it reaches the line at nine in ten, net of \
-    reversals. It depends if, once luck is taken out, the other side is ahead in a tenth.";
+    reversals. It depends if, once chance is taken out, the other side is ahead in a tenth.";
 
 /// Draws it as SVG.
 ///

@@ -215,7 +215,7 @@ fn draw_legend(canvas: &mut Canvas, frame: Frame) {
     canvas.text("Shapley-Shubik: share of all orders", (half + 22.0, row(0.0)), Anchor::Left, NOTE);
     canvas.line(&[(left + 1.0, middle(1.0) + 5.0), (left + 15.0, middle(1.0) - 5.0)], THIN, GREY);
     canvas.text(
-        "power equals weight; above it, more say than votes",
+        "power equals weight; above it, more power than votes",
         (left + 22.0, row(1.0)),
         Anchor::Left,
         NOTE,

@@ -86,7 +86,7 @@ impl Wording<'_> {
             let number =
                 |mean: f64| if mean < 0.95 { short(mean) } else { format::count(mean.round()) };
             let paid = format::with_noun(number(attack.requests[0]), "request");
-            parts.push(format!("{paid} paid, {} refused", number(attack.refused)));
+            parts.push(format!("{paid} paid, {} rejected", number(attack.refused)));
         }
         parts.join("; ")
     }
@@ -131,8 +131,8 @@ pub fn describe_price(findings: &Findings) -> String {
     let gain = findings.largest(true).map(Finding::clause);
 
     let text = match (prices.is_empty(), gain) {
-        (true, None) => "no price is large enough to count".to_owned(),
-        (true, Some(gain)) => format!("no price is large enough to count, and {gain}"),
+        (true, None) => "there is no notable drawback".to_owned(),
+        (true, Some(gain)) => format!("there is no notable drawback, and {gain}"),
         (false, None) => prices.join(", and "),
         (false, Some(gain)) => format!("{}; but {gain}", prices.join(", and ")),
     };

@@ -150,7 +150,7 @@ impl Editor<'_> {
     fn follow(&self, present: &Tables, proposal: &Side) -> Result<String, Rejection> {
         if matches!(self.edit, TableEdit::PasteTables { .. }) {
             return Err(Rejection::invalid(
-                "These tables would replace the proposals too. Paste them under \u{2018}Proposed\u{2019}, or take all proposals back first.",
+                "These tables would replace the amendments too. Paste them under \u{2018}Proposed\u{2019}, or take all amendments back first.",
             ));
         }
 
@@ -170,7 +170,7 @@ impl Editor<'_> {
                 self.follow(&self.tables(&present), &kept).map_err(|Rejection(_, why)| {
                     let name = visible(&proposal.name);
                     Rejection::invalid(format!(
-                        "This does not fit the kept proposal \u{2018}{name}\u{2019}. {why}"
+                        "This does not fit the kept amendment \u{2018}{name}\u{2019}. {why}"
                     ))
                 })?;
             proposal.texts = [baseline.to_owned(), text];

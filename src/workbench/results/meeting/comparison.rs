@@ -100,7 +100,7 @@ impl<'s> Comparison<'s> {
     pub(crate) fn verdict(&self, finding: &Finding) -> String {
         let side = if finding.is_gain() == Some(true) { "better" } else { "worse" };
         match (
-            finding.describe_missing_credit(["the present rule set", "the proposal"]),
+            finding.describe_missing_credit(["the present rule set", "the amendment"]),
             finding.remark(),
         ) {
             _ if self.trials.n() < MIN_TRIALS && !finding.is_identical() => {

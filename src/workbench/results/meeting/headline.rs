@@ -22,7 +22,7 @@ pub(crate) fn headline(look: &Look, say: &[say::Row]) -> [String; 3] {
         return of_event(look, event);
     }
     if let Some(run_out) = proposal.sooner_run_out(1) {
-        let title = format!("With the proposal, {}", describe(run_out));
+        let title = format!("With the amendment, {}", describe(run_out));
         let now = proposal
             .run_out(0)
             .map_or("Now it usually lasts".to_owned(), |it| format!("Now {}", describe(it)));
@@ -47,7 +47,7 @@ fn frequency(run_out: RunOut) -> String {
 
 /// Says that the money runs out or that quorums are missed, where that is usual.
 fn alerts(found: &Comparison) -> String {
-    let names = ["the present rules", "the proposal"].map(str::to_owned);
+    let names = ["the present rules", "the amendment"].map(str::to_owned);
     let (scenarios, names) = if found.differs {
         (&found.scenarios[..], &names[..])
     } else {
@@ -107,7 +107,7 @@ fn of_event(look: &Look, event: &Comparison) -> [String; 3] {
     let same = row_of(loss).and_then(|row| finding_on(&proposal.findings, row));
     let lead = match same.filter(|it| it.counts()) {
         Some(it) => with_proposal(proposal, it),
-        None => format!("The proposal hardly changes \u{201c}{}\u{201d}.", loss.quantity.label),
+        None => format!("The amendment hardly changes \u{201c}{}\u{201d}.", loss.quantity.label),
     };
     let is_told = proposal.findings.quotable().next().is_some_and(|it| row_of(it) == row_of(loss));
     [title, format!("{assurance} {lead}"), if is_told { String::new() } else { rest }]
@@ -116,12 +116,12 @@ fn of_event(look: &Look, event: &Comparison) -> [String; 3] {
 fn effect_on_run_out(proposal: &Comparison) -> String {
     let is_changed = (0..2).any(|side| proposal.sooner_run_out(side).is_some());
     match proposal.run_out(1) {
-        _ if !is_changed => "The proposal does not make it last longer.".to_owned(),
+        _ if !is_changed => "The amendment does not make it last longer.".to_owned(),
         Some(run_out) => {
             let runs = fixed(100.0 * run_out.share_of_runs, 0);
-            format!("With the proposal, {}, in {runs} of 100 runs.", describe(run_out))
+            format!("With the amendment, {}, in {runs} of 100 runs.", describe(run_out))
         }
-        None => "With the proposal, the money usually lasts.".to_owned(),
+        None => "With the amendment, the money usually lasts.".to_owned(),
     }
 }
 
@@ -133,7 +133,7 @@ fn in_brief(proposal: &Comparison) -> String {
 }
 
 fn with_proposal(proposal: &Comparison, finding: &Finding) -> String {
-    format!("With the proposal, {} ({}).", finding.clause(), proposal.verdict(finding))
+    format!("With the amendment, {} ({}).", finding.clause(), proposal.verdict(finding))
 }
 
 /// `shift` is the largest change in who has the say. It follows from the rules, and is neither a gain
@@ -172,8 +172,9 @@ fn of_say(found: &Comparison, rows: &[say::Row]) -> [String; 3] {
     let verb = |row: &say::Row, [one, many]: [&'static str; 2]| {
         if is_plural(&row.subject) { many } else { one }
     };
-    let holds =
-        |row: &say::Row| format!("{} {} of the say", verb(row, ["has", "have"]), row.say[0].text);
+    let holds = |row: &say::Row| {
+        format!("{} {} of the voting power", verb(row, ["has", "have"]), row.say[0].text)
+    };
     let givers = rows.iter().find(|row| row.money.bar > 0.5 && row.subject != strongest.subject);
     let lead = givers.map_or_else(String::new, |row| {
         let gives = verb(row, ["gives", "give"]);

@@ -109,7 +109,7 @@ impl Look<'_> {
             levels.filter(|of| self.named.iter().any(|it| it.trials.typical(1, *of).is_some()));
         let levels = levels.map(|of| row(label_of(of), &|found, side| found.level(side, of)));
         let names = self.task.named.iter().map(|(name, _)| name.as_str());
-        let head = ["Kept proposals", "Now"].into_iter().chain(names).map(str::to_owned).collect();
+        let head = ["Kept amendments", "Now"].into_iter().chain(names).map(str::to_owned).collect();
         let currency = first.scenarios[0].currency.as_str();
         let label = format!("Spent on work, {currency}");
         let spent = |found: &Comparison, side| found.spent_text(side).replacen(currency, "", 1);

@@ -133,7 +133,7 @@ fn caption(look: &Look) -> String {
         .then(|| format!(" Funders who leave take back {}.", amount(|it| it.withdrawn)));
     format!(
         "At the end{}, on average: {} spent, {} promised, {} left.{}",
-        if found.differs { ", with the proposal" } else { "" },
+        if found.differs { ", with the amendment" } else { "" },
         found.spent_text(last),
         amount(|it| it.promised),
         amount(|it| it.left),

@@ -252,7 +252,7 @@ pub(crate) fn largest_shift(rows: &[Row]) -> Option<String> {
         let row = moved.max_by(|one, other| shift(one).total_cmp(&shift(other)))?;
         let verb = if shift(row) > 0.0 { "rises" } else { "falls" };
         let [before, after] = [0, 1].map(|side| &row.say[side].text);
-        Some(format!("the say of {} {verb} from {before} to {after}", row.subject))
+        Some(format!("the voting power of {} {verb} from {before} to {after}", row.subject))
     };
     let groups = rows.iter().flat_map(|row| &row.groups).collect();
     among(rows.iter().collect()).or_else(|| among(groups))

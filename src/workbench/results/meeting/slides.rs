@@ -160,10 +160,10 @@ fn in_plain_words(finding: &Finding) -> String {
         Some(Criterion::Wait | Criterion::WaitByMoney) => {
             format!("decisions {may}come {}", if is_up { "later" } else { "sooner" })
         }
-        Some(Criterion::Harmful) => format!("{more} weak requests {may}get through"),
+        Some(Criterion::Harmful) => format!("{more} harmful requests {may}get through"),
         Some(Criterion::Stopped | Criterion::StoppedByMoney) => {
             format!(
-                "{more} good requests {} refused",
+                "{more} good requests {} rejected",
                 if is_firm(finding) { "are" } else { "may be" }
             )
         }
@@ -199,7 +199,9 @@ impl Look<'_> {
 
         let known = USUAL_FIGURES.into_iter().filter_map(|row| finding_on(&found.findings, row));
         Slide {
-            question: Some("Who has most of the say, and how long does a request wait?".to_owned()),
+            question: Some(
+                "Who has the most voting power, and how long does a request wait?".to_owned(),
+            ),
             figures: known.map(level).collect(),
             footnote: self.footnote(),
             ..Slide::new(title, Chart::Say(say::stacks(&rows)))
@@ -228,7 +230,7 @@ impl Look<'_> {
         };
         let figures = shown_findings(found).into_iter().take(MAX_FIGURES);
         Slide {
-            question: Some("What does this gain, and at what price?".to_owned()),
+            question: Some("What does this gain, and what are the drawbacks?".to_owned()),
             figures: figures.map(|finding| figure_of(found, finding)).collect(),
             footnote: format!("For the requests that the change concerns. {}", self.footnote()),
             ..Slide::new(capital(&sentence), Chart::Say(say::stacks(&rows)))
@@ -305,7 +307,7 @@ impl Look<'_> {
         table.truncate(MAX_ROWS);
         let sentence = "Which do we try, and when do we look again?".to_owned();
         let footnote =
-            format!("For all requests, also those that no proposal concerns. {}", self.footnote());
+            format!("For all requests, also those that no amendment concerns. {}", self.footnote());
         Slide { footnote, ..Slide::new(sentence, Chart::Table(table)) }
     }
 }

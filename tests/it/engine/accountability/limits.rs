@@ -161,7 +161,7 @@ fn check_warns_of_a_limit_that_covers_only_some_ways_through_a_route() {
     let limit = ("bodies.board.limit", "{ request = 9_000 }");
     let urgent = ("decisions.operational.urgent", "{ share = '10%', skips = ['board'] }");
     assert!(bypasses(&[limit]).is_empty());
-    assert!(bypasses(&[limit, urgent])[0].contains("skips the stage of `board`"));
+    assert!(bypasses(&[limit, urgent])[0].contains("skips the step of `board`"));
     let route = "[{ consent = { body = 'staff' }, when = { cost_at_most = 900 } }, \
                  { optimistic = { body = 'board', window = '9 days', objections = { seats = 1 } } }]";
     assert!(

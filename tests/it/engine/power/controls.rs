@@ -167,7 +167,7 @@ fn nobody_can_carry_a_payment_above_a_limit() {
         (
             format!("{two_steps} & KIND.limit.request=20001"),
             &[(None, true), (Some(20_001), true)],
-            "No proposal above 20 001",
+            "No request above 20 001",
         ),
         (
             format!("{two_steps} & bodies.board.limit={{ amount = 5, MONTHLY }}"),
@@ -177,7 +177,7 @@ fn nobody_can_carry_a_payment_above_a_limit() {
         (
             format!("{appeal} & bodies.board.limit.request=5"),
             &[(None, true)],
-            "5 a proposal, if it approves last",
+            "5 a request, if it approves last",
         ),
         (
             "cells.team.limit={ amount = 5, MONTHLY }".to_owned(),

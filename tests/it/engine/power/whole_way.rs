@@ -545,6 +545,6 @@ fn a_way_that_silence_opens_is_named() {
         let (scenario, procedure) = first(&text(&groups, &[&council, rest[0], rest[1]]));
         sentences(&scenario, &procedure)
     };
-    assert!(said("on_lapse.escalate = 's2'").contains("lapses in the s0 stage it goes on"));
+    assert!(said("on_lapse.escalate = 's2'").contains("lapses in the s0 step it goes on"));
     assert!(!said("").contains("lapses"));
 }

@@ -10,8 +10,8 @@ fn a_lead_that_depends_decides_nothing_and_has_a_tipping_point() {
         ["brief", "board.toml", "--with", PANEL, "--replicates", "200", "--priority", "power"];
     let text = unwrapped(&place.printed(&args));
     for part in [
-        "By your priorities, no option is surely best.",
-        "weak requests that pass may rise from",
+        "By your priorities, no option is clearly best.",
+        "requests that are harmful but pass may rise from",
         "The difference is gone if the experts understand at least",
     ] {
         assert!(text.contains(part), "`{part}` in {text}");
@@ -43,7 +43,7 @@ fn a_minor_lead_that_holds_does_not_win_against_the_choice_in_most_sets() {
     let args = ["brief", "decides.toml", "objects.toml", "--replicates", "200", "--priority"];
     let text = unwrapped(&place.printed(&[&args[..], &["safety"]].concat()));
     for part in [
-        "By your priorities, no option is surely best.",
+        "By your priorities, no option is clearly best.",
         "the choice is ‘Board decides’ in",
         "The wait for these requests falls",
         "Find out first: What share of last year’s requests passed?",

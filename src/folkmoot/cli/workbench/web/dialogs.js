@@ -58,7 +58,7 @@ function saveContent({ preview, is_conflict, receipt }, editor) {
   const reload = () => send('edit', { op: 'reload' }).then(close)
   const body = [
     is_conflict && h('p.problem.error', {}, 'The file has changed on disk since it was opened. Saving replaces those changes, as shown below.'),
-    !state.showsDetails && editor.rules?.changes.length ? h('p', {}, 'The proposal becomes the rules of this file. Events are not saved.') : null,
+    !state.showsDetails && editor.rules?.changes.length ? h('p', {}, 'The amendment becomes the rules of this file. Events are not saved.') : null,
     h('pre.diff', {}, preview.lines.map(({ sign, line, text }) => h(sign === '-' ? 'del' : 'ins', {}, `${String(line).padStart(4)} ${sign} ${text}`))),
     preview.mentions.map(({ message }) => h('p.problem.warning', {}, `Note: ${message}. You can reword it on the File tab.`)),
   ]
@@ -106,7 +106,7 @@ function exportContent(editor) {
     option('Scenario', 'The draft as a TOML file.', get('scenario', '.toml')),
     option('Rules', 'The draft as numbered articles in Markdown.', get('rules', '-rules.md')),
     option('Trials', 'The criteria in each of 1 000 runs of both rule sets, as CSV.', get('trials', '-trials.csv')),
-    option('Brief', 'One page on the present rules and the proposals. It is made first if necessary.', brief),
+    option('Brief', 'One page on the present rules and the amendments. It is made first if necessary.', brief),
   ]]
 }
 

@@ -60,9 +60,9 @@ export function chartsView({ say, money, figures }) {
   const key = figures[0].values.length > 1 && h('small.key', {}, mark(0), 'Now', mark(1), 'Proposed')
   return h('div.charts.outcome', {},
     h('section.say', {},
-      h('div.head', {}, h('h2', {}, 'Who has the say?'), key),
+      h('div.head', {}, h('h2', {}, 'Who has the voting power?'), key),
       h('table', {},
-        h('thead', {}, h('tr', {}, h('td'), h('th', { scope: 'col' }, 'Money given'), h('th', { scope: 'col' }, 'Say under the rules'))),
+        h('thead', {}, h('tr', {}, h('td'), h('th', { scope: 'col' }, 'Money given'), h('th', { scope: 'col' }, 'Voting power'))),
         h('tbody', {}, say.map((row) => sayRows(row, false))))),
     money && moneyView(money))
 }

@@ -1,4 +1,4 @@
-// The dialogs of the meeting view: a part of the map, a new part, the name of a proposal, and saving the meeting.
+// The dialogs of the meeting view: a part of the map, a new part, the name of an amendment, and saving the meeting.
 
 /** @import { BodyCard, Editor, PartKind } from './types' */
 /** @import { Content } from './dialogs.js' */
@@ -49,7 +49,7 @@ export function partContent(path, { card }) {
     card.controls.map(factView),
     card.body && bodyView(path, card.body),
     card.notes.map((note) => h('p.small', {}, note)),
-    h('p.small', {}, 'An edit here corrects a fact, so it changes the present rules and the proposal. ', card.removal),
+    h('p.small', {}, 'An edit here corrects a fact, so it changes the present rules and the amendment. ', card.removal),
   ]
   return [card.name, [body, link('Remove', remove)]]
 }
@@ -106,8 +106,8 @@ export function addContent(kind) {
 
 /** @returns {Content} */
 export function keepContent() {
-  const about = 'Up to three proposals are shown beside the present rules, go into the brief, and are saved with the meeting.'
-  return form('Keep this proposal', { op: 'keep_proposal' }, [field('Name', { name: 'name', autofocus: true }), h('p.small', {}, about)], 'Keep')
+  const about = 'Up to three amendments are shown beside the present rules, go into the brief, and are saved with the meeting.'
+  return form('Keep this amendment', { op: 'keep_proposal' }, [field('Name', { name: 'name', autofocus: true }), h('p.small', {}, about)], 'Keep')
 }
 
 /**
@@ -130,7 +130,7 @@ export function homeContent(stem, { site: builtFor, has_engine: hasEngine, hidde
     await copyText(address)
   }
   const body = [
-    h('p', {}, 'One file with the rules, the proposals and the events. It opens in a browser, also on a phone and offline, and in the workbench.'),
+    h('p', {}, 'One file with the rules, the amendments and the events. It opens in a browser, also on a phone and offline, and in the workbench.'),
     !hasEngine && h('p', {}, 'This build has no engine for browsers, so readers can present the meeting, but try only one further what-if at a time.'),
     h('p', {},
       h('b', {}, `${site ? 'The file and the link contain' : 'It contains'} all names and amounts`), ', and the text of the rules without its comments. ',

@@ -9,7 +9,7 @@ import { attempt, change, send, showDetails, state } from './store.js'
 /** The name of each job, and the sides that it is about. @type {Record<JobKind, [string, number[]]>} */
 const JOBS = { stress: ['Stress test', [1]], brief: ['Brief', [0, 1]], suggest: ['Better rules', [0]], tactics: ['Tactics', [1]] }
 
-const SEARCHED = 'The search looks for more useful work, shorter waits, less say for the top member and, under attack, less loss.'
+const SEARCHED = 'The search looks for more useful work, shorter waits, less voting power in one member\u2019s hands and, under attack, less loss.'
 
 /**
  * Returns whether a job is about the rules on screen.
@@ -66,7 +66,7 @@ function cardView(kind, { title, text, plan, edits }) {
 function cardsView(kind, { cards: { attacks, tactics, threats, changes }, state: now, output, messages }) {
   const section = (/** @type {string} */ heading, /** @type {JobCard[] | undefined} */ cards, /** @type {string} */ none) =>
     cards && [h('h3', {}, heading), cards.length > 0 ? cards.map((card) => cardView(kind, card)) : h('p', {}, none)]
-  const heading = kind === 'suggest' ? 'Proposals with a gain that holds' : `Changes that help${now === 'done' ? '' : ', so far'}`
+  const heading = kind === 'suggest' ? 'Amendments with a gain that holds' : `Changes that help${now === 'done' ? '' : ', so far'}`
   return [
     section('Attacks', attacks, 'None was found. That does not prove that the rules are safe.'),
     section('Tactics that pay', tactics, 'None was found. Groups that share their stakes have little to fight over, and a group is never split.'),

@@ -11,7 +11,7 @@ import { whatIfsView } from './what_ifs.js'
 
 /**
  * @param {Meeting} meeting
- * @param {{ tools?: Child, notes?: Child, source?: string, command?: string | null }} extras What stands below the proposals, the headline and the events.
+ * @param {{ tools?: Child, notes?: Child, source?: string, command?: string | null }} extras What stands below the amendments, the headline and the events.
  */
 export function meetingView(meeting, { tools, notes, source, command }) {
   const { summary } = state

@@ -33,7 +33,7 @@ export function timelineView({ timeline }) {
 export function powerView({ power }) {
   const head = ['Group', 'Money given', 'Formal power', 'Decisions swung', 'Influence on direction']
   return h('div.power', {},
-    h('h2', {}, 'Who has the say?'),
+    h('h2', {}, 'Who has the voting power?'),
     h('p', {}, power.headline),
     h('table', {},
       h('thead', {}, h('tr', {}, head.map((label) => h('th', { scope: 'col' }, h('small', {}, label))))),

@@ -111,7 +111,7 @@ export function startView() {
   return h('main.start', {},
     editor && link(`Back to ${editor.file}`, () => change({ isAtStart: false })),
     h('h1', {}, 'Try your rules before you adopt them'),
-    h('p.lead', {}, 'See who really has the say, how much gets done, and what happens if a funder leaves.'),
+    h('p.lead', {}, 'See who really holds power, how much gets done, and what happens if a funder leaves.'),
     library && h('div.halves', {},
       h('div', {}, bylawsView(), questions(library), HOST === 'server' ? recordView() : ownView()),
       h('div', {},

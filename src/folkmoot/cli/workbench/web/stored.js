@@ -42,7 +42,7 @@ export function isOffered(id, values) {
 }
 
 /**
- * Returns the state in which a kept proposal is the draft.
+ * Returns the state in which a kept amendment is the draft.
  * @param {string} name
  */
 function stateOfProposal(name) {

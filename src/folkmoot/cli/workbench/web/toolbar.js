@@ -1,4 +1,4 @@
-// What the workbench puts around a view: the header with its actions, the tools below the proposals, and the footer with the command.
+// What the workbench puts around a view: the header with its actions, the tools below the amendments, and the footer with the command.
 
 /** @import { Editor, Meeting, SavePreview } from './types' */
 import { HOST, download } from './api.js'
@@ -62,7 +62,7 @@ export function proposalTools({ changes, named, proposal: words }) {
   const edit = (/** @type {string} */ op, /** @type {string} */ name) => () => send('edit', { op, name })
   const kept = named.map(([name, isDraft]) => h('span.kept', { key: name },
     button(name, edit('recall_proposal', name), { 'aria-pressed': isDraft }),
-    HOST !== 'stored' && button('\u00d7', edit('forget_proposal', name), { 'aria-label': `Remove the proposal ${name}` })))
+    HOST !== 'stored' && button('\u00d7', edit('forget_proposal', name), { 'aria-label': `Remove the amendment ${name}` })))
   const proposal = words && h('p.small', {}, words)
   if (HOST === 'stored') return [proposal, kept.length > 0 && h('p.links', {}, kept)]
   return [
@@ -71,7 +71,7 @@ export function proposalTools({ changes, named, proposal: words }) {
       link('Change a cell of the table', () => showTables('proposed')),
       link('Suggest better rules', () => startOrShow('suggest')),
       link('Make the brief', () => startOrShow('brief')),
-      changes.length > 0 && link('Keep this proposal', () => change({ dialog: { kind: 'keep' } })),
+      changes.length > 0 && link('Keep this amendment', () => change({ dialog: { kind: 'keep' } })),
       changes.length > 0 && link('Take all back', () => send('edit', { op: 'try', edits: [] }))),
     kept.length > 0 && h('p.links', {}, kept),
   ]

@@ -64,7 +64,7 @@ export interface Meeting {
   ticked: string[], proposal: string,
 }
 
-// Without a proposal, the lists of a summary have the baseline alone.
+// Without an amendment, the lists of a summary have the baseline alone.
 export interface Figure { id: string, label: string, values: string[], means: (number | null)[], n_letters: number, note: string, verdict: string | null }
 export interface SayRow { label: string, money: Bar, say: Bar[], can: string | null, groups: SayRow[] }
 export interface Label { at: number, text: string }

@@ -1,4 +1,4 @@
-// The what-ifs: proposals, which change the draft, and events, which happen under both rule sets.
+// The what-ifs: amendments, which change the draft, and events, which happen under both rule sets.
 
 /** @import { Meeting, WhatIf } from './types' */
 /** @import { Child } from './dom.js' */
@@ -21,10 +21,10 @@ export function whatIfsView({ what_ifs }, tools, source) {
   const heading = (/** @type {string} */ text, /** @type {string} */ note) => h('h3.head', {}, text, h('small', {}, note))
   return h('section.side.what-ifs', {},
     h('h2', {}, 'What if\u2026'),
-    heading('we change a rule?', 'the proposal'),
+    heading('we change a rule?', 'the amendment'),
     what_ifs.filter(({ id }) => id === SLIDER).map(sliderView),
     h('div.chips', {}, chips(false)),
-    what_ifs.every(({ is_event }) => is_event) && h('p.small', {}, 'No ready-made proposal fits these rules, but every cell of their table is one.'),
+    what_ifs.every(({ is_event }) => is_event) && h('p.small', {}, 'No ready-made amendment fits these rules, but every cell of their table is one.'),
     !state.isPresenting && tools,
     heading('something happens?', 'under both rule sets'),
     h('div.chips', {}, chips(true)),

@@ -1,4 +1,4 @@
-//! The say is about spending, and the output says who holds the rest.
+//! Voting power is about spending, and the output says who holds the rest.
 
 use super::{parse, text};
 use crate::support::{Place, code, stderr, stdout};
@@ -37,7 +37,7 @@ fn an_assembly_with_a_treasurer_does_not_read_as_ruled_by_it() {
             .join(" ")
             .replace('\u{a0}', " ");
         for claim in [
-            "The say is about spending.",
+            "Voting power is about spending.",
             "In policy decisions, the members have 89 %.",
             "In changing the rules, the members have 89 %.",
         ] {
@@ -88,8 +88,8 @@ fn a_board_that_one_funder_fills_earns_no_credit_for_power() {
     let brief: serde_json::Value =
         serde_json::from_slice(&done.stdout).unwrap_or_else(|_| panic!("{}", stderr(&done)));
     let title = brief["page"]["finding"].as_str().expect("a title");
-    assert!(!title.contains("the say") && !title.contains("teams"), "{title}");
-    assert_eq!(brief["page"]["power"]["columns"][2], "indirect say");
+    assert!(!title.contains("voting power") && !title.contains("teams"), "{title}");
+    assert_eq!(brief["page"]["power"]["columns"][2], "indirect power");
 }
 
 #[test]
@@ -108,10 +108,7 @@ fn a_brief_describes_the_rules_for_spending_however_large_the_unpaid_decisions_a
         "20",
         "--json",
     ]));
-    assert!(
-        page.contains("decides alone") && page.contains("Who has the say over spending"),
-        "{page}"
-    );
+    assert!(page.contains("decides alone") && page.contains("oting power over spending"), "{page}");
 }
 
 #[test]
@@ -127,7 +124,7 @@ fn a_brief_of_the_three_steps_tells_what_delegating_alone_does() {
     let said = stdout(&Place::new().folkmoot(&args));
     assert!(
         said.contains(
-            "\u{2018}Funders approve large requests\u{2019}: The say moves from the lead funder"
+            "\u{2018}Funders approve large requests\u{2019}: Voting power moves from the lead funder"
         ),
         "{said}"
     );
