@@ -211,6 +211,60 @@ fn files_are_short() {
     assert!(long.is_empty(), "split by idea: {long:#?}");
 }
 
+/// Terms that the field's own have replaced: voting power, drawback, harmful, rejected and so on.
+const RETIRED_TERMS: [&str; 14] = [
+    "the say ",
+    "the say.",
+    "the say?",
+    "say of the top",
+    "the price:",
+    "no price ",
+    "gains and prices",
+    "weak request",
+    "bad request",
+    "requests refused",
+    "stolen for good",
+    "(by money)",
+    "surely be",
+    "kept proposal",
+];
+
+#[test]
+fn screens_and_guides_use_no_retired_term() {
+    let mut texts = Vec::new();
+    for path in sources("src") {
+        let text = code(&path).join(" ");
+        texts.push((path, text));
+    }
+
+    let mut pages = ["README.md", "docs/tutorial.md", "docs/concepts.md", "docs/glossary.md"]
+        .map(PathBuf::from)
+        .to_vec();
+    for folder in [
+        "docs/guides",
+        "docs/reference",
+        "src/folkmoot/cli/workbench/web",
+        "src/study/templates",
+        "src/workbench/templates",
+    ] {
+        let entries = fs::read_dir(folder).expect("the folder exists");
+        pages.extend(entries.map(|entry| entry.expect("a readable entry").path()));
+    }
+    for path in pages {
+        let text = fs::read_to_string(&path).expect("pages are text").replace('\n', " ");
+        texts.push((path, text));
+    }
+
+    let mut faults = Vec::new();
+    for (path, text) in texts {
+        let text = text.to_lowercase();
+        for term in RETIRED_TERMS.into_iter().filter(|term| text.contains(*term)) {
+            faults.push(format!("{}: `{term}`", path.display()));
+        }
+    }
+    assert!(faults.is_empty(), "use the words of docs/glossary.md: {faults:#?}");
+}
+
 /// Returns whether a statement has the form `let (a, b) = (x, y);`.
 fn binds_a_tuple_literal(statement: &str) -> bool {
     let Some((pattern, value)) = statement.split_once(" = ") else { return false };
