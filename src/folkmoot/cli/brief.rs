@@ -7,6 +7,7 @@ use super::printing::{self, Browsers};
 use super::progress::with_variant_bar;
 use super::run_options::{self, STOP};
 use super::scenario::EditOptions;
+use super::terminal::comparison_bar::ComparisonBar;
 use super::variant::{self, Alternative, Files};
 use super::{Failure, Output, messages, take_home};
 use crate::error::{Error, refusal};
@@ -16,6 +17,7 @@ use crate::folder::{csv_table, refuse_results};
 use crate::report::brief::{AssumptionsReport, BriefReport, PageOptions};
 use crate::text::capital;
 use chrono::DateTime;
+use folkmoot_study::experiment::brief::AnalysisOptions;
 use folkmoot_workbench::export::USUAL_EXTENT;
 use folkmoot_workbench::take_home::{Extent, Page};
 use std::num::NonZeroUsize;
@@ -155,12 +157,20 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         tries_thefts: !args.quick && !args.sets.is_honest(),
         command: reproducing_command(args, priority, trials, variants[0].scenario.seed),
     };
-    let compute = |request: &BriefRequest, progress: &mut dyn FnMut(usize)| {
-        BriefReport::compute_with(request, (priority, !args.quick), &options, &STOP, progress)
+    let is_attacked = variants.iter().any(|it| it.scenario.organisation.adversary.is_some());
+    let compute = |request: &BriefRequest| {
+        let bar = ComparisonBar::new(trials, 1 + u64::from(is_attacked), !args.quick);
+        let analysis = AnalysisOptions {
+            priorities: priority,
+            checks_ranges: !args.quick,
+            finds_example: options.for_researchers,
+            on_honest_runs: &|authority| bar.show_first_figures(1, authority),
+        };
+        BriefReport::compute_with(request, analysis, &options, &STOP, &mut |n| bar.advance_among(n))
     };
     // Only the appendix and the released keys of the JSON need each assumption halved and doubled.
     let halves = !args.quick && (args.json || options.for_researchers);
-    let report = run_with_progress(
+    let report = run_request(
         &variants,
         trials,
         if halves { SCREENING_RUNS } else { 0 },
@@ -279,13 +289,13 @@ fn heading(variants: &[Alternative]) -> Result<String, Error> {
     ))
 }
 
-/// Calls `compute` with a request for the variants and with a progress bar.
-fn run_with_progress<T>(
+/// Calls `compute` with a request for the variants.
+fn run_request<T>(
     variants: &[Alternative],
     trials: u64,
     screened: u64,
     threads: Option<NonZeroUsize>,
-    compute: impl FnOnce(&BriefRequest, &mut dyn FnMut(usize)) -> Result<Option<T>, Error>,
+    compute: impl FnOnce(&BriefRequest) -> Result<Option<T>, Error>,
 ) -> Result<T, Failure> {
     let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
     let numbers =
@@ -295,8 +305,7 @@ fn run_with_progress<T>(
     let request =
         BriefRequest { scenarios: &scenarios, numbers: &numbers, trials, screened, threads };
     run_options::install_handlers();
-    with_variant_bar(|progress| compute(&request, progress))?
-        .ok_or_else(run_options::nothing_written)
+    compute(&request)?.ok_or_else(run_options::nothing_written)
 }
 
 /// Runs `compare --assumptions`: prints the best rule set when each assumption is halved and
@@ -311,11 +320,10 @@ pub(crate) fn assumptions(
     out: Option<&Path>,
 ) -> Result<ExitCode, Failure> {
     let names: Vec<String> = variants.iter().map(Alternative::title).collect();
-    let report =
-        run_with_progress(variants, trials, SCREENING_RUNS, threads, |request, progress| {
-            Ok(brief(request, &STOP, progress)?
-                .map(|results| AssumptionsReport::new(request, &names, &results)))
-        })?;
+    let report = run_request(variants, trials, SCREENING_RUNS, threads, |request| {
+        Ok(with_variant_bar(|progress| brief(request, &STOP, progress))?
+            .map(|results| AssumptionsReport::new(request, &names, &results)))
+    })?;
     let unit = variants[0].scenario.describe_value_unit();
     let output = Output::from_text(format!(
         "{}\n{unit}\n\n{}",

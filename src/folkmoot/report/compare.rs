@@ -4,10 +4,11 @@ use super::json::{self, merge};
 use super::{Alternative, invalid, number_format::distinct};
 use crate::error::Error;
 use crate::experiment::compare::{Change, Comparison, Contrast, Pair};
-use crate::metrics::{Column, Columns, Unit, waits_by_kind};
+use crate::metrics::{Column, Columns};
 use crate::runs::MODEL_VERSION;
 use crate::story::outcome_word;
-use folkmoot_study::experiment::finding::{benefit_metrics, headline_metrics, scope_metrics};
+use folkmoot_study::experiment::finding::quoted;
+use folkmoot_study::experiment::view::{ComparedRuleSets, SignificanceTest, View, default_metrics};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
@@ -35,39 +36,12 @@ pub struct CompareReport<'a> {
 /// # Errors
 /// When a rule set lacks a named metric.
 pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Vec<String>, Error> {
-    let columns: Vec<Columns> =
-        variants.iter().map(|variant| Columns::of(&variant.scenario)).collect();
+    let scenarios: Vec<_> = variants.iter().map(|variant| &variant.scenario).collect();
     if named.is_empty() {
-        let waits =
-            waits_by_kind(&variants.iter().map(|variant| &variant.scenario).collect::<Vec<_>>());
-        let is_shared = |column: &&Column| {
-            columns.iter().all(|others| others.all().any(|other| other.id == column.id))
-        };
-        let has_one_currency = variants
-            .iter()
-            .all(|variant| variant.scenario.shares_currency_with(&variants[0].scenario));
-        let is_comparable = |column: &&Column| {
-            column.is_plain() && (has_one_currency || column.unit != Unit::MeritPerMonth)
-        };
-        let plain = columns[0]
-            .all()
-            .filter(is_comparable)
-            .filter(is_shared)
-            .map(|column| column.id.clone());
-        let scenarios: Vec<_> = variants.iter().map(|variant| &variant.scenario).collect();
-        let mut headlines = headline_metrics(&scenarios);
-        headlines.extend(benefit_metrics(&scenarios).into_iter().filter(|_| has_one_currency));
-        let others = columns[0]
-            .all()
-            .filter(|it| !it.is_plain() && headlines.contains(&it.id))
-            .filter(is_shared);
-        return Ok(distinct(
-            plain
-                .chain(waits.into_iter().map(|(_, id)| id))
-                .chain(others.map(|it| it.id.clone()))
-                .chain(scope_metrics(&scenarios)),
-        ));
+        return Ok(default_metrics(&scenarios));
     }
+
+    let columns: Vec<Columns> = scenarios.into_iter().map(Columns::of).collect();
     for id in named {
         if let Some(at) =
             columns.iter().position(|columns| columns.all().all(|column| column.id != *id))
@@ -85,6 +59,24 @@ pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Ve
 }
 
 impl CompareReport<'_> {
+    /// Returns the rule sets with both comparisons, from which all findings come.
+    pub(crate) fn rule_sets(&self) -> ComparedRuleSets<'_> {
+        let has_chosen_metrics = self.has_chosen_metrics;
+        ComparedRuleSets {
+            scenarios: self.variants.iter().map(|variant| &variant.scenario).collect(),
+            names: self.variants.iter().map(|variant| quoted(&variant.title())).collect(),
+            n_runs: self.replicates,
+            stated: &self.comparison,
+            honest: self.honest.as_ref(),
+            test: SignificanceTest { has_chosen_metrics, ..SignificanceTest::USUAL },
+        }
+    }
+
+    /// Returns two rule sets as readers see them.
+    pub(crate) fn view(&self, pair: [usize; 2]) -> View {
+        self.rule_sets().view(pair)
+    }
+
     /// Returns the metric of a contrast.
     pub(crate) fn metric(&self, contrast: &Contrast) -> &Column {
         &self.comparison.standings[contrast.metric].metric
@@ -208,7 +200,7 @@ impl Serialize for CompareReport<'_> {
             "robustness": self.comparison.coverage,
             "scenarios": scenarios.collect::<Value>(),
             "metrics": metrics.collect::<Value>(),
-            "authority": self.authority(),
+            "authority": self.rule_sets().authority(),
         "pairs": pairs.iter().map(|pair| self.pair_json(pair)).collect::<Value>(),
         });
         object.serialize(serializer)

@@ -32,7 +32,6 @@
 pub mod brief;
 pub mod check;
 mod compare;
-pub(crate) mod compare_findings;
 pub(crate) mod discovery;
 pub(crate) mod evidence;
 pub mod explain;

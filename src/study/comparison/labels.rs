@@ -16,13 +16,13 @@ impl Criterion {
 
     /// Returns the small print that says what its values measure; may be empty.
     pub fn note(self) -> &'static str {
-        if self == Criterion::Taken { "to theft and audits" } else { note_of(self.id()) }
+        if self == Criterion::Taken { "less what is recovered" } else { note_of(self.id()) }
     }
 
     /// Returns its label for use inside a sentence.
     pub fn name(self) -> String {
         match self {
-            Criterion::Taken => "money lost".to_owned(),
+            Criterion::Taken => "theft and audit fees".to_owned(),
             Criterion::Failed => "chance of a standstill".to_owned(),
             _ => metrics::name(self.metric_id()),
         }

@@ -1,7 +1,13 @@
 //! Judges the differences between rule sets, once for every report.
 //!
+//! ```text
+//!   samples --> Comparison, honest and under attack --> ComparedRuleSets --> a View of each pair
+//! ```
+//!
 //! The public paths of these items are under [`crate::experiment`].
 
+#[doc(hidden)]
+pub mod alerts;
 #[doc(hidden)]
 pub mod authority;
 pub mod compare;
@@ -10,12 +16,16 @@ pub(crate) mod criterion;
 #[doc(hidden)]
 pub mod finding;
 mod labels;
+pub(crate) mod metrics;
 pub(crate) mod power_balance;
 #[doc(hidden)]
 pub mod priced_change;
 pub(crate) mod questions;
 pub mod robustness;
+mod rule_sets;
 mod significance;
+#[doc(hidden)]
+pub mod view;
 
 pub use credit::NoCredit;
 pub(crate) use criterion::COST_THRESHOLDS;

@@ -30,7 +30,7 @@ mod worker_cache;
 
 pub use crate::comparison::power_balance::measure_power;
 #[doc(hidden)]
-pub use crate::comparison::{authority, finding, priced_change};
+pub use crate::comparison::{authority, finding, priced_change, view};
 pub use crate::comparison::{compare, robustness};
 pub use counterfactual::{BESIDE, counterfactual};
 pub use execution::{Completion, Progress, RunOptions, RunRequest};

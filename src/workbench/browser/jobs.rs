@@ -7,7 +7,7 @@ use crate::rejection::Rejection;
 use crate::session::Session;
 use crate::take_home::{Extent, Page, Setup, Shell};
 use folkmoot_model::scenario::Scenario;
-use folkmoot_study::experiment::brief::{BriefRequest, Priorities};
+use folkmoot_study::experiment::brief::{AnalysisOptions, BriefRequest, Priorities};
 use folkmoot_study::experiment::front::{self, FrontRequest, SCREENING_RUNS};
 use folkmoot_study::export::brief::html;
 use folkmoot_study::export::brief::report::{BriefReport, PageOptions};
@@ -113,7 +113,10 @@ fn brief(session: &Session, shell: &Shell, date: &str) -> Result<Value, Rejectio
     };
     let report = BriefReport::compute_with(
         &request,
-        (Priorities::default(), true),
+        AnalysisOptions {
+            finds_example: false,
+            ..AnalysisOptions::whole(Priorities::default(), true)
+        },
         &options,
         &NEVER,
         &mut |_| (),

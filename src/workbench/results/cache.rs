@@ -26,12 +26,12 @@ struct Entry {
 }
 
 impl Entry {
-    /// Estimates the memory: a trial has about 40 values and 5 more for each group, and a logged
+    /// Estimates the memory: a trial has about 100 values and 10 more for each group, and a logged
     /// request takes about 1 kB.
     fn bytes(&self) -> usize {
         let n_requests = self.log.iter().flat_map(|log| &log.runs).map(Vec::len).sum::<usize>();
         let n_amounts = self.courses.len().min(N_CHARTED_RUNS) * N_DATES as usize;
-        self.trials.n() * 16 * (40 + 5 * self.n_groups) + 8 * n_amounts + 1_000 * n_requests
+        self.trials.n() * 16 * (100 + 10 * self.n_groups) + 8 * n_amounts + 1_000 * n_requests
     }
 }
 

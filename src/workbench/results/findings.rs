@@ -5,11 +5,12 @@
 //! part over the criteria. By the union bound, the chance that a draft without any effect is ever
 //! given a finding is at most 5 %, as far as Student's p values hold.
 
-use folkmoot_base::stats::holm;
-
+use folkmoot_model::metrics::NET_LOSS;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::experiment::brief::{Criterion, Trials};
-use folkmoot_study::experiment::finding::{Finding, Findings};
+use folkmoot_study::experiment::finding::{Finding, Findings, Role};
+use folkmoot_study::experiment::robustness::Worlds;
+use folkmoot_study::experiment::view::SignificanceTest;
 
 /// The numbers of trials at which results are published.
 pub(crate) const LOOKS: [usize; 6] = [25, 50, 100, 200, 400, MAX_TRIALS];
@@ -23,12 +24,31 @@ pub(crate) const MIN_TRIALS: usize = 50;
 const INTERIM_LEVEL: f64 = 0.0025;
 const FINAL_LEVEL: f64 = 0.04;
 
-/// Returns the findings from the baseline to the draft.
-pub(crate) fn findings_of(trials: &Trials, scenarios: [&Scenario; 2]) -> Findings {
-    let all = trials.findings([0, 1], &scenarios);
-    let p_values: Vec<_> = all.iter().map(|it| it.paired.p.unwrap_or(1.0)).collect();
-    let judged = all.into_iter().zip(significance(&p_values, trials.n()));
-    judged.map(|(finding, is_significant)| Finding { is_significant, ..finding }).collect()
+const STOLEN_SUM: &str = "money_diverted";
+
+/// Returns the findings of `compare` from the baseline to the draft, at the level of this look.
+pub(crate) fn findings_of(
+    trials: &Trials,
+    scenarios: [&Scenario; 2],
+    worlds: Option<&Worlds>,
+) -> Findings {
+    let findings = trials.findings(scenarios, worlds, test_after(trials.n()));
+
+    // The released figure `money_lost` adds audit fees to the theft. No sentence quotes it, and it
+    // is significant only if one of its parts is.
+    let mut total = trials.criterion_difference(Criterion::Taken, [0, 1], &scenarios);
+    if let Some(total) = &mut total {
+        let mut parts = findings.theft().into_iter().chain(findings.get("control_cost"));
+        total.is_significant &= parts.any(|part| part.is_significant);
+        total.quantity.role = Role::Other;
+    }
+    findings.iter().cloned().chain(total).collect()
+}
+
+/// Returns the finding on the money stolen, as a sum unless some of it is recovered.
+pub(crate) fn theft_of(findings: &Findings) -> Option<&Finding> {
+    let theft = findings.theft()?;
+    if theft.quantity.id == NET_LOSS { Some(theft) } else { findings.get(STOLEN_SUM) }
 }
 
 /// Returns the finding on a criterion: that on the scope, if one takes its place.
@@ -39,18 +59,23 @@ pub(crate) fn finding_on(findings: &Findings, row: Criterion) -> Option<&Finding
 /// Returns the criterion of a finding, or the one whose place it takes; `None` for any other.
 pub(crate) fn row_of(finding: &Finding) -> Option<Criterion> {
     let id = &finding.quantity.id;
+    if finding.quantity.is_theft() || id == STOLEN_SUM {
+        return Some(Criterion::Taken);
+    }
+
     let is_it = |row: &Criterion| row.id() == id || row.in_scope().is_some_and(|it| it.id() == *id);
     Criterion::EVERY.iter().copied().find(is_it)
 }
 
-/// Returns whether a finding is worth a headline. What teams decide alone only repeats the rule that was set.
+/// Returns whether a finding is worth a headline. What teams decide alone only repeats the rule that was set,
+/// and the bars show the voting power of each group.
 pub(crate) fn is_outcome(finding: &Finding) -> bool {
-    row_of(finding) != Some(Criterion::Autonomy)
+    row_of(finding) != Some(Criterion::Autonomy) && finding.quantity.group.is_none()
 }
 
 /// Returns what the meeting view calls a criterion.
 pub(crate) fn label_of(row: Criterion) -> &'static str {
-    if row == Criterion::Harmful { "Share of weak requests that get through" } else { row.label() }
+    if row == Criterion::Harmful { "Share of harmful requests that pass" } else { row.label() }
 }
 
 /// Formats the level of a criterion on one side, as the sentences give it.
@@ -77,10 +102,14 @@ pub(crate) fn answer(findings: &Findings, is_final: bool) -> [String; 3] {
     [answer.title, answer.assurance, answer.counterpart]
 }
 
-/// Returns which of the p values of one look are significant.
-fn significance(p_values: &[f64], n_trials: usize) -> Vec<bool> {
-    let level = if n_trials < MAX_TRIALS { INTERIM_LEVEL } else { FINAL_LEVEL };
-    holm(p_values).into_iter().map(|p| n_trials >= MIN_TRIALS && p <= level).collect()
+/// Returns the test of the look after so many trials.
+fn test_after(n_trials: usize) -> SignificanceTest {
+    let level = match n_trials {
+        ..MIN_TRIALS => 0.0,
+        MIN_TRIALS..MAX_TRIALS => INTERIM_LEVEL,
+        _ => FINAL_LEVEL,
+    };
+    SignificanceTest { level, ..SignificanceTest::USUAL }
 }
 
 #[cfg(test)]
@@ -101,14 +130,10 @@ mod tests {
                     .collect::<Vec<_>>()
             };
             let columns: Vec<_> = (0..n_criteria).map(&mut column).collect();
-            let p = |column: &Vec<f64>, n| {
-                paired(&vec![0.0; n], &column[..n], 0.95)
-                    .and_then(|it| it.p)
-                    .expect("there are pairs")
-            };
             LOOKS.into_iter().any(|n| {
-                significance(&columns.iter().map(|it| p(it, n)).collect::<Vec<_>>(), n)
-                    .contains(&true)
+                let family: Vec<_> =
+                    columns.iter().map(|it| paired(&vec![0.0; n], &it[..n], 0.95)).collect();
+                test_after(n).apply(&family).contains(&true)
             })
         };
         (0..n_comparisons).filter(has_finding).count() as f64 / n_comparisons as f64

@@ -1,7 +1,7 @@
 //! One look at the trials: the headline, the table of criteria, the balance of power and the
 //! timeline.
 
-use super::findings::{LOOKS, MAX_TRIALS, MIN_TRIALS, answer, findings_of, level, row_of};
+use super::findings::{LOOKS, MAX_TRIALS, MIN_TRIALS, answer, level, row_of};
 use crate::session::Pair;
 use folkmoot_base::format;
 use folkmoot_base::format::distinct;
@@ -36,9 +36,8 @@ const NEGLIGIBLE_SIZE: f64 = 0.01;
 /// The rows of the presentation.
 const N_PRESENTED: usize = 3;
 
-pub(crate) fn frame(pair: &Pair, trials: &Trials) -> Value {
+pub(crate) fn frame(pair: &Pair, trials: &Trials, findings: &Findings) -> Value {
     let scenarios = pair.scenarios();
-    let findings = findings_of(trials, pair.scenarios());
     let balances = [0, 1].map(|set| trials.power_balance(set, scenarios[set]));
     let has_value = |row: &Criterion| {
         (0..2).any(|set| {
@@ -92,9 +91,9 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials) -> Value {
         "status": if n < MAX_TRIALS { format!("{n} of {} runs", format::count(MAX_TRIALS)) } else { format!("{} runs", format::count(n)) },
         "method": format!("Means of {} simulated runs of {}. Not a forecast. {}", format::count(n), duration_words(days), scenarios[0].describe_value_unit()),
         "failures": (n_failed > 0).then(|| format!("{n_failed} runs failed and are left out; `folkmoot run` reports the cause.")),
-        "headline": with_alerts(pair, trials, headline(pair, trials, &findings)),
+        "headline": with_alerts(pair, trials, headline(pair, trials, findings)),
         "assumption": assumption(scenarios[1]),
-        "rows": rows.iter().map(|row| table_row(*row, [trials, &first_look], &findings, scenarios[1])).collect::<Value>(),
+        "rows": rows.iter().map(|row| table_row(*row, [trials, &first_look], findings, scenarios[1])).collect::<Value>(),
         "presented": presented.iter().take(N_PRESENTED).map(|row| row.id()).collect::<Value>(),
         "narrowing": main.and_then(row_of).map(|row| narrowing(trials, row)),
         "power": { "headline": balances[1].headline(), "groups": power_rows(&balances) },

@@ -137,7 +137,8 @@ impl Runner {
             if !cfg!(target_family = "wasm") {
                 publish("summary", json!(self.look(task, n, stop)?.summary()));
             }
-            publish("results", frame::frame(pair, &self.compare(scenarios, n, stop)?.trials));
+            let Comparison { trials, findings, .. } = self.compare(scenarios, n, stop)?;
+            publish("results", frame::frame(pair, &trials, &findings));
         }
         if matches!(step, Step::First) {
             let logs = self.cache.logs(scenarios, stop)?;
@@ -156,14 +157,14 @@ impl Runner {
         stop: &AtomicBool,
         publish: Publish,
     ) -> Result<(), Halt> {
-        let mut trials = self.compare(scenarios, MAX_TRIALS, stop)?.trials;
+        let Comparison { mut trials, findings, .. } = self.compare(scenarios, MAX_TRIALS, stop)?;
         if let Some(worlds) = self.worlds(scenarios) {
-            let rows = robustness::ranked_rows(&trials, scenarios);
+            let rows = robustness::ranked_rows(&findings);
             let owned = scenarios.map(Scenario::clone);
             RangeRunner { scenarios: &owned, threads: self.threads, stop }
                 .add_tipping_points(&mut trials, worlds, robustness::SIDES, &rows)?
                 .ok_or(None)?;
-            publish("robustness", robustness::panel(&trials, scenarios));
+            publish("robustness", robustness::panel(&trials, &findings, scenarios));
         }
         Ok(())
     }
@@ -254,8 +255,11 @@ impl Runner {
         stop: &AtomicBool,
     ) -> Result<Comparison<'s>, Halt> {
         let (mut trials, courses) = self.cache.side_by_side(scenarios, n, stop)?;
-        self.worlds(scenarios).into_iter().for_each(|worlds| trials.judge(worlds));
-        Ok(Comparison::new(scenarios, trials, courses))
+        let worlds = self.worlds(scenarios);
+        if let Some(worlds) = worlds {
+            trials.judge(worlds);
+        }
+        Ok(Comparison::new(scenarios, trials, courses, worlds))
     }
 
     fn look<'t>(

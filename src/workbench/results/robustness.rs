@@ -1,24 +1,28 @@
 //! The panel "Does it hold?": the main difference across the plausible sets of assumptions.
 
-use super::findings::{findings_of, row_of};
+use super::findings::row_of;
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::experiment::brief::{Criterion, Trials};
+use folkmoot_study::experiment::finding::Findings;
 use serde_json::{Value, json};
 
 /// The baseline and the draft.
 pub(crate) const SIDES: [usize; 2] = [0, 1];
 
 /// Returns the criteria that may get a tipping point, the most important first.
-pub(crate) fn ranked_rows(trials: &Trials, scenarios: [&Scenario; 2]) -> Vec<Criterion> {
-    distinct(findings_of(trials, scenarios).iter().filter_map(row_of))
+pub(crate) fn ranked_rows(findings: &Findings) -> Vec<Criterion> {
+    distinct(findings.iter().filter_map(row_of))
 }
 
 /// Returns in how many sets each side leads in the main difference, a tipping point, and what to
 /// find out first.
-pub(crate) fn panel(trials: &Trials, [baseline, draft]: [&Scenario; 2]) -> Value {
-    let findings = findings_of(trials, [baseline, draft]);
+pub(crate) fn panel(
+    trials: &Trials,
+    findings: &Findings,
+    [baseline, draft]: [&Scenario; 2],
+) -> Value {
     let (question, cells) = findings.quotable().next().and_then(|main| Some((main, main.robustness.as_ref()?))).map_or_else(
         || ("No difference counts".to_owned(), Vec::new()),
         |(main, found)| {
@@ -36,13 +40,9 @@ pub(crate) fn panel(trials: &Trials, [baseline, draft]: [&Scenario; 2]) -> Value
             (format!("{} under other plausible assumptions", capital(&main.quantity.label)), cells)
         },
     );
-    let tipping = findings.iter().find_map(|finding| {
-        let causes = &finding.robustness.as_ref()?.depends_on;
-        Some(format!(
-            "{}: {}",
-            capital(&finding.quantity.label),
-            causes.iter().find_map(|cause| cause.text.as_ref())?
-        ))
+    let tipping = ranked_rows(findings).into_iter().find_map(|row| {
+        let (label, text) = trials.describe_tipping_point(row, SIDES, baseline)?;
+        Some(format!("{}: {text}", capital(&label)))
     });
     let unused = (draft.ranges != baseline.ranges)
         .then_some("The [ranges] of the baseline apply; pin the draft to use its own");

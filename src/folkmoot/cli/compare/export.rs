@@ -8,11 +8,11 @@ use crate::experiment::robustness::{SampleSize, SecondHalf, Verdict};
 use crate::export::{Arrow, Chart, FindingSpread, Picture, RuleSetSummary};
 use crate::folder::{csv_table, stems};
 use crate::report::CompareReport;
-use crate::report::compare_findings::View;
 use crate::story::outcome_word;
 use crate::text::capital;
 use folkmoot_study::experiment::authority::side_name;
 use folkmoot_study::experiment::finding::{Finding, attack_notice, quoted};
+use folkmoot_study::experiment::view::View;
 
 const CONTRASTS: &str = "contrasts.csv";
 const CHANGES_FILE: &str = "changes.csv";
@@ -30,7 +30,7 @@ pub(crate) fn attach_files<'r>(
     let output = output
         .file(CONTRASTS, contrasts(&report.comparison, &names))
         .file(CHANGES_FILE, changes_table(report));
-    let tables = report.authority().files(&names).into_iter();
+    let tables = report.rule_sets().authority().files(&names).into_iter();
     let output = tables.fold(output, |output, (name, content)| output.file(name, content));
     let output =
         output.superseding(&["plots/contrasts", "plots/verdicts", "plots/power.", "plots/front."]);
@@ -72,7 +72,7 @@ fn rule_set_plots<'t>(
         report.replicates, first.seed
     );
     let mut plots = Picture::of_rule_sets(&sets.collect::<Vec<_>>(), &note, command);
-    let authority = report.authority();
+    let authority = report.rule_sets().authority();
     if !authority.say.is_empty() {
         let last = report.variants.len() - 1;
         let names = report.variants.iter().enumerate().map(|(set, it)| {

@@ -1,6 +1,7 @@
 //! `folkmoot compare`: compares rule sets with common random numbers.
 
 mod export;
+mod passes;
 mod robustness;
 mod screen;
 mod tactics;
@@ -8,12 +9,11 @@ mod text;
 
 use super::arguments::shared_habits::SharedHabits;
 use super::command_line::{Line, file_name};
-use super::run_options::{self, STOP};
+use super::run_options;
 use super::scenario::EditOptions;
 use super::variant::{self, Files};
-use super::{EXIT_CODES, Failure, Output, brief, progress, result_folders};
-use crate::error::Error;
-use crate::experiment::compare::{self as experiment, CompareRequest};
+use super::{EXIT_CODES, Failure, Output, brief, result_folders};
+use crate::experiment::compare::CompareRequest;
 use crate::folder::CHECKPOINT;
 use crate::report::json::merge;
 use crate::report::{CompareReport, compared_metrics};
@@ -21,8 +21,7 @@ use crate::scenario::MOST_RUNS;
 use crate::stress::Halt;
 use crate::stress::tactics::sincere;
 use folkmoot_model::story::authority::AuthorityTable;
-use folkmoot_study::command_line::without_attack;
-use folkmoot_study::experiment::finding::{benefit_metrics, headline_metrics, scope_metrics};
+use passes::Passes;
 use robustness::Depth;
 use serde_json::json;
 use std::path::PathBuf;
@@ -66,7 +65,8 @@ members face the same ideas. They also use its unit of value. The columns are:
   pairing     how many times more runs independent sampling would need for the same precision: about
               1 if the bodies differ, often 10 or more for a change within one mechanism
   p           two-sided p value (McNemar's for yes/no metrics), Holm-adjusted over all metrics and
-              pairs; a difference is significant if p is at most 0.05
+              pairs; a difference is significant if p is at most 0.05. A finding is adjusted over
+              the findings on its pair alone, so it can count where p is a little larger
   best        share of runs in which each rule set is best; ties are split. `no credit` if the lead
               comes from doing less, running out of money or missing quorums
 
@@ -196,23 +196,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let (mut kept, before) =
         opened.map_or((None, Vec::new()), |(kept, before)| (Some(kept), before));
     run_options::install_handlers();
-    let mut n = before.len() as u64;
-    let bar = progress::replicate_bar(replicates, n);
-    let outcome = experiment::compare(&contest, before, &STOP, &mut |round| {
-        bar.inc(1);
-        n += 1;
-        kept.as_mut().map_or(Ok(()), |kept| kept.keep(round))
-    });
-    bar.finish_and_clear();
-    let comparison = outcome?.ok_or_else(|| interruption_failure(args, n, replicates))?;
-    let mut report = CompareReport {
-        variants: &variants,
-        replicates,
-        comparison,
-        has_chosen_metrics: !args.metrics.is_empty(),
-        honest: None,
-    };
-    let all = args.all || report.has_chosen_metrics;
+
+    let has_chosen_metrics = !args.metrics.is_empty();
+    let all = args.all || has_chosen_metrics;
     let depth = if args.no_verdicts || replicates < robustness::MIN_REPLICATES {
         Depth::Unchecked
     } else if all || args.json || args.out.is_some() {
@@ -220,14 +206,19 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     } else {
         Depth::Verdicts
     };
-    complete(&contest, &mut report, depth)?
-        .ok_or_else(|| interruption_failure(args, n, replicates))?;
-    let command = reproducing_command(args, &report);
-    let tactics = match args.tactics.then(|| tactics::Check::run(&contest, &report)).transpose() {
-        Ok(check) => check,
-        Err(Halt::Fault(error)) => return Err(error.into()),
-        Err(Halt::Interruption) => return Err(interruption_failure(args, n, replicates)),
+    let mut passes = Passes { request: &contest, checkpoint: kept.as_mut(), n_done: 0 };
+    let outcome = passes.run(&variants, before, has_chosen_metrics, depth);
+    let n = passes.n_done;
+    let failure = |halt: Halt| match halt {
+        Halt::Fault(error) => error.into(),
+        Halt::Interruption => interruption_failure(args, n, replicates),
     };
+    let report = outcome.map_err(failure)?;
+
+    let command = reproducing_command(args, &report);
+    let tactics = args.tactics.then(|| tactics::Check::run(&contest, &report));
+    let tactics = tactics.transpose().map_err(failure)?;
+
     let text = || {
         let tactics = tactics.iter().map(|check| check.render(&report));
         let details = all.then(|| text::render(&report));
@@ -255,32 +246,6 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     } else {
         0
     }))
-}
-
-/// Adds the comparison with nobody dishonest and the verdicts; `None` if it was interrupted.
-fn complete(
-    request: &CompareRequest,
-    report: &mut CompareReport,
-    depth: Depth,
-) -> Result<Option<()>, Error> {
-    let is_attacked = request.scenarios.iter().any(|it| it.organisation.adversary.is_some());
-    let honest = (is_attacked && !report.has_chosen_metrics)
-        .then(|| request.scenarios.iter().map(without_attack).collect::<Option<Vec<_>>>());
-    if let Some(scenarios) =
-        honest.flatten().filter(|all| all.iter().any(|it| it.resolved != all[0].resolved))
-    {
-        let all = Vec::from_iter(&scenarios);
-        let headlines =
-            [headline_metrics(&all), benefit_metrics(&all), scope_metrics(&all)].concat();
-        let metrics: Vec<_> =
-            request.metrics.iter().filter(|id| headlines.contains(id)).cloned().collect();
-        let request = CompareRequest { scenarios: &scenarios, metrics: &metrics, ..*request };
-        report.honest = experiment::compare(&request, Vec::new(), &STOP, &mut |_| Ok(()))?;
-        if report.honest.is_none() || robustness::check(&request, report, true, depth)?.is_none() {
-            return Ok(None);
-        }
-    }
-    robustness::check(request, report, false, depth)
 }
 
 /// An interruption, and what is left.

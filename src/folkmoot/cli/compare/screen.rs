@@ -8,11 +8,11 @@ use crate::cli::trace_text::wrapped;
 use crate::experiment::robustness::Verdict;
 use crate::export::brief::numbers::duration_words;
 use crate::report::CompareReport;
-use crate::report::compare_findings::View;
 use crate::text::message_line;
-use folkmoot_base::format::{count_of, distinct};
+use folkmoot_base::format::count_of;
 use folkmoot_study::experiment::authority::Authority;
 use folkmoot_study::experiment::finding::{Finding, Remark};
+use folkmoot_study::experiment::view::{View, heading};
 
 /// What fits three lines.
 const MAX_ANSWER_LENGTH: usize = 280;
@@ -32,7 +32,7 @@ const LEGEND: [(Verdict, &str); 3] = [
 /// Renders the screen; with `all` findings, it may be longer.
 pub(super) fn render(report: &CompareReport, habits: &str, all: bool) -> String {
     let views: Vec<_> = (1..report.variants.len()).map(|other| report.view([0, other])).collect();
-    let authority = report.authority();
+    let authority = report.rule_sets().authority();
     let table = |n_rows: usize| {
         if report.has_chosen_metrics { String::new() } else { changed_rows(&authority, n_rows) }
     };
@@ -137,16 +137,9 @@ fn section(view: &View, rules: &str, most: usize) -> String {
     text.extend(lines.next());
     let mut who_gains = view.who_gains.clone();
     for (block, rows) in view.blocks.iter().zip(&shown) {
-        text += &paragraph(
-            &[format!("If {}", block.attack.as_deref().unwrap_or("everybody is honest"))],
-            "",
-        );
+        text += &paragraph(&[heading(block.attack.as_deref())], "");
         text.extend(lines.by_ref().take(rows.len()));
-        let reasons = rows
-            .iter()
-            .filter(|it| it.counts())
-            .filter_map(|it| it.describe_missing_credit([from, to]));
-        let reasons = distinct(reasons).into_iter().map(|why| format!("No credit: {why}."));
+        let reasons = view.describe_missing_credit(rows);
         let notes: Vec<_> =
             block.alerts.iter().cloned().chain(reasons).chain(who_gains.take()).collect();
         text.extend((!notes.is_empty()).then(|| paragraph(&notes, "  ")));

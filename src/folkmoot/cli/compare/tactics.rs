@@ -57,7 +57,7 @@ impl Check {
             compare(&request, Vec::new(), &STOP, &mut |_| Ok(()))?.ok_or(Halt::Interruption)?;
         let repeated = |other: usize| {
             let [before, after] =
-                [first, &again].map(|it| report.block(it, [0, other], false).findings);
+                [first, &again].map(|it| report.rule_sets().block(it, [0, other], false).findings);
             let leading = before.quotable().filter(|it| !it.quantity.is_theft()).take(N_LEADING);
             let new = after
                 .quotable()

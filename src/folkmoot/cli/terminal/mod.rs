@@ -1,6 +1,7 @@
 //! Input and output of the process: messages, progress, signals, failures and the choice between
 //! text and JSON.
 
+pub(super) mod comparison_bar;
 pub(super) mod failure;
 pub(super) mod messages;
 pub(super) mod output;

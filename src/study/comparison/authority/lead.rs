@@ -1,19 +1,40 @@
-//! The sentences that lead a comparison: which requests are concerned, where the say moves, and the
-//! largest gain and price. Each is a fixed form with slots for names and numbers.
+//! The sentences that lead a comparison: which requests are concerned, how their waits change, and
+//! where voting power moves. Each is a fixed form with slots for names and numbers.
 
 use super::layout::{MIN_REQUESTS, count_in_words};
-use super::{Authority, Segment};
+use super::{Authority, Segment, side_name};
 use crate::comparison::Criterion;
-use crate::comparison::finding::{Findings, Theme};
+use crate::quantity::rounded;
 use folkmoot_base::format::{whole_percent, with_noun};
 use folkmoot_model::scenario::Scenario;
 
 impl Authority {
-    /// Returns up to three sentences on a rule set against the first.
-    pub fn lead(&self, set: usize, findings: &Findings) -> Vec<String> {
-        let shift = self.describe_shift(set);
-        let trade = findings.describe_trade(shift.as_ref().map(|_| Theme::Power));
-        [Some(self.describe_scope()), shift, Some(trade)].into_iter().flatten().collect()
+    /// Says for each changed row how its wait differs from that under the first rule set.
+    pub fn describe_waits(&self) -> Vec<String> {
+        let days = |wait: f64| with_noun(rounded(wait, 0), "day");
+        let mut lines = Vec::new();
+
+        for at in self.changed_rows() {
+            let wait = |set: usize| {
+                self.figures[at][set].filter(|it| it.n_requests >= MIN_REQUESTS)?.wait_days
+            };
+            for set in 1..self.n_sets() {
+                let Some((before, after)) = wait(0).zip(wait(set)) else { continue };
+                let change = if (after - before).abs() <= Criterion::Wait.threshold(0.0) {
+                    format!("stays at about {}", days(before))
+                } else {
+                    let verb = if after < before { "falls" } else { "rises" };
+                    format!("{verb} from {} to {}", days(before), rounded(after, 0))
+                };
+
+                let mut label = self.table.rows[at].label();
+                if self.n_sets() > 2 {
+                    label += &format!(" ({})", side_name(set, self.n_sets()));
+                }
+                lines.push(format!("{label}: the wait {change}."));
+            }
+        }
+        lines
     }
 
     /// Says which requests the rule sets treat differently, and how many they are.

@@ -10,7 +10,7 @@ use folkmoot_model::scenario::Scenario;
 
 /// Returns the metrics that decide what earns credit, and the month in which the money runs out.
 /// Every comparison measures them.
-pub(super) fn evidence_metrics() -> impl Iterator<Item = String> {
+pub(crate) fn evidence_metrics() -> impl Iterator<Item = String> {
     Evidence::ROWS
         .into_iter()
         .map(Criterion::id)
@@ -22,7 +22,7 @@ pub(super) fn evidence_metrics() -> impl Iterator<Item = String> {
 pub(super) fn withhold_credit(
     pairs: &mut [Pair],
     metrics: &[Column],
-    scenarios: &[Scenario],
+    scenarios: &[&Scenario],
     samples: &[Sample],
 ) {
     let typical = |set: usize, row: Criterion| mean(&samples[set].values(row.id()));
@@ -37,7 +37,7 @@ pub(super) fn withhold_credit(
             .and_then(significant_increase)
             .is_some_and(|gap| gap > row.threshold(largest_value))
     };
-    let fundings: Vec<_> = scenarios.iter().map(Funding::of).collect();
+    let fundings: Vec<_> = scenarios.iter().copied().map(Funding::of).collect();
     let evidence = Evidence { is_behind: &is_behind, mean: &typical, fundings: &fundings };
     for Pair { of: [a, b], contrasts, .. } in pairs {
         for contrast in contrasts {

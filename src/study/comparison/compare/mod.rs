@@ -14,6 +14,7 @@ mod changed_outcomes;
 mod checkpoint;
 mod contrasts;
 mod credit;
+mod findings;
 mod proposal_history;
 mod robustness;
 
@@ -21,6 +22,7 @@ pub use super::LEVEL;
 pub use changed_outcomes::{Change, Changes, Example};
 pub use contrasts::{contrasts, differences};
 pub(crate) use contrasts::{differences_table, read_differences};
+pub(crate) use credit::evidence_metrics;
 pub use proposal_history::{Fates, ProposalOutcome, StageResult};
 #[doc(hidden)]
 pub use robustness::RangeCheck;
@@ -126,6 +128,55 @@ pub struct Comparison {
 }
 
 impl Comparison {
+    /// Compares one sample of each rule set in these metrics. The samples must also have the metrics
+    /// that decide what earns credit. The fates of proposals and the balances of power stay empty.
+    pub(crate) fn of_samples(
+        scenarios: &[&Scenario],
+        ids: &[String],
+        samples: &[Sample],
+    ) -> Comparison {
+        let columns = Columns::of(scenarios[0]).with_scope(scenarios[0], &[]);
+        let column = |id: &String| columns.all().find(|column| column.id == *id).cloned();
+        let metrics: Vec<Column> = ids.iter().filter_map(column).collect();
+        let mut pairs: Vec<Pair> =
+            all_pairs(samples.len()).map(|of| contrast_pair(of, &metrics, samples)).collect();
+
+        let family: Vec<Option<Paired>> =
+            pairs.iter().flat_map(|pair| &pair.contrasts).map(|contrast| contrast.paired).collect();
+        let contrasts = pairs.iter_mut().flat_map(|pair| &mut pair.contrasts);
+        for (contrast, p_holm) in contrasts.zip(holm_adjusted(&family)) {
+            contrast.p_holm = p_holm;
+        }
+        credit::withhold_credit(&mut pairs, &metrics, scenarios, samples);
+
+        let measured = scenarios.iter().zip(samples);
+        Comparison {
+            standings: metrics.into_iter().map(|it| score_rule_sets(it, samples)).collect(),
+            pairs,
+            failed: samples.iter().map(Sample::n_failed).collect(),
+            balances: Vec::new(),
+            summaries: measured.map(|(scenario, sample)| summarise(scenario, sample)).collect(),
+            coverage: None,
+        }
+    }
+
+    /// Returns the mean of a metric under a rule set; `None` if no run has a value.
+    pub(super) fn mean(&self, set: usize, id: &str) -> Option<f64> {
+        Some(self.summaries.get(set)?.get(id)?.mean)
+    }
+
+    /// Returns the larger mean of the money paid in under two rule sets, if it was measured.
+    pub(super) fn paid_in(&self, pair: [usize; 2]) -> Option<f64> {
+        pair.into_iter().filter_map(|set| self.mean(set, "money_paid_in")).reduce(f64::max)
+    }
+
+    /// Returns who decides what under its rule sets, of which each had so many runs.
+    #[doc(hidden)]
+    pub fn authority(&self, scenarios: &[&Scenario], n_runs: u64) -> Authority {
+        let n_finished: Vec<u64> = self.failed.iter().map(|n_failed| n_runs - n_failed).collect();
+        Authority::new(scenarios, &n_finished, &|set, id| self.mean(set, id))
+    }
+
     /// Assembles the results of [`compare_columns`] for two rule sets; what only whole runs can
     /// tell stays empty.
     pub(crate) fn of_one_pair(metrics: Vec<(Scores, Option<Paired>)>) -> Comparison {
@@ -218,16 +269,10 @@ fn run_and_compare<W: FnMut(u64) -> Option<PairedReplicate>>(
     let n = contest.scenarios.len();
     let from = before.len() as u64;
     let mut samples = vec![Sample { metrics: contest.kept_metrics(), runs: Vec::new() }; n];
-    let pair = |of: [usize; 2]| Pair {
-        of,
-        contrasts: Vec::new(),
-        changes: Changes::default(),
-        find_out_first: None,
-    };
-    let mut pairs: Vec<Pair> = all_pairs(n).map(pair).collect();
+    let mut changes = vec![Changes::default(); all_pairs(n).count()];
     let mut take_in = |round: PairedReplicate| {
         samples.iter_mut().zip(round.runs).for_each(|(sample, run)| sample.runs.push(run));
-        pairs.iter_mut().zip(round.changes).for_each(|(pair, changes)| pair.changes.add(changes));
+        changes.iter_mut().zip(round.changes).for_each(|(all, more)| all.add(more));
     };
     before.into_iter().for_each(&mut take_in);
     let done = in_order(from..contest.replicates, pool, worker, |round: PairedReplicate| {
@@ -238,43 +283,29 @@ fn run_and_compare<W: FnMut(u64) -> Option<PairedReplicate>>(
     if from + done < contest.replicates {
         return Err(Halt::Interruption);
     }
-    let columns = Columns::of(&contest.scenarios[0]).with_scope(&contest.scenarios[0], &[]);
-    let column = |id: &String| columns.all().find(|column| column.id == *id).cloned();
-    let metrics: Vec<Column> = contest.metrics.iter().filter_map(column).collect();
-    for Pair { of: [a, b], contrasts, .. } in &mut pairs {
-        let differences = metrics.iter().map(|metric| {
-            samples[*a].difference(&samples[*b], &metric.id, metric.unit.kind(), LEVEL)
-        });
-        contrasts.extend(differences.enumerate().map(|(metric, paired)| Contrast {
-            metric,
-            paired,
-            p_holm: None,
-            no_credit: None,
-            robustness: None,
-        }));
+
+    let scenarios: Vec<&Scenario> = contest.scenarios.iter().collect();
+    let mut comparison = Comparison::of_samples(&scenarios, contest.metrics, &samples);
+    for (pair, changes) in comparison.pairs.iter_mut().zip(changes) {
+        pair.changes = changes;
     }
-    let family: Vec<Option<Paired>> =
-        pairs.iter().flat_map(|pair| &pair.contrasts).map(|contrast| contrast.paired).collect();
-    let contrasts = pairs.iter_mut().flat_map(|pair| &mut pair.contrasts);
-    contrasts.zip(holm_adjusted(&family)).for_each(|(contrast, p_holm)| contrast.p_holm = p_holm);
-    credit::withhold_credit(&mut pairs, &metrics, contest.scenarios, &samples);
-    let standings = metrics.into_iter().map(|metric| score_rule_sets(metric, &samples)).collect();
-    let measured = contest.scenarios.iter().zip(&samples).filter(|_| contest.compares_power());
-    let balances = measured.map(|(scenario, sample)| balance_of(scenario, sample)).collect();
-    let summaries = contest
-        .scenarios
-        .iter()
-        .zip(&samples)
-        .map(|(scenario, sample)| summarise(scenario, sample))
-        .collect();
-    Ok(Comparison {
-        standings,
-        pairs,
-        failed: samples.iter().map(Sample::n_failed).collect(),
-        balances,
-        summaries,
-        coverage: None,
-    })
+    if contest.compares_power() {
+        let measured = scenarios.iter().zip(&samples);
+        comparison.balances = measured.map(|(scenario, it)| balance_of(scenario, it)).collect();
+    }
+    Ok(comparison)
+}
+
+/// Returns the differences between the samples of two rule sets, not yet adjusted or judged.
+fn contrast_pair(of @ [a, b]: [usize; 2], metrics: &[Column], samples: &[Sample]) -> Pair {
+    let contrasts = metrics.iter().enumerate().map(|(at, metric)| Contrast {
+        metric: at,
+        paired: samples[a].difference(&samples[b], &metric.id, metric.unit.kind(), LEVEL),
+        p_holm: None,
+        no_credit: None,
+        robustness: None,
+    });
+    Pair { of, contrasts: contrasts.collect(), changes: Changes::default(), find_out_first: None }
 }
 
 fn summarise(scenario: &Scenario, sample: &Sample) -> BTreeMap<String, Summary> {

@@ -1,12 +1,15 @@
 //! Gives each difference of a comparison its verdict across the plausible assumptions.
 
-use super::{CompareRequest, Comparison, LEVEL};
+use super::{CompareRequest, Comparison};
 use crate::comparison::robustness::{
-    Batch, Checker, SampleSize, StatedDifference, Threshold, with_late_value,
+    Batch, Checker, SampleSize, StatedDifference, Threshold, Worlds, with_late_value,
 };
+use crate::comparison::significance::SignificanceTest;
 use crate::error::Error;
 use crate::runs::variants::{Evaluator, Halt, unless_interrupted};
 use folkmoot_base::stats::mean;
+use folkmoot_model::scenario::Scenario;
+use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 
 /// Runs that measure the money paid in, which hardly varies.
@@ -16,6 +19,7 @@ const N_RUNS_FOR_MONEY: u64 = 8;
 #[doc(hidden)]
 pub struct RangeCheck<'a> {
     pub size: SampleSize,
+    pub test: SignificanceTest,
     /// The numbers of the pair and of the metric of each difference that may get a tipping point,
     /// the most important first.
     pub important: &'a [[usize; 2]],
@@ -57,37 +61,66 @@ impl RangeCheck<'_> {
         };
         let checker = Checker { scenarios, measure: &measure, threads, stop };
 
-        let paid_in = money_paid_in(request, stop)?;
-        let mut findings = Vec::new();
-        for (at, pair) in comparison.pairs.iter().enumerate() {
-            for contrast in &pair.contrasts {
+        let is_money_measured = comparison.paid_in([0, 1]).is_some();
+        let paid_in = if is_money_measured { 0.0 } else { money_paid_in(request, stop)? };
+        let worlds = checker.run_worlds(self.size, &mut || seen(self.size.n_worlds + 1))?;
+        let differences = comparison.judge(&Vec::from_iter(scenarios), &worlds, self.test, paid_in);
+
+        let mut searched = Vec::new();
+        for (at, pair) in comparison.pairs.iter_mut().enumerate() {
+            for contrast in &mut pair.contrasts {
+                let place = [at, contrast.metric];
+                if let Some(rank) = self.important.iter().position(|other| *other == place)
+                    && let Some(found) = &mut contrast.robustness
+                {
+                    searched.push((rank, (&differences[&place], found)));
+                }
+            }
+        }
+        searched.sort_by_key(|(rank, _)| *rank);
+
+        let mut searched: Vec<_> = searched.into_iter().map(|(_, finding)| finding).collect();
+        checker.add_tipping_points(&worlds, &mut searched)
+    }
+}
+
+impl Comparison {
+    /// Gives each contrast its verdict. Returns the differences that were judged, by the numbers of
+    /// their pair and their metric.
+    ///
+    /// * `paid_in`: the money of the organisation, in case the comparison has not measured it.
+    pub(crate) fn judge(
+        &mut self,
+        scenarios: &[&Scenario],
+        worlds: &Worlds,
+        test: SignificanceTest,
+        paid_in: f64,
+    ) -> BTreeMap<[usize; 2], StatedDifference> {
+        let mut differences = BTreeMap::new();
+        for (at, pair) in self.pairs.iter().enumerate() {
+            let paid_in = self.paid_in(pair.of).unwrap_or(paid_in);
+            let results = test.apply_to_pair(self, pair, pair.of.map(|set| scenarios[set]));
+
+            for (contrast, result) in pair.contrasts.iter().zip(results) {
                 let Some(paired) = contrast.paired else { continue };
-                let metric = &comparison.standings[contrast.metric].metric;
-                let finding = StatedDifference {
+                let metric = &self.standings[contrast.metric].metric;
+                let difference = StatedDifference {
                     pair: pair.of,
                     metric: metric.id.clone(),
                     threshold: Threshold::of(&metric.id, metric.unit, paid_in),
                     paired,
-                    is_significant: contrast.p_holm.is_some_and(|p| p <= 1.0 - LEVEL),
+                    // A metric that is no finding is read in a table, beside its `p_holm`.
+                    is_significant: result.unwrap_or(test.accepts(contrast.p_holm)),
                 };
-                findings.push(([at, contrast.metric], finding));
+                differences.insert([at, contrast.metric], difference);
             }
         }
-        let worlds = checker.run_worlds(self.size, &mut || seen(self.size.n_worlds + 1))?;
-        let with_verdict =
-            |(place, finding)| worlds.judge(&finding).map(|found| (place, finding, found));
-        let mut judged: Vec<_> = findings.into_iter().filter_map(with_verdict).collect();
-        let rank = |place: &[usize; 2]| self.important.iter().position(|other| other == place);
-        judged.sort_by_key(|(place, ..)| rank(place));
-        let important = judged.iter_mut().filter(|(place, ..)| rank(place).is_some());
-        let mut important: Vec<_> =
-            important.map(|(_, finding, found)| (&*finding, found)).collect();
-        checker.add_tipping_points(&worlds, &mut important)?;
-        for ([pair, metric], _, found) in judged {
-            comparison.pairs[pair].contrasts[metric].robustness = Some(found);
+
+        for ([pair, metric], difference) in &differences {
+            self.pairs[*pair].contrasts[*metric].robustness = worlds.judge(difference);
         }
-        comparison.coverage = Some(worlds.coverage());
-        Ok(())
+        self.coverage = Some(worlds.coverage());
+        differences
     }
 }
 

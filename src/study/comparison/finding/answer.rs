@@ -65,6 +65,15 @@ impl Findings {
         self.iter().find(|it| it.quantity.id == id)
     }
 
+    /// Returns the finding on the money stolen, if any is.
+    pub fn theft(&self) -> Option<&Finding> {
+        self.iter().find(|it| {
+            it.quantity.is_theft()
+                && it.quantity.role == Role::Headline
+                && it.paired.a.max(it.paired.b) > 0.0
+        })
+    }
+
     /// Returns those that may be quoted as a reason for or against a rule set.
     pub fn quotable(&self) -> impl Iterator<Item = &Finding> {
         self.iter().filter(|it| it.is_quotable())

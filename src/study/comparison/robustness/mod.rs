@@ -312,6 +312,26 @@ impl Worlds {
         2 * self.runs.len() >= self.size.n_worlds
     }
 
+    /// Returns the worlds of other rule sets that were run in them, whose samples begin at `first`.
+    /// Assumptions that those lack, such as an adversary's, cannot be the cause of their verdicts.
+    pub(crate) fn of_others(&self, scenarios: &[Scenario], first: usize) -> Worlds {
+        let all = &self.ranges.assumptions;
+        let mut kept: Vec<usize> = (0..all.len()).collect();
+        if let Ok(own) = Ranges::of(scenarios) {
+            kept.retain(|at| own.assumptions.iter().any(|it| it.question == all[*at].question));
+        }
+
+        let mut runs = Vec::new();
+        for (draws, samples) in &self.runs {
+            let draws = kept.iter().map(|at| draws[*at]).collect();
+            runs.push((draws, samples[first..first + scenarios.len()].to_vec()));
+        }
+
+        let assumptions = kept.iter().map(|at| all[*at].clone()).collect();
+        let ranges = Ranges { assumptions, ..Ranges::default() };
+        Worlds { ranges, runs, refusal: self.refusal.clone(), ..*self }
+    }
+
     /// Returns, for each world, a sample of each rule set.
     pub(crate) fn samples(&self) -> impl Iterator<Item = &[Sample]> {
         self.runs.iter().map(|(_, samples)| samples.as_slice())

@@ -1,24 +1,76 @@
-//! The differences between trials, as findings.
+//! Compares the runs behind some trials as `compare` does, and words the released criteria.
 
+use super::robustness::HONEST_PART;
 use super::{Criterion, LEVEL, Trials};
-use crate::comparison::credit::criterion_like;
-use crate::comparison::finding::{Finding, Findings, benefit_metrics};
+use crate::comparison::compare::Comparison;
+use crate::comparison::finding::{Finding, Findings, attack_clause};
+use crate::comparison::robustness::Worlds;
+use crate::comparison::view::{SignificanceTest, finding_metrics, honest_rule_sets};
 use crate::quantity::{Quantity, Role};
+use crate::runs::variants::Sample;
 use folkmoot_base::stats::Kind;
-use folkmoot_model::metrics::WAIT_OF_KIND;
 use folkmoot_model::scenario::Scenario;
 
+/// The comparisons from which all findings of a brief come.
+#[doc(hidden)]
+pub struct Comparisons {
+    pub(crate) stated: Comparison,
+    pub(crate) honest: Option<Comparison>,
+}
+
+/// Compares one sample of each rule set, with verdicts if there are `worlds`.
+fn compare_samples(
+    scenarios: &[&Scenario],
+    samples: &[Sample],
+    worlds: Option<&Worlds>,
+    test: SignificanceTest,
+) -> Comparison {
+    // Rule sets that were run separately need not have measured the same.
+    let mut metrics = finding_metrics(scenarios);
+    metrics.retain(|id| samples.iter().all(|sample| sample.metrics.contains(id)));
+
+    let mut comparison = Comparison::of_samples(scenarios, &metrics, samples);
+    if let Some(worlds) = worlds {
+        comparison.judge(scenarios, worlds, test, 0.0);
+    }
+    comparison
+}
+
 impl Trials {
-    /// Returns the finding on a criterion from the first of two rule sets to the second; `None` if no
-    /// trial has a value under both. `scenarios` are those of all rule sets.
+    /// Compares the rule sets as they are, and with nobody dishonest.
+    pub(super) fn compare(&self, scenarios: &[Scenario], worlds: Option<&Worlds>) -> Comparisons {
+        let test = SignificanceTest::USUAL;
+        let stated = compare_samples(&Vec::from_iter(scenarios), &self.runs.stated, worlds, test);
+
+        let honest = honest_rule_sets(scenarios).map(|honest| {
+            let worlds = worlds.map(|all| all.of_others(&honest, HONEST_PART * self.sets()));
+            compare_samples(&Vec::from_iter(&honest), &self.runs.honest, worlds.as_ref(), test)
+        });
+        Comparisons { stated, honest }
+    }
+
+    /// Returns the findings on two rule sets as they are, with verdicts if there are `worlds`.
     #[doc(hidden)]
-    pub fn finding(
+    pub fn findings(
+        &self,
+        scenarios: [&Scenario; 2],
+        worlds: Option<&Worlds>,
+        test: SignificanceTest,
+    ) -> Findings {
+        let comparison = compare_samples(&scenarios, &self.runs.stated, worlds, test);
+        comparison.findings([0, 1], scenarios, attack_clause(&scenarios).as_ref(), test)
+    }
+
+    /// Returns the difference in a criterion, for the released rows that show it; `None` if no trial
+    /// has a value under both rule sets. `scenarios` are those of all rule sets.
+    #[doc(hidden)]
+    pub fn criterion_difference(
         &self,
         row: Criterion,
         pair: [usize; 2],
         scenarios: &[&Scenario],
     ) -> Option<Finding> {
-        let finding = self.finding_in(row.metric_id(), pair, scenarios)?;
+        let finding = self.row_difference(row.metric_id(), pair, scenarios)?;
         let leader = if (finding.paired.difference > 0.0) == row.is_more_better() {
             [pair[1], pair[0]]
         } else {
@@ -32,8 +84,8 @@ impl Trials {
         })
     }
 
-    /// As [`Trials::finding`], for a cost of controls or the wait for one kind of decision.
-    pub(crate) fn finding_in(
+    /// As [`Trials::criterion_difference`], by the id of a metric.
+    pub(crate) fn row_difference(
         &self,
         id: &str,
         pair @ [a, b]: [usize; 2],
@@ -49,57 +101,6 @@ impl Trials {
             attack: finding.attack.clone().filter(|_| self.includes_attack(id)),
             ..finding
         })
-    }
-
-    /// Returns the findings of which pages may speak, from the first of two rule sets to the second.
-    #[doc(hidden)]
-    pub fn findings(&self, pair: [usize; 2], scenarios: &[&Scenario]) -> Vec<Finding> {
-        let rows = Criterion::EVERY.iter().filter(|row| self.is_for_pages(**row));
-        let is_a_row = |id: &str| {
-            self.measures.is_wait_named && self.wait.as_ref().is_some_and(|(_, own)| own == id)
-        };
-        let waits = self
-            .waits_by_kind()
-            .filter(|id| !is_a_row(id))
-            .filter_map(|id| self.finding_in(id, pair, scenarios));
-        let of_scope = self.scope_ids().filter_map(|id| self.finding_on_scope(id, pair, scenarios));
-
-        let all =
-            rows.filter_map(|row| self.finding(*row, pair, scenarios)).chain(waits).chain(of_scope);
-        let mean = |side: usize, id: &str| self.mean_of_metric(pair[side], id);
-        all.map(|finding| finding.within_scope(pair.map(|set| scenarios[set]), &mean)).collect()
-    }
-
-    fn finding_on_scope(
-        &self,
-        id: &str,
-        pair @ [a, b]: [usize; 2],
-        scenarios: &[&Scenario],
-    ) -> Option<Finding> {
-        let finding = self.finding_in(id, pair, scenarios)?;
-        let leader = if finding.is_gain() == Some(true) { [b, a] } else { pair };
-        let no_credit = criterion_like(id).and_then(|row| self.no_credit(row, leader));
-        Some(Finding { no_credit, ..finding })
-    }
-
-    /// Returns the ids of the findings on the scope, if every rule set has them.
-    pub(super) fn scope_ids(&self) -> impl Iterator<Item = &str> {
-        let is_shared = |id: &&String| self.samples.iter().all(|it| it.metrics.contains(id));
-        self.measures.of_scope.iter().filter(is_shared).map(String::as_str)
-    }
-
-    /// Says who gains and who loses from the first of two rule sets to the second.
-    pub(crate) fn describe_beneficiaries(
-        &self,
-        pair: [usize; 2],
-        scenarios: &[&Scenario],
-    ) -> Option<String> {
-        let is_measured =
-            |id: &String| pair.iter().all(|set| self.samples[*set].metrics.contains(id));
-        let ids = benefit_metrics(&pair.map(|set| scenarios[set])).into_iter().filter(is_measured);
-        let findings: Findings =
-            ids.filter_map(|id| self.finding_in(&id, pair, scenarios)).collect();
-        findings.describe_beneficiaries(scenarios[pair[0]])
     }
 
     /// Returns what a criterion measures in these trials.
@@ -119,12 +120,5 @@ impl Trials {
             },
             _ => Quantity::of(&id, scenario),
         }
-    }
-
-    /// Returns the ids of the waits by kind of decision that every rule set has.
-    pub(super) fn waits_by_kind(&self) -> impl Iterator<Item = &str> {
-        let all = self.samples.iter().take(1).flat_map(|sample| &sample.metrics);
-        let is_shared = |id: &&String| self.samples.iter().all(|it| it.metrics.contains(id));
-        all.filter(|id| id.starts_with(WAIT_OF_KIND)).filter(is_shared).map(String::as_str)
     }
 }

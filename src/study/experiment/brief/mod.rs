@@ -33,6 +33,8 @@ pub use elimination::Shortlist;
 pub use example_proposal::{Attempt, End};
 
 pub use crate::comparison::questions::Respondent;
+#[doc(hidden)]
+pub use findings::Comparisons;
 pub use leads::LostLead;
 pub use priority::{Priorities, Priority};
 pub use recommendation::Recommendation;
@@ -41,17 +43,18 @@ pub use robustness::RangeRunner;
 pub use rule_change::Remedy;
 pub use trials::Trials;
 
-use crate::comparison::robustness::SampleSize;
+use crate::comparison::authority::Authority;
+use crate::comparison::robustness::{SampleSize, Worlds};
 use crate::error::Error;
 use crate::runs::Pool;
-use crate::runs::variants::{Halt, unless_interrupted};
+use crate::runs::variants::{Halt, Sample, unless_interrupted};
 use assumptions::{Assumption, questions};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Parameter, Scenario};
 use screening::Screening;
 use std::sync::atomic::AtomicBool;
 use trial_runner::TrialRunner;
-use trials::PowerDetail;
+use trials::{PowerDetail, authority_of};
 
 /// What is compared, and how closely.
 pub struct BriefRequest<'a> {
@@ -91,6 +94,30 @@ pub struct Brief {
     /// The choice if every lead under the stated assumptions counted, whether it holds or not.
     /// `asked`, `switches` and `change` are about this one.
     pub stated_choice: Recommendation,
+    /// The differences as `compare` finds them.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub comparisons: Comparisons,
+}
+
+/// What an analysis decides by, and what it includes.
+#[doc(hidden)]
+#[derive(Clone, Copy)]
+pub struct AnalysisOptions<'a> {
+    pub priorities: Priorities,
+    /// Whether differences get their verdicts.
+    pub checks_ranges: bool,
+    /// Whether to search for [`Brief::attempt`], which takes runs of its own.
+    pub finds_example: bool,
+    /// Is called once the honest runs are done, with the means to tabulate them.
+    pub on_honest_runs: &'a dyn Fn(&dyn Fn() -> Authority),
+}
+
+impl AnalysisOptions<'_> {
+    /// Returns the options of the released functions, which fill every field of a [`Brief`].
+    pub fn whole(priorities: Priorities, checks_ranges: bool) -> Self {
+        AnalysisOptions { priorities, checks_ranges, finds_example: true, on_honest_runs: &|_| () }
+    }
 }
 
 /// A question with its answers.
@@ -191,19 +218,24 @@ pub fn brief_by_priority(
     stop: &AtomicBool,
     seen: &mut dyn FnMut(usize),
 ) -> Result<Option<Brief>, Error> {
-    unless_interrupted(analyse_rule_sets(request, priorities, false, stop, seen))
+    unless_interrupted(analyse_rule_sets(
+        request,
+        AnalysisOptions::whole(priorities, false),
+        stop,
+        seen,
+    ))
 }
 
-/// Runs the analysis, with the verdicts if it `checks_ranges`.
+/// Runs the analysis.
 pub(crate) fn analyse_rule_sets(
     request: &BriefRequest,
-    priorities: Priorities,
-    checks_ranges: bool,
+    options: AnalysisOptions,
     stop: &AtomicBool,
     seen: &mut dyn FnMut(usize),
 ) -> Result<Brief, Halt> {
-    let runner =
-        TrialRunner::new(request.scenarios, priorities, request.threads, stop).with_thefts_apart();
+    let AnalysisOptions { priorities, checks_ranges, .. } = options;
+    let runner = TrialRunner::new(request.scenarios, priorities, request.threads, stop)
+        .with_thefts_apart(request.scenarios);
     let first_day: Vec<Vec<[Option<f64>; 2]>> =
         request.scenarios.iter().map(final_say::first_day).collect();
     let deciding: Vec<Option<usize>> =
@@ -221,13 +253,24 @@ pub(crate) fn analyse_rule_sets(
     let questions = pool.install(ask);
     let all = questions.len() + 1 + if checks_ranges { SampleSize::USUAL.n_worlds } else { 0 };
     seen(all);
-    let trials = runner.run(request.scenarios, 0..request.trials, PowerDetail::ByGroup)?;
+
+    let scenarios = Vec::from_iter(request.scenarios);
+    let on_honest =
+        |samples: &[Sample]| (options.on_honest_runs)(&|| authority_of(&scenarios, samples));
+    let trials = runner.run_watched(
+        scenarios.clone(),
+        0..request.trials,
+        PowerDetail::ByGroup,
+        &on_honest,
+    )?;
     let stated_choice = trials.choice();
-    let (judged, choice) = if checks_ranges {
+    let (judged, choice, worlds) = if checks_ranges {
         judge_across_ranges(request, trials.clone(), stop, &mut || seen(all))?
     } else {
-        (trials.clone(), stated_choice.clone())
+        (trials.clone(), stated_choice.clone(), None)
     };
+    let comparisons = trials.compare(request.scenarios, worlds.as_ref());
+
     let pair @ [best, _] = [stated_choice.best, stated_choice.reference()];
     let mut leads = trials.sized_leads(pair);
     leads.retain(|(row, _)| judged.may_claim(row.metric_id(), pair));
@@ -258,18 +301,29 @@ pub(crate) fn analyse_rule_sets(
         rule_change::find_best(request, best, (number, switch), supposed, &runner)
     });
     let change = changes.find_map(Result::transpose).transpose()?;
-    let attempt = example_proposal::find(request, stop)?;
+
+    let attempt = if options.finds_example { example_proposal::find(request, stop)? } else { None };
     let switches = reversals.into_iter().map(|(switch, _)| switch).collect();
-    Ok(Brief { trials: judged, choice, first_day, asked, switches, change, attempt, stated_choice })
+    Ok(Brief {
+        trials: judged,
+        choice,
+        first_day,
+        asked,
+        switches,
+        change,
+        attempt,
+        stated_choice,
+        comparisons,
+    })
 }
 
-/// Returns the trials with their verdicts, and the choice that follows from those.
+/// Returns the trials with their verdicts, the choice that follows from those, and the runs behind them.
 fn judge_across_ranges(
     request: &BriefRequest,
     mut trials: Trials,
     stop: &AtomicBool,
     done: &mut dyn FnMut(),
-) -> Result<(Trials, Recommendation), Halt> {
+) -> Result<(Trials, Recommendation, Option<Worlds>), Halt> {
     let runner = RangeRunner { scenarios: request.scenarios, threads: request.threads, stop };
     let worlds = runner.run(&trials, done)?.ok_or(Halt::Interruption)?;
     if worlds.are_enough() {
@@ -280,7 +334,7 @@ fn judge_across_ranges(
     let mut rows: Vec<_> = trials.deciding_rows().collect();
     rows.stable_sort_by_key(|row| !trials.is_apart(*row, pair));
     runner.add_tipping_points(&mut trials, &worlds, pair, &rows)?.ok_or(Halt::Interruption)?;
-    Ok((trials, choice))
+    Ok((trials, choice, Some(worlds)))
 }
 
 /// Switches for which a change of a rule is looked for.

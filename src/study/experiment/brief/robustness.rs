@@ -1,5 +1,6 @@
 //! The verdicts on the differences between trials, across the plausible assumptions.
 
+use super::trial_runner::TrialRunner;
 use super::trials::{PowerDetail, Trials};
 use super::{Criterion, LEVEL, Priorities};
 use crate::comparison::COST_THRESHOLDS;
@@ -7,12 +8,17 @@ use crate::comparison::robustness::{
     Batch, Checker, Coverage, Robustness, SampleSize, StatedDifference, Threshold, Verdict, Worlds,
 };
 use crate::error::Error;
-use crate::quantity::HOURS;
+use crate::quantity::{HOURS, Quantity};
 use crate::runs::variants::{Halt, unless_interrupted};
 use folkmoot_model::metrics::report_scope::ScopeMetric;
 use folkmoot_model::metrics::{Unit, is_formal_power};
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
+
+/// A set of assumptions has up to three samples of each rule set. First come all of the scenarios as
+/// they are; these are the places of the other two parts.
+const CRITERIA_PART: usize = 1;
+pub(super) const HONEST_PART: usize = 2;
 
 /// What the sets of assumptions showed.
 #[derive(Clone, Debug, PartialEq)]
@@ -55,12 +61,7 @@ impl RangeRunner<'_> {
         rows: &[Criterion],
     ) -> Result<Option<()>, Error> {
         let with_verdict = |row: &Criterion| {
-            // Pages speak of the scope, where there is one.
-            let scoped = row
-                .in_scope()
-                .map(ScopeMetric::id)
-                .filter(|id| trials.scope_ids().any(|own| own == id));
-            let id = scoped.as_deref().unwrap_or(row.metric_id());
+            let id = trials.searched_id(*row);
             Some((trials.difference(id, in_order(pair))?, trials.robustness_of(id, pair)?.clone()))
         };
         let mut all: Vec<_> = rows.iter().filter_map(with_verdict).collect();
@@ -87,10 +88,12 @@ impl RangeRunner<'_> {
                 batch.metrics.is_none_or(|ids| ids.iter().any(|id| is_formal_power(id)));
             let power = if needs_power { PowerDetail::TopMember } else { PowerDetail::Omitted };
             let scenarios = batch.scenarios.iter().map(|(_, scenario)| scenario);
-            Ok(trials
-                .runner(batch.threads, stop)
-                .run(scenarios, batch.replicates.clone(), power)?
-                .samples)
+            // A tipping point is about one criterion, and a set of assumptions about the findings too.
+            let keeps_runs = batch.metrics.is_none();
+            let runner = TrialRunner { keeps_runs, ..trials.runner(batch.threads, stop) };
+            let Trials { samples, runs, .. } =
+                runner.run(scenarios, batch.replicates.clone(), power)?;
+            Ok([runs.stated, samples, runs.honest].into_iter().flatten().collect())
         };
         unless_interrupted(work(&Checker { scenarios, measure: &measure, threads, stop }))
     }
@@ -101,22 +104,61 @@ fn in_order([one, other]: [usize; 2]) -> [usize; 2] {
 }
 
 impl Trials {
-    /// Gives every difference its verdict. From then on only a lead that holds puts a rule set out.
+    /// Gives every criterion its verdict. From then on only a lead that holds puts a rule set out.
     #[doc(hidden)]
     pub fn judge(&mut self, worlds: &Worlds) {
-        let with_verdict = |finding: StatedDifference| {
-            worlds.judge(&finding).map(|found| (finding.metric, finding.pair, found))
-        };
-        let found = self.differences().into_iter().filter_map(with_verdict).collect();
+        let first = CRITERIA_PART * self.sets();
+        let mut found = Vec::new();
+        for difference in self.differences() {
+            let pair = difference.pair;
+            let difference = StatedDifference { pair: pair.map(|set| first + set), ..difference };
+            found.extend(worlds.judge(&difference).map(|it| (difference.metric, pair, it)));
+        }
+
         let orders: Vec<_> =
             std::iter::once(self.priorities()).chain(self.priorities().others()).collect();
         let winners = |samples: &[_]| {
-            let shortlists = self.with_samples(samples.to_vec()).apparent_shortlists(&orders);
+            let shortlists = self
+                .with_samples(samples[first..first + self.sets()].to_vec())
+                .apparent_shortlists(&orders);
             let winners = orders.iter().zip(shortlists);
             winners.filter_map(|(order, shortlist)| Some((*order, shortlist.winner()?.0)))
         };
         let choices = worlds.samples().flat_map(winners).collect();
         self.verdicts = Some(Verdicts { coverage: worlds.coverage(), found, choices });
+    }
+
+    /// Returns the id under which a criterion gets its tipping point. Pages speak of the scope, where
+    /// there is one.
+    fn searched_id(&self, row: Criterion) -> &str {
+        let scoped = row.in_scope().map(ScopeMetric::id);
+        self.scope_ids().find(|id| Some(*id) == scoped.as_deref()).unwrap_or(row.metric_id())
+    }
+
+    /// Returns the label of a criterion, and its tipping point in a sentence; `None` if none was found.
+    #[doc(hidden)]
+    pub fn describe_tipping_point(
+        &self,
+        row: Criterion,
+        pair: [usize; 2],
+        scenario: &Scenario,
+    ) -> Option<(String, &str)> {
+        let id = self.searched_id(row);
+        let causes = &self.robustness_of(id, pair)?.depends_on;
+        let text = causes.iter().find_map(|cause| cause.text.as_deref())?;
+
+        let quantity = if id == row.metric_id() {
+            self.quantity(row, scenario)
+        } else {
+            Quantity::of(id, scenario)
+        };
+        Some((quantity.label, text))
+    }
+
+    /// Returns the ids of the metrics of the scope, if every rule set has them.
+    fn scope_ids(&self) -> impl Iterator<Item = &str> {
+        let is_shared = |id: &&String| self.samples.iter().all(|it| it.metrics.contains(id));
+        self.measures.of_scope.iter().filter(is_shared).map(String::as_str)
     }
 
     /// Returns the difference in every row, between every two rule sets.
@@ -126,7 +168,6 @@ impl Trials {
             .map(|row| row.metric_id())
             .chain(COST_THRESHOLDS.map(|(id, _)| id))
             .chain([HOURS])
-            .chain(self.waits_by_kind())
             .chain(self.scope_ids());
         let pairs = || (0..self.sets()).flat_map(|b| (0..b).map(move |a| [a, b]));
         ids.flat_map(|id| pairs().filter_map(move |pair| self.difference(id, pair))).collect()

@@ -1,15 +1,18 @@
 //! Runs the trials of a brief.
 
 use super::priority::Priorities;
-use super::trials::{CONTROL_METRICS, PAID_IN_METRIC, PowerDetail, Trials};
+use super::trials::{CONTROL_METRICS, PAID_IN_METRIC, PowerDetail, Samples, Trials};
 use crate::command_line::without_attack;
 use crate::comparison::authority::Authority;
+use crate::comparison::compare::evidence_metrics;
 use crate::comparison::credit::Funding;
 use crate::comparison::criterion::{Criterion, EVERY_CRITERION};
-use crate::comparison::finding::benefit_metrics;
+use crate::comparison::robustness::with_late_value;
+use crate::comparison::view::{finding_metrics, honest_rule_sets};
 use crate::quantity::{Quantity, Role, moves_money, scope_metrics};
 use crate::runs::Status;
 use crate::runs::variants::{Evaluator, Halt, Sample};
+use folkmoot_base::format::distinct;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::snake_case;
 use folkmoot_model::attack;
@@ -40,6 +43,10 @@ const THEFT_METRICS: [&str; 9] = [
 pub(super) struct Measures {
     /// The ids of the waits by kind of decision.
     waits: Vec<String>,
+    /// The ids of all findings.
+    of_findings: Vec<String>,
+    /// Whether the findings need honest runs beside those under attack.
+    has_honest_block: bool,
     /// The ids of the findings on the scope.
     pub of_scope: Vec<String>,
     /// Whether [`Criterion::Wait`] is about one of several kinds, which the rule sets decide differently.
@@ -53,14 +60,14 @@ pub(super) struct Measures {
 }
 
 impl Trials {
-    /// Returns whether a metric comes from runs with the attack, if there is one.
+    /// Returns whether a criterion or a cost comes from runs with the attack, if there is one.
     pub(crate) fn includes_attack(&self, id: &str) -> bool {
         !self.measures.keeps_thefts_apart || THEFT_METRICS.contains(&id)
     }
 }
 
-/// Returns a sample of these metrics for each scenario.
-type Evaluate<'a> = &'a mut dyn FnMut(Vec<&Scenario>, &[String]) -> Result<Vec<Sample>, Halt>;
+/// Returns samples of these metrics for each scenario.
+type Evaluate<'a> = &'a mut dyn FnMut(Vec<&Scenario>, &[String]) -> Result<Samples, Halt>;
 
 /// Runs the trials of a brief, which all measure the wait of the same kind of decision.
 #[derive(Clone)]
@@ -72,6 +79,8 @@ pub(super) struct TrialRunner<'a> {
     pub stop: &'a AtomicBool,
     /// Rule sets whose trials need not be run again.
     pub known: Option<(&'a [Scenario], &'a Trials)>,
+    /// Whether the trials measure and keep what findings need, besides the criteria.
+    pub keeps_runs: bool,
 }
 
 impl<'a> TrialRunner<'a> {
@@ -92,6 +101,8 @@ impl<'a> TrialRunner<'a> {
                 .map(|(_, id)| id)
                 .collect(),
             of_scope: scope_metrics(&rule_sets.iter().collect::<Vec<_>>()),
+            of_findings: finding_metrics(&Vec::from_iter(rule_sets)),
+            has_honest_block: false,
             is_wait_named,
             pools_waits: role(Criterion::WaitByMoney.id()) == Role::Headline || !is_wait_named,
             keeps_thefts_apart: false,
@@ -99,25 +110,39 @@ impl<'a> TrialRunner<'a> {
                 && !roles.contains(&attack::Role::Nuisance)
                 && rule_sets.iter().all(|it| without_attack(it).is_some()),
         };
-        TrialRunner { wait, measures, priorities, n_threads: threads, stop, known: None }
+        TrialRunner {
+            wait,
+            measures,
+            priorities,
+            n_threads: threads,
+            stop,
+            known: None,
+            keeps_runs: true,
+        }
     }
 
     /// Returns a runner that measures a theft in runs of its own, and all else with nobody dishonest. An
     /// attack that obstructs shows in the other criteria, so it stays in them.
-    pub(crate) fn with_thefts_apart(mut self) -> Self {
+    pub(crate) fn with_thefts_apart(mut self, rule_sets: &[Scenario]) -> Self {
+        self.measures.has_honest_block = honest_rule_sets(rule_sets).is_some();
         self.measures.keeps_thefts_apart = self.measures.is_theft;
         self
     }
 
-    /// Returns a runner with so many threads, which takes the runs of these rule sets from their
-    /// `trials`.
+    /// Returns a runner of the criteria alone with so many threads, which takes the runs of these rule
+    /// sets from their `trials`.
     pub(crate) fn reusing(
         &self,
         rule_sets: &'a [Scenario],
         trials: &'a Trials,
         threads: usize,
     ) -> Self {
-        TrialRunner { known: Some((rule_sets, trials)), n_threads: threads, ..self.clone() }
+        TrialRunner {
+            known: Some((rule_sets, trials)),
+            keeps_runs: false,
+            n_threads: threads,
+            ..self.clone()
+        }
     }
 
     /// Returns the first so many metrics of these replicates, if they have been run.
@@ -144,14 +169,60 @@ impl<'a> TrialRunner<'a> {
         replicates: Range<u64>,
         power: PowerDetail,
     ) -> Result<Trials, Halt> {
-        self.run_by(Vec::from_iter(scenarios), &replicates, power, &mut |scenarios, metrics| {
-            let evaluator = Evaluator { metrics, threads: self.n_threads, stop: self.stop };
-            if self.measures.keeps_thefts_apart {
-                run_apart(&evaluator, &scenarios, &replicates)
-            } else {
-                evaluator.run(scenarios, replicates.clone(), || ())
-            }
+        self.run_watched(Vec::from_iter(scenarios), replicates, power, &|_| ())
+    }
+
+    /// As [`TrialRunner::run`], and calls `on_honest` with the honest runs before it makes any other.
+    pub(super) fn run_watched(
+        &self,
+        scenarios: Vec<&Scenario>,
+        replicates: Range<u64>,
+        power: PowerDetail,
+        on_honest: &dyn Fn(&[Sample]),
+    ) -> Result<Trials, Halt> {
+        self.run_by(scenarios, &replicates, power, &mut |scenarios, metrics| {
+            self.simulate(scenarios, metrics, &replicates, on_honest)
         })
+    }
+
+    /// Runs the scenarios with nobody dishonest, if that is needed, and then as they are.
+    fn simulate(
+        &self,
+        scenarios: Vec<&Scenario>,
+        metrics: &[String],
+        replicates: &Range<u64>,
+        on_honest: &dyn Fn(&[Sample]),
+    ) -> Result<Samples, Halt> {
+        let Measures { keeps_thefts_apart, has_honest_block, .. } = self.measures;
+        let evaluator = Evaluator { metrics, threads: self.n_threads, stop: self.stop };
+
+        if !(keeps_thefts_apart || has_honest_block && self.keeps_runs) {
+            let is_honest = scenarios.iter().all(|it| it.organisation.adversary.is_none());
+            let stated = evaluator.run(scenarios, replicates.clone(), || ())?;
+            if is_honest {
+                on_honest(&stated);
+            }
+            return Ok(Samples { stated, honest: Vec::new() });
+        }
+
+        let honest: Vec<_> = scenarios.iter().copied().map(without_attack).collect();
+        let honest = honest.iter().zip(&scenarios).map(|(it, own)| it.as_ref().unwrap_or(own));
+        let honest = evaluator.run(honest.collect(), replicates.clone(), || ())?;
+        on_honest(&honest);
+
+        // Some metrics are costly, so the attacked runs measure only those that are read.
+        let mut needed = THEFT_METRICS.map(str::to_owned).to_vec();
+        if self.keeps_runs {
+            needed.extend(with_late_value(&self.measures.of_findings));
+            needed.extend(evidence_metrics());
+            let of_table = Authority::metric_ids(scenarios[0]).into_iter();
+            needed.extend(of_table.filter(|id| metrics.contains(id)));
+        }
+        let needed = distinct(needed);
+        let metrics = if keeps_thefts_apart { &needed } else { metrics };
+        let stated =
+            Evaluator { metrics, ..evaluator }.run(scenarios, replicates.clone(), || ())?;
+        Ok(Samples { stated, honest })
     }
 
     pub(super) fn run_by(
@@ -184,10 +255,15 @@ impl<'a> TrialRunner<'a> {
                     .chain(first_days)
                     .chain(balance)
                     .chain(scenarios.iter().flat_map(|it| Authority::metric_ids(it)))
-                    .chain(scenarios.iter().flat_map(|it| benefit_metrics(&[it])))
                     .collect::<BTreeSet<String>>(),
             );
         }
+        if self.keeps_runs {
+            let mut further = self.measures.of_findings.clone();
+            further.retain(|id| !metrics.contains(id));
+            metrics.extend(further);
+        }
+
         // An id that names no metric gives an empty column, so batches with and without formal
         // power line up.
         let mut requested = metrics.clone();
@@ -203,12 +279,18 @@ impl<'a> TrialRunner<'a> {
             .zip(&known)
             .filter(|(_, known)| known.is_none())
             .map(|(scenario, _)| *scenario);
-        let mut simulated =
-            evaluate(missing.collect(), &requested)?.into_iter().map(|mut sample| {
-                sample.metrics.clone_from(&metrics);
-                convert_to_rows(&mut sample, self.wait.as_ref());
-                sample
-            });
+        let runs = evaluate(missing.collect(), &requested)?;
+
+        let simulated = if self.measures.keeps_thefts_apart {
+            splice_thefts(&runs)
+        } else {
+            runs.stated.clone()
+        };
+        let mut simulated = simulated.into_iter().map(|mut sample| {
+            sample.metrics.clone_from(&metrics);
+            convert_to_rows(&mut sample, self.wait.as_ref());
+            sample
+        });
         let mut samples: Vec<Sample> =
             known.into_iter().filter_map(|known| known.or_else(|| simulated.next())).collect();
         if power == PowerDetail::Omitted {
@@ -226,37 +308,26 @@ impl<'a> TrialRunner<'a> {
             priorities: self.priorities,
             fundings,
             verdicts: None,
+            runs: if self.keeps_runs { runs } else { Samples::default() },
         })
     }
 }
 
-/// Runs each scenario with nobody dishonest, and takes the metrics of theft from runs with its attack.
-fn run_apart(
-    evaluator: &Evaluator,
-    scenarios: &[&Scenario],
-    replicates: &Range<u64>,
-) -> Result<Vec<Sample>, Halt> {
-    let honest: Vec<_> = scenarios.iter().copied().map(without_attack).collect();
-    let honest = honest.iter().zip(scenarios).map(|(honest, own)| honest.as_ref().unwrap_or(own));
-    let mut samples = evaluator.run(honest.collect(), replicates.clone(), || ())?;
-
-    let metrics = THEFT_METRICS.map(str::to_owned);
-    let thefts = Evaluator { metrics: &metrics, ..*evaluator }.run(
-        scenarios.to_vec(),
-        replicates.clone(),
-        || (),
-    )?;
-    for (sample, theft) in samples.iter_mut().zip(thefts) {
-        let places = THEFT_METRICS.map(|id| sample.index(id));
-        for (own, (status, values)) in sample.runs.iter_mut().zip(theft.runs) {
-            if status != Status::Ok {
-                *own = (status, vec![None; own.1.len()]);
+/// Returns the honest samples, with the metrics of theft from the runs under attack. The criteria are
+/// defined on these; findings never mix the two.
+fn splice_thefts(runs: &Samples) -> Vec<Sample> {
+    let mut samples = runs.honest.clone();
+    for (sample, attacked) in samples.iter_mut().zip(&runs.stated) {
+        let places = THEFT_METRICS.map(|id| (sample.index(id), attacked.index(id)));
+        for (own, (status, values)) in sample.runs.iter_mut().zip(&attacked.runs) {
+            if *status != Status::Ok {
+                *own = (*status, vec![None; own.1.len()]);
             } else if own.0 == Status::Ok {
-                places.iter().zip(values).for_each(|(at, value)| own.1[*at] = value);
+                places.iter().for_each(|(to, from)| own.1[*to] = values[*from]);
             }
         }
     }
-    Ok(samples)
+    samples
 }
 
 /// Returns the name of the kind of decision whose wait the rule sets are about, and the id of that wait:

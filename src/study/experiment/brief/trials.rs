@@ -41,6 +41,18 @@ pub struct Trials {
     pub(super) verdicts: Option<Verdicts>,
     #[serde(skip)]
     pub(super) measures: Measures,
+    /// The runs from which `samples` are derived; none where only the criteria are needed.
+    #[serde(skip)]
+    pub(super) runs: Samples,
+}
+
+/// The metrics as they were measured, in one sample for each rule set.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Samples {
+    /// Of the scenarios as they are, with any attack.
+    pub stated: Vec<Sample>,
+    /// With nobody dishonest; empty unless such runs were made besides.
+    pub honest: Vec<Sample>,
 }
 
 /// How much of the account of power a batch of trials measures. Formal power is costly.
@@ -100,7 +112,8 @@ impl Trials {
         let mut evaluate = |_: Vec<&Scenario>, metrics: &[String]| {
             let runs = run(metrics)?.ok_or(Halt::Interruption)?.into_iter();
             let runs = runs.map(|run| (run.status, run.metrics)).collect();
-            Ok(vec![Sample { metrics: metrics.to_vec(), runs }])
+            let stated = vec![Sample { metrics: metrics.to_vec(), runs }];
+            Ok(Samples { stated, honest: Vec::new() })
         };
         let trials = runner.run_by(vec![scenario], &(0..0), PowerDetail::ByGroup, &mut evaluate);
         unless_interrupted(trials)
@@ -117,7 +130,11 @@ impl Trials {
         let decisive_ids = parts.iter().flat_map(|part| part.decisive_ids.clone()).collect();
         let fundings = parts.iter().flat_map(|part| part.fundings.clone()).collect();
         let measures = parts.first().map(|part| part.measures.clone()).unwrap_or_default();
-        Trials { samples, decisive_ids, fundings, measures, ..Trials::default() }
+        let runs = Samples {
+            stated: parts.iter().flat_map(|part| &part.runs.stated).map(first).collect(),
+            honest: parts.iter().flat_map(|part| &part.runs.honest).map(first).collect(),
+        };
+        Trials { samples, decisive_ids, fundings, measures, runs, ..Trials::default() }
     }
 
     /// Returns a runner whose trials measure what these do.
@@ -131,6 +148,7 @@ impl Trials {
             n_threads,
             stop,
             known: None,
+            keeps_runs: true,
         }
     }
 
@@ -157,21 +175,13 @@ impl Trials {
     pub fn mean_of(&self, set: usize, id: &str) -> Option<f64> {
         let metric = Criterion::EVERY.iter().find(|row| row.id() == id).map(|row| row.metric_id());
         let is_of_money = [MONEY_RUNS_OUT_MONTH, MONEY_GAP_SHARE].contains(&id);
-        self.mean_of_metric(set, metric.or(is_of_money.then_some(id))?)
-    }
-
-    /// Returns the mean of any metric that was measured.
-    pub(super) fn mean_of_metric(&self, set: usize, id: &str) -> Option<f64> {
-        let sample = &self.samples[set];
-        sample.metrics.iter().find(|own| *own == id).and_then(|id| mean(&sample.values(id)))
+        mean_if_measured(&self.samples[set], metric.or(is_of_money.then_some(id))?)
     }
 
     /// Returns the table of who decides what under the rule sets, whose scenarios these are.
     #[doc(hidden)]
     pub fn authority(&self, scenarios: &[&Scenario]) -> Authority {
-        let n_runs: Vec<u64> =
-            (0..self.sets()).map(|set| self.n() as u64 - self.n_failed(set)).collect();
-        Authority::new(scenarios, &n_runs, &|set, id| self.mean_of_metric(set, id))
+        authority_of(scenarios, &self.samples)
     }
 
     /// Returns the number of trials of a rule set that failed, and so have no values.
@@ -198,11 +208,16 @@ impl Trials {
 
     /// Appends further replicates of the same rule sets.
     pub fn extend(&mut self, more: Trials) {
-        let earlier = std::mem::replace(self, more).samples;
-        self.samples
-            .iter_mut()
-            .zip(earlier)
-            .for_each(|(sample, earlier)| drop(sample.runs.splice(..0, earlier.runs)));
+        let earlier = std::mem::replace(self, more);
+        for (samples, earlier) in [
+            (&mut self.samples, earlier.samples),
+            (&mut self.runs.stated, earlier.runs.stated),
+            (&mut self.runs.honest, earlier.runs.honest),
+        ] {
+            for (sample, earlier) in samples.iter_mut().zip(earlier) {
+                sample.runs.splice(..0, earlier.runs);
+            }
+        }
     }
 
     /// Trials of each rule set.
@@ -329,6 +344,16 @@ impl Trials {
     pub fn apart(&self, row: Criterion, [a, b]: [usize; 2]) -> Option<Paired> {
         self.samples[a].difference(&self.samples[b], row.metric_id(), Kind::Mean, super::LEVEL)
     }
+}
+
+/// Returns who decides what, with the figures of one sample of each rule set.
+pub(super) fn authority_of(scenarios: &[&Scenario], samples: &[Sample]) -> Authority {
+    let n_runs: Vec<u64> = samples.iter().map(|it| it.runs.len() as u64 - it.n_failed()).collect();
+    Authority::new(scenarios, &n_runs, &|set, id| mean_if_measured(&samples[set], id))
+}
+
+fn mean_if_measured(sample: &Sample, id: &str) -> Option<f64> {
+    sample.metrics.iter().find(|own| *own == id).and_then(|id| mean(&sample.values(id)))
 }
 
 /// Serialises the values of [`Criterion::ALL`], by rule set and run.

@@ -6,7 +6,8 @@ use super::numbers::money;
 use super::thefts::Thefts;
 use super::verdict::Verdict;
 use crate::comparison::authority::Authority;
-use crate::comparison::finding::{Finding, Findings};
+use crate::comparison::finding::Finding;
+use crate::comparison::view::{ComparedRuleSets, SignificanceTest, View};
 use crate::experiment::brief::{Brief, Criterion, Trials};
 use crate::quantity::{Quantity, quoted};
 use folkmoot_model::metrics::PowerBalance;
@@ -32,6 +33,9 @@ pub(crate) struct Context<'a> {
     /// By rule set, who gives the money and who holds power.
     pub balances: Vec<PowerBalance>,
     pub authority: Authority,
+    pub compared: ComparedRuleSets<'a>,
+    /// Each further rule set against the first.
+    pub views: Vec<View>,
     /// `None` if the named attacks were not run.
     pub thefts: Option<Thefts<'a>>,
 }
@@ -48,6 +52,15 @@ impl<'a> Context<'a> {
         let best = choice.best;
         let next = choice.next;
         let reference = choice.reference();
+
+        let compared = ComparedRuleSets {
+            scenarios: scenarios.iter().collect(),
+            names: names.iter().map(|name| quoted(name)).collect(),
+            n_runs: trials.n() as u64,
+            stated: &brief.comparisons.stated,
+            honest: brief.comparisons.honest.as_ref(),
+            test: SignificanceTest::USUAL,
+        };
         Context {
             scenarios,
             names,
@@ -60,7 +73,9 @@ impl<'a> Context<'a> {
             controls,
             thefts: None,
             balances,
-            authority: trials.authority(&scenarios.iter().collect::<Vec<_>>()),
+            authority: compared.authority(),
+            views: (1..scenarios.len()).map(|set| compared.view([0, set])).collect(),
+            compared,
         }
     }
 
@@ -74,9 +89,8 @@ impl<'a> Context<'a> {
         self.verdict.is_clear().then_some(self.best)
     }
 
-    /// Returns what the page says first: that the money runs out, or that meetings hardly ever
-    /// reach their quorum.
-    pub(crate) fn alerts(&self) -> Vec<String> {
+    /// Returns the alerts on the runs behind the criteria, for a report that shows only those.
+    pub(crate) fn alerts_of_criteria(&self) -> Vec<String> {
         let names: Vec<_> = self.sets().map(|set| self.name(set)).collect();
         let is_attacked = self.trials.includes_attack(Criterion::RunsOut.id());
         describe_alerts_of(&Vec::from_iter(self.scenarios), &names, is_attacked, &|set, id| {
@@ -116,11 +130,12 @@ impl<'a> Context<'a> {
         self.trials.quantity(row, &self.scenarios[0])
     }
 
-    pub(crate) fn finding(&self, row: Criterion, pair: [usize; 2]) -> Option<Finding> {
-        self.trials.finding(row, pair, &Vec::from_iter(self.scenarios))
+    pub(crate) fn criterion_difference(&self, row: Criterion, pair: [usize; 2]) -> Option<Finding> {
+        self.trials.criterion_difference(row, pair, &Vec::from_iter(self.scenarios))
     }
 
-    pub(crate) fn findings(&self, pair: [usize; 2]) -> Findings {
-        self.trials.findings(pair, &Vec::from_iter(self.scenarios)).into_iter().collect()
+    /// Returns the view of the two rule sets that the page is about.
+    pub(crate) fn main_view(&self) -> View {
+        self.compared.view(self.pair())
     }
 }

@@ -1,5 +1,4 @@
-//! What decisions, sanctions, audits and instalments cost, as rows of the brief's table and as prices of its
-//! recommendation.
+//! What decisions, sanctions, audits and instalments cost, as rows of the table of criteria.
 
 use super::context::Context;
 use super::criteria::ticks;
@@ -27,33 +26,13 @@ fn costs<'c>(context: &'c Context) -> impl Iterator<Item = &'static str> + 'c {
 /// Returns the finding on a cost, if it is clearly higher under the first rule set.
 fn excess(context: &Context, id: &str, [of, than]: [usize; 2]) -> Option<Finding> {
     let scenarios = Vec::from_iter(context.scenarios);
-    let finding = context.trials.finding_in(id, [of.min(than), of.max(than)], &scenarios)?;
+    let finding = context.trials.row_difference(id, [of.min(than), of.max(than)], &scenarios)?;
     (finding.counts() && (finding.paired.difference > 0.0) == (of > than)).then_some(finding)
 }
 
 /// Builds a row for each cost in which the rule sets differ.
 pub(crate) fn rows(context: &Context) -> Vec<Aspect> {
     costs(context).filter_map(|id| row(context, id)).collect()
-}
-
-/// Returns the findings on the costs, from the first of two rule sets to the second.
-pub(crate) fn findings(context: &Context, pair: [usize; 2]) -> Vec<Finding> {
-    let scenarios: Vec<_> = context.scenarios.iter().collect();
-    costs(context).filter_map(|id| context.trials.finding_in(id, pair, &scenarios)).collect()
-}
-
-/// Warns that the reference may stand still only because the seats of dismissed members stay empty.
-pub(crate) fn describe_vacancies(context: &Context) -> Option<String> {
-    let dismisses = |set: usize| {
-        context.scenarios[set]
-            .organisation
-            .sanctions
-            .as_ref()
-            .is_some_and(|it| it.dismiss.is_some())
-    };
-    let name = context.name(context.reference);
-    (dismisses(context.reference) && !dismisses(context.best))
-        .then(|| format!("With {name} a dismissed member's seat can stay empty: let a successor follow and compare again."))
 }
 
 fn row(context: &Context, id: &str) -> Option<Aspect> {

@@ -115,8 +115,9 @@ pub(crate) fn format_value(context: &Context, row: Criterion, value: f64) -> Str
 /// Formats the level of a rule set as the sentences of the page give it; `None` if it has none.
 pub(crate) fn level(context: &Context, row: Criterion, set: usize) -> Option<String> {
     let other = if set == 0 { context.pair()[1] } else { set };
-    let quoted =
-        context.finding(row, [0, other]).map(|it| it.levels()[usize::from(set > 0)].clone());
+    let quoted = context
+        .criterion_difference(row, [0, other])
+        .map(|it| it.levels()[usize::from(set > 0)].clone());
     quoted.or_else(|| Some(format_value(context, row, context.trials.typical(set, row)?)))
 }
 

@@ -1,9 +1,8 @@
 //! The brief's title and lead, which rule set to choose, and what other priorities would choose.
 
 use super::context::Context;
-use crate::comparison::finding::{Finding, Role, Theme};
+use crate::comparison::finding::{Finding, Role};
 
-use super::control_costs;
 use super::verdict::Verdict;
 use crate::experiment::brief::{Criterion, Priorities, Trials};
 use folkmoot_base::format::{self, distinct};
@@ -71,23 +70,17 @@ pub(crate) fn title(context: &Context) -> String {
     format!("{}?", joined(&names, "or"))
 }
 
-/// Returns the lead: which requests are concerned, and what is traded for what.
+/// Returns the lead: the answer of `compare`, and how the named attacks differ.
 pub(crate) fn lead(context: &Context) -> String {
-    let authority = &context.authority;
-    let theft = |set: usize| context.thefts.as_ref()?.describe_difference(set);
-    if context.sets().len() == 2 {
-        let sentences = authority.lead(1, &context.findings([0, 1])).into_iter().chain(theft(1));
-        return sentences.collect::<Vec<String>>().join(" ");
+    let mut sentences = vec![context.authority.describe_scope()];
+    for (set, view) in (1..).zip(&context.views) {
+        if context.views.len() > 1 {
+            sentences.push(format!("{}:", context.name(set)));
+        }
+        sentences.extend(view.describe_effects());
+        sentences.extend(context.thefts.as_ref().and_then(|it| it.describe_difference(set)));
     }
-
-    let of_option = |set: usize| {
-        let shift = authority.describe_shift(set);
-        let trade = context.findings([0, set]).describe_trade(shift.as_ref().map(|_| Theme::Power));
-        let sentences: Vec<String> = shift.into_iter().chain([trade]).chain(theft(set)).collect();
-        format!("{}: {}", context.name(set), sentences.join(" "))
-    };
-    let options = context.sets().skip(1).map(of_option);
-    [authority.describe_scope()].into_iter().chain(options).collect::<Vec<_>>().join(" ")
+    sentences.join(" ")
 }
 
 /// Warns where the rule sets differ in a check on spending, and no attack was run.
@@ -106,11 +99,11 @@ fn is_dominant(context: &Context) -> bool {
     let best = context.best;
     let beats = |other: usize| {
         let pair = [best.min(other), best.max(other)];
-        let findings = context.findings(pair);
-        let costs = control_costs::findings(context, pair);
-        let counting = findings
+        let view = context.compared.view(pair);
+        let counting = view
+            .blocks
             .iter()
-            .chain(&costs)
+            .flat_map(|block| block.findings.iter())
             .filter(|it| it.counts() && it.quantity.role != Role::Other);
         let thefts = context.thefts.iter().flat_map(|it| it.findings(pair)).filter(Finding::counts);
         let sides: Vec<bool> =
@@ -118,7 +111,7 @@ fn is_dominant(context: &Context) -> bool {
         !sides.is_empty() && sides.iter().all(|is_gain| *is_gain == (best > other))
     };
 
-    // A shift of the say is neither better nor worse.
+    // A shift of voting power is neither better nor worse.
     let shifts = context.sets().skip(1).any(|set| context.authority.describe_shift(set).is_some());
     !shifts && !has_untested_check(context) && context.sets().filter(|set| *set != best).all(beats)
 }
@@ -144,14 +137,14 @@ pub(crate) fn describe_choice(context: &Context, has_priorities: bool) -> String
             format!("Choose {chosen}: it is better in every finding that counts.")
         }
         Verdict::Inconclusive if has_priorities => {
-            "By your priorities, no option is surely best.".to_owned()
+            "By your priorities, no option is clearly best.".to_owned()
         }
         _ => String::new(),
     };
 
     let mut text = describe_unworkable(context) + &advice;
     if context.verdict == Verdict::Better(Criterion::Failed) {
-        text.extend(control_costs::describe_vacancies(context).map(|it| format!(" {it}")));
+        text.extend(describe_vacancies(context).map(|it| format!(" {it}")));
     }
     text.trim().to_owned()
 }
@@ -186,9 +179,9 @@ pub(crate) fn describe_priorities(context: &Context) -> String {
     let outcome = match (advice.is_empty(), others.is_empty()) {
         (false, _) => advice.join(" "),
         (true, true) => "No other order changes the answer.".to_owned(),
-        (true, false) => "With some other orders, no option is surely best.".to_owned(),
+        (true, false) => "With some other orders, no option is clearly best.".to_owned(),
     };
-    let choice = context.recommended().map_or("no option is surely best".to_owned(), |set| {
+    let choice = context.recommended().map_or("no option is clearly best".to_owned(), |set| {
         format!("the choice is {}", context.name(set))
     });
     format!("The priorities, in order: {}. By them, {choice}. {outcome}", own.join(", "))
@@ -207,4 +200,18 @@ fn describe_unworkable(context: &Context) -> String {
         format!("{names} {} {why}. ", if same.len() == 1 { "is out: it" } else { "are out: each" })
     };
     unworkable.chunk_by(|one, other| one.1 == other.1).map(sentence).collect()
+}
+
+/// Warns that the reference may stand still only because the seats of dismissed members stay empty.
+fn describe_vacancies(context: &Context) -> Option<String> {
+    let dismisses = |set: usize| {
+        context.scenarios[set]
+            .organisation
+            .sanctions
+            .as_ref()
+            .is_some_and(|it| it.dismiss.is_some())
+    };
+    let name = context.name(context.reference);
+    (dismisses(context.reference) && !dismisses(context.best))
+        .then(|| format!("With {name} a dismissed member's seat can stay empty: let a successor follow and compare again."))
 }

@@ -12,6 +12,7 @@ mod control_costs;
 mod criteria;
 mod figures;
 mod finding;
+mod finding_tables;
 mod handout;
 mod html;
 mod overview;
@@ -26,7 +27,7 @@ mod verdict;
 
 // Shared with the other crates of the workspace; not part of the library's interface.
 #[doc(hidden)]
-pub mod alerts;
+pub use crate::comparison::alerts;
 #[doc(hidden)]
 pub mod numbers;
 #[doc(hidden)]

@@ -2,6 +2,7 @@
 
 use super::comparison_table::comparison_rows;
 use super::context::Context;
+use super::finding_tables::FindingTable;
 use super::numbers::{duration_words, format_wait};
 use super::sensitivity::{self, nearest_reversing_condition};
 
@@ -65,16 +66,19 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
     let unit =
         if options.for_researchers { scenarios[0].describe_value_unit() } else { String::new() };
 
-    let who_gains = context
-        .trials
-        .describe_beneficiaries(context.pair(), &scenarios.iter().collect::<Vec<_>>());
+    let who_gains = context.main_view().who_gains;
     let untried = if options.tries_thefts {
         ""
     } else {
         " What a dishonest member could take was not tried."
     };
-    let mut lead = context.alerts();
+    let overview = overview::overview(context);
+
+    // What goes wrong in ordinary years comes first, and what an attack adds follows the answer.
+    let mut alerts = overview.tables.iter().map(FindingTable::describe_alerts);
+    let mut lead = Vec::from_iter(alerts.next().flatten());
     lead.push(finding::lead(context));
+    lead.extend(alerts.flatten());
     lead.extend(finding::describe_untested_check(context));
     if options.differs_from_facts {
         lead.push("The simulation of the present rules differs from your minutes.".to_owned());
@@ -88,7 +92,7 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
         finding: finding::title(context),
         price: lead.join(" "),
         choice: finding::describe_choice(context, has_priorities),
-        overview: overview::overview(context),
+        overview,
         habits: options.habits.clone(),
         condition: switch
             .map_or_else(String::new, |it| sensitivity::describe_condition(it, context)),

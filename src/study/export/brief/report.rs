@@ -13,7 +13,9 @@ use super::{Handout, MOST_SETS};
 use super::{appendix, figures, page, sensitivity};
 use crate::comparison::authority::Authority;
 use crate::error::{Error, refusal};
-use crate::experiment::brief::{self as experiment, Brief, BriefRequest, Priorities};
+use crate::experiment::brief::{
+    self as experiment, AnalysisOptions, Brief, BriefRequest, Priorities,
+};
 use crate::runs::variants::unless_interrupted;
 use folkmoot_model::metrics::PowerBalance;
 use folkmoot_model::story::authority::AuthorityTable;
@@ -89,14 +91,14 @@ impl BriefReport {
     ) -> Result<Option<BriefReport>, Error> {
         BriefReport::compute_with(
             request,
-            (priority, request.screened > 0),
+            AnalysisOptions::whole(priority, request.screened > 0),
             options,
             stop,
             progress,
         )
     }
 
-    /// As [`BriefReport::compute_by_priority`], with the verdicts if it `checks_ranges`, whether or
+    /// As [`BriefReport::compute_by_priority`], with verdicts as `analysis` says, whether or
     /// not the request halves and doubles assumptions.
     ///
     /// # Errors
@@ -104,7 +106,7 @@ impl BriefReport {
     #[doc(hidden)]
     pub fn compute_with(
         request: &BriefRequest,
-        (priority, checks_ranges): (Priorities, bool),
+        analysis: AnalysisOptions,
         options: &PageOptions,
         stop: &AtomicBool,
         progress: &mut dyn FnMut(usize),
@@ -114,8 +116,7 @@ impl BriefReport {
         AuthorityTable::set_scope(scenarios.iter_mut().collect());
         let request = &BriefRequest { scenarios: &scenarios, ..*request };
 
-        let results =
-            experiment::analyse_rule_sets(request, priority, checks_ranges, stop, progress);
+        let results = experiment::analyse_rule_sets(request, analysis, stop, progress);
         let Some(results) = unless_interrupted(results)? else { return Ok(None) };
         let thefts = if options.tries_thefts { Thefts::find(request, stop) } else { Ok(None) };
         let Some(thefts) = unless_interrupted(thefts)? else { return Ok(None) };
@@ -125,7 +126,7 @@ impl BriefReport {
         Ok(Some(BriefReport {
             rule_sets: options.names.clone(),
             recommendation: figures::advice(&context),
-            priority,
+            priority: analysis.priorities,
             other_orders: figures::other_orders(&context),
             rows: figures::criterion_reports(&context),
             sensitivity: figures::sensitivity_findings(&context),
@@ -158,7 +159,7 @@ impl AssumptionsReport {
     pub fn new(request: &BriefRequest, names: &[String], results: &Brief) -> AssumptionsReport {
         let context = Context::new(request.scenarios, names, results);
         let sentences: Vec<_> = context
-            .alerts()
+            .alerts_of_criteria()
             .into_iter()
             .chain([sensitivity::summarise_assumptions(&context)])
             .collect();

@@ -54,15 +54,14 @@ pub(crate) fn describe_check(context: &Context) -> String {
 /// Says how far the recommendation depends on simulation noise and on assumptions.
 pub(crate) fn describe_certainty(context: &Context) -> String {
     let Context { brief, trials, verdict, .. } = *context;
-    let findings = context.findings(context.pair());
-    let judged = findings.iter().filter_map(|it| Some((it, it.robustness.as_ref()?)));
-    let unsettled: Vec<_> = judged
-        .filter(|(it, found)| it.quantity.role == Role::Headline && found.verdict.is_unsettled())
-        .collect();
+    let view = context.main_view();
+    let findings = view.blocks.iter().flat_map(|block| block.findings.iter());
+    let mut headlines = findings.filter(|it| it.quantity.role == Role::Headline);
+    let is_unsettled = headlines.any(|it| it.verdict().is_some_and(|it| it.is_unsettled()));
 
     let noise = match verdict {
         Verdict::Equivalent | Verdict::NoQuorum => "More runs would hardly change the answer.",
-        Verdict::Inconclusive if unsettled.is_empty() => "More runs might show a winner.",
+        Verdict::Inconclusive if !is_unsettled => "More runs might show a winner.",
         Verdict::Inconclusive => "It takes better knowledge, not more runs.",
 
         Verdict::Better(_) if brief.choice.is_sure => "More runs would not change the answer.",
@@ -78,12 +77,10 @@ pub(crate) fn describe_certainty(context: &Context) -> String {
         "Of {n} plausible sets of assumptions, the choice is {}.",
         list(&counts.collect::<Vec<_>>())
     );
-    let tipping = unsettled.iter().filter(|_| !is_settled(context)).find_map(|(finding, found)| {
-        let text = found
-            .depends_on
-            .iter()
-            .find_map(|cause| cause.tipping_point.as_ref().and(cause.text.as_ref()))?;
-        Some(format!("On \u{201c}{}\u{201d}: {text}", finding.quantity.label))
+    let tipping = trials.deciding_rows().filter(|_| !is_settled(context)).find_map(|row| {
+        let (label, text) =
+            trials.describe_tipping_point(row, context.pair(), &context.scenarios[0])?;
+        Some(format!("On \u{201c}{label}\u{201d}: {text}"))
     });
     let warning = coverage.warning.as_ref().map(|warning| format!("{warning}."));
     [noise.to_owned(), choices]
@@ -104,5 +101,5 @@ fn is_settled(context: &Context) -> bool {
 
 /// Returns the assumption that would settle most of what the page leaves open; `None` if the choice is settled anyway.
 pub(crate) fn first_question(context: &Context) -> Option<FirstQuestion> {
-    context.findings(context.pair()).first_question().filter(|_| !is_settled(context))
+    context.main_view().first_question().filter(|_| !is_settled(context))
 }

@@ -3,7 +3,6 @@
 use super::RuleSet;
 use super::context::Context;
 use super::numbers::{duration_words, money};
-use crate::experiment::brief::Criterion;
 
 use folkmoot_base::text::capital;
 use folkmoot_base::units::BodyId;
@@ -20,7 +19,7 @@ pub(crate) fn describe_rule_sets(
     changes: &[String],
 ) -> (String, bool, Vec<RuleSet>) {
     let Context { scenarios, names, .. } = *context;
-    let is_in_all_figures = context.trials.includes_attack(Criterion::Value.id());
+    let is_in_all_figures = context.compared.honest.is_none();
     let facts = |scenario: &Scenario| {
         let money = format!("{} {}", describe_funders(scenario), describe_revenue(scenario));
         [money.trim().to_owned(), describe_attack(context, scenario, is_in_all_figures)]
@@ -164,7 +163,7 @@ fn describe_attack(context: &Context, scenario: &Scenario, is_in_all_figures: bo
     let deed = describe_overcharging(&adversary.plan).filter(|_| seats > 0);
     let deed = deed.map_or_else(String::new, |when| format!(" and overcharged {when}"));
     let scope =
-        if is_in_all_figures { "All figures come" } else { "Only the rows that say so come" };
+        if is_in_all_figures { "All figures come" } else { "Only the figures that say so come" };
     format!(
         "{scope} from an attack test. It accuses nobody, and asks what would happen if {who}{deed}."
     )

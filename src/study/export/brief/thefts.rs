@@ -1,6 +1,7 @@
 //! The brief's block on dishonest members: the named attacks of `stress` against each rule set.
 
-use super::overview::{ListedFinding, describe_worth};
+use super::finding_tables::describe_worth;
+use super::overview::ListedFinding;
 use crate::comparison::finding::Finding;
 use crate::experiment::brief::{BriefRequest, LEVEL};
 use crate::stress::rows::attack_of;

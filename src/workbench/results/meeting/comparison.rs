@@ -8,7 +8,7 @@ use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, last_month};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::experiment::brief::{Criterion, Trials};
 use folkmoot_study::experiment::finding::{Finding, Findings};
-use folkmoot_study::experiment::robustness::Verdict;
+use folkmoot_study::experiment::robustness::{Verdict, Worlds};
 use folkmoot_study::export::brief::alerts::describe_money_running_out;
 use folkmoot_study::export::brief::numbers::money;
 use std::sync::Arc;
@@ -36,12 +36,13 @@ impl<'s> Comparison<'s> {
         scenarios: [&'s Scenario; 2],
         trials: Trials,
         courses: [Vec<Arc<Course>>; 2],
+        worlds: Option<&Worlds>,
     ) -> Self {
         let differs = scenarios[0].resolved != scenarios[1].resolved;
         Comparison {
             scenarios,
             differs,
-            findings: findings_of(&trials, scenarios),
+            findings: findings_of(&trials, scenarios, worlds),
             trials,
             courses,
         }

@@ -4,7 +4,7 @@
 use super::comparison::{Comparison, RunOut};
 use super::{Look, say};
 use crate::results::TRIALS_BEFORE_CHECK;
-use crate::results::findings::{answer, finding_on, is_outcome, row_of};
+use crate::results::findings::{answer, finding_on, is_outcome, row_of, theft_of};
 use crate::roles::is_plural;
 use folkmoot_base::format::{fixed, whole_percent};
 use folkmoot_base::text::capital;
@@ -84,7 +84,7 @@ fn of_event(look: &Look, event: &Comparison) -> [String; 3] {
     let follows =
         |it: &&Finding| !matches!(row_of(it), Some(Criterion::Left | Criterion::Shortfall));
     let is_loss = |it: &&Finding| it.paired.difference.abs() > 0.0 && it.is_gain() == Some(false);
-    let lost = event.findings.get(Criterion::Taken.id()).filter(|it| is_theft && is_loss(it));
+    let lost = theft_of(&event.findings).filter(|it| is_theft && is_loss(it));
     let Some(loss) = lost.or_else(|| event.findings.quotable().filter(is_loss).find(follows))
     else {
         let so_far = if look.is_last { "" } else { " so far" };
@@ -104,7 +104,10 @@ fn of_event(look: &Look, event: &Comparison) -> [String; 3] {
         assurance.to_owned()
     };
     let Some(proposal) = proposal else { return [title, assurance, rest] };
-    let same = row_of(loss).and_then(|row| finding_on(&proposal.findings, row));
+    let same = match row_of(loss) {
+        Some(Criterion::Taken) => theft_of(&proposal.findings),
+        row => row.and_then(|row| finding_on(&proposal.findings, row)),
+    };
     let lead = match same.filter(|it| it.counts()) {
         Some(it) => with_proposal(proposal, it),
         None => format!("The amendment hardly changes \u{201c}{}\u{201d}.", loss.quantity.label),

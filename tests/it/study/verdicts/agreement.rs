@@ -3,6 +3,7 @@
 use folkmoot::experiment::compare::{CompareRequest, RangeCheck, compare};
 use folkmoot::experiment::robustness::{Robustness, SampleSize, Verdict};
 use folkmoot::scenario::Scenario;
+use folkmoot_study::experiment::view::SignificanceTest;
 use std::sync::atomic::AtomicBool;
 
 const REFERENCE: SampleSize = SampleSize { n_worlds: 320, n_runs: 16 };
@@ -43,8 +44,12 @@ fn judge_all() -> Vec<Judged> {
     let [usual, reference] = [SampleSize::USUAL, REFERENCE].map(|size| {
         let compared = compare(&request, Vec::new(), &stop, &mut |_| Ok(()));
         let mut compared = compared.expect("it runs").expect("nobody stops it");
-        let checked =
-            RangeCheck { size, important: &[] }.apply(&request, &mut compared, &stop, &mut |_| ());
+        let checked = RangeCheck {
+            size,
+            test: SignificanceTest { has_chosen_metrics: true, ..SignificanceTest::USUAL },
+            important: &[],
+        }
+        .apply(&request, &mut compared, &stop, &mut |_| ());
         checked.expect("it runs").expect("nobody stops it");
 
         let coverage = compared.coverage.expect("it was checked");

@@ -1,0 +1,80 @@
+//! The progress of `compare` and `brief`. Their first runs are a small part of the work, so whoever
+//! waits for the rest sees the figures of those. They come without a verdict or advice.
+
+use super::{messages, progress};
+use crate::experiment::robustness::SampleSize;
+use crate::text::message_line;
+use folkmoot_study::experiment::authority::Authority;
+use indicatif::{ProgressBar, ProgressStyle};
+use std::io::IsTerminal;
+
+/// Before a shorter wait, the first figures would only be clutter.
+const MIN_WAIT_SECONDS: f64 = 5.0;
+
+/// One bar for a whole comparison, which is cleared when it is dropped.
+pub(crate) struct ComparisonBar {
+    bar: ProgressBar,
+    /// The runs of each rule set in one block: the honest one, or that under attack.
+    n_replicates: u64,
+    /// The runs of each rule set in all.
+    n_runs: u64,
+    has_verdicts: bool,
+}
+
+impl ComparisonBar {
+    /// Starts a bar whose steps are the runs of each rule set.
+    pub(crate) fn new(n_replicates: u64, n_blocks: u64, has_verdicts: bool) -> ComparisonBar {
+        let SampleSize { n_worlds, n_runs } = SampleSize::USUAL;
+        let n_for_verdicts = if has_verdicts { n_worlds as u64 * n_runs } else { 0 };
+        let n_runs = n_blocks * (n_replicates + n_for_verdicts);
+
+        let bar = progress::replicate_bar(n_runs, 0);
+        ComparisonBar { bar, n_replicates, n_runs, has_verdicts }
+    }
+
+    pub(crate) fn advance(&self, n_runs: u64) {
+        self.bar.inc(n_runs);
+    }
+
+    /// Counts one of so many steps, for work that does not report its runs.
+    pub(crate) fn advance_among(&self, n_steps: usize) {
+        if self.bar.position() == 0 {
+            self.bar.set_message("steps");
+        }
+        self.bar.set_length(n_steps as u64);
+        self.bar.inc(1);
+    }
+
+    /// Prints the waits of the changed rows in the honest runs, if somebody is watching and the rest
+    /// will take long. So many blocks have been run as stated.
+    pub(crate) fn show_first_figures(&self, n_blocks: u64, authority: &dyn Fn() -> Authority) {
+        let n_done = n_blocks * self.n_replicates;
+        let seconds_a_run = self.bar.elapsed().as_secs_f64() / n_done as f64;
+        let seconds_left = seconds_a_run * self.n_runs.saturating_sub(n_done) as f64;
+        if !std::io::stderr().is_terminal() || seconds_left <= MIN_WAIT_SECONDS {
+            return;
+        }
+
+        let waits = authority().describe_waits();
+        if !waits.is_empty() {
+            let mut text = "As stated, if everybody is honest:".to_owned();
+            for line in waits.iter().take(Authority::MAX_ROWS) {
+                text += &format!("\n  {}", message_line(line));
+            }
+            self.bar.suspend(|| messages::say(&text));
+        }
+
+        if self.has_verdicts {
+            let style = ProgressStyle::with_template("{msg}  {bar:20}  about {eta} left");
+            self.bar.set_style(style.expect("the template is a constant that works"));
+            let n_sets = SampleSize::USUAL.n_worlds;
+            self.bar.set_message(format!("Checking under {n_sets} sets of assumptions"));
+        }
+    }
+}
+
+impl Drop for ComparisonBar {
+    fn drop(&mut self) {
+        self.bar.finish_and_clear();
+    }
+}

@@ -1,0 +1,54 @@
+//! Turns the contrasts of a comparison into findings.
+
+use super::Comparison;
+use crate::comparison::finding::{Finding, Findings, Role, loss_metric};
+use crate::comparison::metrics::DELIVERY_DELAY;
+use crate::comparison::significance::SignificanceTest;
+use folkmoot_model::scenario::Scenario;
+
+impl Comparison {
+    /// Returns the findings on a pair of its rule sets, whose scenarios these are.
+    ///
+    /// * `attack`: who does what in its runs, to follow "if"; `None` if everybody is honest.
+    #[doc(hidden)]
+    pub fn findings(
+        &self,
+        of: [usize; 2],
+        scenarios: [&Scenario; 2],
+        attack: Option<&String>,
+        test: SignificanceTest,
+    ) -> Findings {
+        let Some(pair) = self.pairs.iter().find(|pair| pair.of == of) else {
+            return Findings::default();
+        };
+        let paid_in = self.paid_in(of).unwrap_or(0.0);
+
+        let mut findings = Vec::new();
+        for (contrast, result) in
+            pair.contrasts.iter().zip(test.apply_to_pair(self, pair, scenarios))
+        {
+            let Some((paired, is_significant)) = contrast.paired.zip(result) else { continue };
+            let id = &self.standings[contrast.metric].metric.id;
+            let mut finding = Finding {
+                is_significant,
+                no_credit: contrast.no_credit,
+                is_checked: self.coverage.is_some(),
+                robustness: contrast.robustness.clone(),
+                attack: attack.cloned(),
+                ..Finding::new(id, &scenarios, paired, paid_in)
+            }
+            .for_readers(scenarios[0])
+            .within_scope(scenarios, &|side, id| self.mean(of[side], id));
+
+            if test.has_chosen_metrics {
+                finding.quantity.role = Role::Headline;
+            } else if finding.quantity.is_theft() && id != loss_metric(&scenarios) {
+                finding.quantity.role = Role::Other;
+            } else if id == DELIVERY_DELAY {
+                finding.quantity.role = Role::Detail;
+            }
+            findings.push(finding);
+        }
+        findings.into_iter().collect()
+    }
+}

@@ -1,0 +1,104 @@
+//! Joins the honest and the attacked comparison of some rule sets into the view of each pair.
+
+use super::alerts::describe_alerts_of;
+use super::authority::Authority;
+use super::compare::Comparison;
+use super::finding::{Finding, attack_clause};
+use super::significance::SignificanceTest;
+use super::view::{Block, Opening, USEFUL_WORK, View};
+use crate::command_line::without_attack;
+use folkmoot_model::scenario::Scenario;
+
+/// Returns the rule sets with nobody dishonest. `None` if there is no attack, or if without it they
+/// are invalid or all the same.
+pub fn honest_rule_sets(scenarios: &[Scenario]) -> Option<Vec<Scenario>> {
+    if scenarios.iter().all(|it| it.organisation.adversary.is_none()) {
+        return None;
+    }
+
+    let honest: Vec<Scenario> = scenarios.iter().map(without_attack).collect::<Option<_>>()?;
+    honest.iter().any(|it| it.resolved != honest[0].resolved).then_some(honest)
+}
+
+/// Rule sets, and all that a report may say of their differences.
+#[doc(hidden)]
+pub struct ComparedRuleSets<'a> {
+    pub scenarios: Vec<&'a Scenario>,
+    /// In quotation marks.
+    pub names: Vec<String>,
+    /// The number of runs of each.
+    pub n_runs: u64,
+    /// The comparison of the scenarios as they are, with any attack.
+    pub stated: &'a Comparison,
+    /// That of their [`honest_rule_sets`].
+    pub honest: Option<&'a Comparison>,
+    pub test: SignificanceTest,
+}
+
+impl ComparedRuleSets<'_> {
+    /// Returns two of them as readers see them; the earlier comes first.
+    pub fn view(&self, pair: [usize; 2]) -> View {
+        let blocks = self.blocks(pair);
+
+        let mut opening = None;
+        if pair[0] == 0 && self.scenarios[0].scope.is_some() {
+            let authority = self.authority();
+            let shift = authority.describe_shift(pair[1]);
+            opening = Some(Opening { scope: authority.describe_scope(), shift });
+        }
+
+        View {
+            names: pair.map(|set| self.names[set].clone()),
+            who_gains: blocks[0].findings.describe_beneficiaries(self.scenarios[pair[0]]),
+            blocks,
+            has_chosen_metrics: self.test.has_chosen_metrics,
+            opening,
+        }
+    }
+
+    /// Returns who decides what, with nobody dishonest if there are such runs.
+    pub fn authority(&self) -> Authority {
+        self.honest.unwrap_or(self.stated).authority(&self.scenarios, self.n_runs)
+    }
+
+    /// Returns the findings and alerts of one comparison of these rule sets.
+    pub fn block(&self, comparison: &Comparison, pair: [usize; 2], includes_attack: bool) -> Block {
+        let scenarios = pair.map(|set| self.scenarios[set]);
+        let attack = if includes_attack { attack_clause(&scenarios) } else { None };
+        Block {
+            findings: comparison.findings(pair, scenarios, attack.as_ref(), self.test),
+            alerts: self.alerts(comparison, &pair),
+            attack,
+        }
+    }
+
+    /// Returns the alerts of one comparison on some of the rule sets.
+    pub(crate) fn alerts(&self, comparison: &Comparison, sets: &[usize]) -> Vec<String> {
+        let scenarios: Vec<&Scenario> = sets.iter().map(|set| self.scenarios[*set]).collect();
+        let names: Vec<String> = sets.iter().map(|set| self.names[*set].clone()).collect();
+        describe_alerts_of(&scenarios, &names, false, &|at, id| comparison.mean(sets[at], id))
+    }
+
+    fn blocks(&self, pair: [usize; 2]) -> Vec<Block> {
+        let mut stated = self.block(self.stated, pair, true);
+        let Some(honest) = self.honest else { return vec![stated] };
+        let honest = self.block(honest, pair, false);
+
+        // Only a third rule set is attacked.
+        if stated.attack.is_none() {
+            return vec![honest];
+        }
+
+        // Useful work has one index in both.
+        let base = honest.findings.get(USEFUL_WORK).and_then(|it| it.base);
+        stated.findings = stated.findings.iter().map(|it| Finding { base, ..it.clone() }).collect();
+
+        // Rules that only an attack brings into play are judged under it.
+        if honest.findings.iter().all(Finding::is_identical) {
+            return vec![stated];
+        }
+
+        stated.alerts.retain(|alert| !honest.alerts.contains(alert));
+        vec![honest, stated]
+    }
+}

@@ -1,0 +1,125 @@
+//! Lays out the findings of `compare` under its two headings, with a column for each rule set.
+
+use super::context::Context;
+use super::overview::ListedFinding;
+use crate::comparison::finding::{Finding, Scale, attack_clause};
+use crate::comparison::view::{View, heading};
+use folkmoot_base::format::distinct;
+use folkmoot_base::text::capital;
+
+/// The most honest findings on one pair of rule sets.
+const MAX_ROWS: usize = 10;
+
+/// The findings with nobody dishonest, or those under attack.
+pub(super) struct FindingTable {
+    /// Who does what in its runs, to follow "if"; `None` if everybody is honest.
+    attack: Option<String>,
+    pub rows: Vec<ListedFinding>,
+    /// Why leads earn no credit; may be empty.
+    pub note: String,
+    alerts: Vec<String>,
+}
+
+impl FindingTable {
+    pub(super) fn heading(&self) -> String {
+        heading(self.attack.as_deref())
+    }
+
+    /// Returns its alerts for the lead, after the attack on which they rest; `None` without any.
+    pub(super) fn describe_alerts(&self) -> Option<String> {
+        if self.alerts.is_empty() {
+            return None;
+        }
+
+        let alerts = self.alerts.join(" ");
+        Some(if self.attack.is_some() { format!("{}: {alerts}", self.heading()) } else { alerts })
+    }
+
+    /// Returns its rows for a list that has no headings.
+    pub(super) fn rows_with_attack(&self) -> Vec<ListedFinding> {
+        let mut rows = self.rows.clone();
+        if let Some(attack) = &self.attack {
+            rows.iter_mut().for_each(|row| row.note = format!("if {attack}"));
+        }
+        rows
+    }
+}
+
+/// Returns the honest table and that under attack, as far as `compare` has them.
+pub(super) fn finding_tables(context: &Context) -> Vec<FindingTable> {
+    let mut tables: Vec<_> =
+        [false, true].into_iter().filter_map(|it| table(context, it)).collect();
+    if let [honest, attacked] = &mut tables[..] {
+        attacked.alerts.retain(|alert| !honest.alerts.contains(alert));
+    }
+    tables
+}
+
+fn place_of_block(view: &View, is_attacked: bool) -> Option<usize> {
+    view.blocks.iter().position(|block| block.attack.is_some() == is_attacked)
+}
+
+fn table(context: &Context, is_attacked: bool) -> Option<FindingTable> {
+    let Context { views, compared, .. } = context;
+    views.iter().find_map(|view| place_of_block(view, is_attacked))?;
+    let comparison =
+        if is_attacked { compared.stated } else { compared.honest.unwrap_or(compared.stated) };
+
+    let mut ids = Vec::new();
+    let mut reasons = Vec::new();
+    let mut columns = Vec::new();
+    for (set, view) in (1..).zip(views) {
+        let Some(at) = place_of_block(view, is_attacked) else {
+            // This pair adds no rows, but fills those of the others.
+            columns.push(compared.block(comparison, [0, set], is_attacked).findings);
+            continue;
+        };
+
+        let shown = &view.shown(MAX_ROWS)[at];
+        ids.extend(shown.iter().map(|finding| &finding.quantity.id));
+        reasons.extend(view.describe_missing_credit(shown));
+        columns.push(view.blocks[at].findings.clone());
+    }
+
+    let cells = |id: &String| columns.iter().map(|findings| findings.get(id).cloned()).collect();
+    Some(FindingTable {
+        attack: if is_attacked { attack_clause(&compared.scenarios) } else { None },
+        rows: distinct(ids).into_iter().filter_map(|id| row(cells(id))).collect(),
+        note: distinct(reasons).join(" "),
+        alerts: compared.alerts(comparison, &Vec::from_iter(context.sets())),
+    })
+}
+
+/// Returns the row of one quantity, given its finding for each further rule set.
+fn row(mut findings: Vec<Option<Finding>>) -> Option<ListedFinding> {
+    // The columns share the level of the first rule set, so either all are an index or none is.
+    if findings.iter().flatten().any(|it| it.base.is_none()) {
+        findings.iter_mut().flatten().for_each(|it| it.base = None);
+    }
+
+    let first = findings.iter().flatten().next()?;
+    let is_index = first.quantity.scale == Scale::Index && first.base.is_some();
+    let cell = |it: &Finding| [it.levels()[1].clone(), describe_worth(it)];
+    Some(ListedFinding {
+        label: capital(&first.quantity.label),
+        note: match first.attack {
+            None if is_index => "now = 100".to_owned(),
+            Some(_) if is_index => "as an index".to_owned(),
+            _ => String::new(),
+        },
+        now: first.levels()[0].clone(),
+        others: findings.iter().map(|it| it.as_ref().map(cell).unwrap_or_default()).collect(),
+    })
+}
+
+/// Returns the remark on a finding, after its side. A lead without credit is no gain, but a risk that
+/// rises is still a drawback.
+pub(super) fn describe_worth(finding: &Finding) -> String {
+    let remark = finding.remark();
+    let side = match finding.is_gain() {
+        Some(true) if finding.counts() && finding.no_credit.is_none() => "a gain",
+        Some(false) if finding.counts() => "a drawback",
+        _ => return remark,
+    };
+    if remark.is_empty() { side.to_owned() } else { format!("{side}; {remark}") }
+}
