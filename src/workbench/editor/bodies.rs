@@ -1,4 +1,6 @@
 //! Corrects who sits in a body, how it decides, and when. Each is a fact, so it changes both sides.
+//!
+//! The page never sends `set_rule` or `move_step`. They stay because they are released operations.
 
 use super::parts::{correct, correct_control, existing};
 use crate::edit::{Tree, apply, join, quoted, rewrite, route_path};

@@ -12,35 +12,30 @@
 //! # Source
 //! Switching values: HM Treasury, "The Green Book" (2022), 5.63 and 5.64.
 
-mod assumptions;
+mod appendix;
 mod elimination;
-mod example_proposal;
-mod final_say;
 mod findings;
-mod leads;
 mod priority;
 mod recommendation;
 mod robustness;
-mod rule_change;
-mod screening;
 mod trial_runner;
 mod trials;
 
 pub use crate::comparison::criterion::{Criterion, Means, Values};
 pub use crate::comparison::{LEVEL, NoCredit, bounds};
 pub use crate::quantity::failures::hardly_ever_has_quorum;
+pub use appendix::example_proposal::{Attempt, End};
 pub use elimination::Shortlist;
-pub use example_proposal::{Attempt, End};
 
 pub use crate::comparison::questions::Respondent;
+pub use appendix::leads::LostLead;
+pub use appendix::rule_change::Remedy;
 #[doc(hidden)]
 pub use findings::Comparisons;
-pub use leads::LostLead;
 pub use priority::{Priorities, Priority};
 pub use recommendation::Recommendation;
 #[doc(hidden)]
 pub use robustness::RangeRunner;
-pub use rule_change::Remedy;
 pub use trials::Trials;
 
 use crate::comparison::authority::Authority;
@@ -48,10 +43,11 @@ use crate::comparison::robustness::{SampleSize, Worlds};
 use crate::error::Error;
 use crate::runs::Pool;
 use crate::runs::variants::{Halt, Sample, unless_interrupted};
-use assumptions::{Assumption, questions};
+use appendix::assumptions::{Assumption, questions};
+use appendix::screening::Screening;
+use appendix::{example_proposal, final_say, rule_change};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Parameter, Scenario};
-use screening::Screening;
 use std::sync::atomic::AtomicBool;
 use trial_runner::TrialRunner;
 use trials::{PowerDetail, authority_of};

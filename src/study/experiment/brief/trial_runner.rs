@@ -40,7 +40,7 @@ const THEFT_METRICS: [&str; 9] = [
 
 /// How the trials of some rule sets are measured.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Measures {
+pub(crate) struct Measures {
     /// The ids of the waits by kind of decision.
     waits: Vec<String>,
     /// The ids of all findings.
@@ -71,7 +71,7 @@ type Evaluate<'a> = &'a mut dyn FnMut(Vec<&Scenario>, &[String]) -> Result<Sampl
 
 /// Runs the trials of a brief, which all measure the wait of the same kind of decision.
 #[derive(Clone)]
-pub(super) struct TrialRunner<'a> {
+pub(crate) struct TrialRunner<'a> {
     pub wait: Option<(String, String)>,
     pub measures: Measures,
     pub priorities: Priorities,

@@ -57,7 +57,7 @@ pub(super) struct Samples {
 
 /// How much of the account of power a batch of trials measures. Formal power is costly.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum PowerDetail {
+pub(crate) enum PowerDetail {
     /// [`Criterion::Power`] has no value.
     Omitted,
     /// Every row has a value.

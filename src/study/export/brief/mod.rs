@@ -2,25 +2,19 @@
 //! self-contained HTML.
 //!
 //! ```text
-//!   results --> context --> finding, criteria, power, appendix ... --> page --> handout --> html
+//!   results --> context --> finding, overview, appendix ... --> page --> handout --> html
 //! ```
 
 mod appendix;
-mod comparison_table;
 mod context;
-mod control_costs;
-mod criteria;
-mod figures;
 mod finding;
 mod finding_tables;
 mod handout;
 mod html;
 mod overview;
 mod page;
-mod power;
 mod robustness;
 mod rule_sets;
-mod sensitivity;
 mod thefts;
 mod timeline;
 mod verdict;

@@ -1,13 +1,14 @@
 //! Generates the brief's sentences from the results, qualified by their uncertainty.
 
-use super::comparison_table::comparison_rows;
+use super::appendix::comparison_table::comparison_rows;
+use super::appendix::sensitivity::{self, nearest_reversing_condition};
 use super::context::Context;
 use super::finding_tables::FindingTable;
 use super::numbers::{duration_words, format_wait};
-use super::sensitivity::{self, nearest_reversing_condition};
 
+use super::appendix::{power, tables};
 use super::{Episode, Handout};
-use super::{appendix, finding, overview, power, robustness, rule_sets, timeline};
+use super::{finding, overview, robustness, rule_sets, timeline};
 use crate::experiment::brief::{Attempt, End, Priorities, Remedy};
 use folkmoot_base::format;
 use folkmoot_base::text::capital;
@@ -124,7 +125,7 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
         power: Some(power::power_chart(context))
             .filter(|chart| chart.sets[0].len() > usize::from(chart.scope.is_empty())),
         timeline: timeline::timeline_rows(context),
-        tables: if options.for_researchers { appendix::tables(context) } else { Vec::new() },
+        tables: if options.for_researchers { tables::tables(context) } else { Vec::new() },
         note: format!("A simulation, not a forecast.{untried} {unit}").trim_end().to_owned(),
         again: format!("Folkmoot {}: {}", env!("CARGO_PKG_VERSION"), options.command),
         find_out_first: robustness::first_question(context)

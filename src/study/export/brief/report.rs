@@ -1,16 +1,16 @@
 //! The reports of `folkmoot brief` and `folkmoot compare --assumptions`, which
 //! `folkmoot::report::brief` exports.
 
-pub use super::figures::{
+pub use super::appendix::figures::{
     Advice, CriterionReport, CriterionValue, OtherOrder, Reversal, RobustnessFindings,
     SensitivityFindings,
 };
 pub use super::page::PageOptions;
 
+use super::appendix::{figures, sensitivity, tables};
 use super::context::Context;
 use super::thefts::Thefts;
-use super::{Handout, MOST_SETS};
-use super::{appendix, figures, page, sensitivity};
+use super::{Handout, MOST_SETS, page};
 use crate::comparison::authority::Authority;
 use crate::error::{Error, refusal};
 use crate::experiment::brief::{
@@ -140,7 +140,7 @@ impl BriefReport {
 
     /// Returns the content of `trials.csv`: one row per run and rule set.
     pub fn trials_csv(&self) -> Vec<u8> {
-        appendix::trials_csv(&self.results.trials, &self.page.sets)
+        tables::trials_csv(&self.results.trials, &self.page.sets)
     }
 }
 
@@ -163,10 +163,7 @@ impl AssumptionsReport {
             .into_iter()
             .chain([sensitivity::summarise_assumptions(&context)])
             .collect();
-        AssumptionsReport {
-            summary: sentences.join(" "),
-            table: appendix::assumption_rows(&context),
-        }
+        AssumptionsReport { summary: sentences.join(" "), table: tables::assumption_rows(&context) }
     }
 }
 

@@ -7,9 +7,9 @@
 //! of half the best value can still turn it into a reversal.
 
 use super::assumptions::{Alternative, Assumption};
-use super::trial_runner::TrialRunner;
-use super::trials::{PowerDetail, Trials};
-use super::{AssumptionResult, BriefRequest, Criterion, MAX_ANSWER_REPLICATES};
+use crate::experiment::brief::trial_runner::TrialRunner;
+use crate::experiment::brief::trials::{PowerDetail, Trials};
+use crate::experiment::brief::{AssumptionResult, BriefRequest, Criterion, MAX_ANSWER_REPLICATES};
 use crate::runs::variants::Halt;
 use crate::runs::{Pool, in_order};
 use folkmoot_model::scenario::Scenario;
@@ -22,7 +22,7 @@ const RECHECK_REPLICATES: u64 = 150;
 const POWER_REPLICATES: u64 = 10;
 
 /// What every answer is compared with.
-pub(super) struct Screening<'a> {
+pub(crate) struct Screening<'a> {
     pub request: &'a BriefRequest<'a>,
     /// The trials as assumed.
     pub baseline: &'a Trials,

@@ -1,10 +1,10 @@
 //! What decisions, sanctions, audits and instalments cost, as rows of the table of criteria.
 
-use super::context::Context;
 use super::criteria::ticks;
-use super::{Aspect, Cell, robustness};
 use crate::comparison::COST_THRESHOLDS;
 use crate::comparison::finding::Finding;
+use crate::export::brief::context::Context;
+use crate::export::brief::{Aspect, Cell, robustness};
 use crate::quantity::{HOURS, Quantity};
 use folkmoot_base::stats::mean;
 use folkmoot_base::text::capital;

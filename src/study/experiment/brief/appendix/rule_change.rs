@@ -1,10 +1,10 @@
 //! Finds a small rule change that preserves the recommendation where an assumption would reverse
 //! it.
 
-use super::trial_runner::TrialRunner;
-use super::trials::{PowerDetail, Trials};
-use super::{BriefRequest, DecisiveAssumption, MAX_ANSWER_REPLICATES, bounds};
 use crate::comparison::criterion::Criterion;
+use crate::experiment::brief::trial_runner::TrialRunner;
+use crate::experiment::brief::trials::{PowerDetail, Trials};
+use crate::experiment::brief::{BriefRequest, DecisiveAssumption, MAX_ANSWER_REPLICATES, bounds};
 use crate::experiment::tornado::{Direction, moved_together};
 use crate::runs::variants::{Halt, Variant};
 use folkmoot_base::sort::StableSort;
@@ -29,7 +29,7 @@ pub struct Remedy {
 /// Finds the change that removes a switch at the shortest wait; `None` if no single change does.
 ///
 /// `switch` comes with its index, and `supposed` holds the rule sets under the other assumption.
-pub(super) fn find_best(
+pub(crate) fn find_best(
     request: &BriefRequest,
     best: usize,
     (number, switch): (usize, &DecisiveAssumption),

@@ -1,11 +1,11 @@
 //! The brief's technical details: every number with its interval, every assumption, and what a
 //! paper must report.
 
-use super::context::Context;
-use super::{Appendix, RuleSet};
 use super::{criteria, figures};
 use crate::comparison::robustness::Coverage;
 use crate::experiment::brief::{AssumptionResult, Criterion, Trials, bounds};
+use crate::export::brief::context::Context;
+use crate::export::brief::{Appendix, RuleSet};
 use crate::folder::csv_table;
 use crate::quantity::Scale;
 

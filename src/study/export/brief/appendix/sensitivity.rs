@@ -1,10 +1,10 @@
 //! Words the assumptions that change the choice when they are halved or doubled.
 
-use super::context::Context;
 use super::criteria;
-use super::verdict::Verdict;
-use super::{Alternative, Doubt};
 use crate::experiment::brief::{AssumptionResult, Brief, DecisiveAssumption};
+use crate::export::brief::context::Context;
+use crate::export::brief::verdict::Verdict;
+use crate::export::brief::{Alternative, Doubt};
 
 /// Fills `answers` into the condition `when`, and sets it against the `assumed` share.
 fn format_condition(when: &str, answers: &str, assumed: Option<&str>) -> String {

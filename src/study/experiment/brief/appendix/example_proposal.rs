@@ -1,7 +1,7 @@
 //! Picks one dishonest proposal whose outcome differs between the rule sets: a typical one, never
 //! the most dramatic.
 
-use super::BriefRequest;
+use crate::experiment::brief::BriefRequest;
 use crate::runs::variants::Halt;
 use crate::runs::{Pool, Worker};
 use folkmoot_base::rules::route::{Ending, Stage};

@@ -1,9 +1,9 @@
 //! How the brief presents each criterion: whether it has a row, its small print, values and ticks.
 
-use super::Tick;
-use super::context::Context;
-use super::numbers::describe_shortfall_period;
 use crate::experiment::brief::{Criterion, Priority, Trials};
+use crate::export::brief::Tick;
+use crate::export::brief::context::Context;
+use crate::export::brief::numbers::describe_shortfall_period;
 use crate::quantity::loss_metric;
 use folkmoot_base::format;
 use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, NET_LOSS};

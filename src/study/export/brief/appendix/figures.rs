@@ -1,14 +1,15 @@
 //! The brief's conclusions and numbers as `folkmoot brief --json` prints them. Rule sets are named
 //! by their titles.
 
-use super::context::Context;
-use super::verdict::Verdict;
-use super::{Cell, Tick};
-use super::{comparison_table, criteria, finding, robustness, sensitivity};
+use super::{comparison_table, criteria, sensitivity};
 use crate::comparison::robustness::{Coverage, FirstQuestion, Robustness};
 use crate::experiment::brief::{
     AssumptionResult, Criterion, DecisiveAssumption, LEVEL, Priorities, Priority, Shortlist, Trials,
 };
+use crate::export::brief::context::Context;
+use crate::export::brief::verdict::Verdict;
+use crate::export::brief::{Cell, Tick};
+use crate::export::brief::{finding, robustness};
 use folkmoot_base::stats::{Interval, proportion, t_interval};
 use folkmoot_base::text::capital;
 use serde::Serialize;

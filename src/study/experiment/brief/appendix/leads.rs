@@ -1,8 +1,8 @@
 //! The leads that a brief claims, and whether they hold under other assumptions.
 
-use super::priority::Priority;
-use super::trials::Trials;
 use crate::comparison::criterion::Criterion;
+use crate::experiment::brief::priority::Priority;
+use crate::experiment::brief::trials::Trials;
 
 /// Two values are about the same if they differ by less than this share of the larger, and the lead
 /// has shrunk to [`REMNANT`].
@@ -47,7 +47,7 @@ impl Trials {
     }
 
     /// Returns [`Trials::leads`], each with its size.
-    pub(super) fn sized_leads(&self, pair: [usize; 2]) -> Vec<(Criterion, f64)> {
+    pub(crate) fn sized_leads(&self, pair: [usize; 2]) -> Vec<(Criterion, f64)> {
         self.leads(pair)
             .into_iter()
             .filter_map(|row| Some((row, self.lead(row, pair)?.0)))
@@ -55,7 +55,7 @@ impl Trials {
     }
 
     /// Returns the `claimed` leads that these trials do not show.
-    pub(super) fn lost_leads(
+    pub(crate) fn lost_leads(
         &self,
         claimed: &[(Criterion, f64)],
         pair @ [best, next]: [usize; 2],
@@ -76,7 +76,7 @@ impl Trials {
 
     /// Returns by how much the mean of the first rule set is better, and the larger of both means
     /// without its sign.
-    pub(super) fn lead(&self, row: Criterion, [best, next]: [usize; 2]) -> Option<(f64, f64)> {
+    pub(crate) fn lead(&self, row: Criterion, [best, next]: [usize; 2]) -> Option<(f64, f64)> {
         let own = self.typical(best, row)?;
         let other = self.typical(next, row)?;
         Some((

@@ -1,7 +1,7 @@
 //! The brief's account of power by group, for its JSON.
 
-use super::Power;
-use super::context::Context;
+use crate::export::brief::Power;
+use crate::export::brief::context::Context;
 use folkmoot_base::format::distinct;
 use folkmoot_base::format::{self, whole_percent};
 use folkmoot_base::sort::StableSort;

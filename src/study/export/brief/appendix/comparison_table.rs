@@ -1,9 +1,10 @@
 //! The brief's table comparing the rule sets. Its rows are in the order in which they decide.
 
-use super::context::Context;
-use super::{Aspect, Cell};
-use super::{control_costs, criteria, finding, power, robustness};
+use super::{control_costs, criteria, power};
 use crate::experiment::brief::{Criterion, Priority};
+use crate::export::brief::context::Context;
+use crate::export::brief::{Aspect, Cell};
+use crate::export::brief::{finding, robustness};
 use crate::quantity::Scale;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
