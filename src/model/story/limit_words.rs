@@ -1,6 +1,8 @@
 //! Words for the totals of a spending limit, their period, and wallets.
 
+use super::words::{length, list};
 use crate::scenario::{DayOfYear, Limit, PerCalendar, Period, Scenario};
+use folkmoot_base::format;
 use folkmoot_base::units::{BodyId, Money};
 
 /// `€20 000 in each calendar quarter`; `None` for a limit on single proposals only.
@@ -53,4 +55,19 @@ pub(super) fn wallet(scenario: &Scenario, body: BodyId, money: &dyn Fn(Money) ->
             money(amount)
         ),
     }
+}
+
+/// Words a whole limit briefly: `€5 000 a request and €20 000 every 90 days`.
+pub(super) fn limit_text(scenario: &Scenario, limit: Limit) -> String {
+    let money = |amount| format::money(&scenario.currency, amount);
+    let each = limit.request.map(|largest| format!("{} a request", money(largest)));
+
+    let total = match (limit.amount, limit.every, limit.per_member) {
+        (Some(most), Some(every), None) => {
+            let period = length(scenario.clock, every.ticks(scenario.clock));
+            Some(format!("{} every {period}", money(most)))
+        }
+        _ => totals(limit, &money),
+    };
+    list(&each.into_iter().chain(total).collect::<Vec<_>>())
 }

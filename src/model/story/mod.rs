@@ -25,7 +25,6 @@ mod change_sentences;
 pub mod constitution;
 pub mod control;
 mod control_sentences;
-mod control_summary;
 mod event_fields;
 mod event_grouping;
 mod event_sentences;

@@ -122,7 +122,7 @@ fn each_control_shows_in_the_summary_and_in_the_difference_between_rule_sets() {
     let plain = scenario(&[]);
     assert_in_order(
         &story::rules(&plain).join(" "),
-        &["30 000 a request", "three instalments", "an audit", "suspended", "recovered"],
+        &["30 000 for one request", "instalments", "audit", "suspended", "recovered"],
     );
     for (path, value, sentence) in [
         ("treasury.reserve", "9_000", "a reserve of 9 000"),

@@ -3,7 +3,7 @@
 use super::{Cell, only_in};
 use crate::scenario::{Body, Meetings, Scenario, Schedule};
 use crate::story::constitution::{body_name, body_sentences};
-use crate::story::control_summary::limit_text;
+use crate::story::limit_words::limit_text;
 use crate::story::words::{length, list};
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::text::{capital, count, counted, part};

@@ -29,6 +29,7 @@ pub use proposal_outlook::{LeadTime, Prospect, prospects};
 use crate::scenario::{Length, Scenario};
 use crate::story::rule_summary::amount_with_unit;
 use folkmoot_base::format;
+use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::{Prose, capital, is_plural};
 use folkmoot_base::units::{BodyId, KindId, Money, Ticks, Weight};
 use serde::Serialize;
@@ -76,6 +77,27 @@ pub(super) fn body_sentences(scenario: &Scenario, body: BodyId) -> Vec<String> {
 /// Returns all that the text says of a stage.
 pub(super) fn stage_sentences(scenario: &Scenario, kind: KindId, stage: usize) -> Vec<String> {
     TextRenderer { scenario }.stage_clause(kind, stage).0
+}
+
+/// Returns the paragraphs on the stages of a kind of decision, on the bodies that decide there or are
+/// under a control, and on the controls on its money.
+pub(super) fn paragraphs_on(scenario: &Scenario, kind: KindId) -> Vec<String> {
+    let renderer = TextRenderer { scenario };
+    let route = &scenario.kinds[kind.idx()].route;
+    let mut all: Vec<Prose> = (0..route.len()).map(|at| renderer.stage_clause(kind, at)).collect();
+
+    for body in (0..scenario.bodies.len()).map(BodyId::at) {
+        let decides = route.iter().any(|stage| stage.decider == Decider::Body(body));
+        if decides || !renderer.body_controls_clause(body).0.is_empty() {
+            all.push(renderer.body_clause(body));
+        }
+    }
+
+    all.push(renderer.payment_clause(kind));
+    for chapter in [renderer.treasury_chapter(), renderer.sanctions_chapter()] {
+        all.extend(chapter.clauses.into_iter().map(|clause| clause.sentences));
+    }
+    all.iter().filter(|prose| !prose.0.is_empty()).map(Prose::text).collect()
 }
 
 impl Chapter {

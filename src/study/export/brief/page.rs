@@ -11,7 +11,6 @@ use super::{Episode, Handout};
 use super::{finding, overview, robustness, rule_sets, timeline};
 use crate::experiment::brief::{Attempt, End, Priorities, Remedy};
 use folkmoot_base::format;
-use folkmoot_base::text::capital;
 
 /// An example must stand for at least this share of dishonest proposals.
 const MIN_EXAMPLE_SHARE: f64 = 0.01;
@@ -176,7 +175,7 @@ fn describe_remedy(change: &Remedy, context: &Context) -> String {
         if wait == longer { String::new() } else { format!(" The typical wait becomes {longer}.") };
     format!(
         "\u{201c}{}\u{201d} Then, if {}, {then} is {}, not {otherwise}.{delay}",
-        capital(change.rule[1].trim_start_matches("Then, ")),
+        change.rule[1],
         nearest_reversing_condition(&context.brief.switches[change.switch]),
         context.lost()
     )

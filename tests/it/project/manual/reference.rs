@@ -184,18 +184,10 @@ fn the_reference_lists_every_shipped_file() {
             } else if shown.contains("/experiments/") && !shown.contains("/organisations/") {
                 Plan::load(path, Overrides::default()).map(|plan| plan.question)
             } else {
-                let rules = |scenario: &Scenario| folkmoot::story::rules(scenario).join(" ");
-                Scenario::load(path).map(|scenario| {
-                    format!(
-                        "{} {}",
-                        scenario.question,
-                        if shown.contains("/mechanisms/") {
-                            rules(&scenario)
-                        } else {
-                            String::new()
-                        }
-                    )
-                })
+                let text = std::fs::read_to_string(path).expect("it is shipped");
+                let shows = text.strip_prefix("# Shows ").and_then(|it| it.split_once(" | "));
+                let shows = shows.map_or_else(String::new, |(what, _)| format!("Shows: {what}."));
+                Scenario::load(path).map(|scenario| format!("{} {shows}", scenario.question))
             };
             [
                 format!("[`{}`](../../{shown})", path.file_stem().unwrap_or_default().display()),

@@ -14,7 +14,7 @@ use folkmoot_model::story::rules;
 /// One step of one rule of the rule set to choose.
 #[derive(Clone, Debug, PartialEq, serde::Serialize)]
 pub struct Remedy {
-    /// The rule as it is, and as it becomes, in sentences.
+    /// The rule as it is, and as it becomes, in the words of the constitution.
     pub rule: [String; 2],
     /// Number of the switch that it removes.
     pub switch: usize,
