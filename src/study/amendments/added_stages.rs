@@ -1,8 +1,8 @@
 //! Candidate changes that add a stage to every route by which money can go.
 
 use super::amendment::{Amendment, is_held_by};
-use super::controls::{large_sum, monthly_approvals};
-use folkmoot_base::format;
+use super::controls::{large_sum, monthly_approvals, rounded_up};
+use folkmoot_base::format::{self, list};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Decider, Stage};
 use folkmoot_base::units::{BodyId, Money};
@@ -111,31 +111,60 @@ fn approvals(scenario: &Scenario, id: BodyId) -> Vec<Amendment> {
     drafts
 }
 
-/// Each other body without a limit may approve a month's requests in a quarter, and `higher` decides
-/// on the rest.
+/// Drafts a quarterly total for each other body in turn, beyond which `higher` decides.
 fn referrals(scenario: &Scenario, higher: BodyId) -> Vec<Amendment> {
-    let upper = &scenario.bodies[higher.idx()];
-    let draft = |(id, body): (BodyId, &Body)| {
-        let is_free = id != higher && body.kind != BodyKind::Cell && body.limit.is_none();
-        let total = is_free.then(|| monthly_approvals(scenario, id)).flatten()?;
-        let words = format!(
-            "the {} may approve {} in all in each period of 90 days, and beyond that the {} must vote",
-            scenario.called(&body.name),
-            format::money(&scenario.currency, total),
-            scenario.called(&upper.name)
+    let others = (0..scenario.bodies.len()).map(BodyId::at).filter(|id| *id != higher);
+    others.filter_map(|id| referral(scenario, &[id], higher, 90)).collect()
+}
+
+/// Lets some bodies approve what honest members ask of them in so many days, and `higher` decide on
+/// the rest. `None` if each is a cell, has a limit already, or approves nothing.
+pub(crate) fn referral(
+    scenario: &Scenario,
+    approvers: &[BodyId],
+    higher: BodyId,
+    days: u32,
+) -> Option<Amendment> {
+    let mut edits = Vec::new();
+    let mut clauses = Vec::new();
+    for id in approvers {
+        let body = &scenario.bodies[id.idx()];
+        let Some(monthly) = monthly_approvals(scenario, *id) else { continue };
+        if body.limit.is_some() || body.kind == BodyKind::Cell {
+            continue;
+        }
+
+        let total = rounded_up(monthly.major() * f64::from(days) / 30.0);
+        let limit = format!(
+            "{{ amount = {}, every = \"{days} days\", beyond = \"referral\" }}",
+            total.major()
         );
-        let limit =
-            format!("{{ amount = {}, every = \"90 days\", beyond = \"referral\" }}", total.major());
-        let stage = format!("only = \"escalated\", {}", vote_of(upper, ""));
-        let decides = |kind: &&Kind| kind.route.iter().any(|it| it.decider == Decider::Body(id));
-        let stages = scenario.kinds.iter().filter(decides).filter(|kind| kind.moves_money);
-        let stages = stages.map(|kind| appended(kind, "referral", &stage));
-        Some(Amendment::with_edits(
-            words,
-            stages.chain([(format!("bodies.{}.limit", body.name), limit)]).collect(),
-        ))
-    };
-    (0..).map(BodyId::at).zip(&scenario.bodies).filter_map(draft).collect()
+        edits.push((format!("bodies.{}.limit", body.name), limit));
+        let total = format::money(&scenario.currency, total);
+        clauses.push(format!("the {} may approve a total of {total}", scenario.called(&body.name)));
+    }
+    if edits.is_empty() {
+        return None;
+    }
+
+    // Every route on which a limited body decides needs the stage.
+    let upper = &scenario.bodies[higher.idx()];
+    let period = if upper.meets.is_some() { "" } else { ", period = \"14 days\"" };
+    let stage = format!("only = \"escalated\", vote = {{ body = \"{}\"{period} }}", upper.name);
+    let is_limited =
+        |decider: Decider| matches!(decider, Decider::Body(id) if approvers.contains(&id));
+    let kinds = scenario
+        .kinds
+        .iter()
+        .filter(|kind| kind.moves_money && kind.route.iter().any(|it| is_limited(it.decider)));
+    edits.extend(kinds.map(|kind| appended(kind, "referral", &stage)));
+
+    let words = format!(
+        "{} in {days} days, and beyond that the {} must vote",
+        list(&clauses),
+        scenario.called(&upper.name)
+    );
+    Some(Amendment::with_edits(words, edits))
 }
 
 /// Drafts an appeal from each stage of a kind to the vote of each other body.

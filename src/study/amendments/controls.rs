@@ -311,29 +311,55 @@ fn reserves(scenario: &Scenario) -> Vec<Amendment> {
         .collect()
 }
 
+/// Payment in three parts.
+pub(crate) struct Instalments {
+    pub days_apart: u32,
+    /// `None` for requests of any cost.
+    pub cost_above: Option<Money>,
+}
+
+impl Instalments {
+    /// Returns the edit of a kind of decision; `None` if it has instalments already.
+    pub(crate) fn edit(&self, kind: &Kind) -> Option<(String, String)> {
+        if kind.instalments.is_some() {
+            return None;
+        }
+
+        let mut terms = format!("count = 3, every = \"{} days\"", self.days_apart);
+        terms.extend(self.cost_above.map(|sum| format!(", cost_above = {}", sum.major())));
+        Some((format!("decisions.{}.instalments", kind.name), format!("{{ {terms} }}")))
+    }
+
+    /// Names the requests that are paid so, as the subject of a sentence.
+    pub(crate) fn describe_requests(&self, scenario: &Scenario) -> String {
+        match self.cost_above {
+            Some(sum) => format!("requests above {}", format::money(&scenario.currency, sum)),
+            None => "requests".to_owned(),
+        }
+    }
+
+    /// Returns the rest of that sentence, from the space after its subject.
+    pub(crate) fn describe_payment(&self) -> String {
+        let days = self.days_apart;
+        format!(
+            " are paid in three instalments {days} days apart, with a check before the later ones"
+        )
+    }
+}
+
 fn instalments(scenario: &Scenario) -> Vec<Amendment> {
     let Some(demand) = Demand::of_spending(scenario).filter(|_| fits(scenario, 90)) else {
         return Vec::new();
     };
-    let draft = |(days, above): (u32, Option<Money>)| {
-        let which = above.map_or_else(String::new, |sum| {
-            format!(" above {}", format::money(&scenario.currency, sum))
-        });
-        let threshold =
-            above.map_or_else(String::new, |sum| format!(", cost_above = {}", sum.major()));
-        let terms = format!("{{ count = 3, every = \"{days} days\"{threshold} }}");
-        let kinds =
-            scenario.kinds.iter().filter(|kind| kind.pays_out && kind.instalments.is_none());
-        Amendment::with_edits(
-            format!(
-                "proposals{which} are paid in three instalments {days} days apart, with a check before the later ones"
-            ),
-            kinds
-                .map(|kind| (format!("decisions.{}.instalments", kind.name), terms.clone()))
-                .collect(),
-        )
-    };
-    [(14, None), (30, Some(rounded_up(demand.median)))].map(draft).into()
+
+    let mut drafts = Vec::new();
+    for (days_apart, cost_above) in [(14, None), (30, Some(rounded_up(demand.median)))] {
+        let plan = Instalments { days_apart, cost_above };
+        let words = plan.describe_requests(scenario) + &plan.describe_payment();
+        let paying = scenario.kinds.iter().filter(|kind| kind.pays_out);
+        drafts.push(Amendment::with_edits(words, paying.filter_map(|it| plan.edit(it)).collect()));
+    }
+    drafts
 }
 
 fn sanctions(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> {
@@ -426,10 +452,15 @@ fn dismissal_by_motion(
     Some(Amendment::with_edits(words, edits))
 }
 
-/// Returns what an audit of so many days is assumed to cost; `None` if nothing is spent.
-pub(crate) fn audit_fee(scenario: &Scenario, days: u32) -> Option<Money> {
+/// Drafts an audit every so many days, at its assumed fee; `None` if nothing is spent.
+pub(crate) fn audit(scenario: &Scenario, days: u32) -> Option<Amendment> {
     let spent = Demand::of_spending(scenario)?.per_day * f64::from(days);
-    Some(Money(two_digits(AUDIT_FEE * spent * Money::MAJOR as f64)))
+    let fee = Money(two_digits(AUDIT_FEE * spent * Money::MAJOR as f64));
+    let terms = format!("{{ every = \"{days} days\", cost = {} }}", fee.major());
+
+    let fee = format::money(&scenario.currency, fee);
+    let words = format!("the accounts are audited every {days} days, for {fee}");
+    Some(Amendment::new(words, "audit".to_owned(), terms))
 }
 
 /// None unless a finding has a consequence.
@@ -446,19 +477,8 @@ fn audits(scenario: &Scenario) -> Vec<Amendment> {
         return Vec::new();
     }
 
-    let audit = |days: u32| {
-        let fee = audit_fee(scenario, days)?;
-        let words = format!(
-            "all payments are audited every {days} days, for {} each time",
-            format::money(&scenario.currency, fee)
-        );
-        Some(Amendment::new(
-            words,
-            "audit".to_owned(),
-            format!("{{ every = \"{days} days\", cost = {} }}", fee.major()),
-        ))
-    };
-    [90, 30].into_iter().filter(|days| fits(scenario, 2 * days)).filter_map(audit).collect()
+    let periods = [90, 30].into_iter().filter(|days| fits(scenario, 2 * days));
+    periods.filter_map(|days| audit(scenario, days)).collect()
 }
 
 #[cfg(test)]

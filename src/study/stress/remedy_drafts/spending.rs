@@ -2,12 +2,10 @@
 
 use super::Drafter;
 use crate::amendments::Amendment;
-use crate::amendments::added_stages::appended;
-use crate::amendments::controls::{
-    audit_fee, fits, large_sum, monthly_approvals, period_limits, rounded_up,
-};
+use crate::amendments::added_stages::referral;
+use crate::amendments::controls::{Instalments, audit, fits, large_sum, period_limits};
 use crate::stress::attack_target::n_seats;
-use folkmoot_base::format::{self, distinct, list};
+use folkmoot_base::format::distinct;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::weight::Measure;
@@ -39,55 +37,15 @@ impl Drafter<'_> {
     /// body decides on the rest.
     fn referral(&self, days: u32) -> Option<Amendment> {
         let scenario = self.scenario;
-        let approvers = distinct(self.kinds.iter().flat_map(|kind| last_approvers(kind)));
+        let mut approvers = distinct(self.kinds.iter().flat_map(|kind| last_approvers(kind)));
         let size = |id: &BodyId| n_seats(scenario, &scenario.bodies[id.idx()]);
         let higher = (0..scenario.bodies.len())
             .map(BodyId::at)
             .filter(|id| self.counts_people(*id))
             .max_by_key(size)?;
 
-        let mut edits = Vec::new();
-        let mut clauses = Vec::new();
-        for id in approvers.iter().filter(|id| size(id) < size(&higher)) {
-            let body = &scenario.bodies[id.idx()];
-            let Some(monthly) = monthly_approvals(scenario, *id) else { continue };
-            if body.limit.is_some() || body.kind == BodyKind::Cell {
-                continue;
-            }
-
-            let total = rounded_up(monthly.major() * f64::from(days) / 30.0);
-            let limit = format!(
-                "{{ amount = {}, every = \"{days} days\", beyond = \"referral\" }}",
-                total.major()
-            );
-            edits.push((format!("bodies.{}.limit", body.name), limit));
-            let total = format::money(&scenario.currency, total);
-            clauses.push(format!(
-                "the {} may approve a total of {total}",
-                scenario.called(&body.name)
-            ));
-        }
-        if edits.is_empty() {
-            return None;
-        }
-
-        // Every route on which a limited body decides needs the stage.
-        let upper = &scenario.bodies[higher.idx()];
-        let period = if upper.meets.is_some() { "" } else { ", period = \"14 days\"" };
-        let stage = format!("only = \"escalated\", vote = {{ body = \"{}\"{period} }}", upper.name);
-        let is_limited = |decider: Decider| matches!(decider, Decider::Body(id) if id != higher && approvers.contains(&id));
-        let kinds = scenario
-            .kinds
-            .iter()
-            .filter(|kind| kind.moves_money && kind.route.iter().any(|it| is_limited(it.decider)));
-        edits.extend(kinds.map(|kind| appended(kind, "referral", &stage)));
-
-        let words = format!(
-            "{} in {days} days, and beyond that the {} must vote",
-            list(&clauses),
-            scenario.called(&upper.name)
-        );
-        Some(Amendment::with_edits(words, edits))
+        approvers.retain(|id| size(id) < size(&higher));
+        referral(scenario, &approvers, higher, days)
     }
 
     /// Returns whether a vote by heads in a body is one by people. Wallets and false names are none.
@@ -114,15 +72,9 @@ impl Drafter<'_> {
         let mut edits = Vec::new();
         let mut clauses = Vec::new();
         if rules.audit.is_none() {
-            let fee = audit_fee(self.scenario, DAYS_BETWEEN_AUDITS)?;
-            edits.push((
-                "audit".to_owned(),
-                format!("{{ every = \"{DAYS_BETWEEN_AUDITS} days\", cost = {} }}", fee.major()),
-            ));
-            let fee = format::money(&self.scenario.currency, fee);
-            clauses.push(format!(
-                "the accounts are audited every {DAYS_BETWEEN_AUDITS} days, for {fee}"
-            ));
+            let audit = audit(self.scenario, DAYS_BETWEEN_AUDITS)?;
+            edits.extend(audit.edits);
+            clauses.push(audit.words);
         }
 
         let mut consequence = "whoever is found stealing may ask for no more money".to_owned();
@@ -144,18 +96,9 @@ impl Drafter<'_> {
             return None;
         }
 
-        let terms = format!(
-            "{{ count = 3, every = \"{DAYS_BETWEEN_INSTALMENTS} days\", cost_above = {} }}",
-            sum.major()
-        );
-        let words = format!("requests above {}", format::money(&self.scenario.currency, sum));
-        Some(self.change(
-            [&words, " are paid in three monthly instalments, with a check before the later ones"],
-            |kind| {
-                let edit = (format!("decisions.{}.instalments", kind.name), terms.clone());
-                if kind.instalments.is_none() { vec![edit] } else { Vec::new() }
-            },
-        ))
+        let plan = Instalments { days_apart: DAYS_BETWEEN_INSTALMENTS, cost_above: Some(sum) };
+        let words = [&plan.describe_requests(self.scenario), &plan.describe_payment()];
+        Some(self.change(words.map(String::as_str), |kind| Vec::from_iter(plan.edit(kind))))
     }
 }
 
