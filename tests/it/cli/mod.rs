@@ -4,6 +4,8 @@ mod bounds;
 #[cfg(unix)]
 mod browser;
 #[cfg(all(unix, feature = "plots"))]
+#[cfg(target_os = "linux")]
+mod first_figures;
 mod first_screen;
 mod fuzz;
 #[cfg(unix)]

@@ -4,6 +4,7 @@
 mod authority;
 mod changes;
 mod edits;
+mod one_answer;
 mod reading;
 mod shapes;
 mod stress;
