@@ -40,7 +40,7 @@ first rule set is the present rules, and the second the amendment. One rule set 
 gives the same page without controls. Their --json is {headline, figures, say, method, ...}.
 
 The page shows who decides what, who has voting power over the requests that the rule sets treat
-differently, the largest gains and drawbacks, and what dishonest members could take; --honest and
+differently, the findings of `compare`, and what dishonest members could take; --honest and
 --quick leave that out. All are measured against the first rule set, so put the present rules first.
 It says `Choose` only with --priority, or if one rule set is better in every finding that counts.
 --json and --for researchers always have the choice by the priorities.

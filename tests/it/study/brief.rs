@@ -247,16 +247,14 @@ fn an_attack_is_presented_as_a_test_and_honest_removes_every_word_of_it() {
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack]]);
     assert!(
         page.contains("if two of the members were dishonest and overcharged every month")
-            && between(&page, "Money lost", "</th>").contains("if two of the members overcharge")
+            && between(&page, "<h2>If two of the members overcharge", "</table>")
+                .contains("Money stolen")
     );
     assert!(between(&page, "class=\"lead\"", "</p>").contains("Voting power moves"));
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack, "--honest"]]);
     let page = between(&page, "<main>", "<footer");
     assert!(page.contains("nobody is dishonest"));
-    assert_eq!(
-        ["attack", "steal", "stole", "Money lost"].into_iter().find(|word| page.contains(word)),
-        None
-    );
+    assert_eq!(["attack", "steal", "stole"].into_iter().find(|word| page.contains(word)), None);
 }
 
 #[test]

@@ -200,3 +200,24 @@ fn they_agree_on_an_attack_that_also_obstructs() {
 fn they_agree_in_their_verdicts() {
     assert_agreement_on_the_flagship(&["--replicates", "100"]);
 }
+
+#[test]
+#[ignore = "gate"]
+fn the_meeting_view_has_the_levels_of_compare() {
+    for shape in &SHAPES[..2] {
+        let audit = Audit::new(shape, |_, _| ());
+        let compared =
+            lines_of_compare(&audit.json("compare now.toml new.toml --honest")["pairs"][0]);
+        let meeting = audit.json("brief now.toml new.toml --interactive --quick");
+
+        let mut n_shared = 0;
+        for figure in meeting["figures"].as_array().expect("it has figures") {
+            let label = text_of(&figure["label"]).to_lowercase();
+            let Some(line) = compared.iter().find(|line| line.label == label) else { continue };
+            let levels = [0, 1].map(|side| single_spaced(&text_of(&figure["values"][side])));
+            assert_eq!(levels, line.levels, "{}: {label}", shape.name);
+            n_shared += 1;
+        }
+        assert!(n_shared > 0, "{}: {meeting}", shape.name);
+    }
+}
