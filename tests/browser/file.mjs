@@ -151,6 +151,15 @@ task('a released page opens, and a job leaves the page free and ends when it is 
   await page.waitForSelector('.job[data-state=cancelled]', { timeout: 1000 })
 })
 
+const sample = (commit, name) => readFileSync(`tests/releases/${commit}/workbench/${name}`, 'utf8').trim()
+
+/** Returns the options of a profile whose storage is as a release left it. */
+function profileOf(commit) {
+  const stored = JSON.parse(sample(commit, 'local_storage.json'))
+  const localStorage = Object.entries(stored).map(([name, value]) => ({ name, value }))
+  return { storageState: { cookies: [], origins: [{ origin: new URL(site).origin, localStorage }] } }
+}
+
 /** Checks that the page shows the meeting that 0.3.0 stored as a link and in a browser. */
 async function assertShowsStoredMeeting(page) {
   await page.waitForSelector('h1:has-text("With these events")')
@@ -159,17 +168,29 @@ async function assertShowsStoredMeeting(page) {
 }
 
 task('a link of 0.3.0 opens with its amendments and events', async (open) => {
-  const fragment = readFileSync('tests/releases/5ecc6b15/workbench/link.txt', 'utf8').trim()
-  await assertShowsStoredMeeting(await open(site + fragment))
+  await assertShowsStoredMeeting(await open(site + sample('5ecc6b15', 'link.txt')))
 })
 
 task('a meeting that 0.3.0 kept in the browser is continued', async (open) => {
-  const stored = JSON.parse(readFileSync('tests/releases/5ecc6b15/workbench/local_storage.json', 'utf8'))
-  const localStorage = Object.entries(stored).map(([name, value]) => ({ name, value }))
-  const page = await open(site, { storageState: { cookies: [], origins: [{ origin: new URL(site).origin, localStorage }] } })
-
+  const page = await open(site, profileOf('5ecc6b15'))
   await page.getByText('Continue our-rules').click()
   await assertShowsStoredMeeting(page)
+})
+
+task('a link of 0.4.0 opens with its proposal and event', async (open) => {
+  const page = await open(site + sample('1a26fae0', 'link.txt'))
+
+  await page.locator('.named').getByText('A higher limit').waitFor()
+  assert.ok(await page.getByLabel(/members leave/i).isChecked())
+  assert.ok(!(await page.getByLabel('Twice the requests').isChecked()))
+})
+
+task('a meeting that 0.4.0 kept in the browser is continued', async (open) => {
+  const page = await open(site, profileOf('1a26fae0'))
+  await page.getByText('Continue matched').click()
+
+  await page.locator('.named').getByText('Two signatures').waitFor()
+  assert.ok(await page.getByLabel('Twice the requests').isChecked())
 })
 
 task('a full storage is announced, and its older copy is not taken for the latest', async (open) => {

@@ -1,7 +1,7 @@
 //! A checkpoint of `compare` or `stress` is resumed by the model that wrote it, and by no other.
 
 use super::json_keys::words;
-use super::stored::{V0_2, V0_3, is_current, release};
+use super::stored::{V0_2, V0_3, V0_4, is_current, release};
 use crate::support::{Place, assert_same, code, stderr};
 use std::fs::{self, File};
 
@@ -144,4 +144,24 @@ fn stored_attack_searches_are_resumed_only_by_their_own_model() {
 #[test]
 fn a_stored_search_for_tactics_is_resumed_only_by_its_own_model() {
     TACTICS.assert_resumes_only_its_own_model();
+}
+
+#[test]
+#[ignore = "gate"]
+fn the_checkpoints_of_0_4_are_resumed_only_by_their_own_model() {
+    let compare = Study {
+        short: "compare matched.toml amended.toml --replicates 10 --no-verdicts",
+        stored: &[(V0_4, "compare matched.toml amended.toml --replicates 100")],
+        ..COMPARE
+    };
+    let stress = Study {
+        stored: &[(V0_4, "stress small.toml --search-runs 200 --replicates 20")],
+        ..STRESS
+    };
+    let tactics =
+        Study { stored: &[(V0_4, "stress camps.toml --goal tactics --replicates 40")], ..TACTICS };
+
+    for study in [compare, stress, tactics] {
+        study.assert_resumes_only_its_own_model();
+    }
 }

@@ -1,7 +1,7 @@
 //! The commands that wrote the samples of earlier releases still write every table, with
 //! every column.
 
-use super::stored::{V0_2, V0_3, release};
+use super::stored::{V0_2, V0_3, V0_4, release};
 use super::stored_formats::EARLIER;
 use crate::support::{Place, copy};
 use std::collections::BTreeSet;
@@ -90,6 +90,18 @@ fn runs_with_an_attack_and_tactics_keep_the_columns_of_0_3() {
 }
 
 #[test]
+fn runs_and_comparisons_keep_the_columns_of_0_4() {
+    assert_columns_are_kept(
+        V0_4,
+        &[
+            ("run", "run new_keys.toml --plots none"),
+            ("sweep", "sweep w.toml --plots none"),
+            ("compare", "compare matched.toml amended.toml --replicates 10 --plots none"),
+        ],
+    );
+}
+
+#[test]
 fn analyses_of_new_and_stored_sweeps_keep_their_columns() {
     let place = release(EARLIER);
     let analyse = || {
@@ -154,7 +166,7 @@ fn attack_searches_keep_their_columns() {
     let search = "stress small.toml --runs 600 --replicates 20 --moves self_deal --plots none";
     place.exits(&format!("{search} --out new"), 0);
     assert_has_columns_of(&place, "stress");
-    for commit in [EARLIER, V0_3] {
+    for commit in [EARLIER, V0_3, V0_4] {
         copy(&release(commit).path("stress"), &place.path(commit));
         assert_has_columns_of(&place, commit);
     }

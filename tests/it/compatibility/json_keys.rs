@@ -1,7 +1,7 @@
-//! Commands still print every key that they printed with `--json` in versions 0.2.0 and 0.3.0.
+//! Commands still print every key that they printed with `--json` in versions 0.2.0 to 0.4.0.
 
 use super::keys::Keys;
-use super::stored::{V0_2, V0_3, release};
+use super::stored::{V0_2, V0_3, V0_4, release};
 use std::collections::BTreeMap;
 
 /// The commands that make many runs. Each has a test of its own, so that they run side by side.
@@ -55,4 +55,15 @@ fn comparisons_keep_their_keys() {
 fn attack_searches_keep_their_keys() {
     assert_keys_are_kept(V0_2, &|subcommand| subcommand == "stress", 1);
     assert_keys_are_kept(V0_3, &|subcommand| subcommand == "stress", 2);
+}
+
+#[test]
+fn short_commands_keep_the_keys_of_0_4() {
+    assert_keys_are_kept(V0_4, &|subcommand| !LONGER.contains(&subcommand), 9);
+}
+
+#[test]
+#[ignore = "gate"]
+fn longer_commands_keep_the_keys_of_0_4() {
+    assert_keys_are_kept(V0_4, &|subcommand| LONGER.contains(&subcommand), 3);
 }

@@ -1,8 +1,8 @@
 //! A client of the workbench's server that compares its requests and the replies with the lists of
-//! versions 0.2.0 and 0.3.0.
+//! versions 0.2.0 to 0.4.0.
 
 use super::keys::Keys;
-use super::stored::{V0_2, V0_3, release};
+use super::stored::{V0_2, V0_3, V0_4, release};
 use crate::support::server::Server;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -19,9 +19,23 @@ fn stored_keys() -> [(&'static str, StoredKeys); 2] {
     ]
 }
 
+/// A request that is new in 0.4.0, with the paths of the keys of its reply.
+#[derive(serde::Deserialize)]
+struct Exchange {
+    /// The end of the route, or `topic editor`.
+    action: String,
+    body: Value,
+    paths: String,
+}
+
+fn exchanges_of_0_4() -> Vec<Exchange> {
+    serde_json::from_str(include_str!("../../releases/1a26fae0/route_keys.json"))
+        .expect("the list is valid")
+}
+
 /// Returns each released route, with the keys and the listed values of its requests.
 fn released_routes() -> BTreeMap<&'static str, BTreeSet<&'static str>> {
-    let lines = include_str!("routes-5ecc6b15.txt").lines().filter(|line| !line.starts_with('#'));
+    let lines = include_str!("routes-1a26fae0.txt").lines().filter(|line| !line.starts_with('#'));
     let routes = lines.map(|line| {
         let (route, body) = line.split_once("  ").unwrap_or((line, ""));
         let words = body.split(|letter: char| letter != '_' && !letter.is_ascii_lowercase());
@@ -34,7 +48,7 @@ fn released_routes() -> BTreeMap<&'static str, BTreeSet<&'static str>> {
 fn add_words(body: &Value, words: &mut BTreeSet<String>) {
     for (key, value) in body.as_object().into_iter().flatten() {
         words.insert(key.clone());
-        if ["op", "format", "kind", "rule"].contains(&key.as_str()) {
+        if ["op", "format", "kind", "rule", "tables"].contains(&key.as_str()) {
             words.extend(value.as_str().map(str::to_owned));
         }
         add_words(value, words);
@@ -122,14 +136,31 @@ impl Client {
 #[test]
 fn every_released_route_and_topic_has_a_test() {
     let mut routes = released_routes();
-    assert_eq!(routes.len(), 18);
+    assert_eq!(routes.len(), 21);
     let mut topics = routes.remove("GET /api/events").expect("it is listed");
     // Only a machine that is short of memory publishes a failure.
     topics.retain(|word| !["topic", "failure"].contains(word));
     let routes = routes.into_keys().map(str::to_owned);
     let [.., (_, latest)] = stored_keys();
-    let tested: BTreeSet<_> = latest.into_values().flat_map(BTreeMap::into_keys).collect();
+    let mut tested: BTreeSet<_> = latest.into_values().flat_map(BTreeMap::into_keys).collect();
+    tested.extend(exchanges_of_0_4().iter().map(|it| format!("POST /api/{}", it.action)));
     for subject in routes.chain(topics.iter().map(|topic| format!("topic {topic}"))) {
         assert!(tested.contains(&subject), "{subject}");
+    }
+}
+
+#[test]
+#[ignore = "gate"]
+fn the_requests_that_are_new_in_0_4_keep_the_keys_of_their_replies() {
+    let server = Server::open(release(V0_4), "workbench --threads 1");
+    for Exchange { action, body, paths } in exchanges_of_0_4() {
+        let reply = if action == "topic editor" {
+            server.editor()
+        } else {
+            let (status, reply) = server.post(&action, &body);
+            assert_eq!(status, 200, "{action} {body}: {reply}");
+            reply
+        };
+        Keys::of(&reply).assert_keeps(V0_4, &paths, &action);
     }
 }

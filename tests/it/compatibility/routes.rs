@@ -1,4 +1,4 @@
-//! The server of the workbench still carries out every request of commit 5ecc6b15, and replies with
+//! The server of the workbench still carries out every request of commit 1a26fae0, and replies with
 //! the same keys. It ignores a key that it does not know, so the tests check what each key does.
 
 use super::route_client::Client;
@@ -7,6 +7,7 @@ use folkmoot_workbench::session::what_ifs;
 use serde_json::{Value, json};
 
 const OUR_RULES: &str = "workbench/our-rules.toml";
+const MEETING_WITH_NAMES: &str = include_str!("../../releases/1a26fae0/workbench/meeting.html");
 
 /// Sends requests to a route. Each comes with values that the topic `editor` has only afterwards,
 /// by JSON pointer; `/draft` stands for the content of its text.
@@ -70,6 +71,17 @@ fn the_start_page_lists_and_opens_scenarios() {
     assert_eq!(client.get("/api/records"), json!(["our-record"]));
     let fitted = (json!({ "record": "our-record" }), json!({ "/file": "our-record-2.toml" }));
     assert_effects(&mut client, "open", &[fitted]);
+
+    let tables = include_str!("../../releases/1a26fae0/workbench/tables.tsv");
+    let pasted = (json!({ "tables": tables }), json!({ "/draft/names/organisation": "A club" }));
+    assert_effects(&mut client, "open", &[pasted]);
+
+    client.server.place.write("workbench/named.html", MEETING_WITH_NAMES);
+    client.post("open", &json!({ "file": "named.html" }));
+    for leaves_out_names in [false, true] {
+        let setup = client.post("meeting", &json!({ "leaves_out_names": leaves_out_names }));
+        assert_eq!(setup.to_string().contains("North"), !leaves_out_names);
+    }
     client.assert_keeps_keys("start");
 }
 
@@ -192,6 +204,27 @@ fn edits_of_a_meeting(settings: &Value) -> Vec<(Value, Value)> {
     ]
 }
 
+/// Edits the two tables, as they are when a user starts from them.
+fn edits_of_the_tables() -> Vec<(Value, Value)> {
+    let row = "decisions.purchase";
+    vec![
+        (
+            json!({
+                "op": "tables", "is_proposed": false, "edit": "set_row",
+                "row": "bodies.board", "field": "quorum", "value": "40 %",
+            }),
+            json!({ "/draft/bodies/board/meets/quorum": "40%", "/rules/changes": [] }),
+        ),
+        (
+            json!({
+                "op": "tables", "is_proposed": true, "edit": "set_cell",
+                "row": row, "above": null, "column": "Members", "value": "majority",
+            }),
+            json!({ "/draft/decisions/purchase/route/1/vote/body": "members" }),
+        ),
+    ]
+}
+
 #[test]
 fn every_edit_has_its_effect() {
     let mut client = Client::start(OUR_RULES);
@@ -206,6 +239,8 @@ fn every_edit_has_its_effect() {
     client.post("select", &json!({ "part": "bodies.panel" }));
     assert_effects(&mut client, "edit", &edits_of_the_map());
     assert_effects(&mut client, "edit", &edits_of_the_route_and_the_text(&text));
+    client.post("open", &json!({ "tables": "" }));
+    assert_effects(&mut client, "edit", &edits_of_the_tables());
     client.assert_keeps_keys("edit");
 }
 
@@ -219,6 +254,9 @@ fn a_draft_is_shown_pinned_and_saved() {
         // Commit 4d92d106 sent `control`, which has no effect now.
         (json!({ "is_presenting": true, "control": "" }), json!({ "/is_presenting": true })),
         (json!({ "part": "people.city" }), json!({ "/card/path": "people.city" })),
+        (json!({ "tables": "now" }), json!({ "/tables/is_proposed": false })),
+        (json!({ "tables": "proposed" }), json!({ "/tables/is_proposed": true })),
+        (json!({ "tables": "none" }), json!({ "/tables": null })),
     ];
     assert_effects(&mut client, "select", &selections);
     assert_effects(&mut client, "pin", &[(json!({}), json!({ "/rules/changes": [] }))]);
@@ -309,7 +347,8 @@ fn every_job_answers_and_every_format_is_exported() {
         ("brief_pdf", "%PDF"),
         ("take_home", "id=\"data\""),
     ] {
-        let file = client.text("POST /api/export", &json!({ "format": format }));
+        let request = json!({ "format": format, "leaves_out_names": format == "take_home" });
+        let file = client.text("POST /api/export", &request);
         assert!(file.contains(part), "{format}");
     }
     client.assert_keeps_keys("jobs");
@@ -317,11 +356,12 @@ fn every_job_answers_and_every_format_is_exported() {
 
 #[test]
 fn every_released_what_if_keeps_its_id() {
-    let lines = include_str!("routes-5ecc6b15.txt").lines();
+    let lines = include_str!("routes-1a26fae0.txt").lines();
+    let lines = lines.take_while(|line| !line.starts_with("# The op tables"));
     let lists = lines.filter_map(|line| line.strip_prefix("#   ")?.split_once(": "));
     let ids: Vec<&str> = lists.flat_map(|(_, ids)| ids.split(' ')).collect();
 
-    assert_eq!(ids.len(), 18);
+    assert_eq!(ids.len(), 19);
     for id in ids {
         assert!(what_ifs::find(id).is_some(), "{id}");
     }

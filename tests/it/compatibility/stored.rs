@@ -27,6 +27,9 @@ pub const V0_2: &str = "8ca13560";
 /// Version 0.3.0. It has samples only of what was new in it, and so no sweep.
 pub const V0_3: &str = "5ecc6b15";
 
+/// Version 0.4.0. It has no samples of shards, which have not changed.
+pub const V0_4: &str = "1a26fae0";
+
 pub fn release(commit: &str) -> Place {
     let place = Place::new();
     copy(&Path::new("tests/releases").join(commit), &place.path(""));
@@ -74,17 +77,38 @@ fn the_tables_of_every_release_are_read_and_its_shards_merged() {
 }
 
 #[test]
-fn the_run_of_0_3_is_read_and_repeated_by_its_own_model() {
-    let place = release(V0_3);
-    assert!(!place.exits("summarize run", 0).contains("warning"));
+fn the_folders_of_0_3_and_0_4_are_read_and_repeated_by_their_own_model() {
+    for (commit, folder, command) in [
+        (V0_3, "run", "run run/scenario.toml"),
+        (V0_4, "run", "run run/scenario.toml"),
+        (V0_4, "sweep", "sweep sweep/experiment.toml"),
+    ] {
+        let place = release(commit);
+        assert!(!place.exits(&format!("summarize {folder}"), 0).contains("warning"));
 
-    place.exits("run run/scenario.toml --plots none --out fresh", 0);
-    if are_reproduced(&place, "run", "fresh").contains(&false) {
-        assert!(!is_current(&place), "results changed within a model version");
-        assert_asks_for_release(&place, "verify run", V0_3);
-    } else {
-        place.exits("verify run", 0);
+        place.exits(&format!("{command} --plots none --out fresh"), 0);
+        let verify = format!("verify {folder}");
+        if are_reproduced(&place, folder, "fresh").contains(&false) {
+            assert!(!is_current(&place), "results changed within a model version");
+            assert_asks_for_release(&place, &verify, commit);
+        } else {
+            place.exits(&verify, 0);
+        }
     }
+}
+
+#[test]
+fn the_interrupted_sweep_of_0_4_is_resumed_only_by_its_own_model() {
+    let place = release(V0_4);
+    let line = "sweep w.toml --replicates 200 --plots none --resume --out sweep_interrupted";
+    if !is_current(&place) {
+        return assert_asks_for_release(&place, line, V0_4);
+    }
+
+    let before = place.read("sweep_interrupted/runs.csv");
+    place.exits(line, 0);
+    let after = place.read("sweep_interrupted/runs.csv");
+    assert!(after.len() > before.len() && after.starts_with(&before));
 }
 
 #[test]

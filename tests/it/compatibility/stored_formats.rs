@@ -1,7 +1,7 @@
 //! Every format that earlier releases store still opens. Result folders, checkpoints and pages
 //! have modules of their own.
 
-use super::stored::{V0_2, V0_3, release};
+use super::stored::{V0_2, V0_3, V0_4, release};
 use crate::support::Place;
 use folkmoot::engine::Simulation;
 use folkmoot::plan::{Overrides, Plan};
@@ -13,7 +13,7 @@ use std::path::Path;
 pub const EARLIER: &str = "4d92d106";
 
 /// The samples that are TOML but no scenario, by their file names.
-const OTHER_TOML: [&str; 12] = [
+const OTHER_TOML: [&str; 14] = [
     "w.toml",
     "sampled.toml",
     "rule_sets.toml",
@@ -26,6 +26,8 @@ const OTHER_TOML: [&str; 12] = [
     "ranks.toml",
     "scores.toml",
     "ticks.toml",
+    "borda.toml",
+    "equal.toml",
 ];
 
 #[track_caller]
@@ -53,6 +55,7 @@ fn every_stored_scenario_and_attack_plan_runs() {
     assert_scenarios_run(EARLIER, 33);
     assert_scenarios_run(V0_2, 28);
     assert_scenarios_run(V0_3, 29);
+    assert_scenarios_run(V0_4, 18);
 }
 
 fn plan(place: &Place, file: &str) -> Plan {
@@ -84,12 +87,32 @@ fn stored_inputs_keep_their_ids() {
     let sweeps = [("w.toml", "sweep"), ("w.toml", "interrupted"), ("sampled.toml", "sampled")];
     assert_keep_their_ids(&release(V0_2), &["run"], &sweeps[..2]);
     assert_keep_their_ids(&release(V0_3), &["run"], &[]);
+    assert_keep_their_ids(&release(V0_4), &["run"], &[sweeps[0], ("w.toml", "sweep_interrupted")]);
     let place = release(EARLIER);
     assert_keep_their_ids(&place, &["run", "shock"], &sweeps);
     let rule_sets = plan(&place, "rule_sets.toml");
     assert!(
         rule_sets.is_adaptive() && rule_sets.points.len() == 2 * place.rows("points.csv").len()
     );
+}
+
+#[test]
+fn the_keys_and_tables_that_are_new_in_0_4_are_read_as_they_were() {
+    let place = release(V0_4);
+    let scenario = Scenario::load(place.path("new_keys.toml")).expect("it is valid");
+    assert_eq!(place.manifest("run")["scenario_hash"], Identity::of(&scenario.resolved).scenario);
+}
+
+#[test]
+fn an_amendment_takes_the_fitted_values_of_a_stored_scenario() {
+    let place = release(V0_4);
+    let compare = "compare matched.toml amended.toml --replicates 40 --no-verdicts";
+    place.exits(&format!("{compare} --plots none --out new"), 0);
+
+    // Without them, it would have a third fewer requests.
+    let rows = place.rows("new/authority.csv");
+    let requests = |at: usize| rows[at]["requests_per_year"].parse::<f64>().expect("a number");
+    assert!(requests(1) > 0.85 * requests(0), "{rows:?}");
 }
 
 /// Checks that a new table has the rows of a stored one, with the same cells. It may have more
@@ -169,21 +192,39 @@ fn a_stored_election_and_a_budget_give_the_same_ballots() {
     }
 }
 
+/// Imports a stored record again from its `source`, and recounts the stored one with the arguments
+/// `recount`.
+#[track_caller]
+fn assert_same_record_and_recount(place: &Place, name: &str, source: &str, recount: &str) {
+    place.exits(&format!("import {source} --out {name}"), 0);
+    for table in ["ballots.csv", "proposals.csv"] {
+        assert_keeps(place, &format!("records/{name}/{table}"), &format!("{name}/{table}"));
+    }
+
+    place.exits(&format!("recount {recount} --plots none --out {name}_recount"), 0);
+    for table in ["decisions.csv", "decisive.csv", "polls.csv"] {
+        let new = format!("{name}_recount/{table}");
+        assert_keeps(place, &format!("records/{new}"), &new);
+    }
+}
+
 #[test]
 fn stored_ballots_in_several_columns_give_the_same_record_and_recount() {
     let place = release(V0_3);
     for name in ["ranks", "scores", "ticks"] {
-        place
-            .exits(&format!("import records/{name}.csv --map records/{name}.toml --out {name}"), 0);
-        for table in ["ballots.csv", "proposals.csv"] {
-            assert_keeps(&place, &format!("records/{name}/{table}"), &format!("{name}/{table}"));
-        }
+        let source = format!("records/{name}.csv --map records/{name}.toml");
+        assert_same_record_and_recount(&place, name, &source, &format!("records/{name}"));
+    }
+}
 
-        place.exits(&format!("recount records/{name} --plots none --out {name}_recount"), 0);
-        for table in ["decisions.csv", "decisive.csv", "polls.csv"] {
-            let new = format!("{name}_recount/{table}");
-            assert_keeps(&place, &format!("records/{new}"), &new);
-        }
+#[test]
+fn stored_ballots_with_equal_ranks_give_the_same_record_and_recount() {
+    let place = release(V0_4);
+    for (name, source) in
+        [("equal", "records/equal.csv --map records/equal.toml"), ("tree", "records/tree.blt")]
+    {
+        let recount = format!("records/{name} records/borda.toml");
+        assert_same_record_and_recount(&place, name, source, &recount);
     }
 }
 

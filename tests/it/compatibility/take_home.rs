@@ -1,6 +1,6 @@
-//! The pages to take home of 0.2.0 and the saved meetings of 0.3.0 open in the workbench.
+//! The pages to take home of 0.2.0 and the saved meetings of later releases open in the workbench.
 
-use super::stored::{V0_2, V0_3, release};
+use super::stored::{V0_2, V0_3, V0_4, release};
 use crate::support::server::Server;
 use crate::support::{Place, succeeded};
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -48,15 +48,28 @@ fn the_rules_of_a_stored_page_open_with_each_of_its_settings() {
     }
 }
 
+/// Parses rules of a setup. In format 2, a number stands for a list of members in its `tables`.
+fn parse_rules(text: &Value, setup: &Value) -> Value {
+    let mut rules: Value =
+        toml::from_str(text.as_str().expect("rules are text")).expect("they are TOML");
+
+    for group in rules["people"].as_object_mut().expect("groups by name").values_mut() {
+        let Some(at) = group["members"].as_u64() else { continue };
+        let list = setup["tables"][at as usize].as_str().expect("the list is there");
+        let mut table: Value = toml::from_str(&format!("list = {list}")).expect("it is TOML");
+        group["members"] = table["list"].take();
+    }
+    rules
+}
+
 /// Returns what users have put into a setup. Its rules are parsed, because their layout may change.
 fn content_of(setup: &Value) -> Value {
-    let parse = |text: &Value| -> Value {
-        toml::from_str(text.as_str().expect("rules are text")).expect("they are TOML")
-    };
+    let parse = |text: &Value| parse_rules(text, setup);
 
     let mut proposals = Vec::new();
     for proposal in setup["named"].as_array().expect("a list") {
-        proposals.push(json!([proposal["name"], parse(&proposal["texts"][1])]));
+        let text = proposal.get("text").unwrap_or(&proposal["texts"][1]);
+        proposals.push(json!([proposal["name"], parse(text)]));
     }
     assert!(!proposals.is_empty());
 
@@ -68,10 +81,10 @@ fn content_of(setup: &Value) -> Value {
     })
 }
 
-/// Opens a meeting among the samples of 0.3.0, and checks that saving it again loses nothing.
+/// Opens a meeting among the samples of a release, and checks that saving it again loses nothing.
 #[track_caller]
-fn assert_opens_whole(request: &Value, stored: &Value) {
-    let server = Server::open(release(V0_3), "workbench --threads 1");
+fn assert_opens_whole(commit: &str, request: &Value, stored: &Value) {
+    let server = Server::open(release(commit), "workbench --threads 1");
     let (status, reply) = server.post("open", request);
     assert_eq!(status, 200, "{reply}");
 
@@ -81,15 +94,35 @@ fn assert_opens_whole(request: &Value, stored: &Value) {
 
 #[test]
 fn a_saved_meeting_opens_whole() {
-    let data = data_of(&release(V0_3), "workbench/meeting.html");
-    assert_opens_whole(&json!({ "file": "meeting.html" }), &data["setup"]);
+    for commit in [V0_3, V0_4] {
+        let data = data_of(&release(commit), "workbench/meeting.html");
+        assert_opens_whole(commit, &json!({ "file": "meeting.html" }), &data["setup"]);
+    }
 }
 
 #[test]
 fn a_meeting_from_the_storage_of_a_browser_opens_whole() {
-    let text = release(V0_3).read("workbench/local_storage.json");
-    let storage: Value = serde_json::from_str(&text).expect("it is JSON");
-    let entry = storage["folkmoot meeting our-rules"].as_str().expect("the meeting is there");
-    let meeting: Value = serde_json::from_str(entry).expect("it is JSON");
-    assert_opens_whole(&json!({ "meeting": meeting }), &meeting["setup"]);
+    for (commit, stem) in [(V0_3, "our-rules"), (V0_4, "matched")] {
+        let text = release(commit).read("workbench/local_storage.json");
+        let storage: Value = serde_json::from_str(&text).expect("it is JSON");
+        let entry = storage[format!("folkmoot meeting {stem}")].as_str().expect("it is there");
+        let meeting: Value = serde_json::from_str(entry).expect("it is JSON");
+        assert_opens_whole(commit, &json!({ "meeting": meeting }), &meeting["setup"]);
+    }
+}
+
+#[test]
+fn copied_tables_give_the_same_money_bodies_and_decisions() {
+    let server = Server::open(release(V0_4), "workbench --threads 1");
+    let tables = server.place.read("workbench/tables.tsv");
+    let (status, reply) = server.post("open", &json!({ "tables": tables }));
+    assert_eq!(status, 200, "{reply}");
+
+    let (_, setup) = server.post("meeting", &json!({}));
+    let pasted = parse_rules(&setup["texts"][0], &setup);
+    let stored: Value =
+        toml::from_str(&server.place.read("workbench/from_tables.toml")).expect("it is TOML");
+    for section in ["treasury", "bodies", "decisions"] {
+        assert_eq!(pasted[section], stored[section], "{section}");
+    }
 }

@@ -1,4 +1,4 @@
-"""The package keeps the interface of 0.3.0, and may only add to it. It needs NumPy only.
+"""The package keeps the interface of 0.4.0, and may only add to it. It needs NumPy only.
 
 Fix a failure here in the package, not in the list.
 """
@@ -15,7 +15,7 @@ import pytest
 
 import folkmoot as fm
 
-TEXT = Path(__file__).with_name("python-5ecc6b15.txt").read_text(encoding="utf-8")
+TEXT = Path(__file__).with_name("python-1a26fae0.txt").read_text(encoding="utf-8")
 INTERFACE, WORDS = (
     [line for line in part.splitlines() if line and not line.startswith("#")]
     for part in TEXT.split("# Columns and words")
@@ -102,7 +102,7 @@ def objects(short):
 
 def test_the_whole_list_is_read():
     counts = [len(lines) for lines in (CLASSES, OPTIONS, FUNCTIONS, ATTRIBUTES, LISTS)]
-    assert counts == [9, 7, 35, 29, 15]
+    assert counts == [9, 7, 36, 29, 15]
 
 
 def test_every_name_is_exported():
@@ -185,8 +185,9 @@ def test_runs_and_series_keep_the_columns_of_the_stored_tables(root):
     assert header("5ecc6b15/run/columns.csv") <= set(scenario.columns().columns)
     assert header("5ecc6b15/run/series.csv") <= set(runs.summary(series=True).columns)
 
-    with_new_keys = fm.load(root / "tests/releases/5ecc6b15/new_keys.toml").run(1)
-    assert header("5ecc6b15/run/runs.csv") <= set(with_new_keys.columns)
+    for commit in ("5ecc6b15", "1a26fae0"):
+        with_new_keys = fm.load(root / "tests/releases" / commit / "new_keys.toml").run(1)
+        assert header(f"{commit}/run/runs.csv") <= set(with_new_keys.columns)
 
 
 def test_readings_keep_their_columns(objects):
