@@ -99,7 +99,7 @@ people! {
         #[serde(skip_serializing_if = "Option::is_none")]
         pub columns: Option<ColumnsFile>,
         /// What becomes of several rows of one member in the `table`, as in a list of payments.
-        /// Absent: they are an error.
+        /// Absent: they are an error, or separate members if the column of names is only guessed.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         #[doc(hidden)]
         pub repeats: Option<Repeats>,

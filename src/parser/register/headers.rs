@@ -3,6 +3,7 @@
 use super::Register;
 use super::money::{Meaning, speaks_of_money};
 use super::name_columns::{is_usual_name_heading, suggests_names};
+use super::namesakes::demands_unique_names;
 use super::usage::Syntax;
 use crate::diagnostics::error_messages;
 use crate::problem::{Problem, Severity};
@@ -134,6 +135,7 @@ impl Register {
         if let Some((&first, rest)) = names.split_first() {
             let heading = normalise_heading(self.heading(first));
             self.has_guessed_names = !is_usual_name_heading(&heading);
+            self.has_optional_names = !demands_unique_names(&heading);
             self.name_parts = rest.to_vec();
             readings.push(self.read_as("name", &names));
         }

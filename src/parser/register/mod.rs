@@ -19,6 +19,7 @@ pub(crate) mod members;
 mod money;
 mod name_columns;
 mod names;
+mod namesakes;
 mod numbers;
 mod qualifiers;
 mod repeats;
@@ -43,6 +44,7 @@ use crate::table::{
 use errors::{Fault, Faults, WIDTH};
 use grid::{Grid, Row};
 use layout::{Layout, Size};
+use std::collections::BTreeMap;
 #[cfg(feature = "files")]
 use std::path::Path;
 use std::sync::Arc;
@@ -81,6 +83,10 @@ pub struct Register {
     name_parts: Vec<usize>,
     /// Whether the names have no usual heading.
     has_guessed_names: bool,
+    /// Whether the names are only labels, for which the table is never refused.
+    has_optional_names: bool,
+    /// By row, the names that got a number because an earlier row has the same.
+    numbered_names: BTreeMap<usize, String>,
     /// The rows to merge: pairs of a member's first row and a later one, ordered by the later.
     repeated_rows: Vec<(usize, usize)>,
     usage: Usage,
@@ -174,6 +180,8 @@ impl Register {
             declined_keys: Vec::new(),
             name_parts: Vec::new(),
             has_guessed_names: false,
+            has_optional_names: false,
+            numbered_names: BTreeMap::new(),
             repeated_rows: Vec::new(),
             usage: Usage::default(),
             number_cols: Vec::new(),
@@ -234,7 +242,10 @@ impl Register {
                 );
             }
         }
-        register.check_rows(&read);
+
+        let required =
+            if register.has_optional_names { register.number_cols.clone() } else { read };
+        register.check_rows(&required);
         Ok(register)
     }
 
@@ -249,7 +260,14 @@ impl Register {
             .find(|at| headers::normalise_heading(self.heading(*at)) == "totalamountdonated");
         match (name, self.column("profile").zip(total)) {
             (Some(name), Some((profile, total))) => self.merge_profiles(name, profile, total),
-            (Some(name), None) if self.usage.repeats.is_none() => self.check_names(name),
+            (Some(name), None) if self.usage.repeats.is_none() => {
+                if self.has_optional_names {
+                    self.keep_namesakes(name);
+                    self.check_addresses(name);
+                } else {
+                    self.check_names(name);
+                }
+            }
             (None, _) if self.usage.repeats.is_none() => self.check_unread_names(),
             _ => {
                 self.find_repeats(amounts);
@@ -370,8 +388,8 @@ impl Register {
     }
 
     /// Removes footnotes, checks that the other rows fit the header, and finds the decimal mark.
-    /// `read`: the columns that are read.
-    fn check_rows(&mut self, read: &[usize]) {
+    /// `required`: the columns that every row must reach.
+    fn check_rows(&mut self, required: &[usize]) {
         let is_footnote = |row: &usize| is_footnote(self.grid.texts(&self.rows[*row]));
         let n_footnotes = (0..self.n_rows()).rev().take_while(is_footnote).count();
         let footnotes: Vec<_> = (self.n_rows() - n_footnotes..self.n_rows()).collect();
@@ -381,7 +399,7 @@ impl Register {
             "if it belongs to the table, move it up",
         );
         let width = self.names.len();
-        let needed = read.last().filter(|_| !self.is_workbook).map_or(0, |last| last + 1);
+        let needed = required.last().filter(|_| !self.is_workbook).map_or(0, |last| last + 1);
         for row in 0..self.n_rows() {
             let cells = self.rows[row].width();
             let filled = self.grid.filled(&self.rows[row]);

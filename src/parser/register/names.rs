@@ -29,7 +29,7 @@ pub fn repeated(names: &[&str]) -> Vec<(usize, usize)> {
     pairs
 }
 
-fn normalised_name(name: &str) -> String {
+pub(super) fn normalised_name(name: &str) -> String {
     if name.bytes().all(|byte| byte.is_ascii_graphic()) {
         return hex_digits(name)
             .filter(|digits| digits.len() == 40)
@@ -145,6 +145,10 @@ impl Register {
     /// Returns the name of a row's member: its `name`, else its address. Members whose profiles
     /// differ are told apart by them.
     pub fn member_name(&self, row: usize) -> String {
+        if let Some(name) = self.numbered_names.get(&row) {
+            return name.clone();
+        }
+
         let mut names = self.name_columns.iter().map(|at| self.joined_name(row, *at));
         let name = names.find(|name| !name.is_empty()).unwrap_or_default();
         match self.profile_column.filter(|_| self.same_name_rows.binary_search(&row).is_ok()) {

@@ -88,11 +88,17 @@ impl Register {
         let mut headings: Vec<&str> = parts.map(|at| self.heading(*at)).collect();
         headings.push("COLUMN");
 
-        let mut hint = format!(
-            "`{}` adds up a member's rows; to tell two members apart, rename one or write `{}`",
-            syntax.add_repeats(),
-            syntax.choice("name", &headings)
-        );
+        let add = syntax.add_repeats();
+        let more_columns = syntax.choice("name", &headings);
+        let mut hint = if self.has_optional_names {
+            format!(
+                "if they are two members, rename one or write `{more_columns}`; if they are one, write `{add}`"
+            )
+        } else {
+            format!(
+                "`{add}` adds up a member's rows; to tell two members apart, rename one or write `{more_columns}`"
+            )
+        };
         if self.has_guessed_names {
             hint +=
                 &format!("; if these are no names, write `{}`", syntax.choice("name", &["none"]));

@@ -185,6 +185,58 @@ fn an_only_column_of_text_that_repeats_is_no_column_of_names() {
 }
 
 #[test]
+fn namesakes_in_a_guessed_column_stay_separate_members_with_a_warning() {
+    for (table, expected) in [
+        (
+            "No.,First name,Last name,Shares\n1,A,Ash,7\n2,A,Ash,5",
+            "A Ash tokens 7; A Ash (2) tokens 5",
+        ),
+        (
+            "Country,Shares\nPeru,7\nPERU,5\nPeru,4",
+            "Peru tokens 7; PERU (2) tokens 5; Peru (3) tokens 4",
+        ),
+        ("Shareholder,Shares\nAsh,7\nAsh,5", "Ash tokens 7; Ash (2) tokens 5"),
+        ("Voter name,Shares\nAsh,7\nAsh,5", "Ash tokens 7; Ash (2) tokens 5"),
+        (
+            "Company,Address,Shares\nAsh,1 Mill Lane,7\nAsh,2 Mill Lane,5",
+            "Ash tokens 7; Ash (2) tokens 5",
+        ),
+        (
+            "Firm,Shares\nAsh,7\nAsh,5\nash (2),4",
+            "Ash tokens 7; Ash (3) tokens 5; ash (2) tokens 4",
+        ),
+    ] {
+        let loaded = || load(&scenario(MEMBERS, TOKENS), table, &[]);
+        assert_eq!(members(loaded()), expected, "{table}");
+        assert!(complaints(loaded()).contains("is also in line 2"), "{table}");
+    }
+}
+
+#[test]
+fn namesakes_are_refused_or_merged_where_the_column_identifies_members() {
+    for (heading, edit, expected) in [
+        ("name", None, "refused"),
+        ("Member", None, "refused"),
+        ("Wallet", None, "refused"),
+        ("", None, "refused"),
+        ("Company", Some(("people.listed.columns.name", "Company")), "refused"),
+        ("Company", Some(("people.listed.repeats", "add")), "Ash tokens 12"),
+    ] {
+        let table = format!("{heading},Shares\nAsh,7\nAsh,5\n");
+        let loaded = load(&scenario(MEMBERS, TOKENS), &table, edit.as_slice());
+        assert_eq!(members(loaded), expected, "{heading} {edit:?}");
+    }
+}
+
+#[test]
+fn a_row_may_end_before_a_guessed_column_of_names() {
+    for (heading, expected) in [("Company", "Ash tokens 7;  tokens 5"), ("Member", "refused")] {
+        let table = format!("Shares,{heading}\n7,Ash\n5\n");
+        assert_eq!(members(load(&scenario(MEMBERS, TOKENS), &table, &[])), expected, "{heading}");
+    }
+}
+
+#[test]
 fn a_first_member_is_not_taken_for_the_header() {
     for table in ["Grant,30\nBo,20\n", "Ada\nGrant\nBo\n"] {
         assert_eq!(members(load(&scenario(FUNDERS, PER_SEAT), table, &[])), "refused", "{table}");
