@@ -202,7 +202,8 @@ impl Search<'_, '_> {
         if !has_changes_or_open_groups(self.rules) {
             tried.extend(["amend", "join"]);
         }
-        Ok(Vulnerabilities {
+
+        let found = Vulnerabilities {
             funds: self.space.scaler.funds.major(),
             threshold,
             holes,
@@ -212,7 +213,9 @@ impl Search<'_, '_> {
             openings: [n_plans.iter().sum(); 2],
             moves_not_tried: MOVES.iter().copied().filter(|key| !tried.contains(key)).collect(),
             is_open_to_strangers: n_plans[Row::Stranger as usize] > 0,
+            worst: None,
             archive: self.best_plans(finalists),
-        })
+        };
+        Ok(Vulnerabilities { worst: found.worst().cloned(), ..found })
     }
 }

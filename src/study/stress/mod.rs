@@ -161,6 +161,8 @@ pub struct Vulnerabilities {
     pub moves_not_tried: Vec<&'static str>,
     /// Whether a stranger could buy or borrow votes, or join.
     pub is_open_to_strangers: bool,
+    /// What [`Vulnerabilities::worst`] returns, for readers of the JSON.
+    worst: Option<Attack>,
     /// The best few plans of each row.
     #[serde(skip)]
     archive: Vec<Plan>,

@@ -434,3 +434,27 @@ fn controls_protect_a_charity_and_spares_its_work() {
     assert!(mean(&package["rows"][0]["share_of_stake"]) < 0.1, "{package}");
     assert!(damage(package) < 0.5 && package["value_kept"].as_f64() >= Some(0.9), "{package}");
 }
+
+#[test]
+fn the_json_names_the_worst_attack_although_a_milder_one_comes_first() {
+    let place = Place::new();
+    place.write(
+        "board.toml",
+        r#"schema = 1
+question = "Who takes most?"
+horizon = "90 days"
+people.board = { archetype = "domain_expert", count = 7, seats = ["board"], pledge = 10_000 }
+bodies.board = { kind = "council" }
+proposals.work = { body = "board", kind = "purchase", pays = "at_once", arrivals = "1 per month", size = 500 }
+decisions.purchase.route = [{ vote = { body = "board", period = "7 days" } }]
+"#,
+    );
+    let line = "stress board.toml --search-runs 100 --replicates 10 --moves self_deal --no-mitigations --plots none";
+    let attacks = &place.json(&line.split(' ').collect::<Vec<_>>())["attacks"];
+
+    let holes = attacks["holes"].as_array().expect("a list");
+    let worst = mean(&attacks["worst"]["damage"]);
+    assert!(holes.contains(&attacks["worst"]));
+    assert!(holes.iter().all(|hole| mean(&hole["damage"]) <= worst));
+    assert!(mean(&holes[0]["damage"]) < worst);
+}
