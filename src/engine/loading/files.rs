@@ -4,6 +4,7 @@ use super::{TABLES, add_review, reject_if_too_large};
 use crate::scenario::{Parameter, Problem, Problems, Scenario, load};
 use folkmoot_parser::load::{MemberTables, with_authored_document, with_text};
 use folkmoot_parser::parameters::parameter::parameters;
+use folkmoot_parser::syntax::later_keys::write_identifying_text;
 use std::path::Path;
 
 impl Scenario {
@@ -78,6 +79,19 @@ impl Scenario {
         with_text(path, &|text| parse_at(path, text, sets))
     }
 
+    /// Reads a point of a sweep from a file, like [`Scenario::parse_point`].
+    #[doc(hidden)]
+    pub fn load_point(
+        path: &Path,
+        sets: &[(String, String)],
+    ) -> Result<(Scenario, Vec<Problem>), Problems> {
+        let shown = path.display().to_string();
+        with_text(path, &|text| {
+            let tables = tables_beside(path);
+            load::parse_with_writer(&shown, text, tables, sets, &TABLES, write_identifying_text)
+        })
+    }
+
     /// Reads a file like [`Scenario::load_of_any_size`], with every number that it has, and which
     /// of them its author wrote.
     pub fn load_with_parameters(
@@ -98,8 +112,11 @@ fn parse_at(
     text: &str,
     sets: &[(String, String)],
 ) -> Result<(Scenario, Vec<Problem>), Problems> {
-    let tables = path.parent().map_or(MemberTables::None, MemberTables::Folder);
-    load::parse(&path.display().to_string(), text, tables, sets, &TABLES)
+    load::parse(&path.display().to_string(), text, tables_beside(path), sets, &TABLES)
+}
+
+fn tables_beside(path: &Path) -> MemberTables<'_> {
+    path.parent().map_or(MemberTables::None, MemberTables::Folder)
 }
 
 #[cfg(test)]

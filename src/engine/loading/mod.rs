@@ -9,6 +9,7 @@ use crate::scenario::result_tables::Tables;
 use crate::scenario::{ChangeSet, Problem, Problems, Scenario, edited, snapshot_text};
 use crate::scenario::{Template, load};
 use folkmoot_parser::load::MemberTables;
+use folkmoot_parser::syntax::later_keys::write_identifying_text;
 
 const TABLES: Tables = Tables {
     clash_of_group: |before, name| clash(FamilyAxis::Group, before, name),
@@ -25,6 +26,18 @@ impl Scenario {
         sets: &[(String, String)],
     ) -> Result<(Scenario, Vec<Problem>), Problems> {
         load::parse(name, text, MemberTables::None, sets, &TABLES)
+    }
+
+    /// Reads a point of a sweep like [`Scenario::parse_of_any_size`]. A point needs its text only
+    /// for its id, so [`Scenario::resolved`] holds the identifying text.
+    #[doc(hidden)]
+    pub fn parse_point(
+        name: &str,
+        text: &str,
+        sets: &[(String, String)],
+    ) -> Result<(Scenario, Vec<Problem>), Problems> {
+        let tables = MemberTables::None;
+        load::parse_with_writer(name, text, tables, sets, &TABLES, write_identifying_text)
     }
 
     /// Reads a scenario from a text that is called `name`. For one with tables of members, see

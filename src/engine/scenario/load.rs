@@ -6,6 +6,7 @@ use super::{Scenario, report, write};
 use crate::problem::{Problem, Problems, Severity};
 use folkmoot_base::sort::StableSort;
 use folkmoot_parser::defaults;
+use folkmoot_parser::file::ScenarioFile;
 use folkmoot_parser::load::{MemberTables, read_scenario};
 use folkmoot_parser::versions::{VersionFiles, freeze};
 use std::path::Path;
@@ -18,6 +19,18 @@ pub(crate) fn parse(
     sets: &[(String, String)],
     results: &Tables,
 ) -> Result<(Scenario, Vec<Problem>), Problems> {
+    parse_with_writer(shown, text, tables, sets, results, write::write)
+}
+
+/// Reads a text like [`parse`], and lets `writer` write [`Scenario::resolved`].
+pub(crate) fn parse_with_writer(
+    shown: &str,
+    text: &str,
+    tables: MemberTables,
+    sets: &[(String, String)],
+    results: &Tables,
+    writer: fn(ScenarioFile) -> String,
+) -> Result<(Scenario, Vec<Problem>), Problems> {
     let (document, mut file, mut problems) = read_scenario(shown, text, tables, sets)?;
     let complete = !problems.iter().any(|problem| problem.severity == Severity::Error);
     let has_default_reference_cost = file.value.reference_cost.is_none();
@@ -25,6 +38,7 @@ pub(crate) fn parse(
     let name = Path::new(shown)
         .file_stem()
         .map_or_else(String::new, |stem| stem.to_string_lossy().into_owned());
+
     let versions =
         if complete { VersionFiles::of(&document, &file) } else { Ok(VersionFiles::default()) };
     // Without the versions, nothing can be said of who ever has a seat.
@@ -33,6 +47,7 @@ pub(crate) fn parse(
         report::extend(&mut problems, Severity::Error, found);
         VersionFiles::default()
     });
+
     let (mut scenario, found) =
         resolve_versions(&versions, &document, &file, &name, complete, results);
     found.into_iter().for_each(|problem| report::add(&mut problems, problem));
@@ -42,13 +57,16 @@ pub(crate) fn parse(
     if !errors.is_empty() {
         return Err(Problems(errors));
     }
+
     if let Some(names) = &file.under {
         let frozen = write::write(freeze(&document, &file, names).map_err(Problems)?);
-        let (frozen, _) = parse(shown, &frozen, MemberTables::None, &[], results)?;
+        let (frozen, _) =
+            parse_with_writer(shown, &frozen, MemberTables::None, &[], results, writer)?;
         return Ok((Scenario { has_default_reference_cost, ..frozen }, warnings));
     }
+
     scenario.has_default_reference_cost = has_default_reference_cost;
-    scenario.resolved = write::write(file);
+    scenario.resolved = writer(file);
     Ok((scenario, warnings))
 }
 

@@ -5,6 +5,7 @@
 //! never changes. Any other key counts towards the identity only where its value differs from its
 //! default, so a new key needs nothing but `#[serde(default)]`.
 
+use crate::file::ScenarioFile;
 use crate::schema::{SCHEMA, ways};
 use crate::syntax::document::Document;
 use crate::syntax::{read, write};
@@ -45,17 +46,27 @@ pub fn identifying_text(resolved: &str) -> Cow<'_, str> {
     stripped.map_or(Cow::Borrowed(resolved), Cow::Owned)
 }
 
+/// Writes the [`identifying_text`] of a filled scenario, without the detour through its resolved text.
+#[doc(hidden)]
+pub fn write_identifying_text(file: ScenarioFile) -> String {
+    write_without_defaults(&file, &KEYS_ADDED_LATER)
+}
+
 fn without_defaults(resolved: &str, keys: &[DefaultedKey]) -> Option<String> {
     // Unlike plain deserialisation, the reader keeps groups in the order of the file.
     let (file, _) = read::read(&Document::parse("", resolved).ok()?)
         .ok()
         .filter(|(_, problems)| problems.is_empty())?;
-    let mut document = write::inline(&file);
+    Some(write_without_defaults(&file, keys))
+}
+
+fn write_without_defaults(file: &ScenarioFile, keys: &[DefaultedKey]) -> String {
+    let mut document = write::inline(file);
     // The second pass removes the new tables that the first one emptied.
     for key in keys.iter().chain(keys.iter().rev()) {
         remove_if_default(document.as_table_mut(), &key.table_path, key);
     }
-    Some(write::laid_out(document))
+    write::laid_out(document)
 }
 
 /// Removes `key` from every table at `path` in which it has its default.

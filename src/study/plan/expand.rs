@@ -228,15 +228,16 @@ pub(super) fn load_point(
 ) -> Result<LoadedPoint, Problems> {
     let file = experiment.scenario_index(values);
     let edits = experiment.edits(values, seed);
-    let (mut scenario, warnings) = experiment.scenarios[file].load(&edits)?;
+    let (mut scenario, warnings) = experiment.scenarios[file].load_point(&edits)?;
     if let Some(originals) = originals {
         let mut shared = scenario.edits_to_share_unit(&originals[0]);
         shared.extend(scenario.edit_to_share_prices(&originals[file]));
         if !shared.is_empty() {
-            (scenario, _) = experiment.scenarios[file].load(&[edits, shared].concat())?;
+            (scenario, _) = experiment.scenarios[file].load_point(&[edits, shared].concat())?;
         }
     }
-    let id = Identity::of(&std::mem::take(&mut scenario.resolved)).point;
+
+    let id = Identity::of_identifying_text(&std::mem::take(&mut scenario.resolved)).point;
     Ok(LoadedPoint { scenario, id, warnings })
 }
 

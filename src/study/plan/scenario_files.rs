@@ -84,6 +84,19 @@ impl ScenarioFile {
         }
     }
 
+    /// Loads the scenario like [`Self::load`], with the identifying text in place of the resolved one.
+    pub(crate) fn load_point(
+        &self,
+        edits: &[(String, String)],
+    ) -> Result<(Scenario, Vec<Problem>), Problems> {
+        match &self.source {
+            Source::File(path) => Scenario::load_point(path, edits),
+            Source::WrittenOut { name, text } => {
+                Scenario::parse_point(&format!("{name}.toml"), text, edits)
+            }
+        }
+    }
+
     /// Returns the words that tell in a message which scenario of a list is meant; none for a
     /// single scenario.
     pub(crate) fn mention(&self) -> String {

@@ -37,12 +37,13 @@ impl Identity {
     /// more of them add rows and change none. Nor does a key that was added to the file format
     /// later, while it has its default.
     pub fn of(resolved: &str) -> Identity {
-        let resolved = &identifying_text(resolved);
-        let scenario = sha256(
-            strip_replicates_line(resolved)
-                .unwrap_or_else(|| strip_replicates_key(resolved))
-                .as_bytes(),
-        );
+        Identity::of_identifying_text(&identifying_text(resolved))
+    }
+
+    /// Hashes a text from which the later keys at their defaults have been removed.
+    pub(crate) fn of_identifying_text(text: &str) -> Identity {
+        let text = strip_replicates_line(text).unwrap_or_else(|| strip_replicates_key(text));
+        let scenario = sha256(text.as_bytes());
         Identity { point: scenario[..12].to_owned(), scenario }
     }
 }

@@ -17,6 +17,7 @@ mod patterns;
 mod plot;
 #[cfg(feature = "plots")]
 mod plot_pages;
+mod point_ids;
 mod reform;
 mod replay;
 pub mod robust;
