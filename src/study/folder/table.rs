@@ -8,11 +8,18 @@ use std::path::Path;
 
 /// A text as a cell: in quotes where it would otherwise be several.
 pub(crate) fn csv_cell(text: &str) -> String {
+    let mut cell = String::new();
+    push_csv_cell(text, &mut cell);
+    cell
+}
+
+/// Appends a text to a row, as [`csv_cell`] writes it.
+pub(crate) fn push_csv_cell(text: &str, row: &mut String) {
     let text = guarded(text);
-    if text.contains([',', '"', '\n', '\r']) {
-        format!("\"{}\"", text.replace('"', "\"\""))
+    if text.bytes().any(|byte| matches!(byte, b',' | b'"' | b'\n' | b'\r')) {
+        *row += &format!("\"{}\"", text.replace('"', "\"\""));
     } else {
-        text.into_owned()
+        *row += &text;
     }
 }
 

@@ -67,3 +67,31 @@ fn a_short_summary_has_the_same_columns_and_only_the_reported_rows() {
     assert_eq!(kept.collect::<Vec<_>>(), short.lines().collect::<Vec<_>>());
     assert_eq!(short.lines().count(), 21);
 }
+
+#[test]
+fn a_summary_of_several_batches_has_every_point_in_order() {
+    let place = Place::new();
+    place.write(
+        "w.toml",
+        r#"schema = 1
+question = "?"
+scenario = "small.toml"
+replicates = 1
+metrics = ["backlog"]
+summary = "reported"
+[levers]
+design = { latin_hypercube = { samples = 65 } }
+"people.core.context" = { uniform = [0, 1] }
+"#,
+    );
+    place.exits("sweep w.toml --threads 2 --plots none --out out", 0);
+
+    let points = place.rows("out/points.csv");
+    let summary = place.rows("out/summary.csv");
+    assert_eq!([points.len(), summary.len()], [65, 65]);
+    for (point, row) in points.iter().zip(&summary) {
+        for column in ["point", "people.core.context"] {
+            assert_eq!(row[column], point[column]);
+        }
+    }
+}

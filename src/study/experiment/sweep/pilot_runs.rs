@@ -2,7 +2,7 @@
 
 use crate::experiment::worker_cache::worker;
 use crate::final_tables::sweep;
-use crate::folder::{Statistics, columns_of_sweep, csv_table};
+use crate::folder::{Statistics, columns_of_sweep};
 use crate::plan::{Plan, Point};
 use crate::runs::{Status, Stopwatch};
 use folkmoot_model::metrics::Column;
@@ -102,7 +102,7 @@ fn summary_size(plan: &Plan, point: &Point, runs: &[Vec<Option<f64>>]) -> usize 
         Statistics::of(&mut values, column.unit.kind())
     };
     let answers: Vec<_> = plan.columns.iter().enumerate().map(answer).collect();
-    csv_table(sweep::summary_rows(plan, point, &answers)).len()
+    sweep::summary_rows(plan, point, &answers).len()
 }
 
 #[cfg(test)]

@@ -11,15 +11,15 @@ mod notices;
 mod plot_data;
 mod series;
 mod summaries;
+mod summary_table;
 
 pub(super) use summaries::summarise_points;
 pub use summaries::{SweepSummary, read_back};
+pub(crate) use summary_table::summary_rows;
 
 use crate::error::Error;
-use crate::folder::columns::OF_SUMMARY;
 use crate::folder::{
-    Folder, Layout, RAW, Rows, SEED, SERIES, Statistics, Stem, column_names, csv_cell, layout, raw,
-    summary, table,
+    Folder, Layout, RAW, Rows, SEED, SERIES, Statistics, Stem, csv_cell, layout, raw, table,
 };
 use crate::plan::{Plan, Point};
 use crate::plots::Plots;
@@ -113,7 +113,7 @@ pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<Swee
     });
     let mut told = told?;
     hashed?;
-    folder.write("summary.csv", &summary_csv(plan, &told))?;
+    summary_table::write(ending, &told)?;
     if plan.dated.is_empty() {
         folder.remove(SERIES)?;
     } else {
@@ -139,27 +139,6 @@ pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<Swee
         *answer = if plan.is_summarised(column) { *answer } else { Statistics::default() };
     }
     Ok(SweepSummary { undrawn, ..told })
-}
-
-fn summary_csv(plan: &Plan, told: &SweepSummary) -> Vec<u8> {
-    let axes = plan.axes.iter().map(|axis| axis.path.clone());
-    let header = std::iter::once("point".to_owned()).chain(axes).chain(column_names(OF_SUMMARY));
-    let points = plan.points.iter().zip(&told.points);
-    let of_point = points.flat_map(|(point, answers)| summary_rows(plan, point, answers));
-    table::csv(std::iter::once(header.collect()).chain(of_point))
-}
-
-/// Returns the rows of a point in `summary.csv`, given one answer for each column.
-pub(crate) fn summary_rows(
-    plan: &Plan,
-    point: &Point,
-    answers: &[Statistics],
-) -> impl Iterator<Item = Vec<String>> {
-    let all = plan.columns.iter().zip(answers).enumerate();
-    all.filter(|(column, _)| plan.is_summarised(*column)).map(|(_, (metric, answer))| {
-        let stem = std::iter::once(point.id.clone()).chain(point.values.clone());
-        stem.chain(summary::row(metric, answer)).collect()
-    })
 }
 
 #[deprecated(note = "renamed to `FinishedSweep`")]
