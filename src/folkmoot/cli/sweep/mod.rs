@@ -56,6 +56,7 @@ use crate::experiment::sweep::{self, SweepRequest};
 use crate::folder::{Mode, SHARDS, refuse_format};
 use crate::plan::{Overrides, Plan, Shard};
 use crate::report::DryRunReport;
+use crate::runs::Stopwatch;
 use crate::scenario::MOST_RUNS;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -179,13 +180,18 @@ pub(crate) struct Args {
 /// # Errors
 /// What is wrong with the experiment, its scenario, a point, the folder or the machine.
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+    let clock = Stopwatch::start();
     let plan =
         Plan::load(&args.experiment, Overrides { seed: args.seed, replicates: args.replicates })?;
+    let loading_time = clock.elapsed();
     super::scenario::warn(&plan.warnings);
     execution::check_cases(&plan, &args.experiment)?;
+
     if args.dry_run {
         let threads = run_options::thread_count(args.running.threads);
-        let report = DryRunReport::new(&plan, threads);
+        let mut report = DryRunReport::new(&plan, threads);
+        // With few replicates, loading a point takes as long as running it.
+        report.estimate.seconds += loading_time.as_secs_f64();
         return Output::new(
             args.json,
             || dry_run::render(&plan, threads, &report.estimate),
