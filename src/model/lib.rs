@@ -12,4 +12,6 @@ pub mod story;
 #[doc(hidden)]
 pub use folkmoot_engine::{input, table};
 #[doc(hidden)]
+pub mod line_diff;
+#[doc(hidden)]
 pub mod markdown;

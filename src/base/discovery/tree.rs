@@ -10,6 +10,7 @@ use super::cases::{CaseCount, Cases, InputValues};
 use super::permutation_tests::share;
 use super::sorted_inputs::SortedInputs;
 use crate::random::{Key, RandomSource};
+use crate::sort::StableSort;
 use std::ops::Add;
 
 /// A node of a tree.
@@ -142,7 +143,7 @@ impl TreeBuilder<'_> {
         let tallies: Vec<CaseCount> =
             (0..n).map(|class| cases.tally(|point| here[point] && of[point] == class)).collect();
         let mut there: Vec<usize> = (0..n).filter(|&class| tallies[class].runs > 0).collect();
-        there.sort_by(|&a, &b| {
+        there.stable_sort_by(|&a, &b| {
             tallies[a].density_or_zero().total_cmp(&tallies[b].density_or_zero()).then(a.cmp(&b))
         });
         let (after, gini_gain) = self.best_gini_split(

@@ -10,6 +10,7 @@ use super::shapley::Shapley;
 use super::swings::Swings;
 use super::{sampled_banzhaf, sampled_shapley, sampling};
 use crate::random::Stream;
+use crate::sort::StableSort;
 use std::collections::BTreeMap;
 
 /// One way of winning: at least `count` groups, each with its own quota.
@@ -107,7 +108,7 @@ impl Tiered {
     /// there are few such kinds; `None` where there are too many ways.
     pub fn counted(&self) -> Option<(Banzhaf, Shapley)> {
         let mut kinds: Vec<(usize, u64)> = self.players().collect();
-        kinds.sort_unstable();
+        kinds.stable_sort_by(Ord::cmp);
         kinds.dedup();
         let kind_of: Vec<Option<usize>> =
             self.players().map(|player| kinds.binary_search(&player).ok()).collect();

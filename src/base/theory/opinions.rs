@@ -1,5 +1,6 @@
 //! Bounded-confidence opinion dynamics.
 
+use crate::sort::StableSort;
 use crate::units::gcd;
 use num_bigint::BigInt;
 
@@ -34,7 +35,7 @@ pub fn bounded_confidence(
     let mut opinions = opinions.to_vec();
     let mut reach = reach.clone();
     let mut unit = unit.clone();
-    opinions.sort();
+    opinions.stable_sort_by(Ord::cmp);
     for steps in 0..=limit {
         let (moved, common) = next_opinions(&opinions, &reach);
         let still = opinions.iter().zip(&moved).all(|(before, after)| before * &common == *after);

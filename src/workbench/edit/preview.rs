@@ -2,25 +2,16 @@
 //! mentions an old value.
 
 use super::tree::{Tree, differences};
+use folkmoot_model::line_diff::{ChangedLine, changed_lines};
 use serde::Serialize;
-use similar::{ChangeTag, TextDiff};
 
 /// The difference between two texts of a scenario.
 #[derive(Serialize)]
 pub struct Preview {
     /// Removed lines with their old numbers, and added lines with their new ones.
-    pub lines: Vec<Line>,
+    pub lines: Vec<ChangedLine>,
     /// Comments, and the keys `title` and `question`, that mention a value which has been replaced.
     pub mentions: Vec<Mention>,
-}
-
-#[derive(Serialize)]
-pub struct Line {
-    /// `-` or `+`.
-    pub sign: char,
-    /// From 1.
-    pub line: usize,
-    pub text: String,
 }
 
 #[derive(Serialize)]
@@ -34,18 +25,8 @@ pub struct Mention {
 
 impl Preview {
     pub fn new(old: &str, new: &str) -> Preview {
-        let line = |change: similar::Change<&str>| {
-            let sign = if change.tag() == ChangeTag::Delete { '-' } else { '+' };
-            let index = change.old_index().or(change.new_index())?;
-            let text = change.value().trim_end_matches(['\r', '\n']);
-            (change.tag() != ChangeTag::Equal).then(|| Line {
-                sign,
-                line: index + 1,
-                text: text.to_owned(),
-            })
-        };
-        let lines: Vec<Line> =
-            TextDiff::from_lines(old, new).iter_all_changes().filter_map(line).collect();
+        let lines = changed_lines(old, new);
+
         let trees = Tree::parse("", old).ok().zip(Tree::parse("", new).ok());
         let replaced = trees
             .iter()
@@ -57,6 +38,7 @@ impl Preview {
             .collect();
         values.sort_unstable();
         values.dedup();
+
         let mut mentions = Vec::new();
         for (number, text) in (1..).zip(new.lines()) {
             let Some((subject, prose)) = prose(text) else { continue };

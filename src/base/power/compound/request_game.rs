@@ -9,6 +9,7 @@ use super::stage_outcome::PanelDraw;
 use super::{Compound, Participants, TallyContribution, add_votes, votes_by_party};
 use crate::rules::election::{Ballot, Election};
 use crate::rules::{Route, Side};
+use crate::sort::StableSort;
 use crate::units::{Money, PartyId, StageId, Weight};
 use std::borrow::Cow;
 use std::ops::Range;
@@ -237,7 +238,7 @@ impl RequestGame {
             };
             contest.seats = election.seats.iter().map(votes_of).collect();
             // A coalition that wins only some seats cannot count on the better ones.
-            contest.seats.sort_by_key(|votes| {
+            contest.seats.stable_sort_by_key(|votes| {
                 (votes.len(), votes.iter().map(|(_, side)| u128::from(side.weight.0)).sum::<u128>())
             });
         }
