@@ -221,6 +221,13 @@ impl<'s> HabitCounts<'s> {
         }
     }
 
+    /// Keeps only what [`Self::add`] reads, so that the counts of a finished run can outlive its
+    /// scenario. They can observe no further tick.
+    pub fn into_totals(self) -> HabitCounts<'static> {
+        let HabitCounts { kinds, bodies, .. } = self;
+        HabitCounts { kinds, bodies, counted_stages: Vec::new(), visits: Vec::new() }
+    }
+
     /// Takes in the tick that has just run.
     pub fn observe(&mut self, world: &World, events: &[Event]) {
         let today = Tick(world.now().0 - 1);

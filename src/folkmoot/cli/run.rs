@@ -10,7 +10,7 @@ use crate::report::RunReport;
 use crate::report::json::merge;
 use crate::runs::Identity;
 use crate::scenario::{MOST_RUNS, Scenario};
-use folkmoot_study::facts::check_against_rules;
+use folkmoot_study::facts::{Habits, check_against_rules};
 use serde_json::json;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -120,7 +120,10 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         .out(args.out.as_deref())
         .0;
     let report = RunReport::new(&scenario, &finished);
-    let habits = habits_text::count(&[&scenario], replicates, args.running.threads)?;
+
+    let counter = habits_text::counter(args.running.threads);
+    let habits = Habits::with_watched_runs(&[&scenario], &finished.watched, replicates, counter)
+        .map_err(habits_text::failure)?;
     let fit = Line::new("fit").words([args.scenario.display()]).option("--out", ["matched.toml"]).0;
     let facts = habits_text::render_facts(&habits, &fit);
     let assumed = habits_text::render(&habits.describe_assumed());

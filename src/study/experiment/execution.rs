@@ -3,11 +3,13 @@
 
 use super::worker_cache::WorkerCache;
 use crate::error::Error;
-use crate::folder::{Counts, Entry, ExistingRows, Folder, Format, Manifest, Mode, Rows, State};
+use crate::facts::WatchedRuns;
+use crate::folder::{Counts, ExistingRows, Folder, Format, Manifest, Mode, Rows, State};
 use crate::plan::Schedule;
 use crate::plots::Plots;
 use crate::runs::variants::{Halt, unless_interrupted};
 use crate::runs::{Order, Pool, Run, Stopwatch, in_order};
+use folkmoot_model::metrics::habits::HabitCounts;
 use folkmoot_model::scenario::Scenario;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
@@ -102,6 +104,8 @@ pub(crate) struct RunContext<'w> {
     pub pool: &'w Pool<'w>,
     pub stop: &'w AtomicBool,
     pub report: &'w mut dyn FnMut(Progress),
+    /// Takes the habits in the runs of [`run_all`]. Only a plan of one point may want any.
+    pub watched: WatchedRuns,
 }
 
 /// The rows written so far, and the schedule of the remaining runs.
@@ -117,6 +121,8 @@ pub(crate) fn run_all(
 ) -> Result<(), Halt> {
     let plan = schedule.plan();
     let layout = rows.layout().clone();
+    let wanted = watch.watched.wanted();
+
     loop {
         let round = schedule.round().clone();
         let done = schedule.done();
@@ -125,23 +131,36 @@ pub(crate) fn run_all(
             let mut found = earlier.reader(&layout);
             let round = &round;
             let layout = &layout;
+            let wanted = &wanted;
             move |at: u64| {
                 let job = round.job(at);
-                let run = found.run(
-                    job.point as usize,
-                    &plan.points[job.point as usize].id,
-                    u64::from(job.replicate),
-                );
-                run.or_else(|| bench.run(job)).map(|run| layout.entry(run))
+                let point = &plan.points[job.point as usize];
+                let replicate = u64::from(job.replicate);
+                if let Some(run) = found.run(job.point as usize, &point.id, replicate) {
+                    return Some((layout.entry(run), None));
+                }
+                if !wanted.contains(&replicate) {
+                    return Some((layout.entry(bench.run(job)?), None));
+                }
+
+                let mut counts = HabitCounts::new(&point.scenario);
+                let run =
+                    bench.run_watched(job, &mut |world, events| counts.observe(world, events))?;
+                Some((layout.entry(run), Some(counts)))
             }
         };
+
         let report = &mut *watch.report;
-        let taken = in_order(done..round.len(), watch.pool, bench, |entry: Entry| {
+        let taken = in_order(done..round.len(), watch.pool, bench, |(entry, counts)| {
             rows.append(&entry)?;
             schedule.see_run(&entry.run);
+            if let Some(counts) = counts {
+                watch.watched.add(&entry.run, counts);
+            }
             report(Progress::New(&entry.run));
             Ok::<(), Error>(())
         })?;
+
         if done + taken < round.len() {
             return Err(Halt::Interruption);
         }

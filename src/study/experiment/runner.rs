@@ -11,6 +11,7 @@ use super::honest_effect;
 use super::recovery::{self, Recovery};
 use super::stored;
 use crate::error::Error;
+use crate::facts::WatchedRuns;
 use crate::final_tables::{finish_with, sweep};
 use crate::folder::columns::run_columns_csv;
 use crate::folder::{
@@ -51,6 +52,9 @@ pub struct RunResults {
     /// Who decides what, with nobody dishonest.
     #[doc(hidden)]
     pub authority: Authority,
+    /// The habits that were counted on the way.
+    #[doc(hidden)]
+    pub watched: WatchedRuns,
 }
 
 /// Runs the replicates of one scenario and writes a result folder, as `folkmoot run` does.
@@ -79,7 +83,7 @@ pub fn run_scenario(
     let identity = Identity { scenario: plan.hash.clone(), point: plan.points[0].id.clone() };
     let mut manifest = Manifest::new(request.scenario, &identity, how.command, request.replicates);
     let mut asked = (how.format, how.raw);
-    let results = |folder: &Folder, runs, (findings, undrawn)| -> Result<RunResults, Error> {
+    let results = |folder: &Folder, runs, (findings, undrawn), watched| -> Result<_, Error> {
         let differences = other.as_ref().map_or(Ok(Vec::new()), |_| differences(folder))?;
         let recovery = recovery::read(folder, request.scenario)?;
         let honest_differences = honest_effect::read(folder, WITHOUT_HONEST, request.scenario)?;
@@ -91,6 +95,7 @@ pub fn run_scenario(
             undrawn,
             recovery,
             honest_differences,
+            watched,
             authority: Authority::read(folder, request.scenario)?,
             attack_differences: honest_effect::read(folder, WITHOUT_ATTACK, request.scenario)?,
         })
@@ -117,7 +122,8 @@ pub fn run_scenario(
             let runs = manifest.runs;
             let findings = read_back(&folder, request.scenario)?;
             add_parquet(&folder, manifest, how.format, &Axes::new())?;
-            return results(&folder, runs, (findings, None)).map(Completion::Already);
+            return results(&folder, runs, (findings, None), WatchedRuns::default())
+                .map(Completion::Already);
         }
     };
     let how = RunOptions { format: asked.0, raw: asked.1, ..how };
@@ -128,7 +134,9 @@ pub fn run_scenario(
     let mut rows = Rows::open(folder.path(), sweep::layout(&plan), &mut is_due)?;
     refuse_more(folder.path(), rows.counts().total(), request.replicates)?;
     manifest.begin_part(pool.size(), rows.counts());
-    let mut watch = RunContext { pool: &pool, stop, report: watch };
+
+    let watched = WatchedRuns::new(request.scenario);
+    let mut watch = RunContext { pool: &pool, stop, report: watch, watched };
     let done = write_results(
         (request, other.as_ref()),
         &folder,
@@ -141,7 +149,7 @@ pub fn run_scenario(
     let Some(findings) = conclude(&folder, manifest, &clock, runs, done)? else {
         return Ok(Completion::Stopped(runs));
     };
-    results(&folder, runs, findings).map(Completion::Finished)
+    results(&folder, runs, findings, watch.watched).map(Completion::Finished)
 }
 
 /// Simulates the missing runs and writes the tables. Returns the findings, and the error of a plot

@@ -2,6 +2,8 @@
 
 use crate::plan::{Job, Plan, Point};
 use crate::runs::{Run, Worker};
+use folkmoot_model::event::Event;
+use folkmoot_model::world::World;
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
@@ -41,6 +43,15 @@ impl<'p> WorkerCache<'p> {
 
     /// Runs a job; `None` if it was given up.
     pub fn run(&mut self, job: Job) -> Option<Run> {
+        self.run_watched(job, &mut |_, _| {})
+    }
+
+    /// Runs a job, and shows the world and the events of every tick to `watch`.
+    pub(crate) fn run_watched(
+        &mut self,
+        job: Job,
+        watch: &mut dyn FnMut(&World, &[Event]),
+    ) -> Option<Run> {
         let number = job.point as usize;
         let point = &self.plan.points[number];
         if !self.workers_by_point.contains_key(&job.point) {
@@ -53,9 +64,11 @@ impl<'p> WorkerCache<'p> {
             }
             self.used_bytes += bytes;
         }
+
         let new = || worker(self.plan, number, self.stop).with_limit(self.run_time_limit);
         let worker = self.workers_by_point.entry(job.point).or_insert_with(new);
-        let run = worker.run(u64::from(job.replicate))?;
+        let run = worker.run_watched(u64::from(job.replicate), watch)?;
+
         let mut metrics = vec![None; self.plan.columns.len()];
         for (place, value) in point.places.iter().zip(run.metrics) {
             if let Some(cell) = metrics.get_mut(*place) {

@@ -23,7 +23,7 @@ mod words;
 pub use fact::{Check, check_against_rules};
 pub use fitting::{Fitted, Move, fit_to_facts};
 pub use other_rule_sets::{Carried, carried_values, match_special_meetings};
-pub use tally::Counter;
+pub use tally::{Counter, WatchedRuns};
 pub use words::{Habits, Rate};
 
 pub(crate) use dials::countable_keys;

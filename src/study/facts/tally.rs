@@ -2,7 +2,7 @@
 
 use crate::error::Error;
 use crate::runs::variants::Halt;
-use crate::runs::{Pool, Status, Worker, in_order};
+use crate::runs::{Pool, Run, Status, Worker, in_order};
 use folkmoot_base::units::share_of;
 use folkmoot_model::metrics::habits::HabitCounts;
 use folkmoot_model::scenario::Scenario;
@@ -22,10 +22,53 @@ pub(super) struct Tally<'s> {
     pub days: f64,
 }
 
-impl Tally<'_> {
+impl<'s> Tally<'s> {
+    fn new(scenario: &'s Scenario) -> Tally<'s> {
+        Tally { scenario, counts: HabitCounts::new(scenario), days: 0.0 }
+    }
+
+    /// Adds a run that has reached its end.
+    fn add(&mut self, counts: &HabitCounts) {
+        self.counts.add(counts);
+        self.days += days_counted(self.scenario);
+    }
+
     /// Returns how often something happens in so many days, if it was counted `n` times.
     pub(super) fn rate(&self, n: f64, days: f64) -> Option<f64> {
         share_of(n * days, self.days)
+    }
+}
+
+/// The habits in the first replicates of a scenario, counted while they ran for their metrics.
+/// The default wants none.
+#[derive(Default)]
+pub struct WatchedRuns {
+    n_wanted: u64,
+    /// By replicate, from 0 and without a gap.
+    counts: Vec<HabitCounts<'static>>,
+}
+
+impl WatchedRuns {
+    pub(crate) fn new(scenario: &Scenario) -> WatchedRuns {
+        // Habits are those of honest runs.
+        if scenario.organisation.adversary.is_some() {
+            return WatchedRuns::default();
+        }
+        WatchedRuns { n_wanted: counted_replicates(scenario).end, counts: Vec::new() }
+    }
+
+    /// Returns the replicates that are worth watching.
+    pub(crate) fn wanted(&self) -> Range<u64> {
+        0..self.n_wanted
+    }
+
+    /// Keeps the counts of a run, if it has reached its end and no earlier one is missing.
+    pub(crate) fn add(&mut self, run: &Run, counts: HabitCounts) {
+        // Sums of floats depend on their order. So after a gap, which a time limit or a resumed
+        // folder leaves, all further replicates are simulated again.
+        if run.status == Status::Ok && run.replicate == self.counts.len() as u64 {
+            self.counts.push(counts.into_totals());
+        }
     }
 }
 
@@ -42,6 +85,36 @@ impl Counter<'_> {
         scenario: &'s Scenario,
         replicates: Range<u64>,
     ) -> Result<Tally<'s>, Halt> {
+        self.add_runs(Tally::new(scenario), replicates)
+    }
+
+    /// Counts the first `n_runs` replicates, and simulates only those that were not watched.
+    pub(super) fn complete_tally<'s>(
+        &self,
+        scenario: &'s Scenario,
+        n_runs: u64,
+        watched: &WatchedRuns,
+    ) -> Result<Tally<'s>, Halt> {
+        let n_watched = n_runs.min(watched.counts.len() as u64);
+        let mut tally = Tally::new(scenario);
+        for counts in &watched.counts[..n_watched as usize] {
+            tally.add(counts);
+        }
+
+        self.add_runs(tally, n_watched..n_runs)
+    }
+
+    /// Simulates some replicates, and adds them to a tally in their order.
+    fn add_runs<'s>(
+        &self,
+        mut tally: Tally<'s>,
+        replicates: Range<u64>,
+    ) -> Result<Tally<'s>, Halt> {
+        if replicates.is_empty() {
+            return Ok(tally);
+        }
+
+        let scenario = tally.scenario;
         let workers = || {
             let mut worker = Worker::for_metrics(scenario, &[], self.stop);
             move |replicate| {
@@ -52,11 +125,9 @@ impl Counter<'_> {
             }
         };
 
-        let mut tally = Tally { scenario, counts: HabitCounts::new(scenario), days: 0.0 };
         let mut take = |(status, counts): (Status, HabitCounts)| {
             if status == Status::Ok {
-                tally.counts.add(&counts);
-                tally.days += days_counted(scenario);
+                tally.add(&counts);
             }
             Ok::<(), Error>(())
         };

@@ -1,7 +1,7 @@
 //! "Is this you?": the rates that a simulation assumes, and whether it agrees with the known ones.
 
 use super::fact::{Check, Fact, Measure, check_against_rules, has_business};
-use super::tally::{Counter, Tally, counted_replicates};
+use super::tally::{Counter, Tally, WatchedRuns, counted_replicates};
 use crate::command_line::without_attack;
 use crate::quantity::duration_words;
 use crate::runs::variants::Halt;
@@ -66,6 +66,19 @@ impl Habits {
     /// # Errors
     /// If a fact does not fit the first rule set, the runs are stopped, or the machine has no room.
     pub fn of(scenarios: &[&Scenario], max_runs: u64, counter: Counter) -> Result<Habits, Halt> {
+        Habits::with_watched_runs(scenarios, &WatchedRuns::default(), max_runs, counter)
+    }
+
+    /// Counts the habits like [`Habits::of`], without repeating the watched runs of the first rule set.
+    ///
+    /// # Errors
+    /// As [`Habits::of`].
+    pub fn with_watched_runs(
+        scenarios: &[&Scenario],
+        watched: &WatchedRuns,
+        max_runs: u64,
+        counter: Counter,
+    ) -> Result<Habits, Halt> {
         check_against_rules(scenarios[0])?;
         let first = honest(scenarios[0]);
         let mut replicates = counted_replicates(&first);
@@ -73,7 +86,7 @@ impl Habits {
             replicates.end = replicates.end.min(max_runs);
         }
 
-        let tally = counter.tally(&first, replicates.clone())?;
+        let tally = counter.complete_tally(&first, replicates.end, watched)?;
         let facts = Fact::all_of(&first);
         let checks: Vec<Check> = facts.iter().map(|fact| fact.check(&tally)).collect();
 

@@ -10,6 +10,7 @@ use crate::experiment::execution::{
 };
 use crate::experiment::stored;
 use crate::experiment::worker_cache::WorkerCache;
+use crate::facts::WatchedRuns;
 use crate::final_tables::sweep::{self, SweepSummary};
 use crate::folder::{
     COLUMNS, Counts, ExistingRows, Folder, Manifest, POINTS, RUNS, Rows, SUMMARY, State, SweepNote,
@@ -70,7 +71,7 @@ pub fn sweep(
         }
         None => Cow::Borrowed(plan),
     };
-    let watch = RunContext { pool: &pool, stop, report: watch };
+    let watch = RunContext { pool: &pool, stop, report: watch, watched: WatchedRuns::default() };
     let mut ended = finish_sweep_in_folder(
         &SweepRequest { plan: &stored, ..*request },
         &folder,

@@ -2,6 +2,7 @@
 
 mod fitting;
 mod verdicts;
+mod watched_runs;
 
 use crate::compatibility::json_keys::words;
 use crate::support::{Place, code, stderr};
