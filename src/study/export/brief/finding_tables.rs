@@ -13,11 +13,11 @@ const MAX_ROWS: usize = 10;
 /// The findings with nobody dishonest, or those under attack.
 pub(super) struct FindingTable {
     /// Who does what in its runs, to follow "if"; `None` if everybody is honest.
-    attack: Option<String>,
+    pub attack: Option<String>,
     pub rows: Vec<ListedFinding>,
     /// Why leads earn no credit; may be empty.
     pub note: String,
-    alerts: Vec<String>,
+    pub alerts: Vec<String>,
 }
 
 impl FindingTable {

@@ -83,6 +83,7 @@ pub fn html(page: &Handout) -> String {
 
 #[cfg(test)]
 mod tests {
+    use super::super::finding_tables::FindingTable;
     use super::super::{Appendix, Doubt, Episode, ListedFinding, Overview, RuleSet, TimelineRow};
     use super::*;
     use crate::comparison::authority::{Bar, ShownBody, ShownRow, ShownTable, WayLine};
@@ -121,11 +122,17 @@ mod tests {
             seats: vec![evil()],
             bars: vec![Bar { label: "Who pays".to_owned(), shares: vec![1.0] }],
             say_note: evil(),
-            findings: vec![ListedFinding {
-                label: evil(),
+            findings: Vec::new(),
+            tables: vec![FindingTable {
+                attack: Some(evil()),
                 note: evil(),
-                now: evil(),
-                others: vec![[evil(), evil()]; n - 1],
+                alerts: Vec::new(),
+                rows: vec![ListedFinding {
+                    label: evil(),
+                    note: evil(),
+                    now: evil(),
+                    others: vec![[evil(), evil()]; n - 1],
+                }],
             }],
         };
         let set = || RuleSet { name: evil(), rules: evil(), own: evil() };
