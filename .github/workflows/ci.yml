@@ -31,6 +31,8 @@ jobs:
       - uses: actions/checkout@v5
       - run: rustup update --no-self-update stable && rustup default stable
       - run: cargo test --locked
+      - run: .ci/ignored gate
+        shell: bash
 
   python:
     runs-on: ubuntu-latest

@@ -184,6 +184,7 @@ vote = { body = "board", period = "5 days", quorum = { participation = "40%" }, 
     }
 
     #[test]
+    #[ignore = "gate"]
     fn what_nobody_is_asked_for_is_dead_and_what_decides_is_not() {
         let answers = answers(false);
         let verdict = |path: &str| {

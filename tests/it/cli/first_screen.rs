@@ -107,7 +107,7 @@ fn many_groups_and_a_long_question_still_fit() {
 }
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn every_shipped_scenario_fits() {
     let place = Place::new().with_plots("none");
     let paths = crate::engine::power::measures::shipped_scenarios("scenarios".as_ref());

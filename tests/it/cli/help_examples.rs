@@ -90,7 +90,7 @@ fn the_quick_help_examples_work_in_an_empty_folder() {
 }
 
 #[test]
-#[ignore = "takes minutes even with a release build; the full gate runs it"]
+#[ignore = "slow"]
 fn all_help_examples_work_in_an_empty_folder() {
     run_examples(|_, _| true);
 }

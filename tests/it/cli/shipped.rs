@@ -42,7 +42,7 @@ pub fn subcommands() -> Vec<String> {
 }
 
 #[test]
-#[ignore = "slow: writes and checks every shipped file"]
+#[ignore = "slow"]
 fn every_shipped_file_is_listed_and_loads_where_it_is_written() {
     let list = stdout(&Place::new().folkmoot(&["new", "--list"]));
     let originals = toml_files("scenarios".into());

@@ -22,7 +22,7 @@ fn endless_run(seconds: u32) -> String {
 }
 
 #[test]
-#[ignore = "needs `script` of util-linux for a terminal; `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn a_long_run_on_a_terminal_names_the_release_build() {
     const CONTROL_C: u8 = 3;
     let place = Place::new();
@@ -41,6 +41,7 @@ fn a_long_run_on_a_terminal_names_the_release_build() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_long_run_in_a_pipe_does_not_mention_its_build() {
     let output = with_unoptimised_build(&endless_run(3), &Place::new()).output().unwrap();
     assert_eq!(output.status.code(), Some(124), "it ended by itself: {}", stderr(&output));

@@ -127,6 +127,7 @@ fn a_comparison_resumes_from_its_own_checkpoint_to_the_same_files() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn an_attack_search_resumes_from_its_own_checkpoint_to_the_same_files() {
     STRESS.assert_resumes_its_own_checkpoint();
 }
@@ -137,6 +138,7 @@ fn stored_comparisons_are_resumed_only_by_their_own_model() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn stored_attack_searches_are_resumed_only_by_their_own_model() {
     STRESS.assert_resumes_only_its_own_model();
 }

@@ -143,6 +143,7 @@ fn imported_records_keep_their_columns() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn briefs_and_gates_keep_their_columns() {
     assert_columns_are_kept(
         EARLIER,
@@ -160,7 +161,7 @@ fn briefs_and_gates_keep_their_columns() {
 }
 
 #[test]
-#[ignore = "slow: searches for mitigations"]
+#[ignore = "slow"]
 fn attack_searches_keep_their_columns() {
     let place = release(V0_2);
     let search = "stress small.toml --runs 600 --replicates 20 --moves self_deal --plots none";

@@ -265,6 +265,7 @@ fn money_and_power_add_up(columns: &Columns, value: impl Fn(&Column) -> Option<f
 }
 
 #[test]
+#[ignore = "gate"]
 fn no_metric_leaves_the_range_of_its_unit() {
     let mut has_value: BTreeMap<&str, bool> = stems().map(|id| (id, false)).collect();
     let entries = fs::read_dir("scenarios")

@@ -36,6 +36,7 @@ fn assert_effects(client: &mut Client, action: &str, cases: &[(Value, Value)]) {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_start_page_lists_and_opens_scenarios() {
     let mut client = Client::start("workbench");
     for route in ["GET /", "GET /index.html"] {
@@ -226,6 +227,7 @@ fn edits_of_the_tables() -> Vec<(Value, Value)> {
 }
 
 #[test]
+#[ignore = "gate"]
 fn every_edit_has_its_effect() {
     let mut client = Client::start(OUR_RULES);
     let text = client.server.place.read(OUR_RULES);
@@ -277,6 +279,7 @@ fn with_draft() -> (Client, Value) {
 }
 
 #[test]
+#[ignore = "gate"]
 fn results_are_published_and_a_request_is_told() {
     let (mut client, revision) = with_draft();
     let is_of_draft = |data: &Value| data["revision"] == revision;
@@ -327,7 +330,7 @@ fn a_job_is_started_and_cancelled() {
 }
 
 #[test]
-#[ignore = "slow: waits for a job of each kind"]
+#[ignore = "slow"]
 fn every_job_answers_and_every_format_is_exported() {
     let (mut client, _) = with_draft();
     let id = start_job(&mut client, "stress");

@@ -50,6 +50,7 @@ fn first_run(place: &Place, folder: &str) -> String {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_tables_of_every_release_are_read_and_its_shards_merged() {
     for (commit, model, _) in RELEASES {
         let place = release(commit);
@@ -147,6 +148,7 @@ fn are_reproduced(place: &Place, stored: &str, fresh: &str) -> Vec<bool> {
 }
 
 #[test]
+#[ignore = "gate"]
 fn runs_of_a_release_are_repeated_exactly_if_this_build_gives_their_values() {
     for (commit, ..) in RELEASES {
         let place = release(commit);
@@ -186,6 +188,7 @@ fn runs_of_a_release_are_repeated_exactly_if_this_build_gives_their_values() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn runs_of_a_release_are_resumed_only_by_its_own_model() {
     for (commit, model, n_interrupted) in RELEASES {
         let place = release(commit);
@@ -356,6 +359,7 @@ fn runs_without_a_new_metric_keep_their_columns() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_sweep_without_a_new_metric_is_merged_and_extended_with_its_columns() {
     let place = with_experiment(r#""1 day", "7 days""#);
     for number in 0..2 {

@@ -143,6 +143,7 @@ fn assert_recounts_and_fits(commit: &str, recounts: &[(&str, &str)]) {
 }
 
 #[test]
+#[ignore = "gate"]
 fn stored_records_are_recounted_to_the_same_tables_and_fitted() {
     let recounts = [
         ("records/record records/stricter.toml", "records/recount"),

@@ -36,6 +36,7 @@ fn the_proposals_of_a_stored_page_open() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_rules_of_a_stored_page_open_with_each_of_its_settings() {
     let data = data_of(&release(V0_2), "workbench/take-home.html");
     let server = open(&data["setup"]["texts"]);

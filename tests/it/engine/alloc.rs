@@ -61,13 +61,14 @@ fn allocations(work: impl FnOnce()) -> u64 {
 const WARM_UP: u64 = 40;
 
 #[test]
+#[ignore = "gate"]
 fn a_step_does_not_allocate_after_warm_up() {
     // A few runs are enough for most scenarios.
     assert_no_scenario_allocates(&[4, WARM_UP]);
 }
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn a_step_does_not_allocate_after_many_runs() {
     assert_no_scenario_allocates(&[WARM_UP]);
 }

@@ -38,6 +38,7 @@ fn where_everybody_is_honest_no_money_is_diverted() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn an_attacker_whom_nobody_can_stop_captures_in_every_run() {
     let path = "scenarios/attacker_alone.toml";
     let harmful = counts(path, |world, event| match event {

@@ -8,6 +8,7 @@ use folkmoot::scenario::Scenario;
 /// A buffer that carries anything from one run into the next shows here: which replicates a thread
 /// has lived before depends on how many threads there are.
 #[test]
+#[ignore = "gate"]
 fn a_replicate_is_the_same_alone_and_after_others() {
     for (path, scenario) in shipped() {
         // Fewer of those that take long. The full gate compares 14 replicates on several threads.

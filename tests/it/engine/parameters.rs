@@ -155,7 +155,7 @@ fn search() -> Found {
 }
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn every_parameter_of_the_schema_moves_something_somewhere() {
     // Facts are no parameters: `facts_change_no_run_and_add_their_metrics` holds that they move nothing.
     let is_fact = |place: &String| place.starts_with("FactsFile.") || place == "ScenarioFile.facts";

@@ -109,6 +109,7 @@ by_harm = true
 "#;
 
 #[test]
+#[ignore = "gate"]
 fn a_theft_never_passes_more_easily_because_it_is_bigger() {
     let passes =
         |sets: &[(&str, &str)]| mean(&edited(LAZY, sets), "harm_passed_share_adversary", 150);
@@ -368,6 +369,7 @@ fn never_rises(law: &str, path: &str, values: &[&str]) -> Vec<f64> {
 }
 
 #[test]
+#[ignore = "gate"]
 fn whoever_can_defend_an_organisation_never_makes_it_easier_to_rob() {
     let size = never_rises(
         "a larger theft",

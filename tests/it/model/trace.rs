@@ -144,6 +144,7 @@ fn whatever_happens_in_shipped_scenarios_reads_well() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_story_of_every_proposal_ends_as_the_proposal_did() {
     let scenario = load(PARTNERSHIP, &[]);
     let mut sim = Simulation::new(&scenario, 2);
@@ -253,6 +254,7 @@ fn listening_changes_no_run_and_programs_hear_every_event() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn every_key_of_an_event_is_explained_by_the_help() {
     let help = printed(&["trace", "--help"]);
     let words: BTreeSet<&str> =

@@ -62,7 +62,7 @@ fn a_link_stays_a_link_and_its_target_keeps_its_permissions() {
 }
 
 #[test]
-#[ignore = "slow: edits every shipped scenario several times"]
+#[ignore = "slow"]
 fn an_edited_file_means_what_the_same_set_means_and_keeps_its_comments() {
     let place = Place::new();
     let mut n_edits = 0;

@@ -82,7 +82,7 @@ fn recount(place: &Place, rule: &str, option: &str) -> Value {
 }
 
 #[test]
-#[ignore = "needs FOLKMOOT_RECORDS: `.ci/run full` runs it where it has the data"]
+#[ignore = "needs records"]
 fn the_public_records_of_decisions_agree_with_their_expected_facts() {
     let folder = folder();
     let roots = "threshold.counts = 'for'\ncurve = 'square_root'\nquorum_on = 'recorded'";
@@ -167,7 +167,7 @@ fn the_public_records_of_decisions_agree_with_their_expected_facts() {
 }
 
 #[test]
-#[ignore = "needs FOLKMOOT_RECORDS: `.ci/run full` runs it where it has the data"]
+#[ignore = "needs records"]
 fn the_public_records_of_polls_agree_with_their_expected_facts() {
     let folder = folder();
     for name in ["snapshot-reports", "snapshot-spaces"] {
@@ -210,7 +210,7 @@ fn the_public_records_of_polls_agree_with_their_expected_facts() {
 }
 
 #[test]
-#[ignore = "needs FOLKMOOT_RECORDS: `.ci/run full` runs it where it has the data"]
+#[ignore = "needs records"]
 fn real_polls_get_the_scores_of_snapshots_own_code() {
     let recount = json(&import(&folder(), "snapshot-reports").0, "recount r");
     // The exports state no scores. These are the highest that snapshot.js 0.17.5 gives their
@@ -230,7 +230,7 @@ fn real_polls_get_the_scores_of_snapshots_own_code() {
 }
 
 #[test]
-#[ignore = "needs FOLKMOOT_RECORDS: `.ci/run full` runs it where it has the data"]
+#[ignore = "needs records"]
 fn the_backtests_of_the_public_records_do_about_as_well_as_resampling() {
     let folder = folder();
     let backtests =
@@ -266,7 +266,7 @@ fn the_backtests_of_the_public_records_do_about_as_well_as_resampling() {
 }
 
 #[test]
-#[ignore = "needs FOLKMOOT_RECORDS: `.ci/run full` runs it where it has the data"]
+#[ignore = "needs records"]
 fn real_elections_have_their_published_winners() {
     let folder = folder().join("blt-foundations");
     for (file, facts) in expected_in(&folder).as_object().unwrap() {
@@ -288,7 +288,7 @@ fn real_elections_have_their_published_winners() {
 }
 
 #[test]
-#[ignore = "needs FOLKMOOT_RECORDS: `.ci/run full` runs it where it has the data"]
+#[ignore = "needs records"]
 fn the_transactions_of_safes_have_their_signatures_and_confirm_no_rule() {
     let folder = folder().join("safe-transactions");
     let place = Place::new();

@@ -35,7 +35,7 @@ fn mount(args: &[&str], path: &Path) {
 }
 
 #[test]
-#[ignore = "needs the right to mount: `.ci/run` runs it where it has that"]
+#[ignore = "needs mount"]
 fn a_disk_that_is_full_and_then_larger_gives_the_same_bytes() {
     let place = place();
     let whole = swept(&place, "whole");
@@ -54,7 +54,7 @@ fn a_disk_that_is_full_and_then_larger_gives_the_same_bytes() {
 }
 
 #[test]
-#[ignore = "needs the right to mount: `.ci/run` runs it where it has that"]
+#[ignore = "needs mount"]
 fn a_disk_that_may_not_be_written_is_said_to_be_so() {
     let place = place();
     let disk = Disk::mount(place.path("disk"), "1m");

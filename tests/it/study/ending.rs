@@ -46,6 +46,7 @@ fn one_run_of_each_setting_is_told_without_marks_or_intervals() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_sample_shows_ten_rows_and_says_where_the_others_are() {
     let sample = format!(
         "[levers]\ndesign = {{ latin_hypercube = {{ samples = 70 }} }}\n\"{CONTEXT}\" = {{ uniform = [0.1, 0.9] }}\n"
@@ -67,6 +68,7 @@ fn a_sample_shows_ten_rows_and_says_where_the_others_are() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn cases_are_searched_at_the_end_and_drawn() {
     let sample = format!(
         "[levers]\ndesign = {{ latin_hypercube = {{ samples = 80 }} }}\n\"{CONTEXT}\" = {{ uniform = [0.1, 0.9] }}\n"

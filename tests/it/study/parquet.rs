@@ -85,6 +85,7 @@ fn every_table_has_a_twin_that_says_the_same() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn it_is_the_same_bytes_whole_in_parts_resumed_or_added() {
     let place =
         swept(&["sweep", "what.toml", "--format", "parquet", "--out", "whole", "--threads", "1"]);

@@ -53,7 +53,7 @@ fn title(place: &Place, kind: &str) -> String {
 }
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn whatever_fits_is_drawn_with_its_finding_as_title() {
     let place = grid();
     let found = drawn(&place, &["--metrics", "harm_passed_share,decisions_per_month"]);
@@ -185,6 +185,7 @@ fn a_kind_that_does_not_fit_says_what_it_needs() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_plots_option_chooses_the_files_and_changes_no_table() {
     let place = Place::new().with_plots("all");
     let run = ["run", "small.toml", "--resume", "--out", "out"];
@@ -213,6 +214,7 @@ fn the_plots_option_chooses_the_files_and_changes_no_table() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn letters_that_a_png_lacks_get_a_warning() {
     let place = Place::new().with_plots("all");
     let warns = |name: &str| {

@@ -34,6 +34,7 @@ fn assert_pages(place: &Place, folder: &str, stems: &[&str]) {
 }
 
 #[test]
+#[ignore = "gate"]
 fn no_plot_of_a_run_of_several_runs_or_of_a_sweep_is_taller_than_a_page() {
     let place = Place::new();
     place.exits("run small.toml --replicates 2 --out one", 0);
@@ -68,7 +69,7 @@ fn the_plots_of_a_run_are_those_of_its_honest_runs_and_only_money_adds_the_attac
 }
 
 #[test]
-#[ignore = "slow: writes PNG files"]
+#[ignore = "slow"]
 fn plot_does_not_draw_the_means_of_a_sweep_a_second_time() {
     let place = Place::new();
     let head = "schema = 1\nquestion = \"What if?\"\nscenario = \"small.toml\"\nreplicates = 3";
@@ -117,7 +118,7 @@ fn the_numbers_in_the_power_plot_are_those_of_the_summary() {
 }
 
 #[test]
-#[ignore = "slow: writes PNG files"]
+#[ignore = "slow"]
 fn results_without_formal_power_are_drawn_under_the_names_of_what_they_have() {
     let place = Place::new();
     place.exits("run small.toml --replicates 3 --plots none --out old", 0);

@@ -23,6 +23,7 @@ fn rows(place: &Place, folder: &str) -> Vec<Vec<String>> {
 }
 
 #[test]
+#[ignore = "gate"]
 fn every_row_is_made_again_with_its_own_numbers() {
     let place = swept();
     let rows = rows(&place, "output/what");
@@ -264,6 +265,7 @@ fn replays(said: &str) -> Vec<Vec<String>> {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_failed_run_is_a_row_and_its_line_makes_it_again() {
     let place = swept();
     for args in [
@@ -306,6 +308,7 @@ fn a_failed_run_is_a_row_and_its_line_makes_it_again() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn runs_that_ran_out_of_time_are_run_again_when_there_is_more() {
     let place = swept();
     for (args, whole) in [

@@ -86,6 +86,7 @@ fn a_folder_of_somebody_else_is_left_alone() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn two_processes_share_a_sweep_only_by_parts() {
     let place = place();
     let long = ["sweep", "what.toml", "--replicates", "1000000", "--out", "out"];
@@ -116,7 +117,7 @@ fn two_processes_share_a_sweep_only_by_parts() {
 }
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn an_unfinished_sweep_is_given_more_values_without_losing_a_row() {
     let place = place();
     write(&place, 400, &format!("\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n\"{SEATS}\" = [1]\n"));
@@ -177,7 +178,7 @@ fn an_unfinished_sweep_is_not_built_upon_by_another() {
 }
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn a_merge_that_is_killed_is_made_again() {
     let place = place();
     write(&place, 3000, &format!("\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n"));

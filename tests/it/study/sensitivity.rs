@@ -135,6 +135,7 @@ fn an_experiment_is_swept_and_its_effects_are_those_of_its_tables() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_answer_is_the_same_whoever_made_the_folder_and_is_made_anew_when_the_sweep_grows() {
     let place = place(&three("{ morris = { walks = 4 } }"));
     place.printed(&["sensitivity", "what.toml", "--threads", "1"]);
@@ -167,6 +168,7 @@ fn the_answer_is_the_same_whoever_made_the_folder_and_is_made_anew_when_the_swee
 }
 
 #[test]
+#[ignore = "gate"]
 fn saltellis_design_gives_indices_for_each_setting_of_the_levers() {
     let place = place(&format!(
         "[levers]\n\"{WINDOW}\" = [\"1 day\", \"7 days\"]\n\n{}",
@@ -200,6 +202,7 @@ fn saltellis_design_gives_indices_for_each_setting_of_the_levers() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn any_other_design_is_taken_as_it_is() {
     let place = place(&format!(
         "{}\"exit.takes\" = [\"own_uncommitted\", \"deposit\"]\n",
@@ -222,6 +225,7 @@ fn any_other_design_is_taken_as_it_is() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn an_axis_that_repeats_another_is_named_and_blanks_nothing() {
     let linked = "\"people.strategic_partners.context\" = { uniform = [0.1, 0.7] }\n\"people.domain_expert.context\" = { uniform = \
                   [\"strategic_partners.context\", \"strategic_partners.context\"] }\n";
@@ -266,6 +270,7 @@ fn rewrite(place: &Place, folder: &str, metric: &str, value: impl Fn(&str) -> Op
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_small_effect_that_is_sure_is_told_by_its_rank_correlation() {
     let place = place(&three("{ latin_hypercube = { samples = 60 } }"));
     place.printed(&["sensitivity", "what.toml", "--replicates", "1"]);
@@ -290,6 +295,7 @@ fn a_small_effect_that_is_sure_is_told_by_its_rank_correlation() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn where_values_are_missing_the_answer_says_how_much_is_left() {
     for (rule, size, what) in
         [("morris = { walks = 6 }", 4, "walks"), ("saltelli = { samples = 16 }", 5, "samples")]
@@ -352,6 +358,7 @@ fn an_interrupted_sweep_is_refused() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn too_few_rows_and_designs_with_gaps_are_refused() {
     let place = Place::new();
     write(&place, "", &format!("[levers]\n\"{WINDOW}\" = [\"24 hours\", \"7 days\"]\n"));
@@ -402,7 +409,7 @@ fn a_bound_that_is_another_axis_holds_in_every_row() {
 }
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn a_scenario_is_told_what_it_hangs_on_that_nobody_set() {
     let place = Place::new();
     let args = [
@@ -452,6 +459,7 @@ fn a_scenario_is_told_what_it_hangs_on_that_nobody_set() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn an_input_whose_signed_interval_excludes_zero_is_significant_below_its_noise_floor() {
     let experiment =
         concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/experiments/morris_partnership.toml");

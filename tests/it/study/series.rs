@@ -59,6 +59,7 @@ fn nobody_pays_for_what_nobody_asks() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn threads_parts_kills_and_more_runs_change_no_byte() {
     let place = place();
     for top in [
@@ -80,6 +81,7 @@ fn threads_parts_kills_and_more_runs_change_no_byte() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_sweep_that_is_killed_or_given_more_ends_with_the_same_series() {
     let place = place();
     let more = ["--replicates", "150", "--resume"];

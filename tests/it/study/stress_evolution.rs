@@ -51,6 +51,7 @@ const WATCHFUL: [(&str, &str); 3] = [
 ];
 
 #[test]
+#[ignore = "gate"]
 fn an_amendment_that_passes_in_silence_is_found_and_one_that_needs_every_vote_is_not() {
     let attack = drain(AMENDABLE, &WATCHFUL).expect("the route is planted");
     assert!(uses(&attack, "amend"), "{:?}", attack.moves);
@@ -91,7 +92,7 @@ const EMERGENCY: &str = "{ at = '40 days', lasts = '30 days', set = { 'decisions
     { name = 'emergency', when = { cost_above = 500 }, consent = { body = 'office' } } } }";
 
 #[test]
-#[ignore = "slow: searches for mitigations"]
+#[ignore = "slow"]
 fn emergency_powers_are_used_while_they_last_and_their_abolition_is_advised() {
     let edits = [
         &WATCHFUL[..],

@@ -11,7 +11,7 @@ const SEARCH: &str = "stress plain.toml --search-runs 600 --replicates 1000 --mo
     --set people.board.attention=100 --set decisions.operational.route.board.when.cost_above=500";
 
 #[test]
-#[ignore = "slow: searches for rule changes twice"]
+#[ignore = "slow"]
 fn an_interrupted_search_keeps_its_answers_and_resumes_to_the_same_files() {
     let place = place();
     let line = |more: &'static str| SEARCH.split(' ').chain(more.split(' ')).collect::<Vec<_>>();

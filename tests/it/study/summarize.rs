@@ -92,6 +92,7 @@ fn settings_in_one_world_are_summed_up_as_the_sweep_did() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn what_was_made_from_a_sweep_goes_when_it_is_extended_or_replaced() {
     let place = swept();
     place.folkmoot(&["summarize", "swept"]);

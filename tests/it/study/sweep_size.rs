@@ -34,6 +34,7 @@ fn sweep(place: &Place, options: &[&str]) -> Value {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_size_of_the_tables_is_predicted_within_a_quarter() {
     for (top, n_axes) in [("", 1), ("", 20), ("summary = \"reported\"", 20)] {
         let place = place_with(top, n_axes);
@@ -49,6 +50,7 @@ fn the_size_of_the_tables_is_predicted_within_a_quarter() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_short_summary_has_the_same_columns_and_only_the_reported_rows() {
     let [(whole, all), (short, reported)] = ["", "summary = \"reported\""].map(|top| {
         let place = place_with(top, 3);

@@ -22,6 +22,7 @@ fn assert_nothing_pays(found: &Tactics) {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_boycott_of_a_participation_quorum_is_found_and_remedied() {
     let found = search(&two_camps("{ participation = '50%' }"), "20 days", true);
     let best = &found.tactics[0];
@@ -39,6 +40,7 @@ fn the_boycott_of_a_participation_quorum_is_found_and_remedied() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn three_of_five_teams_are_found_to_trade_votes() {
     let found = search(&edited(&five_teams(), &[]), "60 days", false);
     let best = found.most_profitable().unwrap();
@@ -49,6 +51,7 @@ fn three_of_five_teams_are_found_to_trade_votes() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_standing_majority_is_found_only_where_money_is_scarce() {
     let found = search(&five_poor_teams(A_QUARTER), "120 days", false);
     let best = &found.tactics[0];
@@ -77,7 +80,7 @@ fn leniency_under_unanimity_is_advice() {
 }
 
 #[test]
-#[ignore = "slow: two whole searches"]
+#[ignore = "slow"]
 fn the_threats_of_the_flagship_follow_from_who_can_refuse() {
     let stop = AtomicBool::new(false);
     let losses = |name: &str, groups: &[&str]| {
@@ -107,6 +110,7 @@ fn words(line: &str) -> Vec<&str> {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_row_can_be_replayed_and_a_resumed_search_gives_the_same_files() {
     let place = place();
     let search = "stress s.toml --goal tactics --replicates 30 --no-mitigations";
@@ -139,6 +143,7 @@ fn a_row_can_be_replayed_and_a_resumed_search_gives_the_same_files() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_screen_opens_with_the_answer_and_refuses_what_has_no_meaning() {
     let place = place();
     let screen = place.printed(&words("stress s.toml --goal tactics --replicates 30"));
@@ -155,6 +160,7 @@ fn the_screen_opens_with_the_answer_and_refuses_what_has_no_meaning() {
 
 /// A participation quorum passes more than a high quorum in favour, until the opponents stay away.
 #[test]
+#[ignore = "gate"]
 fn a_finding_can_be_reversed_by_self_interest() {
     let place = Place::new();
     for (name, quorum) in [("support", "{ for = '42%' }"), ("turnout", "{ participation = '50%' }")]

@@ -36,6 +36,7 @@ fn assert_is_about_two(value: &Value) {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_same_work_has_the_same_value_in_a_comparison_and_in_the_command_of_each_side() {
     let place = place();
     let notes = format!("b:{NOTES}");
@@ -119,6 +120,7 @@ fn value_in_different_currencies_is_not_compared() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_sweep_has_one_unit_in_shards_and_when_it_is_extended_verified_or_replayed() {
     let place = place();
     let top = format!("schema = 1\nquestion = '?'\nreplicates = 20\nmetrics = ['{VALUE}']\n");
@@ -207,6 +209,7 @@ fn a_brief_sees_no_gain_in_smaller_pieces() {
 
 #[cfg(feature = "plots")]
 #[test]
+#[ignore = "gate"]
 fn a_plot_of_several_folders_converts_their_value() {
     let place = place();
     place.exits("run whole.toml --replicates 4 --plots none --out whole", 0);

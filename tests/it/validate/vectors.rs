@@ -37,7 +37,7 @@ fn every_published_number_comes_out() {
 }
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn every_further_number_comes_out_and_the_engine_agrees() {
     let fared =
         validate::validate(&further(), Some(Plan::USUAL)).unwrap_or_else(|error| panic!("{error}"));
@@ -57,7 +57,7 @@ fn every_further_number_comes_out_and_the_engine_agrees() {
 }
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn the_engine_lives_through_what_it_can() {
     let fared = validate::validate(&published(), Some(Plan::USUAL))
         .unwrap_or_else(|error| panic!("{error}"));

@@ -114,6 +114,7 @@ fn pasted_bylaws_are_read_back_as_they_were_meant() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn check_is_silent_on_pasted_bylaws_and_they_agree_with_their_counts() {
     let place = Place::new();
     for tables in ["", WORKSHOP, RESIDENTS, MAKERSPACE] {
@@ -131,6 +132,7 @@ fn check_is_silent_on_pasted_bylaws_and_they_agree_with_their_counts() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn what_spreadsheets_copy_is_read_like_clean_text() {
     let variants = [
         WORKSHOP.replace('\n', "\r\n"),
@@ -240,6 +242,7 @@ fn assert_is_restored(path: &Path) -> usize {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_tables_of_the_examples_can_be_pasted_back_and_their_cells_restored() {
     for name in ["partnership", "token_vote", "parts/bylaws", "parts/condominium"] {
         assert!(assert_is_restored(Path::new(&format!("scenarios/{name}.toml"))) > 0, "{name}");
@@ -257,6 +260,7 @@ fn the_tables_of_every_shipped_scenario_can_be_pasted_back_and_their_cells_resto
 }
 
 #[test]
+#[ignore = "gate"]
 fn after_random_edits_the_stages_of_each_band_are_its_filled_cells_in_order() {
     const WORDS: [(&str, &str); 6] = [
         ("", ""),
@@ -300,6 +304,7 @@ fn after_random_edits_the_stages_of_each_band_are_its_filled_cells_in_order() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn an_amendment_adds_one_stage_and_moves_say_from_the_board_to_the_members() {
     let mut page = Page::pasted(WORKSHOP).proposing();
     page.amend_contracts();

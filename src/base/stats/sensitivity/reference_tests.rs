@@ -411,6 +411,7 @@ fn above(estimates: &[Estimate], measure: Measure, mut inputs: std::ops::Range<u
 }
 
 #[test]
+#[ignore = "gate"]
 fn in_one_of_twenty_studies_an_input_that_only_shuffles_the_dice_passes_for_one_that_matters() {
     let mut told = [0; 2];
     let trials = 100;

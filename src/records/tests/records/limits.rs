@@ -18,6 +18,7 @@ fn assert_refused(files: &[(&str, &str)], limit: &str) {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_long_heading_is_counted_for_every_ballot_below_it() {
     let table = |n_voters| {
         format!("Name,{}\n{}", "M".repeat(100_000), lines(n_voters, |n| format!("v{n},yes\n")))

@@ -88,6 +88,7 @@ fn a_refusal_suggests_the_path() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_key_that_first_appears_late_is_read_and_too_many_are_refused() {
     let early: String = (3..200_004)
         .map(|voter| format!(r#"{{"proposal":1,"voter":{voter},"choice":"y"}}"#))

@@ -107,6 +107,7 @@ const METHODS: [&str; 12] = [
 ];
 
 #[test]
+#[ignore = "gate"]
 fn every_method_counts_or_refuses_any_poll() {
     let options = prop::sample::subsequence(vec![1_u32, 2, 3, 4, 6], 1..=5).prop_shuffle();
     let weights = prop::sample::select(&["0", "0.5", "1", "1", "3", "1000000000"][..]);

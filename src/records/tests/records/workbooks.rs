@@ -204,6 +204,7 @@ fn with_stated_size(mut archive: Vec<u8>, size: u32) -> Vec<u8> {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_workbook_beyond_a_limit_is_refused_by_name() {
     let ods = |rows: String| ods_of_rows(&[("Sheet", rows)]);
     let ordinary = ods(ods_row(&ods_cell("x", 2), 2));

@@ -376,7 +376,7 @@ mod tests {
     }
 
     #[test]
-    #[ignore = "slow: parses every shipped scenario five times"]
+    #[ignore = "slow"]
     fn no_shipped_scenario_loses_a_set_of_assumptions() {
         let mut folders = vec![Path::new("../../scenarios").to_owned()];
         let mut n_checked = 0;

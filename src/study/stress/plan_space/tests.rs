@@ -50,6 +50,7 @@ fn insiders_who_may_not_ask_any_more_sit_behind_somebody_who_may() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_template_gives_every_plan_the_scenario_that_reading_it_gives() {
     use crate::stress::under_attack;
     use folkmoot_base::random::{Key, Purpose, RandomSource};

@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 const RUNS: u64 = 800;
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn blind_search_with_ten_times_the_runs_does_no_better() {
     let runs: Option<u64> = asked("FOLKMOOT_BLIND")
         .map(|runs| runs.parse().expect("`FOLKMOOT_BLIND` is a number of runs"));
@@ -35,6 +35,7 @@ fn blind_search_with_ten_times_the_runs_does_no_better() {
 
 /// A search for control lives every day, and works out who was decisive.
 #[test]
+#[ignore = "gate"]
 fn a_run_that_ends_with_its_plot_says_what_the_whole_run_does() {
     for name in
         ["partnership", "open_network", "parts/instalments", "parts/borrowed_votes", "parts/ring"]

@@ -6,7 +6,7 @@ use folkmoot_study::stress::{SearchOptions, find_attacks};
 use std::collections::BTreeMap;
 
 #[test]
-#[ignore = "it takes minutes: `.ci/soak by-hand` runs it"]
+#[ignore = "soak"]
 fn plans_by_hand_do_no_better() {
     let mut plans: BTreeMap<String, Plan> = toml::from_str(include_str!("by_hand.toml")).unwrap();
     plans.retain(|name, Plan { insiders, kind, plan, .. }| {

@@ -20,7 +20,7 @@ fn loss(rows: &[Attack], n_members: u32) -> f64 {
 }
 
 #[test]
-#[ignore = "it takes minutes: `.ci/soak mitigations` runs it"]
+#[ignore = "soak"]
 fn mitigations_are_found_in_few_runs_and_survive_a_longer_attack() {
     let mut faults = Vec::new();
     for seed in seeds("FOLKMOOT_MITIGATIONS", 1..5).chain([SHIPPED_SEED]) {

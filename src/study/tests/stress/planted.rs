@@ -11,7 +11,7 @@ use std::ops::Range;
 const FIXED: u64 = 30;
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn planted_holes_are_found_and_not_overstated() {
     let mut missed = Vec::new();
     let mut boasts = Vec::new();

@@ -92,7 +92,7 @@ impl Totals {
 }
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn no_control_raises_the_loss_but_through_a_known_mechanism() {
     let mut n_lowered = 0;
     let mut unexplained = Vec::new();

@@ -67,6 +67,7 @@ fn audit_random(numbers: Range<u64>) {
 }
 
 #[test]
+#[ignore = "gate"]
 fn random_scenarios_keep_their_promises() {
     audit_random(0..160);
 }
@@ -80,12 +81,13 @@ fn rare_scenarios_keep_their_promises() {
 }
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn five_thousand_random_scenarios_keep_their_promises() {
     audit_random(0..5_000);
 }
 
 #[test]
+#[ignore = "gate"]
 fn shipped_scenarios_keep_their_promises() {
     let folders = [
         "history",

@@ -113,7 +113,7 @@ fn check_warns_of_a_square_root_in_a_community_that_catches_no_false_names() {
 }
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn stress_finds_the_attack_on_a_square_root_and_names_a_remedy() {
     let place = Place::new();
     let file = std::path::absolute("scenarios/mechanisms/square_root_weight.toml").unwrap();

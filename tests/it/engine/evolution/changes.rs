@@ -11,6 +11,7 @@ use folkmoot::units::ProposalId;
 const LIFECYCLE: &str = include_str!("../../../../scenarios/partnership_lifecycle.toml");
 
 #[test]
+#[ignore = "gate"]
 fn a_change_that_never_begins_leaves_all_events_identical() {
     let change = "{ when = [{ members = { above = 999 } }], pending = 'restart', does = [{ loses = 1 }], \
                   set = { 'decisions.operational.open_at_most' = 1, audit = { every = '9 days' } } }";

@@ -30,6 +30,7 @@ fn n_began(run: &Run) -> f64 {
 /// Only thefts that members recognise count: mere overcharging is stopped as over budget, and looks
 /// like honest work delayed.
 #[test]
+#[ignore = "gate"]
 fn longer_reviews_are_adopted_more_often_after_blatant_thefts_on_their_route() {
     let common = [
         ("adversary.insiders.seats", "4"),

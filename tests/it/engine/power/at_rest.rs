@@ -159,6 +159,7 @@ fn by_coins(seen: &Seen) -> bool {
 }
 
 #[test]
+#[ignore = "gate"]
 fn independent_coins_turn_decisions_as_often_as_banzhaf_says() {
     for rule in [VOTE, REVIEW] {
         let text = council(COIN, rule);
@@ -176,6 +177,7 @@ fn independent_coins_turn_decisions_as_often_as_banzhaf_says() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_seat_could_turn_what_its_indices_say() {
     for rule in [VOTE, REVIEW] {
         let coins = watch(&council(COIN, rule));
@@ -212,6 +214,7 @@ fn by_one_chance(vote: &Seen, review: &Seen) -> bool {
 }
 
 #[test]
+#[ignore = "gate"]
 fn one_common_chance_turns_decisions_as_often_as_shapley_and_shubik_say() {
     let [vote, review] = [VOTE, REVIEW].map(|rule| watch(&council(COMMON, rule)));
     assert!(by_one_chance(&vote, &review));
@@ -295,6 +298,7 @@ fn told_twice(
 }
 
 #[test]
+#[ignore = "gate"]
 fn power_says_of_every_stage_what_a_run_begins_with() {
     let mut games = 0;
     let mut counted = 0;

@@ -250,7 +250,7 @@ pub fn shipped_scenarios(path: &Path) -> Vec<PathBuf> {
 }
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn the_commands_agree_on_every_shipped_scenario() {
     let paths = shipped_scenarios(Path::new("scenarios"));
     assert!(paths.len() > 120);

@@ -959,7 +959,7 @@ fn said(panic: &(dyn std::any::Any + Send)) -> String {
 }
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn random_valid_scenarios_are_reviewed_with_a_place_and_a_mend() {
     let file = tempfile::NamedTempFile::new().expect("a file can be made");
     let mut n_warnings = 0;
@@ -980,6 +980,7 @@ fn random_valid_scenarios_are_reviewed_with_a_place_and_a_mend() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn random_valid_scenarios_run_to_their_horizon() {
     #[expect(
         clippy::disallowed_methods,
@@ -1010,6 +1011,7 @@ fn random_valid_scenarios_run_to_their_horizon() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn random_scenarios_draw_changes_that_come_about() {
     let mut n_events = [0; 6];
     for number in (1..80).step_by(2) {

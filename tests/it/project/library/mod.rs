@@ -235,7 +235,7 @@ mod slow {
     }
 
     #[test]
-    #[ignore = "slow: `.ci/run full` runs it"]
+    #[ignore = "slow"]
     fn every_file_runs_explains_itself_and_can_be_stressed() {
         let folder = tempfile::tempdir().unwrap();
         for entry in all() {
@@ -261,7 +261,7 @@ mod slow {
     }
 
     #[test]
-    #[ignore = "slow: `.ci/run full` runs it"]
+    #[ignore = "slow"]
     fn each_point_of_the_comparison_equals_a_run_of_its_file() {
         let folder = tempfile::tempdir().unwrap();
         let folder = folder.path();
@@ -286,7 +286,7 @@ mod slow {
 
     #[cfg(feature = "plots")]
     #[test]
-    #[ignore = "slow: `.ci/run full` runs it"]
+    #[ignore = "slow"]
     fn the_manual_shows_the_plot_of_the_comparison() {
         let folder = tempfile::tempdir().unwrap();
         succeed(

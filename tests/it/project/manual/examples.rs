@@ -19,7 +19,7 @@ fn the_readme_shows_what_the_program_prints() {
 }
 
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn the_tutorial_and_the_guides_show_what_the_program_prints() {
     let pages = files(Path::new("docs"), "md");
     assert!(pages.iter().map(|page| check(page)).sum::<usize>() > 0);

@@ -87,6 +87,7 @@ fn every_link_leads_to_a_file_and_the_index_lists_every_page() {
 
 #[cfg(feature = "plots")]
 #[test]
+#[ignore = "gate"]
 fn the_plots_that_are_shown_are_those_of_the_readmes_command() {
     let place = crate::support::Place::new();
     fs::create_dir(place.path("scenarios")).expect("a folder can be made");
@@ -104,7 +105,7 @@ fn the_plots_that_are_shown_are_those_of_the_readmes_command() {
 
 #[cfg(feature = "plots")]
 #[test]
-#[ignore = "slow: `.ci/run full` runs it"]
+#[ignore = "slow"]
 fn the_plots_of_verdicts_and_of_the_say_are_those_of_funder_control_and_the_partnership() {
     let place = crate::support::Place::new();
     let [a, b] = ["funder_control", "partnership"]

@@ -172,7 +172,7 @@ fn the_reference_has_the_help_of_every_command() {
 }
 
 #[test]
-#[ignore = "slow: loads every shipped experiment"]
+#[ignore = "slow"]
 fn the_reference_lists_every_shipped_file() {
     let mut body = String::new();
     let paths = files(Path::new("scenarios"), "toml");
@@ -253,6 +253,7 @@ fn published_figures_legend() -> String {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_gallery_describes_every_scenario_of_the_library() {
     let section = |entry: &Entry| {
         let Scenario { title, question, .. } = entry.scenario();

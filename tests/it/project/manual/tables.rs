@@ -151,6 +151,7 @@ fn place_with_inputs() -> Place {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_reference_lists_every_table_with_every_column() {
     let place = place_with_inputs();
     let mut definitions: toml::Table =

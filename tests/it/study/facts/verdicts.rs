@@ -11,7 +11,7 @@ fn n_sets(report: &Value) -> u64 {
 }
 
 #[test]
-#[ignore = "slow: matches 160 sets of assumptions twice"]
+#[ignore = "slow"]
 fn verdicts_within_the_facts_do_not_depend_on_threads_and_skip_what_is_known() {
     let place = place_with(
         JURY,
@@ -33,7 +33,7 @@ fn verdicts_within_the_facts_do_not_depend_on_threads_and_skip_what_is_known() {
 }
 
 #[test]
-#[ignore = "slow: runs 160 sets of assumptions twice"]
+#[ignore = "slow"]
 fn a_fact_that_differs_as_stated_filters_nothing() {
     let [plain, contradicted] = ["", "[facts.prize]\ndecided = 500"]
         .map(|facts| place_with(JURY, facts).json(&words(&COMPARE.replace("matched", "now"))));
@@ -42,7 +42,7 @@ fn a_fact_that_differs_as_stated_filters_nothing() {
 }
 
 #[test]
-#[ignore = "slow: matches 160 sets of assumptions for each of four organisations"]
+#[ignore = "slow"]
 fn three_quarters_of_the_sets_agree_with_the_figures_of_four_token_organisations() {
     for (name, facts) in [
         ("nouns", "[facts.spending]\ndecided = 221\npassed = \"45%\"\nturnout = \"18%\""),

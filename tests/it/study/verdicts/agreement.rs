@@ -75,7 +75,7 @@ fn judge_all() -> Vec<Judged> {
 }
 
 #[test]
-#[ignore = "slow: 25 000 runs"]
+#[ignore = "slow"]
 fn no_verdict_misleads_beside_a_sample_eight_times_as_large() {
     let all = judge_all();
     for Judged { name, verdict, reference } in &all {

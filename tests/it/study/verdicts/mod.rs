@@ -37,6 +37,7 @@ fn verdicts(report: &Value) -> Vec<&str> {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_lead_that_a_sweep_reverses_depends_and_tips_where_the_sweep_says() {
     let place = board_with(ONE_UNKNOWN);
     let experiment = format!(
@@ -69,6 +70,7 @@ fn a_lead_that_a_sweep_reverses_depends_and_tips_where_the_sweep_says() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_file_compared_with_its_copy_has_no_finding() {
     let place = board_with("");
     fs::copy(place.path("board.toml"), place.path("copy.toml")).unwrap();
@@ -82,6 +84,7 @@ fn a_file_compared_with_its_copy_has_no_finding() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn nothing_is_unsettled_if_every_assumption_is_known() {
     let place = board_with("[ranges]\n\"*\" = \"known\"\n");
     let report = place.json(&["compare", "board.toml", "--with", PANEL]);
@@ -92,6 +95,7 @@ fn nothing_is_unsettled_if_every_assumption_is_known() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_timelock_is_slower_whatever_is_assumed_and_the_check_changes_no_other_number() {
     let place = board_with("");
     let args = ["compare", "board.toml", "--with", SLOW, "--replicates", "100"];
@@ -121,6 +125,7 @@ fn a_skipped_check_is_said() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn verdicts_are_the_same_bytes_on_any_number_of_threads() {
     let place = board_with("");
     let [one, three] = ["1", "3"].map(|threads| {

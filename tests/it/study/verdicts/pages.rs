@@ -4,6 +4,7 @@ use super::{ONE_UNKNOWN, PANEL, SLOW, board_with, unwrapped};
 use folkmoot_study::experiment::finding::Remark;
 
 #[test]
+#[ignore = "gate"]
 fn a_lead_that_depends_decides_nothing_and_has_a_tipping_point() {
     let place = board_with(ONE_UNKNOWN);
     let args =
@@ -23,6 +24,7 @@ fn a_lead_that_depends_decides_nothing_and_has_a_tipping_point() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_lead_that_holds_enters_the_lead_in_json_too() {
     let place = board_with("");
     let report = place.json(&["brief", "board.toml", "--with", SLOW, "--replicates", "100"]);
@@ -31,6 +33,7 @@ fn a_lead_that_holds_enters_the_lead_in_json_too() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_minor_lead_that_holds_does_not_win_against_the_choice_in_most_sets() {
     let place = board_with("");
     let vote = "at = \"meeting\"\nvote = { body = \"board\", majority = \"half\" }";

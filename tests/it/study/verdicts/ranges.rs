@@ -6,6 +6,7 @@ use folkmoot::experiment::robustness::Ranges;
 use std::slice::from_ref;
 
 #[test]
+#[ignore = "gate"]
 fn every_assumption_of_every_shipped_scenario_has_a_range_and_a_reason() {
     let library = crate::project::library::all().into_iter().map(|entry| entry.scenario());
     for scenario in crate::engine::golden::shipped().map(|(_, scenario)| scenario).chain(library) {
@@ -45,6 +46,7 @@ fn ranges_change_no_run() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_bad_range_is_refused_before_anything_is_written() {
     for (entry, expected) in [
         ("\"people.experts.context\" = [0.3, 0.4]", "a range that contains 0.25"),

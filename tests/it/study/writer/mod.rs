@@ -108,6 +108,7 @@ fn the_plots_of_an_earlier_comparison_go_with_it() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn edits_at_once_are_all_made() {
     let place = Place::new();
     let original = place.read("small.toml");
@@ -126,6 +127,7 @@ fn edits_at_once_are_all_made() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn of_two_commands_at_once_only_one_writes_new_files() {
     let place = two_records();
     for lines in
@@ -149,6 +151,7 @@ fn of_two_commands_at_once_only_one_writes_new_files() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn a_record_that_is_replaced_while_it_is_read_is_the_old_or_the_new_one() {
     use folkmoot::records::Record;
     let place = two_records();

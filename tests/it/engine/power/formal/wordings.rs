@@ -9,6 +9,7 @@ const OPINIONS: &str = "proposals.opinions = { body = 'c', kind = 'opinion', arr
 const MORE_REQUESTS: &str = "proposals.more = { body = 'a', kind = 'spending', arrivals = '3 per week', size = 70, pays = 'at_once' }";
 
 #[test]
+#[ignore = "gate"]
 fn what_changes_no_coalition_changes_no_figure() {
     let mut n_reworded = 0;
     for number in 1000..1080 {

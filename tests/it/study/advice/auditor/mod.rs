@@ -203,6 +203,7 @@ fn audit_endings(numbers: std::ops::Range<u64>) {
 }
 
 #[test]
+#[ignore = "gate"]
 fn every_front_end_gives_the_same_waits_and_every_plot_can_be_read() {
     assert_silent(
         SHAPES
@@ -212,6 +213,7 @@ fn every_front_end_gives_the_same_waits_and_every_plot_can_be_read() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn the_known_effect_is_told_and_chosen_whatever_the_other_options() {
     assert_silent(SHAPES.iter().map(|shape| {
         let audit = Audit::new(shape, |_, _| ());
@@ -221,6 +223,7 @@ fn the_known_effect_is_told_and_chosen_whatever_the_other_options() {
 
 /// Whoever changes a snapshot reads the difference as that organisation's board would.
 #[test]
+#[ignore = "gate"]
 fn each_shape_opens_as_its_snapshot_does() {
     let openings = SHAPES.iter().map(|shape| {
         let audit = Audit::new(shape, |_, _| ());
@@ -242,11 +245,13 @@ fn each_shape_opens_as_its_snapshot_does() {
 }
 
 #[test]
+#[ignore = "gate"]
 fn one_change_of_each_shape_leaves_the_advice_alone() {
     audit_changes(|shape, change| (shape + 2) % CHANGES.len() == change);
 }
 
 #[test]
+#[ignore = "gate"]
 fn every_command_ends_on_a_few_random_scenarios() {
     audit_endings(0..2);
 }

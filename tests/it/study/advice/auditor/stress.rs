@@ -102,7 +102,7 @@ fn unchanged(shape: &'static Shape) -> Audit {
 }
 
 #[test]
-#[ignore = "slow: seven searches for each seed"]
+#[ignore = "slow"]
 fn the_weakness_of_each_shape_is_found_on_several_seeds() {
     #[expect(clippy::disallowed_methods, reason = "how many seeds run is the caller's")]
     let asked = std::env::var("FOLKMOOT_AUDITED_SEEDS").ok();
@@ -125,7 +125,7 @@ fn the_weakness_of_each_shape_is_found_on_several_seeds() {
 
 /// Whoever changes the snapshot reads the difference as that organisation's board would.
 #[test]
-#[ignore = "slow: searches for remedies"]
+#[ignore = "slow"]
 fn each_shape_gets_one_readable_screen_with_one_loss() {
     let mut openings = String::new();
     assert_silent(SHAPES.iter().map(|shape| {
@@ -147,7 +147,7 @@ fn each_shape_gets_one_readable_screen_with_one_loss() {
 }
 
 #[test]
-#[ignore = "slow: four searches for each shape"]
+#[ignore = "slow"]
 fn names_and_units_leave_the_leading_sum_alone_and_a_budget_never_raises_the_loss() {
     let is_cosmetic =
         |(name, _): &&(&str, Change)| ["other names", "a thousand times the money"].contains(name);
