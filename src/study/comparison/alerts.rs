@@ -6,6 +6,7 @@
 
 pub use crate::quantity::failures::{MeanOf, describe_money_running_out};
 
+use crate::quantity::attack_clause;
 use crate::quantity::failures::{describe_failures, under};
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
@@ -36,6 +37,16 @@ pub fn describe_suppositions(scenarios: &[&Scenario], names: &[String]) -> Vec<S
     sentences.extend(describe_missing_slates(scenarios));
     sentences.extend(describe_missing_competence(scenarios));
     sentences
+}
+
+/// Warns where rule sets face other insiders or another plan.
+pub(crate) fn describe_different_attacks(scenarios: &[&Scenario]) -> Option<String> {
+    let attacks = scenarios.iter().map(|scenario| {
+        let plan = scenario.organisation.adversary.as_ref().map(|it| &it.plan);
+        (attack_clause(&[scenario]), plan)
+    });
+    let warning = "Not all face the same attack: this compares organisations, not only rules.";
+    (distinct(attacks).len() > 1).then(|| warning.to_owned())
 }
 
 fn describe_blocs_of(scenarios: &[&Scenario], names: &[String]) -> Vec<String> {

@@ -203,6 +203,13 @@ pub(crate) fn criterion_like(metric: &str) -> Option<Criterion> {
         ("cell_drift", Criterion::Harmful),
         ("lapsed_share", Criterion::Stopped),
     ];
+
+    // As a criterion, missed quorums rule out what does not work, so they always count. As a finding
+    // they have no such exception: a body that has lost its funders may well miss fewer.
+    if metric == Criterion::Quorum.metric_id() {
+        return None;
+    }
+
     let own = Criterion::EVERY.iter().copied().find(|row| row.metric_id() == metric);
     own.or_else(|| {
         BY_PREFIX.into_iter().find(|(prefix, _)| metric.starts_with(prefix)).map(|(_, row)| row)

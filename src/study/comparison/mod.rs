@@ -16,12 +16,14 @@ pub(crate) mod criterion;
 #[doc(hidden)]
 pub mod finding;
 mod labels;
-pub(crate) mod metrics;
+#[doc(hidden)]
+mod metrics;
 pub(crate) mod power_balance;
 #[doc(hidden)]
 pub mod priced_change;
 pub(crate) mod questions;
 pub mod robustness;
+#[doc(hidden)]
 mod rule_sets;
 mod significance;
 #[doc(hidden)]

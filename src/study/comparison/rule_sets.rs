@@ -1,6 +1,6 @@
 //! Joins the honest and the attacked comparison of some rule sets into the view of each pair.
 
-use super::alerts::describe_alerts_of;
+use super::alerts::{describe_alerts_of, describe_different_attacks};
 use super::authority::Authority;
 use super::compare::Comparison;
 use super::finding::{Finding, attack_clause};
@@ -21,7 +21,6 @@ pub fn honest_rule_sets(scenarios: &[Scenario]) -> Option<Vec<Scenario>> {
 }
 
 /// Rule sets, and all that a report may say of their differences.
-#[doc(hidden)]
 pub struct ComparedRuleSets<'a> {
     pub scenarios: Vec<&'a Scenario>,
     /// In quotation marks.
@@ -43,7 +42,12 @@ impl ComparedRuleSets<'_> {
         let mut opening = None;
         if pair[0] == 0 && self.scenarios[0].scope.is_some() {
             let authority = self.authority();
-            let shift = authority.describe_shift(pair[1]);
+
+            // Under the same rules, an attack moves voting power only through the seats that it empties.
+            let is_attacks_doing = self.honest.is_none()
+                && blocks[0].attack.is_some()
+                && !authority.table.differs(pair[1]);
+            let shift = if is_attacks_doing { None } else { authority.describe_shift(pair[1]) };
             opening = Some(Opening { scope: authority.describe_scope(), shift });
         }
 
@@ -65,9 +69,14 @@ impl ComparedRuleSets<'_> {
     pub fn block(&self, comparison: &Comparison, pair: [usize; 2], includes_attack: bool) -> Block {
         let scenarios = pair.map(|set| self.scenarios[set]);
         let attack = if includes_attack { attack_clause(&scenarios) } else { None };
+
+        let mut alerts = self.alerts(comparison, &pair);
+        if includes_attack {
+            alerts.extend(describe_different_attacks(&scenarios));
+        }
         Block {
             findings: comparison.findings(pair, scenarios, attack.as_ref(), self.test),
-            alerts: self.alerts(comparison, &pair),
+            alerts,
             attack,
         }
     }

@@ -34,6 +34,7 @@ pub struct SignificanceTest {
     pub has_chosen_metrics: bool,
 }
 
+#[doc(hidden)]
 impl SignificanceTest {
     pub const USUAL: SignificanceTest =
         SignificanceTest { level: 1.0 - LEVEL, has_chosen_metrics: false };

@@ -8,7 +8,7 @@
 use folkmoot_model::metrics::NET_LOSS;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::experiment::brief::{Criterion, Trials};
-use folkmoot_study::experiment::finding::{Finding, Findings, Role};
+use folkmoot_study::experiment::finding::{AUDIT_FEES, Finding, Findings, Role};
 use folkmoot_study::experiment::robustness::Worlds;
 use folkmoot_study::experiment::view::SignificanceTest;
 
@@ -38,7 +38,7 @@ pub(crate) fn findings_of(
     // is significant only if one of its parts is.
     let mut total = trials.criterion_difference(Criterion::Taken, [0, 1], &scenarios);
     if let Some(total) = &mut total {
-        let mut parts = findings.theft().into_iter().chain(findings.get("control_cost"));
+        let mut parts = findings.theft().into_iter().chain(findings.get(AUDIT_FEES));
         total.is_significant &= parts.any(|part| part.is_significant);
         total.quantity.role = Role::Other;
     }
@@ -59,7 +59,7 @@ pub(crate) fn finding_on(findings: &Findings, row: Criterion) -> Option<&Finding
 /// Returns the criterion of a finding, or the one whose place it takes; `None` for any other.
 pub(crate) fn row_of(finding: &Finding) -> Option<Criterion> {
     let id = &finding.quantity.id;
-    if finding.quantity.is_theft() || id == STOLEN_SUM {
+    if finding.quantity.is_theft() || id == STOLEN_SUM || id == AUDIT_FEES {
         return Some(Criterion::Taken);
     }
 

@@ -278,9 +278,9 @@ fn an_unknown_or_repeated_priority_is_refused_with_a_hint() {
 }
 
 #[test]
-fn a_few_trials_are_too_few_to_tell() {
-    let (said, page) = written(&[&PATRON, &["--quick", "--replicates", "19"]]);
-    assert!(said.contains("Too few runs to tell") && !page.contains(GAIN), "{said}");
+fn a_few_trials_are_too_few_to_choose() {
+    let (said, _) = written(&[&PATRON, &["--quick", "--replicates", "19", "--priority", "power"]]);
+    assert!(said.contains("Too few runs to choose") && !said.contains("Choose"), "{said}");
 }
 
 #[test]

@@ -93,7 +93,7 @@ fn overcharging_names_the_worst_of_its_plans() {
     assert!(
         found.starts_with("If one of the ")
             && found.contains(" keeps a quarter of a ")
-            && found.contains("the money stolen rises")
+            && found.contains("the sum stolen rises")
             && found.contains("the stress test"),
         "{found}"
     );

@@ -212,7 +212,7 @@ fn the_headline_answers_the_question_of_the_what_if() {
     let mut presenter = Presenter::new(&Setup::of(&session).unwrap(), 2).unwrap();
     for (settings, part) in [
         (json!({}), "The core team has "),
-        (json!({ "overcharging": [] }), "the money stolen rises from €0 to "),
+        (json!({ "overcharging": [] }), "the sum stolen rises from €0 to "),
         (
             json!({ "funder_pays_half": ["lead_funder"] }),
             "If the lead funder pays half, the money runs out in month ",

@@ -2,7 +2,7 @@
 
 use crate::cli::number_format::aligned_table;
 use crate::cli::trace_text::{wrapped, wrapped_after};
-use crate::text::{name, visible, width};
+use crate::text::{name, shortened, visible, width};
 use folkmoot_base::format::{count, whole_percent, words};
 use folkmoot_model::story::authority::Cell;
 use folkmoot_study::experiment::authority::{Authority, ShownRow, ShownTable};
@@ -10,6 +10,8 @@ use folkmoot_study::experiment::authority::{Authority, ShownRow, ShownTable};
 const LINE_WIDTH: usize = 100;
 const MAX_LABEL_WIDTH: usize = 22;
 const MIN_WAY_WIDTH: usize = 20;
+/// What a line leaves for the name of a seat, beside its size and three shares.
+const MAX_SEAT_WIDTH: usize = 46;
 const HEADING: &str = "Who decides what";
 
 /// The widths of the columns.
@@ -154,7 +156,7 @@ pub(crate) fn render_say(authority: &Authority, max_rows: usize) -> String {
         let n = segment.members[0].round();
         let members = if n > 1.0 { format!(" ({})", count(n)) } else { String::new() };
         rows.push([
-            format!("  {}{members}", name(&segment.name)),
+            format!("  {}{members}", shortened(&name(&segment.name), MAX_SEAT_WIDTH)),
             whole_percent(segment.money_share[0]),
             whole_percent(segment.say[0]),
             segment.veto_share[0].map_or("-".to_owned(), whole_percent),

@@ -1,7 +1,8 @@
 //! Turns the contrasts of a comparison into findings.
 
 use super::Comparison;
-use crate::comparison::finding::{Finding, Findings, Role, loss_metric};
+use crate::comparison::Criterion;
+use crate::comparison::finding::{AUDIT_FEES, Finding, Findings, Role, loss_metric};
 use crate::comparison::metrics::DELIVERY_DELAY;
 use crate::comparison::significance::SignificanceTest;
 use folkmoot_model::scenario::Scenario;
@@ -46,6 +47,11 @@ impl Comparison {
                 finding.quantity.role = Role::Other;
             } else if id == DELIVERY_DELAY {
                 finding.quantity.role = Role::Detail;
+            } else if id == AUDIT_FEES
+                && paired.difference.abs() > Criterion::Taken.threshold(paid_in)
+            {
+                // Fees belong in the answer if a theft of their size would.
+                finding.quantity.role = Role::Headline;
             }
             findings.push(finding);
         }

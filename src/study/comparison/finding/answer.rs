@@ -1,6 +1,6 @@
 //! Ranks findings by what is at stake, and makes an answer of the first.
 
-use super::{Finding, Role, STANDSTILL, Theme};
+use super::{AUDIT_FEES, Finding, Role, STANDSTILL, Theme};
 use crate::comparison::robustness::{FirstQuestion, Verdict};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
@@ -32,6 +32,13 @@ impl Finding {
     /// Returns whether it may be quoted as a reason for or against a rule set.
     fn is_quotable(&self) -> bool {
         self.quantity.role == Role::Headline && self.counts() && self.no_credit.is_none()
+    }
+
+    /// Returns whether it would be wrong to say that no gain, or no drawback, shows at all.
+    fn leans(&self, is_gain: bool) -> bool {
+        (self.quantity.role == Role::Headline || self.quantity.id == AUDIT_FEES)
+            && (self.is_nearly_counted() || self.counts())
+            && self.is_gain() == Some(is_gain)
     }
 
     /// Returns whether the second rule set works so much worse that nothing makes up for it.
@@ -84,6 +91,12 @@ impl Findings {
         self.quotable().find(|it| it.is_gain() == Some(is_gain))
     }
 
+    /// Returns the finding that is the answer if none is quotable.
+    pub fn largest_detail(&self) -> Option<&Finding> {
+        self.iter()
+            .find(|it| it.quantity.role == Role::Detail && it.counts() && it.no_credit.is_none())
+    }
+
     /// Returns the assumption that would settle most of them, if somebody can find it out.
     pub fn first_question(&self) -> Option<FirstQuestion> {
         let shown = self.iter().filter(|it| it.quantity.role == Role::Headline);
@@ -111,11 +124,8 @@ impl Findings {
         );
         let is_price = other.map_or(side == Some(true), |it| it.is_gain() == Some(false));
         let noun = if is_price { "drawback" } else { "gain" };
-        let is_small_counterpart = |it: &Finding| {
-            it.quantity.role == Role::Headline
-                && it.is_nearly_counted()
-                && it.is_gain() == Some(!is_price)
-        };
+        let is_small_counterpart =
+            |it: &Finding| it.leans(!is_price) && !(it.counts() && it.no_credit.is_some());
         let both_hold =
             leading.iter().filter(|it| it.verdict() == Some(Verdict::Holds)).count() > 1;
         Answer {
@@ -157,12 +167,7 @@ impl Findings {
         };
         let lack = |is_gain: bool| {
             let noun = if is_gain { "gain" } else { "drawback" };
-            let leans = |it: &Finding| {
-                it.quantity.role == Role::Headline
-                    && (it.is_nearly_counted() || it.counts())
-                    && it.is_gain() == Some(is_gain)
-            };
-            if self.iter().any(leans) {
+            if self.iter().any(|it| it.leans(is_gain)) {
                 format!("there is no notable {noun}")
             } else {
                 format!("no {noun} shows in {LOOKED_AT}")
@@ -214,10 +219,7 @@ impl Findings {
         let any = |is_so: fn(&Finding) -> bool| {
             self.iter().any(|it| it.quantity.role == Role::Headline && is_so(it))
         };
-        let is_detail = |it: &&Finding| {
-            it.quantity.role == Role::Detail && it.counts() && it.no_credit.is_none()
-        };
-        if let Some(detail) = self.iter().find(is_detail) {
+        if let Some(detail) = self.largest_detail() {
             return Answer {
                 title: capital(&detail.clause()),
                 assurance: detail.assurance().to_owned(),
@@ -260,6 +262,12 @@ mod tests {
         let Answer { title, counterpart, .. } =
             levels.iter().map(finding).collect::<Findings>().answer(false);
         format!("{title}. {counterpart}")
+    }
+
+    #[test]
+    fn small_audit_fees_are_not_denied() {
+        let found = answer(&[(AUDIT_FEES, 0.0, 500.0), (WAIT, 29.0, 4.0)]);
+        assert!(found.ends_with("There is no notable drawback."), "{found}");
     }
 
     #[test]

@@ -30,6 +30,9 @@ use crate::comparison::{LEVEL, NoCredit, bounds};
 use folkmoot_base::stats::{Interval, Paired};
 use folkmoot_model::scenario::Scenario;
 
+/// The id of what audits cost.
+pub const AUDIT_FEES: &str = "control_cost";
+
 /// A quantity under two rule sets, and what the difference is worth.
 #[derive(Clone, Debug)]
 pub struct Finding {

@@ -109,6 +109,7 @@ pub struct AnalysisOptions<'a> {
     pub on_honest_runs: &'a dyn Fn(&dyn Fn() -> Authority),
 }
 
+#[doc(hidden)]
 impl AnalysisOptions<'_> {
     /// Returns the options of the released functions, which fill every field of a [`Brief`].
     pub fn whole(priorities: Priorities, checks_ranges: bool) -> Self {

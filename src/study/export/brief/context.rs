@@ -61,6 +61,12 @@ impl<'a> Context<'a> {
             honest: brief.comparisons.honest.as_ref(),
             test: SignificanceTest::USUAL,
         };
+
+        // Rule sets that differ only in a theft have no honest comparison, but their trials are honest.
+        let authority = match compared.honest {
+            Some(_) => compared.authority(),
+            None => trials.authority(&compared.scenarios),
+        };
         Context {
             scenarios,
             names,
@@ -73,7 +79,7 @@ impl<'a> Context<'a> {
             controls,
             thefts: None,
             balances,
-            authority: compared.authority(),
+            authority,
             views: (1..scenarios.len()).map(|set| compared.view([0, set])).collect(),
             compared,
         }

@@ -127,7 +127,7 @@ pub(crate) fn describe_choice(context: &Context, has_priorities: bool) -> String
         }
         _ if n_runs < Trials::FEWEST => {
             format!(
-                "Too few runs to tell: it takes at least {} of each, not {}.",
+                "Too few runs to choose: it takes at least {} of each, not {}.",
                 Trials::FEWEST,
                 format::count(n_runs)
             )

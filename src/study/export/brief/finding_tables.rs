@@ -81,17 +81,20 @@ fn table(context: &Context, is_attacked: bool) -> Option<FindingTable> {
         columns.push(view.blocks[at].findings.clone());
     }
 
+    let has_honest_base = is_attacked && compared.honest.is_some();
+    let base = if has_honest_base { "now, without the attack = 100" } else { "now = 100" };
     let cells = |id: &String| columns.iter().map(|findings| findings.get(id).cloned()).collect();
     Some(FindingTable {
         attack: if is_attacked { attack_clause(&compared.scenarios) } else { None },
-        rows: distinct(ids).into_iter().filter_map(|id| row(cells(id))).collect(),
+        rows: distinct(ids).into_iter().filter_map(|id| row(cells(id), base)).collect(),
         note: distinct(reasons).join(" "),
-        alerts: compared.alerts(comparison, &Vec::from_iter(context.sets())),
+        alerts: compared.alerts(comparison, &context.sets().collect::<Vec<_>>()),
     })
 }
 
-/// Returns the row of one quantity, given its finding for each further rule set.
-fn row(mut findings: Vec<Option<Finding>>) -> Option<ListedFinding> {
+/// Returns the row of one quantity, given its finding for each further rule set. `base` is the note
+/// on an index.
+fn row(mut findings: Vec<Option<Finding>>, base: &str) -> Option<ListedFinding> {
     // The columns share the level of the first rule set, so either all are an index or none is.
     if findings.iter().flatten().any(|it| it.base.is_none()) {
         findings.iter_mut().flatten().for_each(|it| it.base = None);
@@ -102,11 +105,7 @@ fn row(mut findings: Vec<Option<Finding>>) -> Option<ListedFinding> {
     let cell = |it: &Finding| [it.levels()[1].clone(), describe_worth(it)];
     Some(ListedFinding {
         label: capital(&first.quantity.label),
-        note: match first.attack {
-            None if is_index => "now = 100".to_owned(),
-            Some(_) if is_index => "as an index".to_owned(),
-            _ => String::new(),
-        },
+        note: if is_index { base.to_owned() } else { String::new() },
         now: first.levels()[0].clone(),
         others: findings.iter().map(|it| it.as_ref().map(cell).unwrap_or_default()).collect(),
     })

@@ -1,5 +1,6 @@
 //! Generates the brief's sentences from the results, qualified by their uncertainty.
 
+use super::alerts::describe_different_attacks;
 use super::appendix::comparison_table::comparison_rows;
 use super::appendix::sensitivity::{self, nearest_reversing_condition};
 use super::context::Context;
@@ -18,10 +19,6 @@ const MIN_EXAMPLE_SHARE: f64 = 0.01;
 /// An example must be this many times as frequent as the opposite outcome; otherwise it shows
 /// chance, not the rules.
 const MIN_EXAMPLE_RATIO: f64 = 3.0;
-
-/// The caveat for rule sets that face different attacks.
-const DIFFERENT_ATTACKS_NOTE: &str =
-    "Not all face the same attack: this compares organisations, not only rules.";
 
 /// The labels of a brief, and its level of detail.
 #[derive(Clone, Debug, Default)]
@@ -69,6 +66,8 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
     let who_gains = context.main_view().who_gains;
     let untried = if options.tries_thefts {
         ""
+    } else if context.has_attack() {
+        " No other attack was tried."
     } else {
         " What a dishonest member could take was not tried."
     };
@@ -83,9 +82,7 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
     if options.differs_from_facts {
         lead.push("The simulation of the present rules differs from your minutes.".to_owned());
     }
-    if !is_same_attack {
-        lead.push(DIFFERENT_ATTACKS_NOTE.to_owned());
-    }
+    lead.extend(describe_different_attacks(&context.compared.scenarios));
 
     Handout {
         heading: options.heading.clone(),

@@ -105,7 +105,7 @@ fn of_event(look: &Look, event: &Comparison) -> [String; 3] {
     };
     let Some(proposal) = proposal else { return [title, assurance, rest] };
     let same = match row_of(loss) {
-        Some(Criterion::Taken) => theft_of(&proposal.findings),
+        Some(Criterion::Taken) if loss.attack.is_some() => theft_of(&proposal.findings),
         row => row.and_then(|row| finding_on(&proposal.findings, row)),
     };
     let lead = match same.filter(|it| it.counts()) {
@@ -147,7 +147,8 @@ fn of_proposal(look: &Look, shift: Option<String>) -> [String; 3] {
     let outcomes: Findings =
         proposal.findings.iter().filter(|it| is_outcome(it)).cloned().collect();
     let has_finding = outcomes.quotable().next().is_some();
-    let is_too_few = look.is_last && n < TRIALS_BEFORE_CHECK && !has_finding;
+    let detail = outcomes.largest_detail().map(|it| format!("{}.", capital(&it.clause())));
+    let is_too_few = look.is_last && n < TRIALS_BEFORE_CHECK && !has_finding && detail.is_none();
     let [title, lead, rest] = if is_too_few {
         ["No clear difference".to_owned(), format!("{n} runs are too few to tell."), String::new()]
     } else {
@@ -161,7 +162,9 @@ fn of_proposal(look: &Look, shift: Option<String>) -> [String; 3] {
         Some(shift) if is_too_few => {
             [shift, format!("{n} runs are too few to tell what else differs."), reason]
         }
-        Some(shift) => [shift, "Nothing else differs by enough to count.".to_owned(), reason],
+        Some(shift) => {
+            [shift, detail.unwrap_or("Nothing else differs by enough to count.".to_owned()), reason]
+        }
         None => [title, lead, format!("{rest} {reason}").trim().to_owned()],
     }
 }

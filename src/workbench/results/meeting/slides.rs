@@ -226,7 +226,10 @@ impl Look<'_> {
             (None, Some(price), Some(shift)) => format!("{shift}, and {price}"),
             (Some(gain), None, Some(shift)) => format!("{gain}, and {shift}"),
             (Some(only), None, None) | (None, Some(only), None) | (None, None, Some(only)) => only,
-            (None, None, None) => "nothing changes by enough to count".to_owned(),
+            (None, None, None) => found
+                .findings
+                .largest_detail()
+                .map_or("nothing changes by enough to count".to_owned(), Finding::clause),
         };
         let figures = shown_findings(found).into_iter().take(MAX_FIGURES);
         Slide {

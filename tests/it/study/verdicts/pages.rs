@@ -49,7 +49,7 @@ fn a_minor_lead_that_holds_does_not_win_against_the_choice_in_most_sets() {
         "By your priorities, no option is clearly best.",
         "the choice is ‘Board decides’ in",
         "The wait for these requests falls",
-        "Find out first: What share of last year’s requests passed?",
+        "Find out first: What was the turnout when requests were last decided?",
         "speed comes first, choose ‘Board may object’.",
     ] {
         assert!(text.contains(part), "`{part}` in {text}");

@@ -74,7 +74,7 @@ impl Audit {
         let clause = if self.shape.shortens() { "falls from" } else { "rises from" };
         let sentences = answer.replace('\n', " ");
         let mut clauses = sentences.split([';', ',']).flat_map(|it| it.split(". "));
-        let is_told = clauses.any(|it| it.contains("he wait for ") && it.contains(clause))
+        let is_told = clauses.any(|it| it.contains("he wait ") && it.contains(clause))
             && answer.lines().count() <= 5;
         let untold =
             (!is_told).then(|| format!("compare does not open with `{clause}`:\n{screen}"));

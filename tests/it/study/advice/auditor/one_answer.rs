@@ -6,7 +6,8 @@ use crate::support::Place;
 use serde_json::Value;
 
 /// Each alert has one of these phrases.
-const ALERTS: [&str; 5] = [
+const ALERTS: [&str; 6] = [
+    "Not all face the same attack",
     " out in month ",
     "runs out between payments",
     "hardly ever reach their quorum",
@@ -149,15 +150,43 @@ fn they_agree_on_every_shape() {
     }));
 }
 
-#[test]
-#[ignore = "gate"]
-fn they_agree_that_audit_fees_are_no_theft() {
+/// Returns the charity of the guide to financial controls, without its audit.
+fn charity_without_audit() -> String {
     let guide = include_str!("../../../../../docs/guides/financial-controls.md");
     let block = guide.split("```").find_map(|it| it.strip_prefix("toml file=charity.toml"));
     let mut charity: toml::Table = block.expect("the guide has it").parse().expect("it is TOML");
     charity.remove("audit");
 
-    assert_agreement_on(&charity.to_string(), "Audited:audit={every='90 days',cost=3000}");
+    charity.to_string()
+}
+
+const AUDITED: &str = "Audited:audit={every='90 days',cost=3000}";
+
+#[test]
+#[ignore = "gate"]
+fn they_agree_that_audit_fees_are_no_theft() {
+    assert_agreement_on(&charity_without_audit(), AUDITED);
+}
+
+#[test]
+#[ignore = "gate"]
+fn every_answer_sets_large_audit_fees_against_a_shorter_wait() {
+    let place = Place::new();
+    place.write("now.toml", charity_without_audit());
+    let sooner = "Audited:bodies.board.meets.every='14 days'";
+    let options =
+        ["now.toml", "--with", AUDITED, "--with", sooner, "--replicates", "50", "--quick"];
+
+    for command in [&["compare"][..], &["brief"], &["brief", "--interactive"]] {
+        let said = single_spaced(&place.printed(&[command, &options].concat()));
+        assert!(said.contains("cost of audits rises from €0 to €24 000"), "{said}");
+    }
+}
+
+#[test]
+#[ignore = "gate"]
+fn they_agree_where_only_one_rule_set_is_attacked() {
+    assert_agreement_on(&charity_without_audit(), "Honest:adversary=none");
 }
 
 #[test]
