@@ -43,8 +43,8 @@ fn a_council_is_told_seat_by_seat() {
             Luxembourg   1       0.0588  0       0         0        0        0        0         0              0       0
 
             power to act    0.2188  share of coalitions that carry (Coleman)
-            nakamoto_pass   3       fewest seats that can carry a proposal
-            nakamoto_block  2       fewest seats that can stop every proposal
+            nakamoto_pass   3       fewest seats that can carry a request
+            nakamoto_block  2       fewest seats that can stop every request
             Gini            0.2255  of weight
             HHI             0.1972  of weight
             Theil           0.1002  of weight
@@ -120,8 +120,8 @@ fn a_table_of_shareholders_is_read() {
             Gamma      1       0.0100  1       0.2500    0.2000   0.1667   0.3333   0.2000    0.2500         0.2500  0.1667
 
             power to act    0.3750  share of coalitions that carry (Coleman)
-            nakamoto_pass   2       fewest seats that can carry a proposal
-            nakamoto_block  1       fewest seats that can stop every proposal
+            nakamoto_pass   2       fewest seats that can carry a request
+            nakamoto_block  1       fewest seats that can stop every request
             Gini            0.3267  of weight
             HHI             0.4902  of weight
             Theil           0.3564  of weight
@@ -282,35 +282,34 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
         &place,
         &["every_rule.toml"],
         &expect![[r#"
-            Nobody has a say: no request for money could pass in any run.
+            Nobody has voting power: no request for money could pass in any run.
             every_rule
             Who could turn what?
 
-            BALANCE OF POWER
+            POWER BALANCE
             Means of 200 runs, seed 1.
-              group (members)  money given  say  one member can stop  decisions swung  reserves short
-              funders (3)      -            -    -                    72 %             -
-              workers (2)      -            -    -                    99 %             -
-              makers team (3)  -            -    -                    100 %            -
-            Say: formal power, a group’s share in getting a request paid. One member can stop: a share of the
-            money. Decisions swung: those that would have gone differently without the group. Reserves short
-            within the horizon (180 days): the share of the spending planned for those days that would be
-            unfunded if the group's largest funder left.
+              group (members)  pays  voting power  one member can stop  decisions swung  reserves short
+              funders (3)      -     -             -                    72 %             -
+              workers (2)      -     -             -                    99 %             -
+              makers team (3)  -     -             -                    100 %            -
+            Voting power: a group’s share in getting a request paid. One member can stop: a share of the money.
+            Decisions swung: those that would have gone differently without the group. Reserves short within the
+            horizon (180 days): the share of the spending planned for those days that would be unfunded if the
+            group's largest funder left.
 
             Below, members and weights are taken from the start of replicate 0, seed 1.
 
-            POWER ACROSS ALL STAGES
-            A coalition can carry a proposal if the proposal passes even when all other members vote against it
-            and their objections are upheld. A coalition can stop a proposal if all other members together
-            cannot carry it. A member with several seats uses them all in the same way. Not considered: staying
-            away to break a quorum, who may submit proposals, who speaks first, and whether the money is
-            available.
+            POWER ACROSS ALL STEPS
+            A coalition can carry a request if the request passes even when all other members vote against it
+            and their objections are upheld. A coalition can stop a request if all other members together cannot
+            carry it. A member with several seats uses them all in the same way. Not considered: staying away to
+            break a quorum, who may submit requests, who speaks first, and whether the money is available.
 
-            operational, from makers: stages own, board, chair, veto, houses, vote and never
+            operational, from makers: steps own, board, chair, veto, houses, vote and never
             Not even all together can carry it.
 
-            STAGE BY STAGE
-            Each stage on its own, assuming that every member votes for or against.
+            STEP BY STEP
+            Each step on its own, assuming that every member votes for or against.
 
             operational / own: consent by makers
             stopped by 1 or more of 3 seats
@@ -319,8 +318,8 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
             makers, each of 3  1       0.3333  1       0.2500    0.3333   0.3333   1.0000   0.1429    0.3333         0.3333  0.3333
 
             power to act    0.1250  share of coalitions that carry (Coleman)
-            nakamoto_pass   3       fewest seats that can carry a proposal
-            nakamoto_block  1       fewest seats that can stop every proposal
+            nakamoto_pass   3       fewest seats that can carry a request
+            nakamoto_block  1       fewest seats that can stop every request
             Gini            0       of weight
             HHI             0.3333  of weight
             Theil           0       of weight
@@ -335,8 +334,8 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
             workers, each of 2  1       0.5000  1       0.5000    0.5000   0.5000   1.0000   0.3333    0.5000         0.5000  0.5000
 
             power to act    0.2500  share of coalitions that carry (Coleman)
-            nakamoto_pass   2       fewest seats that can carry a proposal
-            nakamoto_block  1       fewest seats that can stop every proposal
+            nakamoto_pass   2       fewest seats that can carry a request
+            nakamoto_block  1       fewest seats that can stop every request
             Gini            0       of weight
             HHI             0.5000  of weight
             Theil           0       of weight
@@ -358,8 +357,8 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
             workers  2      0       0        0
 
             power to act    0.5000  share of coalitions that carry (Coleman)
-            nakamoto_pass   1       fewest seats that can carry a proposal
-            nakamoto_block  1       fewest seats that can stop every proposal
+            nakamoto_pass   1       fewest seats that can carry a request
+            nakamoto_block  1       fewest seats that can stop every request
             Gini            0.8000  of weight
             HHI             1.0000  of weight
             Theil           1.6094  of weight
@@ -376,8 +375,8 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
             Cy    2.5     0.2174  0       0         0        0        0        0         0              0       0
 
             power to act    0.2500  share of coalitions that carry (Coleman)
-            nakamoto_pass   2       fewest seats that can carry a proposal
-            nakamoto_block  1       fewest seats that can stop every proposal
+            nakamoto_pass   2       fewest seats that can carry a request
+            nakamoto_block  1       fewest seats that can stop every request
             Gini            0.1449  of weight
             HHI             0.3573  of weight
             Theil           0.0374  of weight
@@ -399,8 +398,8 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
             workers  2      0.4000  0.3077   0.3000
 
             power to act    0.6250  share of coalitions that carry (Coleman)
-            nakamoto_pass   2       fewest seats that can carry a proposal
-            nakamoto_block  3       fewest seats that can stop every proposal
+            nakamoto_pass   2       fewest seats that can carry a request
+            nakamoto_block  3       fewest seats that can stop every request
             Gini            0       of weight
             HHI             0.2000  of weight
             Theil           0       of weight
@@ -422,8 +421,8 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
             workers  2      0.1778  0        0
 
             power to act    0.5000  share of coalitions that carry (Coleman)
-            nakamoto_pass   2       fewest seats that can carry a proposal
-            nakamoto_block  2       fewest seats that can stop every proposal
+            nakamoto_pass   2       fewest seats that can carry a request
+            nakamoto_block  2       fewest seats that can stop every request
             Gini            0.2533  of weight
             HHI             0.2452  of weight
             Theil           0.1225  of weight
@@ -547,14 +546,13 @@ fn the_whole_way_says_what_electing_is_worth() {
     .stdout;
     let said = String::from_utf8_lossy(&said);
     expect![[r#"
-        grants: stage council
+        grants: step council
         It takes two of the three who have a say in the council to pass it if everybody else votes against.
         Any two can stop it.
 
         who                        absolute  Banzhaf  Shapley  prevent  initiate
         red candidates, each of 3  0.5000    0.3333   0.3333   0.5000   0.5000
-        power to act 0.5000 (the share of coalitions that can pass a proposal); exact; seats as first
-        elected
+        power to act 0.5000 (the share of coalitions that can pass a request); exact; seats as first elected
 
         Power through elections: assume that those elected vote as their voters wish. Members who only vote
         in elections then hold 100 % of the power (Shapley), instead of 0 %. It takes 16 of the 30 members
@@ -565,8 +563,8 @@ fn the_whole_way_says_what_electing_is_worth() {
           each of 20    0.1445    0.0333   0.0333   0.1689   0.1262
         blue, together  0.9734    0.3333   0.3333   0.9862   0.9638
           each of 10    0.1445    0.0333   0.0333   0.1689   0.1262
-        power to act 0.4278 (the share of coalitions that can pass a proposal); exact; both sides find
-        candidates; a tied election goes against the proposal
+        power to act 0.4278 (the share of coalitions that can pass a request); exact; both sides find
+        candidates; a tied election goes against the request
     "#]]
     .assert_eq(&said[said.find("grants:").expect("a kind")..said.find("\nSTEP BY").expect("stages")]);
 }
@@ -601,7 +599,7 @@ fn a_folder_holds_a_table_and_pictures() {
             43 | vote = { body = "board", period = "7 days", quorum = { participation_weight = 9 } }
                |                                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^
             hint: ask for less, or for a share: `quorum = { participation = "20%" }`
-            no plot for stages whose seats all have equal weight and power: operational / own, operational / board
+            no plot for steps whose seats all have equal weight and power: operational / own, operational / board
             error: expected a new file, found a file that is already there
               --> power/power.csv
             hint: use `--force` to overwrite it, or `--out DIR` to write elsewhere

@@ -620,14 +620,14 @@ fn check_warns_of_a_queue_that_grows_and_of_money_that_runs_out() {
     };
     // 140 of 150 a day are 93 %; 4 200 pay for 30 days.
     expect![[r#"
-        warning: if every proposal were approved, the money would last 1.0 months (a run lasts 2.0 months)
+        warning: if every request were approved, the money would last 1.0 months (a run lasts 2.0 months)
          --> busy.toml:7:10
           |
         7 | pledge = 4200
           |          ^^^^
         hint: increase the money paid in during the run by 4 300, or expect accepted work to go unfunded
 
-        warning: cell `makers` is loaded to 93 % of its capacity, so its queue will grow
+        warning: team `makers` is loaded to 93 % of its capacity, so its queue will grow
           --> busy.toml:10:8
            |
         10 | work = { arrivals = "1 per day", size = 140, selective = false }

@@ -146,12 +146,12 @@ fn a_gap_between_limits_is_pointed_out() {
     let said =
         |text: &str| said_in_folder(text, None, &[]).unwrap_or_else(|said| panic!("{said}")).1;
     expect![[r#"
-        warning: `operational` accepts a proposal that costs more than 5 000 and up to 10 000 without a decision
+        warning: `operational` accepts a request that costs more than 5 000 and up to 10 000 without a decision
           --> small.toml:20:8
            |
         20 | when = { cost_at_most = 5000 }
            |        ^^^^^^^^^^^^^^^^^^^^^^^
-        hint: write `cost_at_most = 10000`, or add a stage for it: `timelock = { delay = "0 days" }` if no decision is needed
+        hint: write `cost_at_most = 10000`, or add a step for it: `timelock = { delay = "0 days" }` if no decision is needed
     "#]]
     .assert_eq(&said(&route(5_000, 10_000, "")));
     let timelock = "[[decisions.operational.route]]\ntimelock = { delay = \"2 days\" }\n";

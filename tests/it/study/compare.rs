@@ -202,14 +202,14 @@ fn a_comparison_reads_in_plain_words() {
         It makes hardly any difference if three of the core team overcharge. Every difference is too small
         to count.
 
-                                            now      proposed
+                                                now      proposed
         If three of the core team overcharge
-          long wait                         13 days  12 days   too small
+          long wait                             13 days  12 days   too small
           harmful or dishonest requests passed  50 %     51 %      too small
-          captured                          100 %    100 %     the same
+          captured                              100 %    100 %     the same
           Under both rule sets the money runs out in month 20 to 22 of 24 (65 % to 70 % of runs).
 
-        Is this you? The simulation decides about 52 operational requests a year, and refuses 1 in 14. The
+        Is this you? The simulation decides about 52 operational requests a year, and rejects 1 in 14. The
         stakeholders object to 1 in 4 of those that reach them. If your minutes differ, give their figures
         under [facts].
         20 runs of two years each; not a forecast. Other assumptions were not tried: that takes 100
@@ -228,42 +228,42 @@ fn a_comparison_reads_in_plain_words() {
         delay_p90_days     13.1 days      11.8 days      -1.35 (-2.31 to -0.38)  20    x3.46    0.026  A 20 %, B 80 %
         captured           100 % of runs  100 % of runs  0.0 (-16.1 to +16.1)    20             1.000  A 50 %, B 50 %
 
-        2722 proposals were submitted in A, 2695 in B, 2670 of them in both.
-        The outcome changed for 142 of these proposals, over all runs.
+        2722 requests were submitted in A, 2695 in B, 2670 of them in both.
+        The outcome changed for 142 of these requests, over all runs.
 
-          72 carried out in A, rejected in B (31 of them harmful). In A, stage core: it has consent; in B, stage core: it has no consent.
+          72 carried out in A, rejected in B (31 of them harmful). In A, step core: it has consent; in B, step core: it has no consent.
           playbooks-43 of replicate 0:
-            A: day 720: stage core ends the same day: two of two took part, nobody objected; it has consent.
+            A: day 720: step core ends the same day: two of two took part, nobody objected; it has consent.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-43
-            B: day 720: stage core ends the same day: one of one took part, one objection upheld; it has no consent.
+            B: day 720: step core ends the same day: one of one took part, one objection upheld; it has no consent.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal playbooks-43
 
-          21 rejected in A, carried out in B (15 of them harmful). In A, stage core: it has no consent; in B, stage core: it has consent.
+          21 rejected in A, carried out in B (15 of them harmful). In A, step core: it has no consent; in B, step core: it has consent.
           playbooks-39 of replicate 0:
-            A: day 664: stage core ends after 6 days: two of two took part, one objection upheld; it has no consent.
+            A: day 664: step core ends after 6 days: two of two took part, one objection upheld; it has no consent.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-39
-            B: day 664: stage core ends after 6 days: one of one took part, nobody objected; it has consent.
+            B: day 664: step core ends after 6 days: one of one took part, nobody objected; it has consent.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal playbooks-39
 
-          18 rejected in A, carried out in B (17 of them harmful). In A, stage review: it is blocked; in B, stage review: it passes.
+          18 rejected in A, carried out in B (17 of them harmful). In A, step review: it is blocked; in B, step review: it passes.
           adversary-3 of replicate 0:
-            A: day 68: stage review ends after 5 days: six of six read it, three objections upheld; it is blocked.
+            A: day 68: step review ends after 5 days: six of six read it, three objections upheld; it is blocked.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-3
-            B: day 64: stage review ends after 1 day: one of six read it, nobody objected; it passes.
+            B: day 64: step review ends after 1 day: one of six read it, nobody objected; it passes.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal adversary-3
 
-          13 carried out in A, rejected in B. In A, stage stakeholders: it passes; in B, stage stakeholders: it is voted down.
+          13 carried out in A, rejected in B. In A, step stakeholders: it passes; in B, step stakeholders: it is voted down.
           budgets-5 of replicate 1:
-            A: day 209: stage stakeholders ends after 17 days: three for, nobody against, out of six; it passes.
+            A: day 209: step stakeholders ends after 17 days: three for, nobody against, out of six; it passes.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal budgets-5
-            B: day 209: stage stakeholders ends after 17 days: nobody for, three against, out of six; it is voted down.
+            B: day 209: step stakeholders ends after 17 days: nobody for, three against, out of six; it is voted down.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal budgets-5
 
-          3 carried out in A, rejected in B (1 of them harmful). In A, stage cell: it has consent; in B, stage cell: it has no consent.
+          3 carried out in A, rejected in B (1 of them harmful). In A, step cell: it has consent; in B, step cell: it has no consent.
           playbooks-53 of replicate 5:
-            A: day 710: stage cell ends the same day: five of five took part, nobody objected; it has consent.
+            A: day 710: step cell ends the same day: five of five took part, nobody objected; it has consent.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 5 --proposal playbooks-53
-            B: day 710: stage cell ends the same day: five of five took part, four objections upheld; it has no consent.
+            B: day 710: step cell ends the same day: five of five took part, four objections upheld; it has no consent.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 5 --proposal playbooks-53
 
           3 carried out in A, accepted without money for it in B.
