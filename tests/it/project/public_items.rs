@@ -111,7 +111,7 @@ fn no_public_item_is_added_by_accident() {
         parser 1324
         engine 1314
         model 204
-        study 2004
+        study 1995
         records 209
         validate 59
         folkmoot 432

@@ -179,7 +179,7 @@ fn every_answer_sets_large_audit_fees_against_a_shorter_wait() {
 
     for command in [&["compare"][..], &["brief"], &["brief", "--interactive"]] {
         let said = single_spaced(&place.printed(&[command, &options].concat()));
-        assert!(said.contains("cost of audits rises from €0 to €24 000"), "{said}");
+        assert!(said.contains("cost of audits and training rises from €0 to €24 000"), "{said}");
     }
 }
 
