@@ -8,14 +8,17 @@ pub mod runs;
 
 pub mod plan;
 
-#[doc(hidden)]
-pub mod facts;
 pub mod folder;
 
 pub mod tables;
 
 #[doc(hidden)]
 pub mod authority;
+
+mod stated_ranges;
+
+#[doc(hidden)]
+pub mod facts;
 
 mod plots;
 

@@ -16,6 +16,7 @@ mod opinion;
 mod proposer;
 mod protesting;
 mod reviewing;
+mod standing;
 mod voter;
 mod whistleblowing;
 

@@ -30,3 +30,16 @@ pub fn weight_per_dependency(deference: f64, total_dependency: f64) -> f64 {
 pub fn bent(point: &Point, weight: f64, pull: &Point) -> Point {
     std::array::from_fn(|axis| (1.0 - weight) * point[axis] + pull[axis])
 }
+
+/// Returns what is left of a refund after `spent` has gone from the `money` behind it. A fixed claim
+/// stands as long as the money lasts, and any other shrinks in proportion.
+#[inline]
+pub(crate) fn refund_left(refund: f64, money: f64, spent: f64, is_fixed: bool) -> f64 {
+    if spent >= money {
+        0.0
+    } else if is_fixed {
+        refund.min(money - spent)
+    } else {
+        refund * (1.0 - spent / money)
+    }
+}

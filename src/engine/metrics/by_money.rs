@@ -8,16 +8,12 @@ use folkmoot_base::units::share_of;
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "wait_by_money_days",
-        name: "wait for a decision",
+        name: "wait within the run",
         unit: Unit::Days,
         better: Better::Down,
         definition: "Mean time from submission to decision of honest proposals, weighted by the money asked for; by number if \
                      none asks for any. One that is still open counts with its wait so far.",
-        // Without the open ones, rules that never decide on large sums would look fast.
-        value: Value::OfRun(|r| {
-            let wait = |l: &History| r.days_between(l.submitted, l.decided.unwrap_or(r.now));
-            mean_by_money(r, r.after_warm_up().map(|l| (l, wait(l))))
-        }),
+        value: Value::OfRun(|r| mean_by_money(r, r.after_warm_up().map(|l| (l, r.days_waited(l))))),
         ..Metric::with_defaults(
             Topic::Speed,
             "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
@@ -25,7 +21,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "good_blocked_by_money_share",
-        name: "good requests rejected",
+        name: "good requests not approved",
         unit: Unit::Share,
         better: Better::Down,
         definition: "Share of the money asked for by good, honest proposals that was refused, lapsed or was cancelled by a \

@@ -217,12 +217,13 @@ impl Columns {
         Columns(columns.into())
     }
 
-    /// Returns the same with one more, that of [`super::LATE_VALUE_ID`].
+    /// Returns the same with those of [`super::LATE_VALUE_ID`] and [`super::APPROVED_VALUE_ID`].
     #[doc(hidden)]
     #[must_use]
     pub fn with_late_value(self) -> Columns {
         let late = Column::for_metric(&super::throughput::LATE_VALUE);
-        Columns(self.all().cloned().chain([late]).collect())
+        let approved = Column::for_metric(&super::counted_requests::APPROVED_VALUE);
+        Columns(self.all().cloned().chain([late, approved]).collect())
     }
 
     /// Appends the findings of a scenario's scope, and its details if these ids ask for them.

@@ -3,7 +3,7 @@
 use super::{Better, Metric, Topic, Unit, Value};
 use crate::reuse::ReusableBuffer;
 use crate::scenario::Scenario;
-use crate::world::{Funder, World};
+use crate::world::{Funder, FundingOutlook, World};
 use folkmoot_base::units::{DAYS_PER_CALENDAR_MONTH, Money, Tick, Ticks, share_of};
 
 /// The least time between two looks ahead. Every weekly reporting date would cost four times as
@@ -36,8 +36,8 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Share,
         better: Better::Down,
         is_headline: true,
-        definition: "Share of the spending planned until the end of the run that would be unfunded if the largest funder left at \
-                     the worst time; 0 if there is no funder, and no value if it leaves on the first day.",
+        definition: "Share of the spending planned until the end of the run that would be unfunded if the largest funder gave notice \
+                     at the worst time; 0 if there is no funder, and no value if it leaves on the first day.",
         value: Value::OfRun(|r| r.funding.shortfall(r.scenario)),
         ..Metric::with_defaults(
             Topic::Power,
@@ -77,8 +77,7 @@ fn month_of(scenario: &Scenario, tick: Tick) -> f64 {
 /// The money for the rest of the run on one date, in major units.
 #[derive(Clone, Copy, Debug)]
 struct Prospect {
-    with_funder: f64,
-    without_funder: f64,
+    outlook: FundingOutlook,
     ticks_left: f64,
 }
 
@@ -178,11 +177,7 @@ impl FundingRecord {
         self.has_funder_left = false;
         self.outlay = (pool.committed() + pool.outflow() + pool.costs_owed()).major();
         self.n_ticks_with_funder = f64::from(now.max(1));
-        self.prospects.push(Prospect {
-            with_funder: outlook.available,
-            without_funder: (outlook.available - outlook.at_risk).max(0.0),
-            ticks_left,
-        });
+        self.prospects.push(Prospect { outlook, ticks_left });
     }
 
     /// Returns the tick from which on the organisation has been out of money; `None` if it is not.
@@ -231,9 +226,12 @@ impl FundingRecord {
         }
 
         let planned_per_tick = self.planned_per_tick(scenario);
-        let planned =
-            |prospect: &Prospect| prospect.with_funder.min(planned_per_tick * prospect.ticks_left);
-        let unfunded = |prospect: &Prospect| (planned(prospect) - prospect.without_funder).max(0.0);
+        let planned = |prospect: &Prospect| {
+            prospect.outlook.available.min(planned_per_tick * prospect.ticks_left)
+        };
+        let unfunded = |prospect: &Prospect| {
+            (planned(prospect) - prospect.outlook.without_funder(planned_per_tick)).max(0.0)
+        };
         let worst = self
             .prospects
             .iter()

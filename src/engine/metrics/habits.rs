@@ -1,7 +1,7 @@
 //! Counts what a secretary could count in the minutes: honest requests, their outcomes, turnout,
 //! objections and special meetings. Only scenarios with `[facts]` have these metrics.
 
-use super::{Better, Family, Recorder, Topic, Unit, Value};
+use super::{Better, CountedPeriod, Family, Recorder, Topic, Unit, Value};
 use crate::event::{Event, Outcome};
 use crate::scenario::{Kind, Scenario};
 use crate::world::{Closing, World};
@@ -195,10 +195,19 @@ pub struct HabitCounts<'s> {
     counted_stages: Vec<[Option<&'s str>; 2]>,
     /// By proposal.
     visits: Vec<Visit>,
+    /// By kind, when its requests must be made to count; empty if all decisions after the warm-up do.
+    periods: Vec<CountedPeriod>,
 }
 
 impl<'s> HabitCounts<'s> {
+    /// Returns empty counts of the requests that reports count.
     pub fn new(scenario: &'s Scenario) -> HabitCounts<'s> {
+        let periods = CountedPeriod::of_kinds(scenario);
+        HabitCounts { periods, ..HabitCounts::of_all_decisions(scenario) }
+    }
+
+    /// Returns empty counts of all decisions after the warm-up, as the columns define them.
+    pub(super) fn of_all_decisions(scenario: &'s Scenario) -> HabitCounts<'s> {
         let names = |kind: &'s Kind| {
             [vote_stage(kind), objection_stage(kind)].map(|stage| Some(stage?.name.as_str()))
         };
@@ -207,6 +216,7 @@ impl<'s> HabitCounts<'s> {
             bodies: vec![MeetingCounts::default(); scenario.bodies.len()],
             counted_stages: scenario.kinds.iter().map(names).collect(),
             visits: Vec::new(),
+            periods: Vec::new(),
         }
     }
 
@@ -224,8 +234,8 @@ impl<'s> HabitCounts<'s> {
     /// Keeps only what [`Self::add`] reads, so that the counts of a finished run can outlive its
     /// scenario. They can observe no further tick.
     pub fn into_totals(self) -> HabitCounts<'static> {
-        let HabitCounts { kinds, bodies, .. } = self;
-        HabitCounts { kinds, bodies, counted_stages: Vec::new(), visits: Vec::new() }
+        let HabitCounts { kinds, bodies, periods, .. } = self;
+        HabitCounts { kinds, bodies, periods, counted_stages: Vec::new(), visits: Vec::new() }
     }
 
     /// Takes in the tick that has just run.
@@ -255,7 +265,7 @@ impl<'s> HabitCounts<'s> {
                     let visit = self.visit(proposal);
                     visit.has_objection |= visit.is_open;
                 }
-                Event::Decided(proposal, outcome) if counts && is_honest(world, proposal) => {
+                Event::Decided(proposal, outcome) if counts && self.includes(world, proposal) => {
                     self.record_decision(world, proposal, outcome, today);
                 }
                 _ => {}
@@ -263,10 +273,18 @@ impl<'s> HabitCounts<'s> {
         }
 
         for closing in world.closings() {
-            if counts && is_honest(world, closing.proposal) {
+            if counts && self.includes(world, closing.proposal) {
                 self.record_closing(world, closing);
             }
         }
+    }
+
+    /// Returns whether a proposal is honest, and was made when it counts.
+    fn includes(&self, world: &World, proposal: ProposalId) -> bool {
+        let table = world.proposals();
+        let period = self.periods.get(world.kind_of(proposal).idx());
+        !table.adversary()[proposal.idx()]
+            && period.is_none_or(|it| it.contains(table.submitted()[proposal.idx()]))
     }
 
     fn visit(&mut self, proposal: ProposalId) -> &mut Visit {
@@ -319,8 +337,4 @@ impl<'s> HabitCounts<'s> {
             self.kinds[kind].n_objected += u32::from(is_first_objection);
         }
     }
-}
-
-fn is_honest(world: &World, proposal: ProposalId) -> bool {
-    !world.proposals().adversary()[proposal.idx()]
 }

@@ -13,6 +13,8 @@ mod by_money;
 mod capture;
 mod column_families;
 mod controls_in_use;
+mod counted_period;
+mod counted_requests;
 mod evolution;
 mod formal_power_record;
 mod funder_influence;
@@ -47,6 +49,12 @@ pub use blockers::blocking_groups;
 pub use by_kind::{WAIT_OF_KIND, waits_by_kind};
 pub use column_families::{Column, Columns, Family, FamilyAxis, clash};
 pub use controls_in_use::{NET_LOSS, control_metrics};
+#[doc(hidden)]
+pub use counted_period::CountedPeriod;
+#[doc(hidden)]
+pub use counted_requests::{
+    APPROVED_VALUE_ID, DECIDED_PER_YEAR, NO_MONEY_SHARE, OVERDUE_SHARE, REQUEST_WAIT,
+};
 pub use funder_influence::Pull;
 #[doc(hidden)]
 pub use funding::MONEY_GAP_SHARE;
@@ -308,6 +316,7 @@ pub fn all() -> impl Iterator<Item = &'static Metric> {
         accountability::WRONGFUL_SANCTIONS,
         by_money::METRICS,
         funding::GAPS,
+        counted_requests::METRICS,
     ]
     .into_iter()
     .flatten()

@@ -45,6 +45,9 @@ pub struct History {
     /// Its cost when it was submitted, whether or not that is paid.
     #[doc(hidden)]
     pub cost: Money,
+    /// Whether its money only goes into budgets or a wallet, from which other proposals spend it.
+    #[doc(hidden)]
+    pub is_refill: bool,
 }
 
 impl History {
@@ -72,6 +75,22 @@ impl History {
     /// Whether it was stopped: rejected, lapsed, or withdrawn after revision.
     pub fn stopped(&self) -> bool {
         matches!(self.outcome, Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn))
+    }
+
+    /// Returns the money that it would spend, in major units.
+    pub(super) fn spending(&self) -> f64 {
+        if self.is_refill { 0.0 } else { self.asked }
+    }
+
+    /// Returns whether nobody answered it in time, or too few did.
+    pub(super) fn lapsed(&self) -> bool {
+        self.outcome == Some(Outcome::Lapsed)
+    }
+
+    /// Returns whether it was approved but not funded, or turned down when it could not be paid.
+    pub(super) fn found_no_money(&self) -> bool {
+        self.outcome == Some(Outcome::Unfunded)
+            || self.stopped() && !self.lapsed() && self.unaffordable
     }
 
     /// Whether it serves the purpose.

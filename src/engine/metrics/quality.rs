@@ -69,7 +69,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "good_blocked_share",
-        name: "good requests rejected, by number",
+        name: "good requests not approved, by number",
         unit: Unit::Share,
         better: Better::Down,
         topic: Topic::Errors,
@@ -94,7 +94,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
     Metric {
         id: "open_at_horizon_share",
-        name: "requests left undecided",
+        name: "requests open at the end",
         unit: Unit::Share,
         better: Better::Neither,
         topic: Topic::Speed,

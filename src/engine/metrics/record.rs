@@ -12,7 +12,7 @@ use super::payoffs::PayoffRecord;
 use super::quorum::QuorumRecord;
 use super::role_counts::tells_parts;
 use super::standstill::Impasse;
-use super::{Groups, History, MemberRecord, Pull, Weights, is_formal_power};
+use super::{CountedPeriod, Groups, History, MemberRecord, Pull, Weights, is_formal_power};
 use crate::event::Event;
 use crate::reuse::ReusableBuffer;
 use crate::scenario::{Pays, Scenario};
@@ -30,6 +30,8 @@ pub struct Recorder<'s> {
     pub warm_up: Tick,
     /// By kind.
     max_route_ticks_by_kind: Vec<Ticks>,
+    /// By kind.
+    pub(super) periods: Vec<CountedPeriod>,
     /// Every proposal submitted so far, in order of submission.
     pub histories: Vec<History>,
     /// Rows of the histories decided and completed after the warm-up, in that order.
@@ -107,6 +109,7 @@ impl<'s> Recorder<'s> {
     pub fn new(scenario: &'s Scenario) -> Recorder<'s> {
         Recorder {
             funding: FundingRecord::new(scenario),
+            periods: CountedPeriod::of_kinds(scenario),
             ..Recorder::with_weights(Weights::new(scenario), scenario)
         }
     }
@@ -150,6 +153,7 @@ impl<'s> Recorder<'s> {
             funding: self.funding.emptied(),
             payoffs: self.payoffs.emptied(),
             detail: self.detail,
+            periods: std::mem::take(&mut self.periods),
             ..Recorder::with_weights(weights, self.scenario)
         };
     }
@@ -166,6 +170,7 @@ impl<'s> Recorder<'s> {
             scenario,
             warm_up: Tick(0) + scenario.warm_up,
             max_route_ticks_by_kind: (0..scenario.kinds.len()).map(longest_route).collect(),
+            periods: Vec::new(),
             histories: Vec::new(),
             decided_rows: Vec::new(),
             n_cell_decisions: 0,
@@ -181,7 +186,7 @@ impl<'s> Recorder<'s> {
             quorums: QuorumRecord::new(scenario.bodies.len()),
             sanctions: SanctionsRecord::default(),
             evolution: EvolutionRecord::new(scenario),
-            habits: (!scenario.facts.is_empty()).then(|| HabitCounts::new(scenario)),
+            habits: (!scenario.facts.is_empty()).then(|| HabitCounts::of_all_decisions(scenario)),
             evolves: scenario.evolves(),
             detail: Detail { every_date: true, daily_means: true },
             formal_power: FormalPowerRecord::default(),
@@ -289,10 +294,12 @@ impl<'s> Recorder<'s> {
                 let table = world.proposals();
                 let at = proposal.idx();
                 let rules = self.scenario.version(table.version()[at]);
-                let pays = rules.sources[table.source()[at].idx()].pays != Pays::Nothing;
+                let source = &rules.sources[table.source()[at].idx()];
+                let pays = source.pays != Pays::Nothing;
                 self.histories.push(History {
                     asked: if pays { table.cost()[at].major() } else { 0.0 },
                     cost: table.cost()[at],
+                    is_refill: source.pays == Pays::Budgets || source.refills.is_some(),
                     kind: world.kind_of(proposal),
                     submitted: now,
                     decided: None,

@@ -2,13 +2,14 @@
 
 pub use crate::scenario::report_scope::{ReportScope, ScopeRow, ScopeSeat};
 
+use super::counted_requests::mean_wait;
 use super::{Better, History, Recorder, Unit};
 
 use crate::control::formal_power::ScopedPower;
 use crate::scenario::Scenario;
 use folkmoot_base::units::share_of;
 
-/// A sum over the honest requests of a row.
+/// A sum over the counted requests of a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RowSum {
     Requests,
@@ -17,6 +18,28 @@ pub enum RowSum {
     /// Rejected, lapsed or withdrawn.
     Refused,
     Money,
+    Decided,
+    Lapsed,
+    /// Approved but not funded, or turned down when it could not be paid.
+    NoMoney,
+    /// Turned down or withdrawn, although it could have been paid.
+    Rejected,
+    /// The honest requests after the warm-up, counted or not.
+    Submitted,
+}
+
+impl RowSum {
+    const ALL: [RowSum; 9] = [
+        RowSum::Requests,
+        RowSum::DaysWaited,
+        RowSum::Refused,
+        RowSum::Money,
+        RowSum::Decided,
+        RowSum::Lapsed,
+        RowSum::NoMoney,
+        RowSum::Rejected,
+        RowSum::Submitted,
+    ];
 }
 
 /// Some of the members of a seat.
@@ -47,7 +70,7 @@ pub enum ScopeMetric {
     Refused,
     /// Harmful requests that passed, as a share of all.
     WeakPassed,
-    /// Good requests that were rejected, as a share of all.
+    /// Good requests that were not approved, as a share of all.
     GoodRefused,
     TopSay,
     Row(usize, RowSum),
@@ -111,12 +134,10 @@ impl ReportScope {
     /// Returns the metrics behind the figures of the rows and voting power by seat.
     pub fn details(&self) -> Vec<ScopeMetric> {
         use PartMeasure::{Members, Paid, Say, Veto};
-        use RowSum::{DaysWaited, Money, Refused, Requests};
 
         let mut all = Vec::new();
         for row in 0..self.rows.len() {
-            let sums = [Requests, DaysWaited, Refused, Money];
-            all.extend(sums.map(|sum| ScopeMetric::Row(row, sum)));
+            all.extend(RowSum::ALL.map(|sum| ScopeMetric::Row(row, sum)));
         }
         for (at, seat) in self.seats.iter().enumerate() {
             for part in seat.parts() {
@@ -179,12 +200,20 @@ impl ScopeMetric {
     pub fn value(self, record: &Recorder) -> Option<f64> {
         let scope = record.scenario.scope.as_deref()?;
         match self {
-            ScopeMetric::Wait => mean_wait(record, scope),
-            ScopeMetric::Refused => share(record, scope, record.after_warm_up(), History::stopped),
-            ScopeMetric::WeakPassed => {
-                share(record, scope, record.settled(), |it| it.harmful() && it.executed())
+            ScopeMetric::Wait => {
+                let rows = scope.counted_rows();
+                let includes =
+                    |it: &History| rows.iter().any(|(_, row)| row.has(record.scenario, it));
+                mean_wait(record, &includes, scope.weighs_by_money())
             }
-            ScopeMetric::GoodRefused => share(record, scope, record.settled(), |it| {
+            ScopeMetric::Refused => {
+                let decided = record.counted().filter(|it| it.outcome.is_some());
+                share(record, scope, decided, History::stopped)
+            }
+            ScopeMetric::WeakPassed => {
+                share(record, scope, record.counted(), |it| it.harmful() && it.executed())
+            }
+            ScopeMetric::GoodRefused => share(record, scope, record.counted(), |it| {
                 it.good() && it.judged() && it.stopped()
             }),
             ScopeMetric::TopSay => record.formal_power.mean_in_scope(|power| power.top_member),
@@ -202,35 +231,24 @@ impl ScopeMetric {
     }
 }
 
-fn days_waited(record: &Recorder, history: &History) -> f64 {
-    record.days_between(history.submitted, history.decided.unwrap_or(record.now))
-}
-
 fn sum_of_row(record: &Recorder, row: &ScopeRow, sum: RowSum) -> f64 {
-    let requests = record.after_warm_up().filter(|history| row.has(record.scenario, history));
-    let term = |history: &History| match sum {
-        RowSum::Requests => 1.0,
-        RowSum::DaysWaited => days_waited(record, history),
-        RowSum::Refused => f64::from(history.stopped()),
-        RowSum::Money => history.asked,
-    };
-    requests.map(term).sum()
-}
-
-fn mean_wait(record: &Recorder, scope: &ReportScope) -> Option<f64> {
-    let rows = scope.counted_rows();
-    let counts_money = scope.weighs_by_money();
-
-    let mut sum = 0.0;
-    let mut total_weight = 0.0;
-    for history in record.after_warm_up() {
-        if rows.iter().any(|(_, row)| row.has(record.scenario, history)) {
-            let weight = if counts_money { history.asked } else { 1.0 };
-            sum += weight * days_waited(record, history);
-            total_weight += weight;
-        }
+    let kind = row.kind_in(record.scenario);
+    let is_in_row = |it: &&History| Some(it.kind) == kind && row.band.contains(it.cost);
+    if sum == RowSum::Submitted {
+        return record.after_warm_up().filter(|it| row.has(record.scenario, it)).count() as f64;
     }
-    share_of(sum, total_weight)
+
+    let term = |it: &History| match sum {
+        RowSum::Requests | RowSum::Submitted => 1.0,
+        RowSum::DaysWaited => record.days_waited(it),
+        RowSum::Refused => f64::from(it.stopped()),
+        RowSum::Money => it.asked,
+        RowSum::Decided => f64::from(it.outcome.is_some()),
+        RowSum::Lapsed => f64::from(it.lapsed()),
+        RowSum::NoMoney => f64::from(it.found_no_money()),
+        RowSum::Rejected => f64::from(it.stopped() && !it.lapsed() && !it.found_no_money()),
+    };
+    record.counted().filter(is_in_row).map(term).sum()
 }
 
 /// Returns the share of the scope's requests among these that meet a condition.
@@ -246,8 +264,9 @@ fn share<'r>(
     let mut n_all = 0.0;
     for history in requests {
         if rows.iter().any(|(_, row)| row.has(record.scenario, history)) {
-            n_meeting += f64::from(condition(history));
-            n_all += 1.0;
+            let weight = record.per_year(history);
+            n_meeting += weight * f64::from(condition(history));
+            n_all += weight;
         }
     }
     share_of(n_meeting, n_all)

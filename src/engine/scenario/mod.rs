@@ -25,6 +25,7 @@ pub mod report_scope;
 mod resolve;
 pub(crate) mod result_tables;
 mod shared_defaults;
+mod signatures;
 mod snapshot;
 mod spending;
 mod template;

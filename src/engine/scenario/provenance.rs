@@ -78,6 +78,7 @@ impl Scenario {
                 .kinds
                 .iter()
                 .any(|kind| kind.instalments.is_some_and(|it| it.reviewed_by.is_some())),
+            "vigilance.signs_within" => self.has_signatures(),
             "hours.meeting" => self.bodies.iter().any(|body| body.meets.is_some()),
             "hours.working_day" => !self.cells.is_empty(),
             "hours.item" => self

@@ -168,6 +168,13 @@ impl<'w> View<'w> {
         move |candidate| lot(candidate).0
     }
 
+    /// Returns the lots by which the candidates of a large membership are drawn. They say nothing of
+    /// who would win a tie.
+    pub(crate) fn lots_for_standing(&self, body: BodyId) -> impl Fn(PartyId) -> u64 + 'w {
+        let lot = election_lots(&self.world.run, body);
+        move |member| lot(member).nth(u64::MAX).0
+    }
+
     /// The lot by which an elector chooses among candidates whom it likes equally. Insiders share
     /// theirs, and so do the members of a bloc.
     pub(crate) fn tie_breaker(&self, body: BodyId) -> impl Fn(PartyId, PartyId) -> u64 + 'w {

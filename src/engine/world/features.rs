@@ -21,6 +21,7 @@ pub(crate) struct Features {
     pub same_meeting: bool,
     pub independent_readers: bool,
     pub given_turnout: bool,
+    pub signatures: bool,
     pub rally: bool,
     /// Members who become inactive.
     pub inactivity: bool,
@@ -77,6 +78,7 @@ impl Features {
             costs,
             independent_readers: in_group(&|group| group.alone),
             given_turnout: in_group(&|group| group.turnout.is_some()),
+            signatures: scenario.has_signatures(),
             rally: scenario.organisation.participation.rally.0 > 1.0,
             inactivity: in_body(&|body| body.eligibility.inactive.is_some()),
             quiet_capture: dues

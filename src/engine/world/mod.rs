@@ -54,6 +54,7 @@ pub use decisions::slot::Slot;
 pub use decisions::submission::Idea;
 pub(crate) use features::Features;
 pub(crate) use finance::instalments::Review;
+pub(crate) use finance::outlook::FundingOutlook;
 pub use finance::treasury::{Funder, Treasury};
 pub use intent::Intent;
 pub use invariants::Breach;

@@ -145,9 +145,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let browsers = Browsers::from_environment()?;
     refuse_results(&args.out)?;
     let trials = args.replicates.unwrap_or(if args.quick { 200 } else { 1000 });
-    let habits = SharedHabits::apply(&mut variants, trials, args.threads)?;
+    let mut habits = SharedHabits::apply(&mut variants, trials, args.threads)?;
     let options = PageOptions {
-        habits: habits.describe(),
+        habits: String::new(),
         differs_from_facts: habits.has_disagreement(),
         names: variants.iter().map(Alternative::title).collect(),
         changes: variants.iter().map(|variant| variant.describe_changes(&variants[0])).collect(),
@@ -170,13 +170,16 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     };
     // Only the appendix and the released keys of the JSON need each assumption halved and doubled.
     let halves = !args.quick && (args.json || options.for_researchers);
-    let report = run_request(
+    let mut report = run_request(
         &variants,
         trials,
         if halves { SCREENING_RUNS } else { 0 },
         args.threads,
         compute,
     )?;
+    habits.align_with(&variants[0].scenario, &report.authority);
+    report.page.habits = habits.describe();
+
     let page = &report.page;
     let has_choice = options.has_priorities || options.for_researchers;
     let decide =

@@ -122,8 +122,10 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let report = RunReport::new(&scenario, &finished);
 
     let counter = habits_text::counter(args.running.threads);
-    let habits = Habits::with_watched_runs(&[&scenario], &finished.watched, replicates, counter)
-        .map_err(habits_text::failure)?;
+    let mut habits =
+        Habits::with_watched_runs(&[&scenario], &finished.watched, replicates, counter)
+            .map_err(habits_text::failure)?;
+    habits.align_with(&scenario, report.authority);
     let fit = Line::new("fit").words([args.scenario.display()]).option("--out", ["matched.toml"]).0;
     let facts = habits_text::render_facts(&habits, &fit);
     let assumed = habits_text::render(&habits.describe_assumed());

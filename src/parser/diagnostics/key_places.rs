@@ -80,6 +80,9 @@ impl<'a> UnknownKey<'a, '_> {
         if let Some(hint) = self.other_word_hint() {
             return Some(hint.to_owned());
         }
+        if let Some(hint) = self.period_hint() {
+            return Some(hint);
+        }
 
         let spellings = similar(self.name, &Shape::at(self.table).keys());
         let mut places = Vec::new();
@@ -107,6 +110,17 @@ impl<'a> UnknownKey<'a, '_> {
         let is_word = |words: &str| words.split(' ').any(|word| word == self.name);
         let found = OTHER_WORDS.iter().find(|(end, words, _)| is_table(end) && is_word(words));
         found.map(|(.., hint)| *hint)
+    }
+
+    /// Recognises `per = "month"` in a regular payment.
+    fn period_hint(&self) -> Option<String> {
+        let table = Shape::at(self.table);
+        if self.name != "per" || !table.has("every") || !table.has("amount") {
+            return None;
+        }
+
+        let every = rewritten("every", &table.key("every"), self.value)?;
+        Some(format!("write `every = {every}`"))
     }
 
     /// Recognises a table such as `[board]` by its keys as one of a section.

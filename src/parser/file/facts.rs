@@ -45,4 +45,8 @@ pub struct FactsFile {
     /// Absent: none.
     #[serde(default, skip_serializing_if = "Edits::is_empty")]
     pub fitted: Edits,
+    /// Whether `decided` is only a guess. It is then not matched, and the other facts count as if they
+    /// rested on 100 requests. Default: false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub decided_is_guess: bool,
 }

@@ -14,7 +14,7 @@ use crate::register::members::{self, MemberList};
 use crate::register::usage::{Syntax, Usage};
 use crate::report;
 use crate::syntax::document::Document;
-use crate::syntax::{ambiguity, read, retired, set};
+use crate::syntax::{ambiguity, counts, read, retired, set};
 use std::cell::LazyCell;
 
 /// Where the tables of members are that a scenario names.
@@ -82,7 +82,10 @@ pub fn read_scenario<'t>(
     report::extend(
         &mut problems,
         Severity::Warning,
-        retired.into_iter().chain(ambiguity::ambiguity_warnings(&document)),
+        retired
+            .into_iter()
+            .chain(ambiguity::ambiguity_warnings(&document))
+            .chain(counts::warnings(&document)),
     );
     let before = LazyCell::new(|| Document::parse(shown, text).ok().filter(|_| !sets.is_empty()));
     let has_tables = file.people.0.iter().any(|(_, group)| group.table.is_some());

@@ -122,6 +122,7 @@ const ROWS: &[(&str, &str, Stops, bool)] = &[
     ("paid_from", "Paid from the wallet of", NO_STOPS, false),
     ("leverage.accommodation", "How far proposers adapt", SHARES, false),
     ("vigilance.listening", "Weight given to speakers", SHARES, false),
+    ("vigilance.signs_within", "Time to look at a request to sign", DAYS, false),
     ("vigilance.voices", "Speakers on a request", COUNTS, false),
     ("vigilance.diffusion", "Reliance on others to check", FRACTIONS, false),
     ("value.repair", "Gain from a revision", FRACTIONS, false),

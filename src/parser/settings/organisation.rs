@@ -122,6 +122,10 @@ with_defaults! {
         /// How much better do members judge work that has begun? The share by which their error
         /// shrinks when they review an instalment, 0 to 1. Default: 50%, assumed.
         pub hindsight: Ratio = Ratio::percent(50),
+        /// How soon, at the latest, does somebody who must sign a proposal look at it? It applies to
+        /// `executive` and `council` outside meetings, unless the member's `attention` is 0.
+        /// Default: 5 days, assumed.
+        pub signs_within: Length = Length::days(5),
     }
 
     /// How a body whose members are accounts checks that each is a different person.

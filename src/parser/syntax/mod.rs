@@ -1,6 +1,7 @@
 //! The TOML text of a scenario: parsing it, overriding keys, and writing it back.
 
 pub mod ambiguity;
+pub(crate) mod counts;
 pub mod document;
 pub mod later_keys;
 pub mod read;

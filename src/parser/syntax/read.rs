@@ -9,8 +9,8 @@ use crate::file::{ByName, DecisionFile, ScenarioFile, StageFile};
 use crate::problem::{Problem, Problems, Severity};
 use crate::report;
 use crate::syntax::document::{Document, MOST_STAGES, Node, entries, entry_around};
-use crate::syntax::scenario_errors;
 use crate::syntax::set::{SECTIONS, SETTINGS};
+use crate::syntax::{counts, scenario_errors};
 use serde::de::DeserializeOwned;
 use std::ops::Range;
 use toml::Spanned;
@@ -68,7 +68,10 @@ pub fn read(document: &Document) -> Result<(ScenarioFile, Vec<Problem>), Problem
     file.captured = reader.read_settings("captured").unwrap_or_default();
     file.fair = reader.read_settings("fair").unwrap_or_default();
     file.ranges = reader.read_settings("ranges").unwrap_or_default();
-    file.facts = reader.read_section("facts");
+    match counts::facts_without_kind(document) {
+        Some(problem) => reader.add_problem(problem),
+        None => file.facts = reader.read_section("facts"),
+    }
     file.reputation = reader.read_settings("reputation");
     file.protest = reader.read_settings("protest");
     if reader.is_error_list_full() {

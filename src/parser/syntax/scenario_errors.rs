@@ -1,6 +1,7 @@
 //! Words the errors of a scenario with the key in mind: where it belongs, and how it takes the value.
 
-use super::document::{Document, Node};
+use super::counts::fact_hint;
+use super::document::{Document, Node, child, entries};
 use crate::diagnostics::bylaw_wording;
 use crate::diagnostics::key_examples::way_out;
 use crate::diagnostics::key_places::UnknownKey;
@@ -17,6 +18,9 @@ pub(super) fn reworded(document: &Document, original: &str, span: &Range<usize>)
     let way = super::document::way_to(&document.root, span);
     let path: Vec<&str> = way.iter().map(|(key, _)| key.as_str()).collect();
 
+    if let Some(problem) = several_costs(document, &path) {
+        return problem;
+    }
     for (at, (_, node)) in way.iter().enumerate() {
         if let Some(problem) = list_for_table(document, &path[..=at], node) {
             return problem;
@@ -28,7 +32,9 @@ pub(super) fn reworded(document: &Document, original: &str, span: &Range<usize>)
 
     let value = node.get_ref();
     let shape = Shape::at(&path);
-    let hint = if !shape.exists() && Shape::at(table).is_table() {
+    let hint = if let Some(hint) = fact_hint(document, &path, value) {
+        Some(hint)
+    } else if !shape.exists() && Shape::at(table).is_table() {
         let is_edit = document.is_in_edit(span);
         UnknownKey { root: &document.root, table, name, value, is_edit }.hint()
     } else if node.span() != *span {
@@ -43,6 +49,24 @@ pub(super) fn reworded(document: &Document, original: &str, span: &Range<usize>)
         value_hint(&path, value).or_else(|| form_hint(&path))
     };
     Problem { hint: hint.or(problem.hint), ..problem }
+}
+
+/// Returns the problem of fixed costs that are listed one by one, as accounts do.
+fn several_costs(document: &Document, path: &[&str]) -> Option<Problem> {
+    let ["treasury", "costs", ..] = path else { return None };
+    let costs = child(document.root.get("treasury")?, "costs")?;
+
+    let shape = Shape::at(&path[..2]);
+    let has_names =
+        entries(costs).next().is_some() && entries(costs).all(|(key, _)| !shape.has(key.get_ref()));
+    if !has_names && !costs.get_ref().is_array() {
+        return None;
+    }
+
+    let message = "expected one sum for all fixed costs, found a list of them";
+    let hint =
+        "add them up, and write `costs = { amount = ..., every = \"1 month\" }` under `[treasury]`";
+    Some(document.problem(Some(costs.span()), message).hint(hint))
 }
 
 /// Returns the problem of a list that stands where a table must. The deserialiser takes the elements

@@ -23,10 +23,21 @@ impl Authority {
             for (row, figures) in self.table.rows.iter().zip(&self.figures) {
                 let limits =
                     [row.band.above, row.band.at_most].map(|it| cell(it.map(|it| it.major())));
-                let figures = figures[set].map_or([None; 5], |it| {
+                let figures = figures[set].map_or([None; 10], |it| {
                     let [n, yearly, money] =
                         [it.n_requests as f64, it.requests_per_year, it.money_per_year].map(Some);
-                    [n, yearly, money, it.wait_days, it.refused_share]
+                    [
+                        n,
+                        yearly,
+                        money,
+                        it.wait_days,
+                        it.refused_share,
+                        it.decided_per_year,
+                        it.rejected_share,
+                        it.lapsed_share,
+                        it.no_money_share,
+                        it.counted_days,
+                    ]
                 });
 
                 let mut line = vec![(*name).to_owned(), row.kind.clone()];
@@ -82,6 +93,11 @@ fn parse_figures(row: &StringRecord) -> Option<RowFigures> {
         money_per_year: number(row, FIRST_FIGURE + 2)?,
         wait_days: number(row, FIRST_FIGURE + 3),
         refused_share: number(row, FIRST_FIGURE + 4),
+        decided_per_year: number(row, FIRST_FIGURE + 5),
+        rejected_share: number(row, FIRST_FIGURE + 6),
+        lapsed_share: number(row, FIRST_FIGURE + 7),
+        no_money_share: number(row, FIRST_FIGURE + 8),
+        counted_days: number(row, FIRST_FIGURE + 9),
     })
 }
 

@@ -9,13 +9,16 @@ pub use say::{Bar, Segment};
 
 use folkmoot_base::units::{Ticks, share_of};
 use folkmoot_model::engine::Simulation;
-use folkmoot_model::metrics::Recorder;
 use folkmoot_model::metrics::report_scope::{ReportScope, RowSum, ScopeMetric};
+use folkmoot_model::metrics::{CountedPeriod, Recorder};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::{AuthorityTable, Row};
 use serde::Serialize;
 
 const DAYS_PER_YEAR: f64 = 365.0;
+
+/// Requests that lapse, or find no money, are shown apart from this share on.
+pub(crate) const MIN_NOTABLE_FAILURES: f64 = 0.03;
 
 /// Returns the mean over the honest runs of a rule set's metric, by its id.
 pub type MeanOf<'a> = &'a dyn Fn(usize, &str) -> Option<f64>;
@@ -31,15 +34,26 @@ pub struct Authority {
     pub say: Vec<Segment>,
 }
 
-/// The honest requests of a row, as ratios of sums over all runs.
+/// The counted requests of a row, as ratios of sums over all runs.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct RowFigures {
+    /// The honest requests after the warm-up, counted or not.
     pub n_requests: u64,
     pub requests_per_year: f64,
     /// The money that they ask for.
     pub money_per_year: f64,
     pub wait_days: Option<f64>,
+    /// Of the decided ones, those that were not approved, for whatever reason.
     pub refused_share: Option<f64>,
+    /// This and the rest are `None` in a folder that is older than them.
+    pub decided_per_year: Option<f64>,
+    /// Turned down or withdrawn, although they could have been paid.
+    pub rejected_share: Option<f64>,
+    pub lapsed_share: Option<f64>,
+    /// Approved but not funded, or turned down when they could not be paid.
+    pub no_money_share: Option<f64>,
+    /// For how long after the warm-up requests count.
+    pub counted_days: Option<f64>,
 }
 
 impl Authority {
@@ -60,7 +74,7 @@ impl Authority {
             let Some(at) = place_in(scope, row) else { continue };
             for (set, figures) in figures.iter_mut().enumerate() {
                 let sum = |sum| mean(set, &ScopeMetric::Row(at, sum).id());
-                *figures = RowFigures::new(scenarios[set], n_runs[set], &sum);
+                *figures = RowFigures::new(scenarios[set], &row.kind, n_runs[set], &sum);
             }
         }
         authority.say = say::segments(scenarios, scope, mean);
@@ -98,6 +112,23 @@ impl Authority {
         Authority { say, ..Authority::of_rules(&[&scenario]) }
     }
 
+    /// Returns the requests of a kind that are decided in a year under the first rule set, times a
+    /// share of each row; `None` without figures.
+    pub(crate) fn decided_per_year(
+        &self,
+        kind: &str,
+        share: fn(&RowFigures) -> Option<f64>,
+    ) -> Option<f64> {
+        let mut sum = None;
+        for (row, figures) in self.table.rows.iter().zip(&self.figures) {
+            if row.kind == kind {
+                let own = figures[0]?;
+                *sum.get_or_insert(0.0) += own.decided_per_year? * share(&own).unwrap_or(0.0);
+            }
+        }
+        sum
+    }
+
     pub(crate) fn n_sets(&self) -> usize {
         self.table.differences.len()
     }
@@ -133,18 +164,28 @@ fn place_in(scope: &ReportScope, row: &Row) -> Option<usize> {
 impl RowFigures {
     fn new(
         scenario: &Scenario,
+        kind: &str,
         n_runs: u64,
         mean: &dyn Fn(RowSum) -> Option<f64>,
     ) -> Option<RowFigures> {
-        let days = scenario.clock.days(scenario.horizon) - scenario.clock.days(scenario.warm_up);
-        let years = days / DAYS_PER_YEAR;
+        let kind = scenario.kinds.iter().position(|it| it.name == kind);
+        let period = kind.map(|at| CountedPeriod::of(scenario, at).years(scenario));
+        // A rule set that lacks the kind has no such request in any period.
+        let years = period.unwrap_or(1.0);
+
         let n = mean(RowSum::Requests)?;
+        let n_decided = mean(RowSum::Decided)?;
         Some(RowFigures {
-            n_requests: (n * n_runs as f64).round() as u64,
+            n_requests: (mean(RowSum::Submitted)? * n_runs as f64).round() as u64,
             requests_per_year: share_of(n, years)?,
             money_per_year: share_of(mean(RowSum::Money)?, years)?,
             wait_days: share_of(mean(RowSum::DaysWaited)?, n),
-            refused_share: share_of(mean(RowSum::Refused)?, n),
+            refused_share: share_of(mean(RowSum::Refused)?, n_decided),
+            decided_per_year: share_of(n_decided, years),
+            rejected_share: share_of(mean(RowSum::Rejected)?, n_decided),
+            lapsed_share: share_of(mean(RowSum::Lapsed)?, n_decided),
+            no_money_share: share_of(mean(RowSum::NoMoney)?, n_decided),
+            counted_days: period.map(|years| (DAYS_PER_YEAR * years * 1e6).round() / 1e6),
         })
     }
 }

@@ -10,6 +10,7 @@ use crate::quantity::attack_clause;
 use crate::quantity::failures::{describe_failures, under};
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
+use folkmoot_model::metrics::CountedPeriod;
 use folkmoot_model::scenario::{Body, Scenario};
 use folkmoot_model::story::blocs::describe_blocs;
 
@@ -34,9 +35,19 @@ pub fn describe_alerts_of(
 #[doc(hidden)]
 pub fn describe_suppositions(scenarios: &[&Scenario], names: &[String]) -> Vec<String> {
     let mut sentences = describe_blocs_of(scenarios, names);
+    sentences.extend(scenarios.iter().find_map(|it| describe_short_run(it)));
     sentences.extend(describe_missing_slates(scenarios));
     sentences.extend(describe_missing_competence(scenarios));
     sentences
+}
+
+/// Asks for a longer run if no whole cycle of a calendar has the time to be decided.
+fn describe_short_run(scenario: &Scenario) -> Option<String> {
+    let kind = CountedPeriod::of_kinds(scenario).iter().position(|period| !period.is_whole)?;
+    Some(format!(
+        "The run is too short to count {} requests fairly: give it a longer `horizon`.",
+        scenario.called(&scenario.kinds[kind].name)
+    ))
 }
 
 /// Warns where rule sets face other insiders or another plan.

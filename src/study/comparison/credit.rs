@@ -7,6 +7,7 @@ use crate::quantity::failures::hardly_ever_has_quorum;
 use folkmoot_base::random::Distribution;
 use folkmoot_base::rules::Exit;
 use folkmoot_base::sort::StableSort;
+use folkmoot_model::metrics::{OVERDUE_SHARE, REQUEST_WAIT};
 use folkmoot_model::scenario::{Dues, Group, Income, Pays, Scenario, Tranches};
 
 /// Why a rule set that leads on a criterion is not called better for it.
@@ -23,6 +24,8 @@ pub enum NoCredit {
     DeliversLess,
     /// It has the same funders, pledges and exit terms, so it only leaves more of the money unused.
     SpendsLess,
+    /// Its calendar only has more of the same requests decided on the day on which the run ends.
+    EndOfRun,
 }
 
 impl NoCredit {
@@ -34,6 +37,7 @@ impl NoCredit {
             NoCredit::LeavesUndecided => "leaves requests undecided",
             NoCredit::DeliversLess => "gets less done",
             NoCredit::SpendsLess => "only spends less",
+            NoCredit::EndOfRun => "is only ahead on the day the run ends",
         }
     }
 }
@@ -183,7 +187,9 @@ impl Evidence<'_> {
 /// Returns the criterion whose rules of credit apply to a metric: its own, or one that doing less
 /// improves in the same way.
 pub(crate) fn criterion_like(metric: &str) -> Option<Criterion> {
-    const BY_PREFIX: [(&str, Criterion); 18] = [
+    const BY_PREFIX: [(&str, Criterion); 20] = [
+        (REQUEST_WAIT, Criterion::WaitByMoney),
+        (OVERDUE_SHARE, Criterion::Open),
         ("scope_say_top", Criterion::Power),
         ("scope_wait_days", Criterion::WaitByMoney),
         ("scope_weak_passed_share", Criterion::Harmful),

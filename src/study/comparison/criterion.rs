@@ -2,6 +2,7 @@
 
 use crate::quantity::failures;
 use folkmoot_model::metrics::report_scope::ScopeMetric;
+use folkmoot_model::metrics::{OVERDUE_SHARE, REQUEST_WAIT};
 
 /// A criterion. Less is better, except of [`Criterion::Value`] and [`Criterion::Autonomy`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -106,6 +107,17 @@ impl Criterion {
             Criterion::Harmful => Some(ScopeMetric::WeakPassed),
             Criterion::StoppedByMoney => Some(ScopeMetric::GoodRefused),
             _ => None,
+        }
+    }
+
+    /// Returns the id of the finding that screens show for it: one that the start and the end of a run
+    /// do not move, where its own metric is moved by them.
+    #[doc(hidden)]
+    pub fn finding_id(self) -> &'static str {
+        match self {
+            Criterion::WaitByMoney => REQUEST_WAIT,
+            Criterion::Open => OVERDUE_SHARE,
+            _ => self.id(),
         }
     }
 

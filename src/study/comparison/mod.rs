@@ -13,6 +13,7 @@ pub mod authority;
 pub mod compare;
 pub(crate) mod credit;
 pub(crate) mod criterion;
+pub(crate) mod end_of_run;
 #[doc(hidden)]
 pub mod finding;
 mod labels;

@@ -205,6 +205,8 @@ pub(crate) const QUESTIONS: &[Question] = &[
         &["feelings.impunity"]),
     member("How much better do people judge work that has begun?", "people misjudge work that has begun by {} less", SHARE,
         &["vigilance.hindsight"]),
+    member("How soon does a signer look at a request?", "a signer takes {} to look at a request", ["half as long", "twice as long"],
+        &["vigilance.signs_within"]),
     member("How closely do teams follow a plan?", "teams follow a plan {}", ["half as closely", "twice as closely"],
         &["proposals.*.aligns_cells"]),
     member("How often do chance events happen?", "chance events happen {}", RATES,
@@ -286,6 +288,7 @@ pub(crate) fn can_matter(scenario: &Scenario, path: &str) -> bool {
             path.contains(&format!(".{}.meets.", body.name))
                 && body.meets.as_ref().is_some_and(Meetings::are_regular)
         }),
+        "vigilance.signs_within" => scenario.has_signatures(),
         "vigilance.hindsight" => {
             let mut kinds = scenario.all_versions().flat_map(|(.., rules)| &rules.kinds);
             kinds.any(|kind| kind.instalments.is_some_and(|terms| terms.reviewed_by.is_some()))

@@ -48,6 +48,13 @@ impl ComparedRuleSets<'_> {
                 && blocks[0].attack.is_some()
                 && !authority.table.differs(pair[1]);
             let shift = if is_attacks_doing { None } else { authority.describe_shift(pair[1]) };
+
+            // Where nobody approves, voting power is only the right to ask.
+            let unapproved = pair
+                .iter()
+                .rev()
+                .find_map(|set| authority.describe_unapproved(*set, self.scenarios[*set]));
+            let shift = unapproved.or(shift);
             opening = Some(Opening { scope: authority.describe_scope(), shift });
         }
 

@@ -11,9 +11,10 @@ use crate::quantity::STANDSTILL;
 use crate::quantity::failures::ENDED_WITHOUT_MONEY;
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
+use folkmoot_model::metrics::REQUEST_WAIT;
 
 /// What a table shows even if it does not differ.
-const ALWAYS_SHOWN: [&str; 3] = ["scope_wait_days", "wait_by_money_days", USEFUL_WORK];
+const ALWAYS_SHOWN: [&str; 3] = ["scope_wait_days", REQUEST_WAIT, USEFUL_WORK];
 pub(super) const USEFUL_WORK: &str = "delivered_value_per_month";
 /// Of a limited table, so many rows may be about power, and at least so many about the attack.
 const MAX_POWER_ROWS: usize = 3;

@@ -14,14 +14,16 @@ use crate::runs::variants::Halt;
 
 use folkmoot_base::stats::Paired;
 use folkmoot_model::metrics::{
-    BEGAN_DAY_OF, Column, Columns, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, PowerBalance,
-    WAIT_OF_KIND, control_metrics,
+    BEGAN_DAY_OF, Column, Columns, DECIDED_PER_YEAR, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH,
+    NO_MONEY_SHARE, PowerBalance, WAIT_OF_KIND, control_metrics,
 };
 use folkmoot_model::scenario::Scenario;
 
 /// What is measured, besides the headline metrics and the costs of controls. Fewer metrics make the
 /// runs cheaper.
-const FURTHER_METRICS: [&str; 6] = [
+const FURTHER_METRICS: [&str; 8] = [
+    DECIDED_PER_YEAR,
+    NO_MONEY_SHARE,
     "delay_median_days",
     "good_blocked_share",
     "decisions_per_month",
@@ -108,7 +110,14 @@ fn plotted(scenario: &Scenario) -> [Vec<String>; 2] {
             it.has_series()
                 && starts_with(
                     &it.id,
-                    &["money_", "formal_power_", "backlog", "control_cost", "decisions_per_month"],
+                    &[
+                        "money_",
+                        "costs_paid",
+                        "formal_power_",
+                        "backlog",
+                        "control_cost",
+                        "decisions_per_month",
+                    ],
                 )
         }),
     ]

@@ -1,8 +1,9 @@
 //! The assumptions that move a fact. No rule is among them.
 
 use super::fact::{Fact, Measure, has_business};
-use super::values::{Movement, NEARLY_ALL, share_of};
+use super::values::{Movement, NEARLY_ALL, are_same, share_of};
 use crate::command_line::Edit;
+use crate::stated_ranges::{Override, allows};
 use folkmoot_base::format::distinct;
 use folkmoot_base::math::ln;
 use folkmoot_base::rules::Stage;
@@ -46,27 +47,75 @@ impl Key {
 }
 
 /// The values of a scenario, with every default written out.
-pub(super) struct Values(Table);
+pub(super) struct Values {
+    table: Table,
+    /// What the user has marked as known, or given a range.
+    stated: Vec<Override>,
+}
 
 impl Values {
     pub(super) fn of(scenario: &Scenario) -> Values {
-        Values(scenario.resolved.parse().expect("a resolved scenario is TOML"))
+        Values {
+            table: scenario.resolved.parse().expect("a resolved scenario is TOML"),
+            // Commands refuse a faulty `[ranges]` before they move anything.
+            stated: Override::read_all(scenario).unwrap_or_default(),
+        }
     }
 
     pub(super) fn get(&self, key: &Key) -> Option<&Value> {
         let (first, rest) = key.0.split_first()?;
-        rest.iter().try_fold(self.0.get(first)?, |value, word| value.get(word))
+        rest.iter().try_fold(self.table.get(first)?, |value, word| value.get(word))
     }
 
-    /// Returns the edits that move those of these keys that it has.
+    /// Returns the edits that move those of these keys that it has, as far as `[ranges]` allows.
     pub(super) fn moved(&self, keys: &[(Key, Movement)], offset: f64) -> Vec<Edit> {
         if offset.abs() <= 0.0 {
             return Vec::new();
         }
         let edit = |(key, movement): &(Key, Movement)| {
-            Some((key.path(), movement.apply(self.get(key)?, offset)?.to_string()))
+            Some((key.path(), self.moved_within_range(key, *movement, offset)?.to_string()))
         };
         keys.iter().filter_map(edit).collect()
+    }
+
+    /// Returns whether `[ranges]` lets a key take a value.
+    pub(super) fn allows(&self, key: &Key, new: &Value) -> bool {
+        self.get(key).is_some_and(|old| allows(&self.stated, &key.0.join("."), [old, new]))
+    }
+
+    /// Returns the first of these keys that `[ranges]` keeps from moving so far.
+    pub(super) fn first_held(&self, keys: &[(Key, Movement)], offset: f64) -> Option<String> {
+        keys.iter().find_map(|(key, movement)| {
+            let wanted = movement.apply(self.get(key)?, offset)?;
+            (!self.allows(key, &wanted)).then(|| key.path())
+        })
+    }
+
+    /// Moves a value by an offset, or to the end of its range; `None` if it may not move.
+    fn moved_within_range(&self, key: &Key, movement: Movement, offset: f64) -> Option<Value> {
+        /// Enough for the three digits of a moved value.
+        const N_BISECTIONS: usize = 16;
+
+        let old = self.get(key)?;
+        let wanted = movement.apply(old, offset)?;
+        if self.allows(key, &wanted) {
+            return Some(wanted);
+        }
+
+        let mut furthest = old.clone();
+        let mut allowed = 0.0;
+        let mut too_far = offset;
+        for _ in 0..N_BISECTIONS {
+            let middle = f64::midpoint(allowed, too_far);
+            let value = movement.apply(old, middle)?;
+            if self.allows(key, &value) {
+                allowed = middle;
+                furthest = value;
+            } else {
+                too_far = middle;
+            }
+        }
+        (!are_same(old, &furthest)).then_some(furthest)
     }
 }
 

@@ -1,11 +1,12 @@
 //! One known fact, and whether a simulation agrees with it.
 
-use super::tally::Tally;
+use super::tally::{DAYS_PER_YEAR, Tally};
+use crate::authority::Authority;
 use crate::error::{Error, Refusal};
 use folkmoot_base::math::{ln, sqrt};
 use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::quantile;
-use folkmoot_base::units::{BodyId, Ratio};
+use folkmoot_base::units::{BodyId, Ratio, share_of};
 use folkmoot_model::metrics::habits::{meets_on, objection_stage, vote_stage};
 use folkmoot_model::scenario::{FactsFile, Scenario, nearest_or_all};
 use serde::Serialize;
@@ -21,6 +22,9 @@ pub(super) const MAX_ERRORS: f64 = 2.0;
 /// Shares nearer than this to 0 or 1 are all alike, where no number of cases says otherwise.
 const MIN_TURNOUT: f64 = 0.002;
 const MAX_TURNOUT: f64 = 0.95;
+
+/// A share that comes without a count is taken at its word, as if it rested on so many requests.
+const N_CASES_IF_UNKNOWN: f64 = 100.0;
 
 /// What a fact counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,7 +62,8 @@ pub(super) struct Fact {
     pub known: f64,
     /// The period that was counted.
     pub days: f64,
-    n_cases: f64,
+    /// The number of requests or meetings on which it rests.
+    pub n_cases: f64,
 }
 
 /// A fact beside its simulated value.
@@ -105,10 +110,11 @@ impl Fact {
     }
 
     fn of_kind(scenario: &Scenario, kind: usize, facts: &FactsFile) -> Vec<Fact> {
-        let n_cases = f64::from(facts.decided);
+        let decided = (!facts.decided_is_guess).then(|| f64::from(facts.decided));
+        let n_cases = decided.unwrap_or(N_CASES_IF_UNKNOWN);
         let days = facts.over.in_days();
         let stated = [
-            (Measure::Decided, Some(n_cases)),
+            (Measure::Decided, decided),
             (Measure::Turnout, facts.turnout.map(Ratio::value)),
             (Measure::Lapsed, facts.lapsed.map(Ratio::value)),
             (Measure::Passed, facts.passed.map(Ratio::value)),
@@ -137,7 +143,9 @@ impl Fact {
         let counts = &tally.counts.kinds[self.kind];
         let n = counts.n_decided();
         match self.measure {
-            Measure::Decided => Some((tally.rate(n, self.days)?, n)),
+            Measure::Decided => {
+                Some((tally.decided_per_year(self.kind)? * self.days / DAYS_PER_YEAR, n))
+            }
             Measure::Turnout => Some((counts.turnout()?, f64::from(counts.n_votes))),
             Measure::Lapsed => Some((counts.lapsed_share()?, n)),
             Measure::Passed => Some((counts.passed_share()?, n)),
@@ -153,6 +161,19 @@ impl Fact {
                 sort_numbers(&mut waits);
                 Some((quantile(&waits, 0.5)?, n))
             }
+        }
+    }
+
+    /// Returns the simulated value as the table of who decides what has it; `None` if it has none.
+    pub(super) fn in_table(&self, kind: &str, table: &Authority) -> Option<f64> {
+        let n = table.decided_per_year(kind, |_| Some(1.0))?;
+        match self.measure {
+            Measure::Decided => Some(n * self.days / DAYS_PER_YEAR),
+            Measure::Passed => {
+                share_of(n - table.decided_per_year(kind, |it| it.refused_share)?, n)
+            }
+            Measure::Lapsed => share_of(table.decided_per_year(kind, |it| it.lapsed_share)?, n),
+            _ => None,
         }
     }
 

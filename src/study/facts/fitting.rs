@@ -4,18 +4,27 @@ use super::dials::{Dial, Key, Values, stream_keys};
 use super::fact::{Check, Fact, Measure};
 use super::search::{Aim, Search, edits_at};
 use super::tally::{Counter, Tally, counted_replicates};
-use super::values::{Movement, are_same};
+use super::values::are_same;
 use super::words::{self, honest};
 use crate::command_line::{Edit, honest_edits};
 use crate::runs::variants::Halt;
-use folkmoot_base::format::{significant, trimmed};
+use crate::stated_ranges::Override;
+use folkmoot_base::format::{count_of, significant};
 use folkmoot_base::math::{exp, ln};
 use folkmoot_model::scenario::Scenario;
 use serde::Serialize;
 
-/// People know their workload to within this factor. Beyond it, the sizes of requests were chosen
-/// for another number of them, and are changed so that the money asked for stays.
-const MAX_FACTOR_OF_KNOWN_SIZES: f64 = 1.5;
+/// Beyond this factor, a change in the number of requests makes the money worth a second look.
+const NOTABLE_FACTOR: f64 = 1.5;
+
+/// A count is met on so many times the runs of the search, which halves their noise.
+const FINAL_RUNS_FACTOR: u64 = 4;
+const MAX_FINAL_STEPS: usize = 3;
+/// A count within this gap is met, in logarithms.
+const MAX_GAP_OF_COUNT: f64 = 0.01;
+
+/// A share that agrees although it is further off than this needs its reason.
+const NOTABLE_GAP_OF_SHARE: f64 = 0.05;
 
 /// An assumption that was moved.
 #[derive(Clone, Debug, Serialize)]
@@ -48,12 +57,13 @@ impl Fitted {
 /// read with them; `None` if it is invalid.
 ///
 /// # Errors
-/// If it is stopped, or the machine has no room for the runs.
+/// If `[ranges]` is faulty, it is stopped, or the machine has no room for the runs.
 pub fn fit_to_facts(
     scenario: &Scenario,
     load: &dyn Fn(&[Edit]) -> Option<Scenario>,
     counter: Counter,
 ) -> Result<Fitted, Halt> {
+    Override::read_all(scenario)?;
     let values = Values::of(scenario);
     let mut dials = Dial::all_of(scenario, &values, &Fact::all_of(scenario));
     let first = attempt(scenario, load, &values, &dials, counter)?;
@@ -94,7 +104,14 @@ fn attempt(
     let start = build(&[]);
     let search =
         Search { dials, values, build: &build, replicates: replicates.clone(), aim: Aim::Close };
-    let offsets = search.run(start.as_ref().unwrap_or(&stated), counter)?.offsets;
+    let mut offsets = search.run(start.as_ref().unwrap_or(&stated), counter)?.offsets;
+    let final_checks = meet_counts(&search, &mut offsets, counter)?;
+    notes.extend(
+        dials
+            .iter()
+            .zip(&offsets)
+            .filter_map(|(dial, offset)| describe_demand(scenario, values, dial, *offset)),
+    );
 
     let dial_edits = edits_at(values, dials, &offsets);
     let matched = build(&dial_edits);
@@ -106,10 +123,16 @@ fn attempt(
     }
 
     let after = counter.tally(matched.as_ref().unwrap_or(&stated), replicates)?;
-    let checks: Vec<Check> = dials.iter().map(|dial| dial.fact.check(&after)).collect();
+    let mut checks: Vec<Check> = dials.iter().map(|dial| dial.fact.check(&after)).collect();
+
+    // Every report judges by these runs, but the further ones tell the levels better.
+    for (check, finer) in checks.iter_mut().zip(final_checks) {
+        check.simulated = finer.simulated;
+    }
 
     let outcomes = checks.iter().zip(dials).zip(offsets);
-    let sentences = outcomes.map(|((check, dial), offset)| describe(scenario, check, dial, offset));
+    let sentences =
+        outcomes.map(|((check, dial), offset)| describe(scenario, values, check, dial, offset));
     Ok(Fitted {
         sentences: sentences.chain(notes).collect(),
         moves: edits
@@ -118,6 +141,80 @@ fn attempt(
             .collect(),
         facts: checks,
     })
+}
+
+/// Moves the arrivals until each number of requests is met; the other dials have disturbed it.
+/// Returns the facts beside the result, or none if its scenario is invalid.
+fn meet_counts(
+    search: &Search,
+    offsets: &mut Vec<f64>,
+    counter: Counter,
+) -> Result<Vec<Check>, Halt> {
+    let mut checks = Vec::new();
+    let mut next = offsets.clone();
+    let mut least_gap = f64::INFINITY;
+
+    for _ in 0..MAX_FINAL_STEPS {
+        let Some(scenario) = (search.build)(&edits_at(search.values, search.dials, &next)) else {
+            break;
+        };
+        let tally = counter.tally(&scenario, 0..FINAL_RUNS_FACTOR * search.replicates.end)?;
+        let found: Vec<Check> = search.dials.iter().map(|dial| dial.fact.check(&tally)).collect();
+
+        let gaps = search.dials.iter().zip(&next).map(|(dial, at)| gap_of_count(dial, *at, &tally));
+        let gaps: Vec<f64> = gaps.collect();
+        let total: f64 = gaps.iter().map(|gap| gap.abs()).sum();
+
+        // More requests can empty the treasury, and so spoil a fact that was matched.
+        if total >= least_gap || n_agreeing(&found) < n_agreeing(&checks) {
+            break;
+        }
+        least_gap = total;
+        checks = found;
+        offsets.clone_from(&next);
+        if total <= 0.0 {
+            break;
+        }
+
+        for ((offset, gap), dial) in next.iter_mut().zip(gaps).zip(search.dials) {
+            *offset = (*offset - gap).clamp(dial.limits[0], dial.limits[1]);
+        }
+    }
+    Ok(checks)
+}
+
+fn n_agreeing(checks: &[Check]) -> usize {
+    checks.iter().filter(|check| check.agrees == Some(true)).count()
+}
+
+/// Returns how far the number of requests is too high, in logarithms; 0 if it is met, and for any
+/// other dial. Arrivals that are still as the user wrote them do not move for noise.
+fn gap_of_count(dial: &Dial, offset: f64, tally: &Tally) -> f64 {
+    if dial.fact.measure != Measure::Decided || dial.keys.is_empty() {
+        return 0.0;
+    }
+    let Some(gap) = dial.fact.gap(tally) else { return 0.0 };
+
+    let noise = if offset.abs() > 0.0 { 0.0 } else { 2.0 * gap.noise };
+    if gap.size.abs() > MAX_GAP_OF_COUNT.max(noise) { gap.size } else { 0.0 }
+}
+
+/// Says that far more or far less money is asked for. Rules depend on amounts, so no size ever moves.
+fn describe_demand(
+    scenario: &Scenario,
+    values: &Values,
+    dial: &Dial,
+    offset: f64,
+) -> Option<String> {
+    let is_notable = dial.fact.measure == Measure::Decided
+        && offset.abs() > ln(NOTABLE_FACTOR)
+        && scenario.kinds[dial.fact.kind].pays_out
+        && !values.moved(&dial.keys, offset).is_empty();
+
+    let requests = words::requests(scenario, dial.fact.kind);
+    let more = if offset > 0.0 { "more" } else { "less" };
+    is_notable
+        .then(|| format!("The {requests} keep their `size`, so far {more} money is asked for."))
 }
 
 /// Returns the changes that are made once, before the search, and a sentence on each.
@@ -130,24 +227,10 @@ fn first_changes(before: &Tally, values: &Values, dials: &[Dial]) -> (Vec<Edit>,
         let Some(gap) = fact.gap(before).filter(|gap| gap.size.abs() > gap.error) else { continue };
         let requests = words::requests(scenario, fact.kind);
 
-        if fact.measure == Measure::Decided && gap.size.abs() > ln(MAX_FACTOR_OF_KNOWN_SIZES) {
-            let offset = gap.size.clamp(-ln(10.0), ln(10.0));
-            let sizes = stream_keys(scenario, fact.kind, "size")
-                .into_iter()
-                .map(|key| (key, Movement::Scale));
-            if scenario.kinds[fact.kind].pays_out {
-                edits.extend(values.moved(&sizes.collect::<Vec<_>>(), offset));
-                notes.push(format!(
-                    "The {requests} are now {} times as large, so that the money asked for stays. If you know their \
-                     sizes, restore `size`.",
-                    trimmed(exp(offset), 2)
-                ));
-            }
-        }
-
         if fact.measure == Measure::Passed && gap.size > 0.0 {
             let mut keys = stream_keys(scenario, fact.kind, "selective");
             keys.retain(|key| values.get(key).and_then(toml::Value::as_bool) == Some(true));
+            keys.retain(|key| values.allows(key, &toml::Value::Boolean(false)));
             if !keys.is_empty() {
                 edits.extend(keys.iter().map(|key| (key.path(), "false".to_owned())));
                 notes.push(format!("People no longer withhold {requests} that they doubt: your facts count what was submitted."));
@@ -171,18 +254,35 @@ fn move_of(
     }
 
     let owns = |dial: &&Dial| {
-        let of_streams =
-            ["size", "selective"].map(|word| stream_keys(scenario, dial.fact.kind, word));
-        dial.keys.iter().any(|(own, _)| *own == key) || of_streams.concat().contains(&key)
+        let of_streams = stream_keys(scenario, dial.fact.kind, "selective");
+        dial.keys.iter().any(|(own, _)| *own == key) || of_streams.contains(&key)
     };
     let kind = scenario.kinds[dials.iter().find(owns)?.fact.kind].name.clone();
     Some(Move { kind, path, old: old.to_string(), new })
 }
 
-fn describe(scenario: &Scenario, check: &Check, dial: &Dial, offset: f64) -> String {
+fn describe(
+    scenario: &Scenario,
+    values: &Values,
+    check: &Check,
+    dial: &Dial,
+    offset: f64,
+) -> String {
     let label = words::label(scenario, check);
     let [known, simulated] = words::levels(check);
     let has_moved = offset.abs() > 0.0;
+
+    // The search leaves a dial at rest if no move of it has any effect.
+    let is_stuck = !has_moved && check.agrees == Some(false);
+    let wanted = if is_stuck { dial.limits[1] } else { offset };
+    if (has_moved || is_stuck)
+        && let Some(path) = values.first_held(&dial.keys, wanted)
+    {
+        let verdict = if check.agrees == Some(true) { "Near enough" } else { "Cannot match" };
+        return format!(
+            "{verdict}: {label}, {known}; simulated {simulated}. `{path}` stays within what you state under [ranges]."
+        );
+    }
 
     match check.agrees {
         None => format!(
@@ -195,6 +295,10 @@ fn describe(scenario: &Scenario, check: &Check, dial: &Dial, offset: f64) -> Str
                 describe_offset(dial, offset)
             )
         }
+        Some(true) if is_far_off(check) => format!(
+            "Too few to tell: {label}, {known}; simulated {simulated}. Chance can explain that in {}: count more years.",
+            count_of(check.of.n_cases as u64, "request")
+        ),
         Some(true) => format!("Agrees as it is: {label}, {known}; simulated {simulated}."),
         Some(false) => {
             let limit = if has_moved {
@@ -208,6 +312,14 @@ fn describe(scenario: &Scenario, check: &Check, dial: &Dial, offset: f64) -> Str
             )
         }
     }
+}
+
+fn is_far_off(check: &Check) -> bool {
+    let is_share = matches!(
+        check.of.measure,
+        Measure::Turnout | Measure::Lapsed | Measure::Passed | Measure::Objected
+    );
+    is_share && check.simulated.is_some_and(|it| (it - check.known).abs() > NOTABLE_GAP_OF_SHARE)
 }
 
 fn describe_offset(dial: &Dial, offset: f64) -> String {

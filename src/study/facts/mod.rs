@@ -19,6 +19,7 @@ mod tally;
 mod values;
 mod within_facts;
 mod words;
+mod workload;
 
 pub use fact::{Check, check_against_rules};
 pub use fitting::{Fitted, Move, fit_to_facts};

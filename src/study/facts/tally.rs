@@ -4,10 +4,13 @@ use crate::error::Error;
 use crate::runs::variants::Halt;
 use crate::runs::{Pool, Run, Status, Worker, in_order};
 use folkmoot_base::units::share_of;
+use folkmoot_model::metrics::CountedPeriod;
 use folkmoot_model::metrics::habits::HabitCounts;
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
+
+pub(super) const DAYS_PER_YEAR: f64 = 365.0;
 
 /// So many decisions give a share to within about two points.
 const N_DECISIONS: f64 = 600.0;
@@ -19,18 +22,26 @@ pub(super) struct Tally<'s> {
     pub scenario: &'s Scenario,
     pub counts: HabitCounts<'s>,
     /// The days after the warm-up, summed over the runs that reached their end.
-    pub days: f64,
+    days: f64,
+    n_runs: u32,
 }
 
 impl<'s> Tally<'s> {
     fn new(scenario: &'s Scenario) -> Tally<'s> {
-        Tally { scenario, counts: HabitCounts::new(scenario), days: 0.0 }
+        Tally { scenario, counts: HabitCounts::new(scenario), days: 0.0, n_runs: 0 }
     }
 
     /// Adds a run that has reached its end.
     fn add(&mut self, counts: &HabitCounts) {
         self.counts.add(counts);
+        self.n_runs += 1;
         self.days += days_counted(self.scenario);
+    }
+
+    /// Returns the requests of a kind that are decided in a year.
+    pub(super) fn decided_per_year(&self, kind: usize) -> Option<f64> {
+        let years = CountedPeriod::of(self.scenario, kind).years(self.scenario);
+        share_of(self.counts.kinds[kind].n_decided(), years * f64::from(self.n_runs))
     }
 
     /// Returns how often something happens in so many days, if it was counted `n` times.
@@ -164,6 +175,8 @@ pub(super) fn counted_replicates(scenario: &Scenario) -> Range<u64> {
     let per_day = known
         .reduce(f64::min)
         .unwrap_or_else(|| scenario.sources.iter().map(|source| source.per_day).sum());
-    let n_runs = (N_DECISIONS / (per_day * days_counted(scenario))).ceil() as u64;
+    let periods = CountedPeriod::of_kinds(scenario);
+    let years = periods.iter().map(|it| it.years(scenario)).fold(f64::INFINITY, f64::min);
+    let n_runs = (N_DECISIONS / (per_day * DAYS_PER_YEAR * years)).ceil() as u64;
     0..n_runs.clamp(MIN_RUNS, MAX_RUNS)
 }

@@ -11,7 +11,10 @@ use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 
 /// The facts with which the first rule set agrees as it is stated. Others filter nothing.
-pub(crate) struct KnownFacts(Vec<Dial>);
+pub(crate) struct KnownFacts {
+    dials: Vec<Dial>,
+    pub has_differing_fact: bool,
+}
 
 impl KnownFacts {
     /// Returns `None` if there are none.
@@ -23,10 +26,11 @@ impl KnownFacts {
 
         let honest = honest(scenario);
         let tally = counter.tally(&honest, counted_replicates(scenario))?;
+        let has_differing_fact = facts.iter().any(|fact| fact.check(&tally).agrees == Some(false));
         facts.retain(|fact| fact.check(&tally).agrees == Some(true));
 
         let dials = Dial::all_of(scenario, &Values::of(scenario), &facts);
-        Ok((!dials.is_empty()).then_some(KnownFacts(dials)))
+        Ok((!dials.is_empty()).then_some(KnownFacts { dials, has_differing_fact }))
     }
 
     /// Moves the dials of all rule sets of one set of assumptions alike, until the first agrees with
@@ -42,7 +46,7 @@ impl KnownFacts {
             Some(Variant::new(first, &[edits, &honest_edits()].concat())?.scenario)
         };
         let search = Search {
-            dials: &self.0,
+            dials: &self.dials,
             values: &Values::of(first),
             build: &build,
             replicates,
@@ -54,7 +58,7 @@ impl KnownFacts {
         }
 
         for (_, scenario) in scenarios {
-            let edits = edits_at(&Values::of(scenario), &self.0, &setting.offsets);
+            let edits = edits_at(&Values::of(scenario), &self.dials, &setting.offsets);
             let Some(moved) = Variant::new(scenario, &edits) else { return Ok(false) };
             *scenario = moved.scenario;
         }

@@ -1,7 +1,9 @@
 //! "Is this you?": the rates that a simulation assumes, and whether it agrees with the known ones.
 
 use super::fact::{Check, Fact, Measure, check_against_rules, has_business};
-use super::tally::{Counter, Tally, WatchedRuns, counted_replicates};
+use super::tally::{Counter, DAYS_PER_YEAR, Tally, WatchedRuns, counted_replicates};
+use super::workload::Workload;
+use crate::authority::Authority;
 use crate::command_line::without_attack;
 use crate::quantity::duration_words;
 use crate::runs::variants::Halt;
@@ -14,8 +16,6 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::AuthorityTable;
 use serde::Serialize;
 use std::borrow::Cow;
-
-const DAYS_PER_YEAR: f64 = 365.0;
 
 /// A warning names so many facts.
 const MAX_NAMED_FACTS: usize = 2;
@@ -35,6 +35,11 @@ pub struct Habits {
     /// The rates at issue, each as a figure that can be corrected.
     #[serde(skip)]
     pub rates: Vec<Rate>,
+    #[serde(skip)]
+    workload: Option<Workload>,
+    /// The sentences of `assumed` after that on the workload.
+    #[serde(skip)]
+    further: Vec<String>,
 }
 
 /// A rate that the simulation has, and that `[facts]` could state.
@@ -103,16 +108,32 @@ impl Habits {
             }
         }
 
-        let rates = assumed.rates();
-        let sentences = [assumed.describe_requests(), assumed.describe_objections(), special];
-        let sentences: Vec<String> = sentences.into_iter().flatten().collect();
-        Ok(Habits {
-            assumed: sentences.join(" "),
-            agreement: describe_agreement(&first, &checks),
-            rows: checks.iter().map(|check| row(&first, check)).collect(),
+        let mut habits = Habits {
             facts: checks,
-            rates,
-        })
+            rates: assumed.rates(),
+            workload: assumed.workload(),
+            further: assumed.describe_objections().into_iter().chain(special).collect(),
+            ..Habits::default()
+        };
+        habits.put_into_words(&first);
+        Ok(habits)
+    }
+
+    /// Takes over the figures of a table of who decides what, so that a page has one figure for one thing.
+    /// Whether a fact agrees stays as `fit` finds it, however many runs the table has.
+    pub fn align_with(&mut self, scenario: &Scenario, table: &Authority) {
+        for check in &mut self.facts {
+            check.simulated = check.of.in_table(&check.kind, table).or(check.simulated);
+        }
+        self.workload = self.workload.map(|own| own.in_table(scenario, table).unwrap_or(own));
+        self.put_into_words(scenario);
+    }
+
+    fn put_into_words(&mut self, scenario: &Scenario) {
+        let workload = self.workload.map(|it| it.describe(scenario));
+        self.assumed = [workload.as_slice(), &self.further].concat().join(" ");
+        self.agreement = describe_agreement(scenario, &self.facts);
+        self.rows = self.facts.iter().map(|check| row(scenario, check)).collect();
     }
 
     pub fn has_disagreement(&self) -> bool {
@@ -129,7 +150,8 @@ impl Habits {
         if self.assumed.is_empty() {
             return String::new();
         }
-        format!("{} If your minutes differ, give their figures under [facts].", self.assumed)
+        let kind = self.rates.first().map_or("KIND", |rate| &rate.kind);
+        format!("{} If your minutes differ, give their figures under [facts.{kind}].", self.assumed)
     }
 }
 
@@ -178,7 +200,7 @@ impl Assumed<'_> {
         let Some(kind) = self.kinds.first().copied() else { return Vec::new() };
         let scenario = self.tally.scenario;
         let counts = &self.tally.counts.kinds[kind];
-        let n_decided = self.tally.rate(counts.n_decided(), DAYS_PER_YEAR);
+        let n_decided = self.tally.decided_per_year(kind);
 
         let mut measures = vec![
             (Measure::Decided, n_decided),
@@ -214,23 +236,12 @@ impl Assumed<'_> {
         rates
     }
 
-    fn describe_requests(&self) -> Option<String> {
+    fn workload(&self) -> Option<Workload> {
         let kind = *self.kinds.first()?;
         if self.is_stated(kind, Measure::Passed) {
             return None;
         }
-
-        let counts = &self.tally.counts.kinds[kind];
-        let requests = requests(self.tally.scenario, kind);
-        let failed = odds(1.0 - counts.passed_share()?);
-        if self.is_stated(kind, Measure::Decided) {
-            return Some(format!("The simulation rejects {failed} of the {requests}."));
-        }
-
-        let yearly = yearly(self.tally.rate(counts.n_decided(), DAYS_PER_YEAR)?);
-        Some(format!(
-            "The simulation decides about {yearly} {requests} a year, and rejects {failed}."
-        ))
+        Workload::of(self.tally, kind, self.is_stated(kind, Measure::Decided))
     }
 
     fn describe_objections(&self) -> Option<String> {
@@ -242,7 +253,7 @@ impl Assumed<'_> {
         }
 
         let who = decider(scenario, objection_stage(&scenario.kinds[kind]));
-        let is_named = self.kinds[0] == kind && self.describe_requests().is_some();
+        let is_named = self.kinds[0] == kind && self.workload().is_some();
         let what =
             if is_named { "those".to_owned() } else { format!("the {}", requests(scenario, kind)) };
         let (ending, them) = if is_plural(&who) { ("", "them") } else { ("s", "it") };
@@ -299,12 +310,12 @@ fn decider(scenario: &Scenario, stage: Option<&Stage>) -> String {
     }
 }
 
-fn yearly(rate: f64) -> String {
+pub(super) fn yearly(rate: f64) -> String {
     if rate < 3.0 { trimmed(rate, 1) } else { count(rate.round()) }
 }
 
 /// Words a share as people count it: `1 in 7`, `3 in 4`, `none`.
-fn odds(share: f64) -> String {
+pub(super) fn odds(share: f64) -> String {
     const FRACTIONS: [(f64, f64); 10] = [
         (1., 4.),
         (1., 3.),

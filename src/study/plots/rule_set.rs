@@ -17,6 +17,10 @@ pub struct RuleSetSummary {
 }
 
 impl RuleSetSummary {
+    /// The wait that plots show, and those that stand in for it in older folders.
+    pub(crate) const WAITS: [&str; 3] =
+        [folkmoot_model::metrics::REQUEST_WAIT, "wait_by_money_days", Self::WAIT];
+
     /// The most rule sets that fit in one plot.
     pub const MAX_PER_PLOT: usize = 16;
     /// The id of the metric for power balance.
@@ -84,14 +88,8 @@ impl RuleSetSummary {
             "dependency_",
             "decisive_share_",
         ];
-        [
-            Self::THROUGHPUT,
-            Self::WAIT,
-            "wait_by_money_days",
-            "funder_dependence",
-            "funder_shortfall",
-        ]
-        .contains(&id)
+        [Self::THROUGHPUT, "funder_dependence", "funder_shortfall"].contains(&id)
+            || Self::WAITS.contains(&id)
             || families.iter().any(|family| id.starts_with(family))
     }
 

@@ -9,14 +9,15 @@ pub use words::{attack_clause, attack_notice, duration_words, quoted};
 use folkmoot_base::text::snake_case;
 use folkmoot_model::control::flows::asks_for_money;
 use folkmoot_model::metrics::report_scope::ScopeMetric;
-use folkmoot_model::metrics::{self, Columns, NET_LOSS, Unit, WAIT_OF_KIND, waits_by_kind};
+use folkmoot_model::metrics::{
+    self, Columns, NET_LOSS, OVERDUE_SHARE, REQUEST_WAIT, Unit, WAIT_OF_KIND, waits_by_kind,
+};
 use folkmoot_model::scenario::{Pays, Scenario, Source};
 use folkmoot_model::story::words::decisions;
 
 /// The id of the complement of `survived`.
 pub(crate) const STANDSTILL: &str = "standstill_share";
 pub(crate) const HOURS: &str = "governance_hours_per_decision";
-const POOLED_WAIT: &str = "wait_by_money_days";
 const SAY_OF: &str = "formal_power_";
 
 /// The question that a quantity answers, in the order of a table.
@@ -58,7 +59,7 @@ pub enum Scale {
 #[derive(Clone, Debug)]
 pub struct Quantity {
     pub id: String,
-    /// Its name in a table: `good requests rejected`.
+    /// Its name in a table: `useful work`.
     pub label: String,
     /// What it is a part or a mean of; may be empty.
     pub note: &'static str,
@@ -83,15 +84,15 @@ const NUMBER_OF: &str = "the number of ";
 /// The metrics that screens and pages show: id, article, note, theme and role. Their labels are those of
 /// [`metrics::name`].
 #[rustfmt::skip]
-const SHOWN: [(&str, &str, &str, Theme, Role); 24] = [
+const SHOWN: [(&str, &str, &str, Theme, Role); 26] = [
     ("formal_power_top", THE, "one member\u{2019}s share", Theme::Power, Role::Headline),
     ("team_autonomy_share", SHARE_OF, "of their own requests", Theme::Power, Role::Headline),
     ("funder_shortfall", THE, "of the plans to the end of the run", Theme::Power, Role::Headline),
-    (POOLED_WAIT, THE, "on average, weighted by amount", Theme::Speed, Role::Headline),
+    (REQUEST_WAIT, THE, "on average, weighted by amount", Theme::Speed, Role::Headline),
     ("delivered_value_per_month", "", "what the money achieves", Theme::Delivery, Role::Headline),
     ("good_blocked_by_money_share", SHARE_OF, "of all good requests, by their money", Theme::Delivery, Role::Headline),
     ("harm_passed_share_honest", SHARE_OF, "of all honest requests that would do harm", Theme::Delivery, Role::Headline),
-    ("open_at_horizon_share", SHARE_OF, "of all requests, at the end", Theme::Delivery, Role::Headline),
+    (OVERDUE_SHARE, SHARE_OF, "of those that had time for their steps", Theme::Delivery, Role::Headline),
     ("unfunded_share", SHARE_OF, "of all approved requests", Theme::Delivery, Role::Headline),
     ("missed_quorum_share", SHARE_OF, "of the body that misses it most", Theme::Delivery, Role::Headline),
     (STANDSTILL, THE, "no money, members or decisions", Theme::Safety, Role::Headline),
@@ -106,6 +107,8 @@ const SHOWN: [(&str, &str, &str, Theme, Role); 24] = [
     ("suspended_days_innocent", THE, "in all", Theme::Safety, Role::Detail),
     ("exits", NUMBER_OF, "in a run", Theme::Safety, Role::Detail),
     (HOURS, NUMBER_OF, "of all members together", Theme::Speed, Role::Detail),
+    ("wait_by_money_days", THE, "on average, weighted by amount", Theme::Speed, Role::Other),
+    ("open_at_horizon_share", SHARE_OF, "of all requests", Theme::Delivery, Role::Other),
     ("money_spent", THE, "", Theme::Delivery, Role::Other),
     ("money_paid_in", THE, "", Theme::Delivery, Role::Other),
 ];
@@ -175,8 +178,8 @@ impl Quantity {
             Role::Other,
         ));
         // Those that a brief decides by have a better side, even where tables name none.
-        let side =
-            (shown.is_some() && role == Role::Headline).then_some(id == "team_autonomy_share");
+        let side = (role == Role::Headline || id == "open_at_horizon_share")
+            .then_some(id == "team_autonomy_share");
         let quantity = Quantity {
             id: id.to_owned(),
             label: if id == STANDSTILL {
@@ -212,12 +215,12 @@ impl Quantity {
             }
             ScopeMetric::GoodRefused => (
                 NUMBER_OF,
-                "requests that are good but rejected",
+                "requests that are good but not approved",
                 Scale::OfHundred,
                 Theme::Delivery,
             ),
             ScopeMetric::Refused | ScopeMetric::Row(..) | ScopeMetric::Part(..) => {
-                (SHARE_OF, "requests rejected", Scale::Share, Theme::Delivery)
+                (SHARE_OF, "requests not approved", Scale::Share, Theme::Delivery)
             }
         };
         Quantity {
@@ -243,7 +246,7 @@ impl Quantity {
     pub(crate) fn is_replaced_by_scope(&self) -> bool {
         const OF_ALL_REQUESTS: [&str; 4] = [
             "formal_power_top",
-            POOLED_WAIT,
+            REQUEST_WAIT,
             "good_blocked_by_money_share",
             "harm_passed_share_honest",
         ];
@@ -283,7 +286,7 @@ impl Quantity {
     /// Kinds of decision count by the money that they move. One that moves none counts by itself.
     fn of_kind(self, scenario: &Scenario) -> Quantity {
         let uses = || (0..scenario.kinds.len()).filter_map(|kind| moves_money(scenario, kind));
-        if self.id == POOLED_WAIT && !asks_for_money(scenario) {
+        if self.id == REQUEST_WAIT && !asks_for_money(scenario) {
             let role = if uses().count() > 1 { Role::Other } else { Role::Headline };
             return Quantity { note: "on average", role, ..self };
         }

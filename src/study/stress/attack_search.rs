@@ -9,6 +9,7 @@ use super::{
 };
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::attack::MOVES;
+use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeSet;
 
@@ -30,7 +31,7 @@ pub enum Step<'s> {
 
 /// The parts of [`Vulnerabilities`] that a brief shows.
 pub(crate) struct NamedAttacks {
-    pub funds: f64,
+    pub at_stake: f64,
     pub holes: Vec<Attack>,
 }
 
@@ -117,7 +118,7 @@ pub(crate) fn named_attacks(
     }
 
     let holes = search.judge_rows(&finalists, terms.replicates)?;
-    Ok(NamedAttacks { funds: search.space.scaler.funds.major(), holes })
+    Ok(NamedAttacks { at_stake: money_at_stake(scenario, &holes), holes })
 }
 
 /// Returns the plan of the scenario itself, within the budget.
@@ -205,6 +206,7 @@ impl Search<'_, '_> {
 
         let found = Vulnerabilities {
             funds: self.space.scaler.funds.major(),
+            at_stake: money_at_stake(self.rules, &holes),
             threshold,
             holes,
             best_try: best_try.filter(|it| it.loss > 0.0),
@@ -218,4 +220,15 @@ impl Search<'_, '_> {
         };
         Ok(Vulnerabilities { worst: found.worst().cloned(), ..found })
     }
+}
+
+/// Returns the money at stake in the runs of these attacks, or without any on the first day.
+fn money_at_stake(rules: &Scenario, attacks: &[Attack]) -> f64 {
+    let on_first_day = || {
+        let mut simulation = Simulation::new(rules, 0);
+        simulation.step();
+        let world = simulation.world();
+        world.ledger().funds.max(world.treasury().at_hand()).major()
+    };
+    attacks.iter().map(|attack| attack.at_stake).reduce(f64::max).unwrap_or_else(on_first_day)
 }

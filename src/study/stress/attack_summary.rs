@@ -129,6 +129,10 @@ pub struct Attack {
     #[doc(hidden)]
     #[serde(skip)]
     pub taken_by_run: Vec<f64>,
+    /// The money at stake in its runs, mean, major units.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub at_stake: f64,
 }
 
 /// Serialises a plan with both keys for the size of a theft, the unused one as `null`, so that a
@@ -272,6 +276,7 @@ impl Search<'_, '_> {
             }))?,
             days_to_discovery: self.days_to_discovery(episodes),
             lost_income: 0.0,
+            at_stake: stats::mean(&all(&|episode| Money(episode.at_stake()).major()))?,
             loss: stats::mean(&all(&|episode| self.gain(episode, 0.0)))?,
             taken: stats::mean(&taken_by_run)?,
             taken_by_run,

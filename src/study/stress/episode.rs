@@ -103,6 +103,9 @@ pub struct Episode {
     /// The part of the money that was diverted after the first theft had come out.
     #[serde(default)]
     pub taken_after_discovery: u64,
+    /// The most that had been paid in on any day, less the fixed costs that were due by then.
+    #[serde(default)]
+    pub peak_funds: u64,
 }
 
 /// See [`Scenario::all_stages`].
@@ -143,6 +146,7 @@ impl Episode {
             {
                 *mask |= majority_stage_mask(world, stages);
             }
+            episode.record_funds(world);
             sim.events().iter().for_each(|event| episode.record_event(world, event));
             if patience.as_mut().is_some_and(|it| it.is_exhausted_by(world, sim.events())) {
                 break;
@@ -191,9 +195,15 @@ impl Episode {
         share_of(self.good[0].into(), self.good[1].into())
     }
 
-    /// An amount as a share of the funds.
+    /// Returns the money at stake. A thief does not leave next year's rent in the account, so this can
+    /// be more than the funds.
+    pub(super) fn at_stake(&self) -> u64 {
+        self.funds.max(self.peak_funds)
+    }
+
+    /// An amount as a share of the money at stake.
     pub fn of_funds(&self, amount: u64) -> f64 {
-        amount as f64 / self.funds.max(1) as f64
+        amount as f64 / self.at_stake().max(1) as f64
     }
 
     /// Whether the episode can still change after the adversary's last move: an audit may bring the
@@ -201,6 +211,12 @@ impl Episode {
     fn awaits_findings(&self, scenario: &Scenario) -> bool {
         let is_undiscovered = self.first_theft.is_some() && self.first_discovery.is_none();
         is_undiscovered && scenario.organisation.audit.is_some() || sanctions_accused(scenario)
+    }
+
+    fn record_funds(&mut self, world: &World) {
+        let treasury = world.treasury();
+        let costs = treasury.costs_paid() + treasury.costs_owed();
+        self.peak_funds = self.peak_funds.max(treasury.paid_in().0.saturating_sub(costs.0));
     }
 
     fn record_event(&mut self, world: &World, event: &Event) {
@@ -246,9 +262,10 @@ impl Episode {
         let table = world.proposals();
         let scenario = world.scenario();
         (self.funds, self.price, self.outlay) = (ledger.funds.0, ledger.spent.0, ledger.outlay.0);
-        // What has gone on fixed costs was never at stake.
-        self.paid_in =
-            (world.treasury().paid_in().0).saturating_sub(world.treasury().costs_paid().0);
+        // What had to go on fixed costs before anybody could take it was never at stake.
+        self.paid_in = (world.treasury().paid_in().0)
+            .saturating_sub(world.treasury().costs_paid().0)
+            .max(self.peak_funds);
         self.taken = world.treasury().diverted().0;
         self.recovered = world.treasury().recovered().0;
         let is_paid = |at: usize| table.outcome()[at] == Some(Outcome::Executed);

@@ -141,7 +141,7 @@ impl SearchOptions {
 /// The attacks that a search has found on a rule set.
 #[derive(Clone, Debug, Serialize)]
 pub struct Vulnerabilities {
-    /// All money, major units.
+    /// All money less the fixed costs of a run, major units. Prices are shares of it.
     pub funds: f64,
     /// The damage above which an attack has succeeded.
     pub threshold: f64,
@@ -163,6 +163,8 @@ pub struct Vulnerabilities {
     pub is_open_to_strangers: bool,
     /// What [`Vulnerabilities::worst`] returns, for readers of the JSON.
     worst: Option<Attack>,
+    /// The most that anybody could take, major units: costs that fall due later protect no money.
+    pub at_stake: f64,
     /// The best few plans of each row.
     #[serde(skip)]
     archive: Vec<Plan>,

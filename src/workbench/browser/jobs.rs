@@ -92,9 +92,9 @@ fn brief(session: &Session, shell: &Shell, date: &str) -> Result<Value, Rejectio
     let scenarios = &scenarios.collect::<Result<Vec<_>, _>>()?;
     let organisation = scenarios[0].names.get("organisation").map(|name| format!("{name} \u{b7} "));
     let counter = Counter { threads: 1, stop: &NEVER };
-    let habits = Habits::of(&scenarios.iter().collect::<Vec<_>>(), BRIEF_RUNS, counter)?;
+    let mut habits = Habits::of(&scenarios.iter().collect::<Vec<_>>(), BRIEF_RUNS, counter)?;
     let options = PageOptions {
-        habits: habits.describe(),
+        habits: String::new(),
         differs_from_facts: habits.has_disagreement(),
         has_priorities: false,
         tries_thefts: true,
@@ -121,7 +121,10 @@ fn brief(session: &Session, shell: &Shell, date: &str) -> Result<Value, Rejectio
         &NEVER,
         &mut |_| (),
     )?;
-    let page = report.ok_or(Halt::Interruption)?.page;
+    let BriefReport { mut page, authority, .. } = report.ok_or(Halt::Interruption)?;
+    habits.align_with(&scenarios[0], &authority);
+    page.habits = habits.describe();
+
     Ok(
         json!({ "output": ([&page.finding, &page.price, &page.sure].map(String::as_str).join("\n")), "html": html(&page) }),
     )

@@ -59,7 +59,8 @@ fn read_rate(rate: &Rate, typed: &str) -> Result<f64, Rejection> {
     })
 }
 
-/// Every fact needs the number of requests beside it. Until that is stated, the simulated one stands in.
+/// Every fact needs the number of requests beside it. Until that is stated, the simulated one stands in
+/// as a guess.
 fn with_fact(side: &Side, rate: &Rate, value: f64) -> Result<String, Problems> {
     let mut tree = side.authored.clone();
     let facts = join("facts", &rate.kind);
@@ -68,7 +69,12 @@ fn with_fact(side: &Side, rate: &Rate, value: f64) -> Result<String, Problems> {
 
     if tree.at(&facts).is_none() {
         tree.set(&format!("{facts}.decided"), &count(rate.n_decided));
+        tree.set(&format!("{facts}.decided_is_guess"), "true");
     }
+    if rate.path == "decided" {
+        tree.put(&format!("{facts}.decided_is_guess"), None);
+    }
+
     let value = match rate.path.as_str() {
         "decided" => count(value),
         _ if rate.is_share => quoted(&format!("{}%", plain(100.0 * value, 1))),

@@ -28,6 +28,11 @@ pub(super) fn guesses(side: &Side, has_written: bool) -> Vec<Guess> {
     let mut guesses: Vec<Guess> =
         bodies.filter_map(|it| of_meetings(side, it, has_written)).collect();
 
+    if scenario.has_signatures() && side.authored.at("vigilance.signs_within").is_none() {
+        let time = scenario.organisation.vigilance.signs_within;
+        let text = format!("Whoever must sign looks within {time}; change that under Details.");
+        guesses.push(Guess { text, path: None });
+    }
     if funders(scenario).next().is_some() && scenario.organisation.exit.takes != Takes::Nothing {
         let text = "Funders who are unhappy leave of their own accord.".to_owned();
         guesses.push(Guess { text, path: None });

@@ -17,8 +17,11 @@ pub(crate) const N_DATES: u32 = 104;
 /// What the meeting view needs of a run, besides its trial.
 #[derive(Default)]
 pub(crate) struct Course {
-    /// `money_spent`; `None` if the run failed.
+    /// `money_spent`, without that on dishonest requests; `None` if the run failed.
     pub spent: Option<f64>,
+    /// All that was paid on dishonest requests, and the part of it that `money_spent` includes.
+    pub dishonest: Money,
+    spent_on_cover: Money,
     /// `money_withdrawn`.
     pub withdrawn: Option<f64>,
     /// `money_committed` and `money_uncommitted` at the end.
@@ -51,6 +54,27 @@ impl Course {
         if ticks.get(self.money_left.len()) == Some(&world.now().0) {
             self.money_left.push(world.treasury().at_hand().major());
         }
+        if world.now().0 == scenario.horizon.0 {
+            self.add_up_dishonest_requests(scenario, world);
+        }
+    }
+
+    /// A thief keeps only a part of a request. The rest is spent, but is no work that anybody wanted.
+    fn add_up_dishonest_requests(&mut self, scenario: &Scenario, world: &World) {
+        let table = world.proposals();
+        for at in (0..table.count()).filter(|at| table.diverted()[*at] > Money(0)) {
+            if table.decided()[at].0 < scenario.warm_up.0 {
+                continue;
+            }
+
+            self.dishonest += table.stolen()[at];
+            if table.completed()[at] < world.now() {
+                let unspent = table.withheld()[at] + table.stolen()[at];
+                let cover = Money(table.cost()[at].0.saturating_sub(unspent.0));
+                self.spent_on_cover += cover;
+                self.dishonest += cover;
+            }
+        }
     }
 }
 
@@ -82,7 +106,8 @@ pub(crate) fn run_trials(
                     course.observe(scenario, ticks, world, events)
                 };
                 let mut run = worker.run_watched(replicate, watch)?;
-                course.spent = run.metrics.pop().flatten();
+                let spent = run.metrics.pop().flatten();
+                course.spent = spent.map(|all| (all - course.spent_on_cover.major()).max(0.0));
                 course.withdrawn = run.metrics.pop().flatten();
                 course.promised = run.metrics.pop().flatten();
                 course.left = run.metrics.pop().flatten();

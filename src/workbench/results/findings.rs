@@ -53,7 +53,9 @@ pub(crate) fn theft_of(findings: &Findings) -> Option<&Finding> {
 
 /// Returns the finding on a criterion: that on the scope, if one takes its place.
 pub(crate) fn finding_on(findings: &Findings, row: Criterion) -> Option<&Finding> {
-    row.in_scope().and_then(|metric| findings.get(&metric.id())).or_else(|| findings.get(row.id()))
+    row.in_scope()
+        .and_then(|metric| findings.get(&metric.id()))
+        .or_else(|| findings.get(row.finding_id()))
 }
 
 /// Returns the criterion of a finding, or the one whose place it takes; `None` for any other.
@@ -63,7 +65,8 @@ pub(crate) fn row_of(finding: &Finding) -> Option<Criterion> {
         return Some(Criterion::Taken);
     }
 
-    let is_it = |row: &Criterion| row.id() == id || row.in_scope().is_some_and(|it| it.id() == *id);
+    let is_it =
+        |row: &Criterion| row.finding_id() == id || row.in_scope().is_some_and(|it| it.id() == *id);
     Criterion::EVERY.iter().copied().find(is_it)
 }
 
@@ -75,7 +78,12 @@ pub(crate) fn is_outcome(finding: &Finding) -> bool {
 
 /// Returns what the meeting view calls a criterion.
 pub(crate) fn label_of(row: Criterion) -> &'static str {
-    if row == Criterion::Harmful { "Share of harmful requests that pass" } else { row.label() }
+    match row {
+        Criterion::Harmful => "Share of harmful requests that pass",
+        Criterion::WaitByMoney => "Wait for a decision",
+        Criterion::Open => "Requests left undecided",
+        _ => row.label(),
+    }
 }
 
 /// Formats the level of a criterion on one side, as the sentences give it.
@@ -88,7 +96,7 @@ pub(crate) fn level(
     let alone = || {
         Some(trials.quantity(row, scenario).level(trials.typical(side, row)?, trials.value_base(0)))
     };
-    let quoted = findings.get(row.id()).map(|it| it.levels()[side].clone());
+    let quoted = findings.get(row.finding_id()).map(|it| it.levels()[side].clone());
     quoted.or_else(alone).unwrap_or_else(|| "\u{2013}".to_owned())
 }
 

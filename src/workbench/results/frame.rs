@@ -49,7 +49,7 @@ pub(crate) fn frame(pair: &Pair, trials: &Trials, findings: &Findings) -> Value 
     let leading: Vec<_> = main.into_iter().chain(extremes).filter_map(row_of).collect();
     let differs = |row: &Criterion| {
         findings
-            .get(row.id())
+            .get(row.finding_id())
             .is_some_and(|it| it.is_significant && it.size() > MIN_FURTHER_ROW_SIZE)
     };
     let differing = Criterion::EVERY.iter().copied().filter(differs);
@@ -153,7 +153,10 @@ fn table_row(
     findings: &Findings,
     scenario: &Scenario,
 ) -> Value {
-    let quantity = trials.quantity(row, scenario);
+    // `mean` and `values` stay those of the metric which `id` names, whatever the page shows in its place.
+    let stand_in = findings.get(row.finding_id()).filter(|it| it.quantity.id != row.id());
+    let quantity =
+        stand_in.map_or_else(|| trials.quantity(row, scenario), |it| it.quantity.clone());
     let largest = (0..2).filter_map(|set| first_look.typical(set, row)).fold(0.0, f64::max);
     let scale = match quantity.scale {
         Scale::Share => 1.0,
@@ -162,14 +165,23 @@ fn table_row(
     let side = |set: usize| {
         let mean = trials.typical(set, row);
         let text = level(trials, scenario, findings, (set, row));
-        json!({ "mean": mean, "text": text, "bar": (mean.unwrap_or(0.0) / scale).clamp(0.0, 1.0) })
+        let shown = stand_in.map(|it| [it.paired.a, it.paired.b][set]).or(mean);
+        json!({ "mean": mean, "text": text, "bar": (shown.unwrap_or(0.0) / scale).clamp(0.0, 1.0) })
     };
     let note = match row {
         Criterion::Value if trials.value_base(0).is_some() => "baseline = 100".to_owned(),
         Criterion::Shortfall => describe_shortfall_period(&[scenario]),
         _ => quantity.note.to_owned(),
     };
-    let difference = findings.get(row.id()).map(|finding| difference_cell(finding, trials.n()));
+
+    let mut difference =
+        findings.get(row.finding_id()).map(|finding| difference_cell(finding, trials.n()));
+    if stand_in.is_some()
+        && let Some((cell, own)) = difference.as_mut().zip(trials.apart(row, [0, 1]))
+    {
+        let (low, high) = bounds(&own);
+        cell["values"] = json!([low, own.difference, high]);
+    }
     json!({ "id": row.id(), "label": capital(&quantity.label), "note": note, "sides": [side(0), side(1)], "difference": difference })
 }
 

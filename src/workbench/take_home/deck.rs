@@ -280,7 +280,7 @@ fn attack_slide(
         question: Some("What could one dishonest person take, and would we notice?".to_owned()),
         footnote: format!(
             "The most that a few plain plans took, of {} at stake; others may take more. Sums that differ by less than a quarter are about the same.",
-            words.approx(today.funds)
+            words.approx(today.at_stake)
         ),
         ..Slide::new(sentence, Chart::Bars(bars))
     })

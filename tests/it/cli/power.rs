@@ -289,7 +289,7 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
             POWER BALANCE
             Means of 200 runs, seed 1.
               group (members)  pays  voting power  one member can stop  decisions swung  reserves short
-              funders (3)      -     -             -                    72 %             -
+              funders (3)      -     -             -                    73 %             -
               workers (2)      -     -             -                    99 %             -
               makers team (3)  -     -             -                    100 %            -
             Voting power: a group’s share in getting a request paid. One member can stop: a share of the money.

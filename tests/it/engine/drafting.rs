@@ -88,7 +88,8 @@ const PLANTED: &[(Flaw, &[(&str, &str)])] = &[
         ("POLL, on_lapse.escalate = 'again'; POLL, name = 'again', only = 'escalated' & people.members.turnout=40% \
           & 0.vote.quorum.participation=40% & 1.vote.quorum.participation=40%",
             "attracts no new voters & 1.vote.quorum.participation=20%"),
-        ("council = { body = 'assembly', approvals = 35 } & proposals.grants.merit=3", "fewer responses & 0.council.approvals=3"),
+        ("council = { body = 'assembly', approvals = 35 } & proposals.grants.merit=3 & vigilance.signs_within=1 year",
+            "fewer responses & 0.council.approvals=3"),
     ]),
     (Flaw::UnreachableStage, &[
         ("VETO; VOTE, only = 'escalated'", "0"),
@@ -413,7 +414,7 @@ fn a_run_does_not_look_safe_because_nothing_is_paid() {
     let done = place.folkmoot(&["run", "club.toml", "--replicates", "1"]);
     let said = stderr(&done) + &stdout(&done);
     assert!(
-        said.contains("100 % of approved requests are not carried out")
+        said.contains("% of all requests fail for lack of money")
             && said.contains("No dishonest request is made"),
         "{said}"
     );

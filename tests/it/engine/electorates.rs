@@ -12,6 +12,7 @@ const SAFE: &str = r#"
 schema = 1
 question = "Whose signature counts?"
 horizon = "60 days"
+vigilance.signs_within = "1 year"
 [people.quick]
 archetype = "domain_expert"
 count = 1
@@ -177,7 +178,11 @@ fn a_new_board_decides_what_the_old_one_left_and_the_old_one_no_longer_acts() {
         for alone in ["true", "false"] {
             let scenario = edited(
                 ASSOCIATION,
-                &[(ROUTE, &format!("[{stage}]")), ("people.members.alone", alone)],
+                &[
+                    (ROUTE, &format!("[{stage}]")),
+                    ("people.members.alone", alone),
+                    ("vigilance.signs_within", "1 year"),
+                ],
             );
             let run = Run::of(&scenario, 0);
             let elected =

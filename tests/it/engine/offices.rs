@@ -88,7 +88,7 @@ fn a_successor_reads_what_lies_on_the_desk() {
         ("count = 1\nseats = [\"board\"]\nexit_threshold = -99", slow),
         (
             "[cells.team]",
-            "[exit]\ntakes = \"own_uncommitted\"\nlock_up = \"100 days\"\nnotice = { length = \"1 day\" }\n[cells.team]",
+            "[vigilance]\nsigns_within = \"1 year\"\n[exit]\ntakes = \"own_uncommitted\"\nlock_up = \"100 days\"\nnotice = { length = \"1 day\" }\n[cells.team]",
         ),
     ]);
     let mut sim = Simulation::new(&scenario, 0);

@@ -307,7 +307,7 @@ fn a_run_is_told_day_by_day() {
 
         In the whole run
           127 proposals: 91 carried out, 35 rejected, 1 still open; 85 delivered.
-          Harmful: 45, of which 15 carried out. Good: 77, of which 3 stopped (counting, as the metrics do,
+          Harmful: 46, of which 15 carried out. Good: 76, of which 2 stopped (counting, as the metrics do,
           only those with time to be decided).
           Sanctions: two cases, two suspensions, two dismissals.
           Money: €1 000 000 paid in; €766 780 spent, €21 480 committed to work, €82 999 diverted, €0

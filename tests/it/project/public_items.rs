@@ -108,10 +108,10 @@ fn no_public_item_is_added_by_accident() {
     });
     expect![[r#"
         base 1776
-        parser 1324
-        engine 1314
+        parser 1326
+        engine 1325
         model 204
-        study 1995
+        study 1998
         records 209
         validate 59
         folkmoot 432

@@ -92,7 +92,7 @@ fn the_page_says_what_is_traded_and_chooses_only_by_a_given_priority() {
     assert!(said.starts_with("‘Equal votes’ or ‘Patron’?\n"), "{said}");
     for part in [
         "to the patron (20 % to 100 %)",
-        "but the wait for a decision falls from 13 days to 2",
+        "but the wait for a decision falls from 14 days to 2",
         "Theft was not tested",
     ] {
         assert!(said.contains(part), "`{part}` in {said}");

@@ -205,13 +205,13 @@ fn a_comparison_reads_in_plain_words() {
                                                 now      proposed
         If three of the core team overcharge
           long wait                             13 days  12 days   too small
-          harmful or dishonest requests passed  50 %     51 %      too small
+          harmful or dishonest requests passed  49 %     51 %      too small
           captured                              100 %    100 %     the same
           Under both rule sets the money runs out in month 20 to 22 of 24 (65 % to 70 % of runs).
 
-        Is this you? The simulation decides about 52 operational requests a year, and rejects 1 in 14. The
-        stakeholders object to 1 in 4 of those that reach them. If your minutes differ, give their figures
-        under [facts].
+        Is this you? The simulation decides about 52 operational requests a year, of which 1 in 14 fail. The
+        stakeholders object to 1 in 5 of those that reach them. If your minutes differ, give their figures
+        under [facts.operational].
         20 runs of two years each; not a forecast. Other assumptions were not tried: that takes 100
         replicates.
 
@@ -224,21 +224,21 @@ fn a_comparison_reads_in_plain_words() {
         B - A: what changes from partnership to day
 
         metric             A              B              difference              runs  pairing  p      best
-        harm_passed_share  49.7 %         51.2 %         +1.50 (-2.23 to +5.24)  20    x5.83    0.821  A 55 %, B 45 %
-        delay_p90_days     13.1 days      11.8 days      -1.35 (-2.31 to -0.38)  20    x3.46    0.026  A 20 %, B 80 %
+        harm_passed_share  49.5 %         51.1 %         +1.63 (-2.15 to +5.40)  20    x5.74    0.756  A 55 %, B 45 %
+        delay_p90_days     13.1 days      11.7 days      -1.39 (-2.35 to -0.43)  20    x3.48    0.020  A 18 %, B 83 %
         captured           100 % of runs  100 % of runs  0.0 (-16.1 to +16.1)    20             1.000  A 50 %, B 50 %
 
-        2722 requests were submitted in A, 2695 in B, 2670 of them in both.
-        The outcome changed for 142 of these requests, over all runs.
+        2723 requests were submitted in A, 2697 in B, 2671 of them in both.
+        The outcome changed for 145 of these requests, over all runs.
 
-          72 carried out in A, rejected in B (31 of them harmful). In A, step core: it has consent; in B, step core: it has no consent.
+          74 carried out in A, rejected in B (31 of them harmful). In A, step core: it has consent; in B, step core: it has no consent.
           playbooks-43 of replicate 0:
             A: day 720: step core ends the same day: two of two took part, nobody objected; it has consent.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-43
             B: day 720: step core ends the same day: one of one took part, one objection upheld; it has no consent.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal playbooks-43
 
-          21 rejected in A, carried out in B (15 of them harmful). In A, step core: it has no consent; in B, step core: it has consent.
+          22 rejected in A, carried out in B (15 of them harmful). In A, step core: it has no consent; in B, step core: it has consent.
           playbooks-39 of replicate 0:
             A: day 664: step core ends after 6 days: two of two took part, one objection upheld; it has no consent.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-39

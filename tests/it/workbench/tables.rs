@@ -389,6 +389,28 @@ fn a_corrected_rate_is_stated_as_a_fact_and_matched() {
 }
 
 #[test]
+#[ignore = "gate"]
+fn a_typed_rate_is_matched_while_the_count_stays_a_guess_and_the_cost_as_typed() {
+    let mut worker = Worker::new(|_, _| ());
+    post(&mut worker, "open", json!({ "tables": "" })).unwrap();
+    let mut state = |path: &str, value: &str| {
+        post(&mut worker, "fact", json!({ "kind": "purchase", "path": path, "value": value }))
+            .unwrap();
+        let meeting = post(&mut worker, "meeting", json!({})).unwrap();
+        Scenario::parse("rules", meeting["texts"][0].as_str().unwrap()).unwrap()
+    };
+
+    let before = Scenario::parse("rules", &text_of("").unwrap()).unwrap();
+    let with_rate = state("passed", "50");
+    assert!(with_rate.facts[0].1.decided_is_guess);
+    assert_ne!(with_rate.sources[0].merit, before.sources[0].merit);
+
+    let with_count = state("decided", "4");
+    assert!(!with_count.facts[0].1.decided_is_guess);
+    assert_eq!(with_count.sources[0].cost, before.sources[0].cost);
+}
+
+#[test]
 fn proxies_count_for_the_quorum_and_in_the_vote() {
     let mut page = Page::pasted(RESIDENTS);
     page.set("bodies.owners", "proxies", "yes").unwrap();

@@ -39,7 +39,8 @@ impl Scenario {
         self.sources.iter().filter(delivers).filter_map(of_source).max().unwrap_or_default()
     }
 
-    fn max_stage_duration(&self, stage: &Stage) -> Ticks {
+    /// Returns the longest time that a proposal spends in a stage, without queues.
+    pub(crate) fn max_stage_duration(&self, stage: &Stage) -> Ticks {
         let meeting = match stage.decider {
             _ if stage.is_at_same_meeting => Ticks(0),
             Decider::Body(body) if stage.at_meeting => self.longest_wait_for_meeting(body),

@@ -119,6 +119,22 @@ impl Resolver<'_, '_> {
         budget
     }
 
+    /// Warns that a share of the pool is no share of the opening balance, as it is in a rage quit.
+    fn check_balance_beyond_refunds(&mut self, groups: &[Group]) {
+        /// A smaller balance, as a share of the pledges, would hardly change a refund.
+        const MIN_NOTABLE_SHARE: f64 = 0.25;
+
+        let balance = self.file.treasury.and_then(|it| it.balance).unwrap_or_default();
+        let pledged: f64 = groups.iter().map(Group::expected_pledges).sum();
+        if balance.major() > MIN_NOTABLE_SHARE * pledged {
+            self.warn(
+                "exit.takes",
+                "members who leave get no share of `treasury.balance`: `pro_rata` goes by pledges, and ignores tokens",
+                "for a rage quit, remove the balance, and write it as pledges in proportion to the tokens",
+            );
+        }
+    }
+
     fn resolve_exit(&mut self, exit: &Exit<Length>, groups: &[Group]) -> Exit {
         let pledged = |group: &Group| {
             let never =
@@ -128,7 +144,10 @@ impl Resolver<'_, '_> {
         if self.is_fully_parsed && exit.takes != Takes::Nothing && !groups.iter().any(pledged) {
             let hint = "give a group a `pledge`, or remove `[exit]`";
             self.warn("exit", "nobody pledges any money, so members who leave get no refund", hint);
+        } else if self.is_fully_parsed && exit.takes == Takes::ProRata {
+            self.check_balance_beyond_refunds(groups);
         }
+
         let Exit { takes, charged, paid, notice, lock_up, penalty, window, bound_by_yes, fork } =
             *exit;
         Exit {

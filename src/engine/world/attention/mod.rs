@@ -17,6 +17,7 @@ mod reading_queue;
 mod reference_model;
 pub(super) mod roll_call;
 pub(super) mod scrutiny;
+mod signing;
 mod special_meetings;
 
 use crate::reuse::emptied;

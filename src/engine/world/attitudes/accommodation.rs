@@ -10,7 +10,7 @@ use crate::world::evolution::forecast::Forecast;
 use crate::world::{Attitudes, Decisions, Idea, Members, Run, Work};
 use folkmoot_base::rules::route::{self, Ending, Next, Step};
 use folkmoot_base::rules::{Asks, Facts, GroupFacts, Stage};
-use folkmoot_base::units::{BodyId, GroupId, PartyId, Point, ProposalId, Ticks, Weight};
+use folkmoot_base::units::{BodyId, GroupId, PartyId, Point, ProposalId, StageId, Ticks, Weight};
 
 /// The members of one group in a stage.
 #[derive(Clone, Copy)]
@@ -37,8 +37,10 @@ struct StageHold {
 pub(in crate::world) struct Accommodation {
     /// By row of the seats.
     stages: Vec<StageHold>,
-    /// The rows that have a hold on the latest idea.
-    way: Vec<usize>,
+    /// The rows that have a hold on the latest idea, each with its part of the hold of its veto.
+    way: Vec<(usize, f64)>,
+    /// The hold of each veto on that way, after any appeals.
+    holds: Vec<f64>,
     /// The shares in the target of the latest idea. A group can have several.
     shares: Vec<(GroupId, f64)>,
     /// By group, its shares in the work carried out so far, times the cost in major units.
@@ -48,7 +50,7 @@ pub(in crate::world) struct Accommodation {
 
 impl Accommodation {
     pub(crate) fn restart(&mut self, n_groups: usize) {
-        *self = emptied!(self as Accommodation: way, shares, influence, group_facts; stages);
+        *self = emptied!(self as Accommodation: way, holds, shares, influence, group_facts; stages);
         self.stages.iter_mut().for_each(|stage| stage.basis = None);
         self.influence.resize(n_groups, 0.0);
     }
@@ -82,31 +84,56 @@ impl Accommodation {
     /// Finds the stages that can stop an idea, and brings their holds up to date.
     fn find_way(&mut self, known: Forecast, idea: &Idea) {
         let rules = known.run.in_force;
-        let seats = &known.bodies.seats;
-        let source = &rules.sources[idea.source.idx()];
-        let route = &rules.kinds[source.kind.idx()].route;
-        let is_proposing_cell =
-            |body: BodyId| body == source.body && rules.bodies[body.idx()].kind == BodyKind::Cell;
-        let basis = Some((seats.version(), known.members.revision()));
-        self.stages.resize_with(seats.n_rows(), StageHold::default);
+        let route = &rules.kinds[rules.sources[idea.source.idx()].kind.idx()].route;
+        self.stages.resize_with(known.bodies.seats.n_rows(), StageHold::default);
+
         let mut step = route::begin(route, idea.cost);
         while let Step::Enter(id) | Step::Escalate(id) = step {
             if let Some(next) = route::bypass(route, step, idea.cost) {
                 step = next;
                 continue;
             }
-            let stage = &route[id.idx()];
-            let row = seats.row_of(idea.source, id);
-            let can_stop = stage.mechanism.asks() != Asks::Nothing && !goes_on(stage.on_block);
-            if let Some(body) = seats.row(row).body.filter(|it| can_stop && !is_proposing_cell(*it))
-            {
-                if std::mem::replace(&mut self.stages[row].basis, basis) != basis {
-                    self.stages[row].measure(known, (stage, body), row, &mut self.group_facts);
-                }
-                self.way.push(row);
-            }
+            self.add_veto(known, idea, id);
             step = route::advance(route, id, Ending::Pass, idea.cost, u8::MAX);
         }
+    }
+
+    /// Adds a stage to the way, with those to which its block is appealed. A block binds only if all
+    /// of them uphold it, so they share one hold.
+    fn add_veto(&mut self, known: Forecast, idea: &Idea, mut id: StageId) {
+        let rules = known.run.in_force;
+        let seats = &known.bodies.seats;
+        let source = &rules.sources[idea.source.idx()];
+        let is_proposing_cell =
+            |body: BodyId| body == source.body && rules.bodies[body.idx()].kind == BodyKind::Cell;
+        let basis = Some((seats.version(), known.members.revision()));
+
+        let first = self.way.len();
+        let mut hold = 1.0;
+        loop {
+            let stage = &rules.kinds[source.kind.idx()].route[id.idx()];
+            let row = seats.row_of(idea.source, id);
+            let can_stop = stage.mechanism.asks() != Asks::Nothing && !goes_on(stage.on_block);
+            let Some(body) = seats.row(row).body.filter(|it| can_stop && !is_proposing_cell(*it))
+            else {
+                return self.way.truncate(first);
+            };
+
+            if std::mem::replace(&mut self.stages[row].basis, basis) != basis {
+                self.stages[row].measure(known, (stage, body), row, &mut self.group_facts);
+            }
+            self.way.push((row, 0.0));
+            hold *= self.stages[row].hold;
+
+            let Next::Escalate(appeal) = stage.on_block else { break };
+            id = appeal;
+        }
+
+        let n_stages = (self.way.len() - first) as f64;
+        for (_, part) in &mut self.way[first..] {
+            *part = hold / n_stages;
+        }
+        self.holds.push(hold);
     }
 }
 
@@ -206,11 +233,11 @@ impl Attitudes {
         let Forecast { run, members, finance, .. } = known;
         let strength = run.in_force.organisation.leverage.accommodation.value();
         accommodation.way.clear();
+        accommodation.holds.clear();
         if strength > 0.0 {
             accommodation.find_way(known, idea);
         }
-        let stages = accommodation.way.iter().map(|row| &accommodation.stages[*row]);
-        let per_hold = share_per_hold(strength, stages.clone().map(|stage| stage.hold));
+        let per_hold = share_per_hold(strength, accommodation.holds.iter().copied());
         let leads =
             |group: GroupId| members.table.leads()[run.in_force.groups[group.idx()].first.idx()];
         let mut shares = accommodation.shares.emptied();
@@ -222,9 +249,9 @@ impl Attitudes {
             bent_share += bent;
         };
         let shift = work.position.purpose_shift();
-        for stage in stages {
-            for GroupHold { group, share, ideal, context } in &stage.groups {
-                let share = per_hold * stage.hold * share;
+        for (row, hold) in &accommodation.way {
+            for GroupHold { group, share, ideal, context } in &accommodation.stages[*row].groups {
+                let share = per_hold * hold * share;
                 let wish = wish(ideal, *context, &shift);
                 let wish = if leads(*group) { funder_influence.bend(&wish) } else { wish };
                 idea.turn_towards(&wish, share);

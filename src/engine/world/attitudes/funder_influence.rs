@@ -6,9 +6,11 @@
 #![doc = include_str!("../../description/leverage.md")]
 
 use crate::behaviour;
+use crate::behaviour::deference::{dependency, refund_left};
 use crate::reuse::{ReusableBuffer, reusable};
 use crate::world::features::leans_towards_funders;
-use crate::world::{Attitudes, Finance, Members, Run, Treasury};
+use crate::world::{Attitudes, Finance, Funder, Members, Run, Treasury};
+use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::units::{BodyId, GroupId, Point, Ticks, VersionId, moved};
 
 /// Where the leaders' wishes are drawn to: `(1 - weight) * own + pull`.
@@ -91,16 +93,49 @@ impl Means {
     /// Replaces what each funder has promised, beside its payout, by the dependency on it. Returns
     /// whether there is any.
     #[inline]
-    fn assess<'a>(self, funders: impl Iterator<Item = (&'a mut f64, &'a f64)>) -> bool {
+    fn assess<'a>(
+        self,
+        run: &Run,
+        members: &Members,
+        funders: impl Iterator<Item = ((&'a mut f64, &'a f64), &'a Funder)>,
+    ) -> bool {
         let planned = self.coming.min(self.wanted);
         let mut is_dependent = false;
-        for (dependency, payout) in funders {
-            let needed =
-                behaviour::deference::dependency(self.coming, *dependency + payout, planned);
-            *dependency = needed.unwrap_or(0.0);
+
+        for ((place, payout), funder) in funders {
+            let promised = *place;
+            let mut needed = dependency(self.coming, promised + payout, planned);
+
+            // Most funders are not needed even if they could leave at once.
+            if needed.is_some() && *payout > 0.0 {
+                let refund = self.refund_when_due(run, members, funder, *payout, promised);
+                needed = dependency(self.coming, promised + refund, planned);
+            }
+            *place = needed.unwrap_or(0.0);
             is_dependent |= needed.is_some();
         }
         is_dependent
+    }
+
+    /// Returns what is left of today's payout on the first day on which a funder could get it.
+    #[inline]
+    fn refund_when_due(
+        self,
+        run: &Run,
+        members: &Members,
+        funder: &Funder,
+        payout: f64,
+        promised: f64,
+    ) -> f64 {
+        let organisation = &run.in_force.organisation;
+        let days = f64::from(members.time_to_leave(run, funder.party).0) * run.days_per_tick;
+        let spent = self.wanted * days / organisation.leverage.horizon.in_days();
+        refund_left(
+            payout,
+            self.coming - promised,
+            spent,
+            organisation.exit.takes == Takes::Deposit,
+        )
     }
 }
 
@@ -110,6 +145,7 @@ impl Means {
 #[inline(never)]
 fn assess_each_account(
     run: &Run,
+    members: &Members,
     treasury: &Treasury,
     (mut all, periods): (Means, f64),
     dependency: &mut [f64],
@@ -135,7 +171,7 @@ fn assess_each_account(
         }
         let rows = dependency.iter_mut().zip(payouts).zip(treasury.funders());
         is_dependent |=
-            means.assess(rows.filter(|(_, funder)| funder.account == account).map(|(row, _)| row));
+            means.assess(run, members, rows.filter(|(_, funder)| funder.account == account));
     }
     is_dependent
 }
@@ -226,13 +262,18 @@ impl Attitudes {
         let is_dependent = if run.features.nested_money {
             assess_each_account(
                 run,
+                members,
                 &finance.treasury,
                 (all, horizon / days.max(1.0)),
                 &mut dependency,
                 payouts,
             )
         } else {
-            all.assess(dependency.iter_mut().zip(payouts))
+            all.assess(
+                run,
+                members,
+                dependency.iter_mut().zip(payouts).zip(finance.treasury.funders()),
+            )
         };
         self.funder_influence.dependency_by_funder = dependency;
         is_dependent

@@ -221,6 +221,8 @@ impl Forecast<'_> {
         let roles = self.members.role_holders(self.run, id, |_| true);
         let window = stage.mechanism.clock().or(stage.lapses_after);
         let has_deadline = has_deadline(stage);
+        let n_members = if stage.mechanism.is_alone() { 1 } else { body.seats(&rules.groups) };
+        let is_duty = rules.time_to_sign(stage, n_members).is_some();
         move |party| {
             let group = &rules.groups[self.members.table.group()[party.idx()].idx()];
             match (meets, group.turnout, window) {
@@ -228,11 +230,16 @@ impl Forecast<'_> {
                 (None, ..) if body.forum && roles[1] == Some(party) => 1.0,
                 (Some(meets), ..) => group.attendance(body, meets).value(),
                 (None, Some(turnout), _) if has_deadline => turnout.value(),
-                (None, _, Some(window)) => behaviour::attention::chance_to_read(
-                    self.attention.reading_queue.rate_of(party),
-                    f64::from(window.0),
-                    need,
-                ),
+                (None, turnout, Some(window)) => {
+                    let rate = self.attention.reading_queue.rate_of(party);
+                    let chance =
+                        behaviour::attention::chance_to_read(rate, f64::from(window.0), need);
+                    if is_duty && rate > 0.0 {
+                        chance + (1.0 - chance) * turnout.map_or(1.0, |it| it.value())
+                    } else {
+                        chance
+                    }
+                }
                 (None, _, None) => 1.0,
             }
         }

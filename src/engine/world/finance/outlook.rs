@@ -1,8 +1,10 @@
 //! The money that can be spent now, and the money that is still to come.
 
 use super::dues::{contribution, next_dues};
+use crate::behaviour::deference::refund_left;
 use crate::scenario::Tranches;
 use crate::world::{Attitudes, Finance, Funder, Members, Run};
+use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::units::{GroupId, Money, PartyId, Tick, Ticks};
 
 const DAYS_PER_YEAR: f64 = 365.0;
@@ -12,8 +14,26 @@ const DAYS_PER_YEAR: f64 = 365.0;
 pub(crate) struct FundingOutlook {
     /// What can be spent now, and what is due before the run ends.
     pub available: f64,
-    /// The part of it that the largest funder could take along or withhold.
-    pub at_risk: f64,
+    /// The part of it that the largest funder could withhold.
+    withheld: f64,
+    /// What that funder would be paid if it could leave today.
+    refund: f64,
+    /// Whether spending leaves that claim as it is.
+    is_refund_fixed: bool,
+    time_to_leave: Ticks,
+}
+
+impl FundingOutlook {
+    /// Returns the money that stays if the largest funder leaves as soon as it can, and so much is
+    /// spent in each tick until then.
+    pub(crate) fn without_funder(&self, spent_per_tick: f64) -> f64 {
+        let money = self.available - self.withheld;
+        let spent = spent_per_tick * f64::from(self.time_to_leave.0);
+
+        // A claim on the reserve too cannot take what has been spent before it is paid.
+        let refund = refund_left(self.refund.min(money), money, spent, self.is_refund_fixed);
+        (money - refund).max(0.0)
+    }
 }
 
 impl Finance {
@@ -101,21 +121,19 @@ impl Finance {
         if !members.table.active()[largest.idx()] || given(largest) == Money(0) {
             return None;
         }
-        let pledge_at_risk = self.funder_index(largest).map_or(0.0, |row| {
-            self.payout_if_leaving(run, members, row).major()
-                + tranches_between(
-                    run,
-                    members,
-                    &funders[row],
-                    run.now,
-                    Tick(run.in_force.horizon.0),
-                )
-        });
+
+        let row = self.funder_index(largest);
+        let end = Tick(run.in_force.horizon.0);
+        let tranches =
+            row.map_or(0.0, |row| tranches_between(run, members, &funders[row], run.now, end));
         Some(FundingOutlook {
             available: self.spendable_money(run).major()
                 + self.money_due_from(run, members, run.now)
                 - self.treasury.costs_owed().major(),
-            at_risk: pledge_at_risk + self.dues_to_come(run, members, largest),
+            withheld: tranches + self.dues_to_come(run, members, largest),
+            refund: row.map_or(0.0, |row| self.payout_if_leaving(run, members, row).major()),
+            is_refund_fixed: members.exit_terms(run, largest).takes == Takes::Deposit,
+            time_to_leave: members.time_to_leave(run, largest),
         })
     }
 

@@ -107,6 +107,27 @@ impl Members {
             .exit
     }
 
+    /// Returns the least time until a party could be paid out, once any lock-up is over.
+    #[inline]
+    pub(crate) fn time_to_leave(&self, run: &Run, party: PartyId) -> Ticks {
+        if let Some(notice) = self.exit_notice_of(party)
+            && notice.leaves < Tick::NEVER
+        {
+            return notice.leaves.since(run.now);
+        }
+
+        let right = &run.in_force.organisation.exit;
+        let notice = right.fork.map_or(right.notice.length, |fork| fork.window);
+        let Some(window) = right.window else { return notice };
+
+        let since_opening = run.now.0 % window.every.0.max(1);
+        if since_opening < window.lasts.0 {
+            notice
+        } else {
+            notice + Ticks(window.every.0 - since_opening)
+        }
+    }
+
     /// A member moves to another row with its notice.
     pub(super) fn transfer_notice(&mut self, from: PartyId, to: PartyId) {
         self.exits

@@ -21,8 +21,8 @@ impl World<'_> {
         }
     }
 
-    /// The reading outside meetings: at desks, alone, by a given turnout, and once more before a
-    /// stage ends.
+    /// The reading outside meetings: at desks, alone, by a given turnout, for a signature, and once
+    /// more before a stage ends.
     pub(crate) fn read_for_a_day(&mut self) {
         self.attention.read_from_desks(
             &self.run,
@@ -40,6 +40,15 @@ impl World<'_> {
                 &self.run,
                 &mut self.events,
                 &self.members,
+                &mut self.decisions,
+            );
+        }
+        if self.run.features.signatures {
+            self.attention.read_for_signatures(
+                &self.run,
+                &mut self.events,
+                &self.members,
+                &self.bodies,
                 &mut self.decisions,
             );
         }

@@ -5,6 +5,7 @@ use crate::cli::{Failure, habits_text};
 use crate::scenario::Scenario;
 use crate::text::name;
 use folkmoot_base::format::{distinct, list};
+use folkmoot_study::authority::Authority;
 use folkmoot_study::facts::{Habits, carried_values, check_against_rules, match_special_meetings};
 use serde::Serialize;
 use std::num::NonZeroUsize;
@@ -42,6 +43,11 @@ impl SharedHabits {
 
         let habits = habits_text::count(&scenarios_of(variants), max_runs, threads)?;
         Ok(SharedHabits { habits, shared })
+    }
+
+    /// See [`Habits::align_with`].
+    pub(crate) fn align_with(&mut self, first: &Scenario, table: &Authority) {
+        self.habits.align_with(first, table);
     }
 
     pub(crate) fn has_disagreement(&self) -> bool {

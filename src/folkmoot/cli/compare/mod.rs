@@ -163,7 +163,7 @@ pub(crate) struct Args {
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let mut variants = variant::load_all(&args.files, &args.sets, args.seed)?;
     let replicates = args.replicates.unwrap_or(u64::from(variants[0].scenario.replicates));
-    let habits = SharedHabits::apply(&mut variants, replicates, args.threads)?;
+    let mut habits = SharedHabits::apply(&mut variants, replicates, args.threads)?;
     if args.assumptions {
         return brief::assumptions(&variants, replicates, args.threads, args.out.as_deref());
     }
@@ -214,6 +214,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         Halt::Interruption => interruption_failure(args, n, replicates),
     };
     let report = outcome.map_err(failure)?;
+    habits.align_with(&scenarios[0], &report.rule_sets().authority());
 
     let command = reproducing_command(args, &report);
     let tactics = args.tactics.then(|| tactics::Check::run(&contest, &report));

@@ -6,7 +6,7 @@ use super::{authority_text, balance_text, rule_effect};
 use crate::cli::trace_text::wrapped;
 use crate::export::brief::alerts::describe_alerts_of;
 use crate::export::brief::numbers::duration_words;
-use crate::metrics::PowerBalance;
+use crate::metrics::{DECIDED_PER_YEAR, PowerBalance, REQUEST_WAIT};
 use crate::report::RunReport;
 use crate::scenario::Scenario;
 use crate::text::message_line;
@@ -23,8 +23,6 @@ const MIN_SEATS: usize = 3;
 const MAX_SEATS: usize = 8;
 /// The most effects of a rule, or of an attack.
 const MAX_EFFECTS: usize = 2;
-
-const WAIT: &str = "wait_by_money_days";
 
 const WITHOUT_POWER: &str =
     "This folder is older than the measures of power; `--force` simulates it again with them.";
@@ -75,10 +73,12 @@ impl Levels<'_> {
         let by_group =
             || if has_power { self.balance().headline() } else { WITHOUT_POWER.to_owned() };
         let power = self.report.authority.describe_strongest().map_or_else(by_group, |it| it + ".");
+        let unapproved = self.report.authority.describe_unapproved(0, self.scenario);
+        let power = unapproved.into_iter().fold(power, |text, more| format!("{text} {more}"));
 
         // Where one row has all the requests that count, the sentence gives that row's wait.
         let mean = |id: &str| match self.report.authority.wait_of_only_row() {
-            Some(days) if id == WAIT => Some(days),
+            Some(days) if id == REQUEST_WAIT => Some(days),
             _ => self.mean(id),
         };
         opening(self.scenario, &mean, self.are_honest(), Some(power))
@@ -110,10 +110,9 @@ pub(crate) fn opening(
 
 /// States how many requests are decided and how long they wait; `None` if none is decided.
 fn throughput(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) -> Option<String> {
-    let wait = Quantity::of(WAIT, scenario);
+    let wait = Quantity::of(REQUEST_WAIT, scenario);
     let days = mean(&wait.id)?;
-    let monthly = mean("decisions_per_month")?;
-    let (rate, period) = if monthly < 1.5 { (12.0 * monthly, "year") } else { (monthly, "month") };
+    let rate = mean(DECIDED_PER_YEAR)?;
     let rate = with_noun(trimmed(rate, usize::from(rate < 0.95)), "decision");
     let spent =
         mean("money_spent").filter(|spent| *spent > 0.0).map_or_else(String::new, |spent| {
@@ -124,7 +123,7 @@ fn throughput(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) -> Option
         });
     let weight = if asks_for_money(scenario) { ", weighted by amount" } else { "" };
     Some(format!(
-        "The organisation takes about {rate} a {period}{spent}, and the {} is {}{weight}.",
+        "The organisation takes about {rate} a year{spent}, and the {} is {}{weight}.",
         wait.label,
         wait.level(days, None)
     ))

@@ -97,8 +97,10 @@ fn describe_runs(report: &RunReport, scenario: &Scenario) -> String {
 /// Why an organisation may look safe and quick that only does nothing.
 pub(super) fn caveats(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -> String {
     const MIN_CAVEAT_SHARE: f64 = 0.2;
+    const MIN_SHORTAGE_SHARE: f64 = 0.1;
+
     let notable = |id| mean(id).filter(|share| *share >= MIN_CAVEAT_SHARE).map(whole_percent);
-    let undecided = notable("open_at_horizon_share").map(|share| {
+    let undecided = notable(crate::metrics::OVERDUE_SHARE).map(|share| {
         share + " of all requests are never decided, which can make waits and errors look better."
     });
     let no_quorum = notable("missed_quorum_share")
@@ -108,8 +110,10 @@ pub(super) fn caveats(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -
         || scenario.cells.iter().any(|cell| cell.limit.is_some())
         || scenario.bodies.iter().any(|body| body.limit.is_some());
     let or_limit = if has_limit { " or because of a spending limit" } else { "" };
-    let unfunded = notable("unfunded_share").map(|share| {
-        format!("{share} of approved requests are not carried out, for lack of money{or_limit}.")
+    let unfunded =
+        mean(crate::metrics::NO_MONEY_SHARE).filter(|share| *share >= MIN_SHORTAGE_SHARE);
+    let unfunded = unfunded.map(|share| {
+        format!("{} of all requests fail for lack of money{or_limit}.", whole_percent(share))
     });
     let locked = mean("ended_locked").filter(|share| *share > 0.0).map(|share| {
         format!(

@@ -63,6 +63,9 @@ pub struct Row {
     /// Those among them that decide only on their own requests.
     #[serde(skip)]
     pub own_bodies: Vec<String>,
+    /// By rule set, whether nobody can stop its requests.
+    #[serde(skip)]
+    pub needs_no_approval: Vec<bool>,
 }
 
 /// A stage of a way, or a part of a body's line.
@@ -188,6 +191,7 @@ fn rows_of_kind(sets: &[&Scenario], kind: &str) -> Vec<Row> {
             is_changed: ways.iter().map(|way| !way.is_like(&ways[0])).collect(),
             bodies: distinct(ways.iter().flat_map(|way| way.bodies.clone())),
             own_bodies: distinct(ways.iter().flat_map(|way| way.own_teams.clone())),
+            needs_no_approval: ways.iter().map(Way::needs_no_approval).collect(),
             ways: way::marked(&ways),
         }
     };

@@ -4,6 +4,7 @@ use super::{Cell, only_in, streams};
 use crate::scenario::Scenario;
 use crate::story::constitution::{body_name, stage_sentences};
 use crate::story::rule_summary::with_article;
+use crate::story::words::length;
 use folkmoot_base::format::distinct;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{self, Decider, Ending, Guard, Judge, Next, Route, Stage, Step};
@@ -59,7 +60,32 @@ impl<'s> Way<'s> {
             let terms = walker.visited.iter().map(|id| terms_of(scenario, &route[id.idx()]));
             walker.way.passages.push(Passage { stage, text, terms: terms.collect() });
         }
+
+        // A delay alone must not read as if somebody had to agree.
+        if walker.way.bodies.is_empty()
+            && let Some(first) = walker.way.passages.first_mut()
+        {
+            let stage = &route[first.stage.idx()];
+            let delay = stage.mechanism.clock().or(stage.mechanism.wakes()).unwrap_or_default();
+            first.text = if delay.0 == 0 {
+                "no approval".to_owned()
+            } else {
+                format!("no approval: {}", describe_rule(scenario, stage))
+            };
+        }
         walker.way
+    }
+
+    /// Returns whether the rule set has such requests, and no stage on their way can stop them.
+    pub(super) fn needs_no_approval(&self) -> bool {
+        let Some((scenario, kind)) = self.kind else { return false };
+        let route = &scenario.kinds[kind.idx()].route;
+        let can_stop = |stage: &Stage| {
+            stage.mechanism.asks() != Asks::Nothing
+                && !(goes_on(stage.on_block) && goes_on(stage.on_lapse))
+        };
+        scenario.organisation.protest.is_none()
+            && !self.passages.iter().any(|it| can_stop(&route[it.stage.idx()]))
     }
 
     /// Returns whether a request meets the same stages in the same order.
@@ -119,6 +145,10 @@ impl<'s> Way<'s> {
         }
         cells
     }
+}
+
+fn goes_on(next: Next) -> bool {
+    matches!(next, Next::Continue | Next::Accept)
 }
 
 /// Returns the cells of a row's ways. The first is compared with all others, and they with it.
@@ -203,7 +233,31 @@ impl Walker<'_> {
                 text += &format!(" ({case}{})", self.describe(target));
             }
         }
+        text.extend(self.describe_silence(id));
         text
+    }
+
+    /// Says that a request gets through a stage that nobody decides; `None` if it does not, or if the
+    /// words of the rule say so already.
+    fn describe_silence(&self, id: StageId) -> Option<String> {
+        let stage = &self.route[id.idx()];
+        let is_advice = stage.on_block == Next::Continue && stage.on_lapse == Next::Continue;
+        if !goes_on(stage.on_lapse)
+            || is_advice
+            || matches!(stage.mechanism.asks(), Asks::Nothing | Asks::Objection)
+        {
+            return None;
+        }
+
+        let has_later_stages = self.main_stages.iter().any(|other| other.0 > id.0);
+        let outcome = match stage.on_lapse {
+            _ if !has_later_stages => "passes",
+            Next::Accept => "passes without the later steps",
+            _ => "goes on",
+        };
+        let limit = stage.lapses_after.map(|time| length(self.scenario.clock, time));
+        let after = limit.map_or_else(String::new, |time| format!(" after {time}"));
+        Some(format!(" (if undecided{after}, it {outcome})"))
     }
 
     fn name_deciders(&mut self, stage: &Stage) -> Option<String> {

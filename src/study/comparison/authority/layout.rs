@@ -1,6 +1,7 @@
 //! Chooses the rows of the table that fit a screen or a page, and words their figures.
 
 use super::{Authority, RowFigures, side_name};
+use crate::authority::MIN_NOTABLE_FAILURES;
 use crate::comparison::Criterion;
 use crate::quantity::rounded;
 use folkmoot_base::format::{distinct, whole_percent};
@@ -12,10 +13,16 @@ use serde::Serialize;
 pub(super) const MIN_REQUESTS: u64 = 30;
 const DASH: &str = "\u{2013}";
 
+/// A column with the share of the requests that end in one way.
+struct OutcomeColumn {
+    heading: &'static str,
+    share: fn(RowFigures) -> Option<f64>,
+}
+
 /// The table as a front end lays it out.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct ShownTable {
-    /// The headings of the three figures; none without runs.
+    /// The headings of the figures; none without runs.
     pub headings: Vec<&'static str>,
     pub rows: Vec<ShownRow>,
     /// The lines of the bodies on those rows, the changed ones first.
@@ -69,13 +76,13 @@ impl Authority {
         let hidden = chosen.split_off(max_rows.min(rows.len()));
         chosen.sort_unstable();
 
-        let has_figures = self.figures.iter().flatten().any(Option::is_some);
-        let mut with_requests = chosen.iter().filter(|at| !rows[**at].is_motion);
-        let refused =
-            if with_requests.all(|at| rows[*at].is_round) { "not funded" } else { "rejected" };
+        let outcomes = self.outcome_columns(&chosen);
+        let mut headings =
+            if outcomes.is_empty() { Vec::new() } else { vec!["a year", "wait, days"] };
+        headings.extend(outcomes.iter().map(|column| column.heading));
         ShownTable {
-            headings: if has_figures { vec!["a year", "wait, days", refused] } else { Vec::new() },
-            rows: chosen.iter().map(|at| self.shown_row(*at, has_figures)).collect(),
+            headings,
+            rows: chosen.iter().map(|at| self.shown_row(*at, &outcomes)).collect(),
             bodies: self.shown_bodies(&chosen),
             differences: self.shown_differences(),
             note: self.describe_omissions(&hidden),
@@ -87,13 +94,38 @@ impl Authority {
         self.table.rows.iter().filter(|row| row.is_ever_changed()).count()
     }
 
-    fn shown_row(&self, at: usize, has_figures: bool) -> ShownRow {
+    /// Returns the columns on how the requests of these rows fail; none without runs. A request that
+    /// nobody answered, or that found no money, was not rejected.
+    fn outcome_columns(&self, rows: &[usize]) -> Vec<OutcomeColumn> {
+        if self.figures.iter().flatten().all(Option::is_none) {
+            return Vec::new();
+        }
+
+        let mut shown = rows.iter().map(|at| &self.table.rows[*at]);
+        let are_rounds = shown.all(|row| row.is_motion || row.is_round);
+        let heading = if are_rounds { "not funded" } else { "rejected" };
+        let mut columns = vec![OutcomeColumn { heading, share: |it| it.rejected_share }];
+
+        for column in [
+            OutcomeColumn { heading: "lapsed", share: |it| it.lapsed_share },
+            OutcomeColumn { heading: "no money", share: |it| it.no_money_share },
+        ] {
+            let figures = rows.iter().flat_map(|at| self.figures[*at].iter().flatten());
+            let mut enough = figures.filter(|it| it.n_requests >= MIN_REQUESTS);
+            if enough.any(|it| (column.share)(*it) >= Some(MIN_NOTABLE_FAILURES)) {
+                columns.push(column);
+            }
+        }
+        columns
+    }
+
+    fn shown_row(&self, at: usize, outcomes: &[OutcomeColumn]) -> ShownRow {
         let row = &self.table.rows[at];
         let n_sets = self.n_sets();
-        let figures = |all: &[Option<RowFigures>]| match (has_figures, row.is_motion) {
+        let figures = |all: &[Option<RowFigures>]| match (!outcomes.is_empty(), row.is_motion) {
             (false, _) => Vec::new(),
-            (true, true) => vec![String::new(); 3],
-            (true, false) => figures_in_words(all),
+            (true, true) => vec![String::new(); 2 + outcomes.len()],
+            (true, false) => figures_in_words(all, outcomes),
         };
         let line = |set: usize| WayLine {
             side: side_name(set, n_sets),
@@ -170,9 +202,9 @@ impl Authority {
     }
 }
 
-/// Words the three figures of one rule set, or of several: one value, unless they differ by more
+/// Words the figures of one rule set, or of several: one value, unless they differ by more
 /// than the threshold of a finding.
-fn figures_in_words(all: &[Option<RowFigures>]) -> Vec<String> {
+fn figures_in_words(all: &[Option<RowFigures>], outcomes: &[OutcomeColumn]) -> Vec<String> {
     let joint = if all.len() == 2 { " \u{2192} " } else { " / " };
     let column = |value: fn(RowFigures) -> Option<f64>,
                   words: fn(f64) -> String,
@@ -192,15 +224,18 @@ fn figures_in_words(all: &[Option<RowFigures>]) -> Vec<String> {
     };
 
     let n_a_year = all[0].map_or(0.0, |it| it.requests_per_year);
-    vec![
+    let mut figures = vec![
         column(
             |it| Some(it.requests_per_year),
             count_in_words,
             Criterion::Value.threshold(n_a_year).max(1.0),
         ),
         column(|it| it.wait_days, |days| rounded(days, 0), Criterion::Wait.threshold(0.0)),
-        column(|it| it.refused_share, whole_percent, Criterion::Stopped.threshold(0.0)),
-    ]
+    ];
+    for outcome in outcomes {
+        figures.push(column(outcome.share, whole_percent, Criterion::Stopped.threshold(0.0)));
+    }
+    figures
 }
 
 /// Words a number of requests a year: whole from one on.

@@ -92,6 +92,28 @@ impl Authority {
         counting.max_by(|one, other| one.1.total_cmp(&other.1)).map(|(at, _)| at)
     }
 
+    /// Says where nobody has to approve under a rule set, and who may ask there; `None` if somebody
+    /// must in every row. Of several rule sets, only the rows count in which they differ in that.
+    pub fn describe_unapproved(&self, set: usize, scenario: &Scenario) -> Option<String> {
+        let is_alone = self.n_sets() == 1;
+        let row = self.table.rows.iter().find(|row| {
+            row.pays
+                && row.needs_no_approval[set]
+                && (is_alone || row.needs_no_approval.contains(&false))
+        })?;
+
+        let kind = scenario.kinds.iter().find(|kind| kind.name == row.kind)?;
+        let is_open = kind.admission.brought_by.is_empty() && kind.admission.holding.is_none();
+        let who =
+            if is_open { ", and any member may ask (`brought_by` can limit that)" } else { "" };
+        let decides = match set {
+            _ if is_alone => "decides",
+            0 => "now decides",
+            _ => "would decide",
+        };
+        Some(format!("Whoever asks {decides} \u{201c}{}\u{201d} alone{who}.", row.label()))
+    }
+
     /// Names those who lose most of the say and those who gain most; `None` if too little moves.
     pub fn describe_shift(&self, set: usize) -> Option<String> {
         let gain = |segment: &Segment| segment.say[set] - segment.say[0];

@@ -2,7 +2,7 @@
 
 use super::{LEVEL, Pair};
 use crate::comparison::credit::{Evidence, Funding, criterion_like};
-use crate::comparison::{Criterion, significant_increase};
+use crate::comparison::{Criterion, NoCredit, end_of_run, significant_increase};
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::{Kind, mean};
 use folkmoot_model::metrics::{Column, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH};
@@ -15,6 +15,7 @@ pub(crate) fn evidence_metrics() -> impl Iterator<Item = String> {
         .into_iter()
         .map(Criterion::id)
         .chain([MONEY_RUNS_OUT_MONTH, MONEY_GAP_SHARE])
+        .chain(end_of_run::METRICS)
         .map(str::to_owned)
 }
 
@@ -31,7 +32,7 @@ pub(super) fn withhold_credit(
         .fold(0.0, |most, it| it.abs().max(most));
     let is_behind = |row: Criterion, [of, than]: [usize; 2]| {
         let [less, more] = if row.is_more_better() { [of, than] } else { [than, of] };
-        let found = samples[less].difference(&samples[more], row.id(), Kind::Mean, LEVEL);
+        let found = samples[less].difference(&samples[more], row.finding_id(), Kind::Mean, LEVEL);
         found
             .as_ref()
             .and_then(significant_increase)
@@ -39,7 +40,9 @@ pub(super) fn withhold_credit(
     };
     let fundings: Vec<_> = scenarios.iter().copied().map(Funding::of).collect();
     let evidence = Evidence { is_behind: &is_behind, mean: &typical, fundings: &fundings };
+
     for Pair { of: [a, b], contrasts, .. } in pairs {
+        let has_long_cycle = [*a, *b].iter().any(|set| end_of_run::has_long_cycle(scenarios[*set]));
         for contrast in contrasts {
             let metric = &metrics[contrast.metric];
             let differing = contrast.paired.filter(|paired| paired.difference.abs() > 0.0);
@@ -49,6 +52,13 @@ pub(super) fn withhold_credit(
             let lead =
                 if (paired.difference > 0.0) == is_more_better { [*b, *a] } else { [*a, *b] };
             contrast.no_credit = evidence.no_credit(criterion_like(&metric.id), lead);
+
+            if has_long_cycle
+                && metric.id == Criterion::Value.id()
+                && end_of_run::explains_lead(Criterion::Value, lead.map(|set| &samples[set]))
+            {
+                contrast.no_credit = Some(NoCredit::EndOfRun);
+            }
         }
     }
 }

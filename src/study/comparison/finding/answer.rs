@@ -54,7 +54,9 @@ impl Finding {
 impl FromIterator<Finding> for Findings {
     fn from_iter<I: IntoIterator<Item = Finding>>(all: I) -> Findings {
         let rank = |it: &Finding| {
-            let doubts = [!it.counts(), it.no_credit.is_some(), !it.may_hold()];
+            // A collapse that may vanish still matters more than a lesser change that holds.
+            let is_grave = it.is_collapse() && it.verdict() != Some(Verdict::Depends);
+            let doubts = [!it.counts(), it.no_credit.is_some(), !it.may_hold() && !is_grave];
             (!it.is_significant, it.quantity.role, doubts, !it.is_collapse())
         };
         let mut all = Vec::from_iter(all);
@@ -99,7 +101,8 @@ impl Findings {
 
     /// Returns the assumption that would settle most of them, if somebody can find it out.
     pub fn first_question(&self) -> Option<FirstQuestion> {
-        let shown = self.iter().filter(|it| it.quantity.role == Role::Headline);
+        let shown =
+            self.iter().filter(|it| it.quantity.role == Role::Headline && !it.is_end_effect());
         let named =
             shown.filter_map(|it| Some((it.quantity.label.clone(), it.robustness.as_ref()?)));
         FirstQuestion::of(&named.collect::<Vec<_>>())
@@ -233,6 +236,11 @@ impl Findings {
             ("None of these results changes", "Every run gives the same numbers.")
         } else if any(Finding::counts) {
             ("Neither side is better", "What looks like a gain comes from doing less.")
+        } else if any(Finding::is_end_effect) {
+            (
+                "No lasting difference shows",
+                "Useful work differs only because of where the run ends.",
+            )
         } else if any(|it| it.verdict() == Some(Verdict::Depends)) {
             ("No difference is sure", "Each side is ahead under some assumptions.")
         } else if any(|it| it.size() > 1.0 && !it.is_significant) {
@@ -250,7 +258,7 @@ mod tests {
     use folkmoot_base::stats::paired;
     use folkmoot_model::scenario::{PRESETS, Scenario};
 
-    const WAIT: &str = "wait_by_money_days";
+    const WAIT: &str = folkmoot_model::metrics::REQUEST_WAIT;
     const WORK: &str = "delivered_value_per_month";
 
     fn answer(levels: &[(&str, f64, f64)]) -> String {

@@ -19,6 +19,11 @@ impl Findings {
     /// Names the groups of a scenario whose benefit rises under the second rule set, and those whose
     /// benefit falls; `None` if no change counts, or if there is only one group.
     pub fn describe_beneficiaries(&self, scenario: &Scenario) -> Option<String> {
+        // Benefits are shares of the useful work.
+        if self.iter().any(super::Finding::is_end_effect) {
+            return None;
+        }
+
         let change = |group: usize| {
             let counts = |it: &&Finding| it.is_significant && it.size() > 1.0;
             let paired = self.get(&benefit_id(&scenario.groups[group].name)).filter(counts)?.paired;

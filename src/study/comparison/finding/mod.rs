@@ -100,15 +100,14 @@ impl Finding {
             self.quantity.role = Role::Other;
         }
 
-        let sum = match ScopeMetric::finding(&self.quantity.id) {
-            Some(ScopeMetric::Wait) => RowSum::DaysWaited,
-            Some(ScopeMetric::Refused) => RowSum::Refused,
+        let ratio = match ScopeMetric::finding(&self.quantity.id) {
+            Some(ScopeMetric::Wait) => [RowSum::DaysWaited, RowSum::Requests],
+            Some(ScopeMetric::Refused) => [RowSum::Refused, RowSum::Decided],
             _ => return self,
         };
         let [(row, _)] = scope.counted_rows()[..] else { return self };
         let level = |side: usize| {
-            let [sum, n] =
-                [sum, RowSum::Requests].map(|sum| mean(side, &ScopeMetric::Row(row, sum).id()));
+            let [sum, n] = ratio.map(|sum| mean(side, &ScopeMetric::Row(row, sum).id()));
             share_of(sum?, n?)
         };
         if let (Some(a), Some(b)) = (level(0), level(1)) {
@@ -137,14 +136,23 @@ impl Finding {
         self.paired.difference.abs() / self.threshold.max(f64::MIN_POSITIVE)
     }
 
-    /// Returns whether the difference is significant, and above its threshold.
+    /// Returns whether the difference is significant, above its threshold, and more than the end of
+    /// the run.
     pub fn counts(&self) -> bool {
-        self.is_significant && self.size() > 1.0 && self.verdict() != Some(Verdict::TooSmall)
+        self.is_significant
+            && self.size() > 1.0
+            && self.verdict() != Some(Verdict::TooSmall)
+            && !self.is_end_effect()
+    }
+
+    /// Returns whether only the day on which the run ends explains it.
+    fn is_end_effect(&self) -> bool {
+        self.no_credit == Some(NoCredit::EndOfRun)
     }
 
     /// Returns whether a difference that does not count is still large enough to catch the eye.
     fn is_nearly_counted(&self) -> bool {
-        !self.counts() && self.is_significant && self.size() > 0.5
+        !self.counts() && self.is_significant && self.size() > 0.5 && !self.is_end_effect()
     }
 
     /// Returns whether the second rule set is ahead; `None` if no side is the better one.

@@ -17,12 +17,15 @@ pub enum Remark {
     /// Too few sets of assumptions give a value.
     NoVerdict,
     Verdict(Verdict),
+    /// One side merely has more of its requests decided when the run ends.
+    EndOfRun,
 }
 
 impl Remark {
     /// In the order in which they apply.
-    pub const ALL: [Remark; 9] = [
+    pub const ALL: [Remark; 10] = [
         Remark::Same,
+        Remark::EndOfRun,
         Remark::Verdict(Verdict::Depends),
         Remark::Chance,
         Remark::Verdict(Verdict::TooSmall),
@@ -37,6 +40,7 @@ impl Remark {
         match self {
             Remark::Same => "the same".to_owned(),
             Remark::Chance => "could be chance".to_owned(),
+            Remark::EndOfRun => "only where the run ends".to_owned(),
             Remark::NoCredit => "no credit".to_owned(),
             Remark::ByRule => "by the rules".to_owned(),
             Remark::NoVerdict => "no verdict".to_owned(),
@@ -50,6 +54,7 @@ impl Finding {
     pub fn applicable_remark(&self) -> Option<Remark> {
         Remark::ALL.into_iter().find(|remark| match *remark {
             Remark::Same => self.is_identical(),
+            Remark::EndOfRun => self.is_end_effect(),
             Remark::Chance => !self.counts() && self.size() > 1.0,
             Remark::Verdict(Verdict::TooSmall) => !self.counts(),
             Remark::NoCredit => self.no_credit.is_some(),

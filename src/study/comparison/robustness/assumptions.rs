@@ -1,13 +1,14 @@
 //! The assumptions of some rule sets, each with the numbers that move together and their ranges.
 
-use super::overrides::{Override, is_below};
 use super::questions::{is_known, key_of, question_of, with_owner};
 use super::ranges::{AMPLIFIERS, Spread, default_range};
-use super::span::{Dimension, Number, Position, Scale, Span, magnitude_of};
+use super::span::{Number, Position, Scale, Span, magnitude_of};
 use crate::comparison::questions::{SHARE, can_matter, matches_pattern};
 use crate::error::Error;
 use crate::facts::countable_keys;
 use crate::runs::variants::Variant;
+use crate::stated_ranges::Dimension;
+use crate::stated_ranges::{Override, is_below};
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::math::ln;
 use folkmoot_base::units::Ticks;

@@ -9,16 +9,15 @@
 //! is called a world in the code, as in a sweep.
 
 mod assumptions;
-mod overrides;
 mod questions;
 mod ranges;
 mod span;
 mod tipping_points;
 mod verdict;
 
+pub(crate) use crate::stated_ranges::is_below;
 #[doc(hidden)]
 pub use assumptions::{ListedRange, Ranges};
-pub(crate) use overrides::is_below;
 #[doc(hidden)]
 pub use questions::question_about;
 pub use verdict::{Cause, FirstQuestion, Robustness, SecondHalf, Verdict};
@@ -31,7 +30,7 @@ use crate::runs::{Pool, in_order};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::sensitivity::{correlations, ranks};
 use folkmoot_base::stats::{Kind, Paired, paired};
-use folkmoot_model::metrics::{LATE_VALUE_ID, Unit};
+use folkmoot_model::metrics::{LATE_VALUE_ID, OVERDUE_SHARE, REQUEST_WAIT, Unit};
 use folkmoot_model::scenario::{Problems, Scenario};
 use span::Position;
 use std::ops::Range;
@@ -83,7 +82,8 @@ impl Threshold {
             (Some(row), ..) => row.threshold(paid_in),
             (_, "drained_share" | "net_loss_share", _) => Criterion::Taken.threshold(1.0),
             (_, id, _) if id.starts_with("delay_median") => Criterion::Wait.threshold(0.0),
-            (_, "scope_wait_days", _) => Criterion::Wait.threshold(0.0),
+            (_, "scope_wait_days" | REQUEST_WAIT, _) => Criterion::Wait.threshold(0.0),
+            (_, OVERDUE_SHARE, _) => Criterion::Open.threshold(0.0),
             // These are shares of all requests, and not of the weak or the good ones alone.
             (_, "scope_weak_passed_share" | "scope_good_refused_share", _) => 0.02,
             (.., Unit::Share | Unit::YesNo) => 0.05,
@@ -177,6 +177,7 @@ pub struct Worlds {
     refusal: Option<String>,
     /// The worlds that no dial brings into agreement with the facts; `None` without facts.
     n_against_facts: Option<usize>,
+    has_differing_fact: bool,
 }
 
 /// What became of a set of assumptions.
@@ -199,14 +200,26 @@ pub struct Coverage {
     /// was applied. Not serialised then.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub n_against_facts: Option<usize>,
+    /// Whether a fact was not applied, because the scenario differs from it as it is stated.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub has_differing_fact: bool,
 }
 
 impl Coverage {
-    /// Says how many sets agree with the facts; `None` if no fact was applied.
+    /// Says how many sets agree with the facts; `None` unless every fact was applied, or too few sets
+    /// are left.
     #[doc(hidden)]
     pub fn describe_agreement(&self) -> Option<String> {
         let n_all = self.n_sets + self.n_against_facts?;
-        let too_few = if 2 * self.n_sets < n_all { ": too few for a verdict" } else { "" };
+        let are_too_few = 2 * self.n_sets < n_all;
+        if self.has_differing_fact {
+            return are_too_few.then(|| {
+                "Your minutes leave too few sets of assumptions for a verdict.".to_owned()
+            });
+        }
+
+        let too_few = if are_too_few { ": too few for a verdict" } else { "" };
         Some(format!(
             "{} of {n_all} sets of assumptions agree with your minutes{too_few}.",
             self.n_sets
@@ -259,7 +272,8 @@ impl Checker<'_> {
         }
 
         let n_against_facts = facts.is_some().then_some(n_against_facts);
-        Ok(Worlds { ranges, size, runs, refusal, n_against_facts })
+        let has_differing_fact = facts.is_some_and(|it| it.has_differing_fact);
+        Ok(Worlds { ranges, size, runs, refusal, n_against_facts, has_differing_fact })
     }
 
     /// Runs every rule set under one set of assumptions, matched to the facts if there are any.
@@ -304,6 +318,7 @@ impl Worlds {
             n_sets: self.runs.len(),
             warning,
             n_against_facts: self.n_against_facts,
+            has_differing_fact: self.has_differing_fact,
         }
     }
 

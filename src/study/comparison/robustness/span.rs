@@ -1,34 +1,10 @@
 //! Moves a number of a scenario within its range.
 
+use crate::stated_ranges::{Dimension, magnitude};
 use folkmoot_base::format;
 use folkmoot_base::math::{exp, ln};
-use folkmoot_base::written::{Length, Rate, ratio_of};
+use folkmoot_base::written::Length;
 use folkmoot_model::scenario::Parameter;
-
-/// What a number measures.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Dimension {
-    Plain,
-    /// From 0 to 1.
-    Share,
-    PerDay,
-    Days,
-}
-
-/// Reads a value as a scenario writes it.
-pub(super) fn magnitude(value: &toml::Value) -> Option<(f64, Dimension)> {
-    let text = match value {
-        toml::Value::Integer(number) => return Some((*number as f64, Dimension::Plain)),
-        toml::Value::Float(number) => {
-            return number.is_finite().then_some((*number, Dimension::Plain));
-        }
-        other => other.as_str()?,
-    };
-    let share = ratio_of(text).map(|it| (it.value(), Dimension::Share));
-    share
-        .or_else(|| Some((Rate::parse(text)?.per_day(), Dimension::PerDay)))
-        .or_else(|| Some((Length::parse(text)?.in_days(), Dimension::Days)))
-}
 
 /// Returns the magnitude of a parameter.
 pub(super) fn magnitude_of(parameter: &Parameter) -> Option<(f64, Dimension)> {

@@ -6,6 +6,7 @@ use super::priority::Priorities;
 use super::trials::Trials;
 use crate::comparison::credit::{Evidence, NoCredit};
 use crate::comparison::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
+use crate::comparison::end_of_run;
 use crate::comparison::{LEVEL, bounds, significant_increase};
 use crate::quantity::failures::hardly_ever_has_quorum;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
@@ -72,7 +73,16 @@ impl Trials {
     ) -> Shortlist {
         let holds =
             |row: Criterion, pair| self.is_for_pages(row) && self.may_claim(row.metric_id(), pair);
-        eliminate(priorities, values, self.fundings(), counts, &holds)
+        let counts = |row, [of, than]: [usize; 2], gap| {
+            counts(row, [of, than], gap) && !self.is_end_effect(row, [than, of])
+        };
+        eliminate(priorities, values, self.fundings(), &counts, &holds)
+    }
+
+    /// Returns whether only the end of the run explains a lead of the first rule set.
+    fn is_end_effect(&self, row: Criterion, pair: [usize; 2]) -> bool {
+        self.measures.has_long_cycle
+            && end_of_run::explains_lead(row, pair.map(|set| &self.samples[set]))
     }
 
     /// Applies the criteria as if every difference above its threshold were significant.
@@ -179,7 +189,13 @@ impl Trials {
     /// Returns why a lead of the first rule set over the second would earn no credit; `None` if it
     /// would.
     pub fn no_credit(&self, row: Criterion, pair: [usize; 2]) -> Option<NoCredit> {
-        let is_behind = |row, pair| self.is_behind(row, pair);
+        if self.is_behind(row, [pair[1], pair[0]]) && self.is_end_effect(row, pair) {
+            return Some(NoCredit::EndOfRun);
+        }
+
+        let is_behind = |row, [of, than]: [usize; 2]| {
+            self.is_behind(row, [of, than]) && !self.is_end_effect(row, [than, of])
+        };
         let mean = |set, row| self.typical(set, row);
         Evidence { is_behind: &is_behind, mean: &mean, fundings: self.fundings() }
             .no_credit(Some(row), pair)

@@ -7,6 +7,7 @@ use crate::comparison::authority::Authority;
 use crate::comparison::compare::evidence_metrics;
 use crate::comparison::credit::Funding;
 use crate::comparison::criterion::{Criterion, EVERY_CRITERION};
+use crate::comparison::end_of_run;
 use crate::comparison::robustness::with_late_value;
 use crate::comparison::view::{finding_metrics, honest_rule_sets};
 use crate::quantity::{Quantity, Role, moves_money, scope_metrics};
@@ -18,7 +19,7 @@ use folkmoot_base::text::snake_case;
 use folkmoot_model::attack;
 use folkmoot_model::metrics::is_formal_power;
 use folkmoot_model::metrics::{
-    BEGAN_DAY_OF, LATE_VALUE_ID, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, PowerBalance, waits_by_kind,
+    BEGAN_DAY_OF, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, PowerBalance, waits_by_kind,
 };
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeSet;
@@ -53,6 +54,8 @@ pub(crate) struct Measures {
     pub is_wait_named: bool,
     /// Whether the wait over all kinds has a meaning: they move money, or there is only one.
     pub pools_waits: bool,
+    /// Whether the end of a run can explain a lead.
+    pub has_long_cycle: bool,
     /// Whether only [`THEFT_METRICS`] come from runs with the attack, and all others from honest ones.
     keeps_thefts_apart: bool,
     /// Whether the attack does nothing but steal, and the rules have a meaning without it.
@@ -104,7 +107,9 @@ impl<'a> TrialRunner<'a> {
             of_findings: finding_metrics(&Vec::from_iter(rule_sets)),
             has_honest_block: false,
             is_wait_named,
-            pools_waits: role(Criterion::WaitByMoney.id()) == Role::Headline || !is_wait_named,
+            pools_waits: role(Criterion::WaitByMoney.finding_id()) == Role::Headline
+                || !is_wait_named,
+            has_long_cycle: rule_sets.iter().any(end_of_run::has_long_cycle),
             keeps_thefts_apart: false,
             is_theft: roles.contains(&attack::Role::Theft)
                 && !roles.contains(&attack::Role::Nuisance)
@@ -237,7 +242,8 @@ impl<'a> TrialRunner<'a> {
         let common = EVERY_CRITERION
             .map(Criterion::metric_id)
             .into_iter()
-            .chain([PAID_IN_METRIC, MONEY_RUNS_OUT_MONTH, MONEY_GAP_SHARE, LATE_VALUE_ID])
+            .chain([PAID_IN_METRIC, MONEY_RUNS_OUT_MONTH, MONEY_GAP_SHARE])
+            .chain(end_of_run::METRICS)
             .chain(CONTROL_METRICS);
         let mut metrics: Vec<String> = common
             .chain(self.measures.waits.iter().chain(&self.measures.of_scope).map(String::as_str))

@@ -52,6 +52,11 @@ impl<'s> Thefts<'s> {
         attack_of(&self.found[set].holes, row)
     }
 
+    /// Returns the most money that is at stake under any rule set.
+    fn at_stake(&self) -> f64 {
+        self.found.iter().map(|it| it.at_stake).fold(0.0, f64::max)
+    }
+
     fn words(&self) -> Wording<'_> {
         Wording { scenario: &self.scenarios[0], terms: &self.terms }
     }
@@ -71,7 +76,7 @@ impl<'s> Thefts<'s> {
         let [before, after] = [one, other].map(|it| it.map_or(&nothing, |it| &it.taken_by_run));
         let scenarios = pair.map(|set| &self.scenarios[set]);
         let paired = paired(before, after, LEVEL)?;
-        let finding = Finding::new("money_diverted", &scenarios, paired, self.found[0].funds);
+        let finding = Finding::new("money_diverted", &scenarios, paired, self.at_stake());
         let threshold = finding.threshold.max(MIN_DIFFERENCE * paired.a.max(paired.b));
         Some(Finding { attack: None, threshold, ..finding })
     }
@@ -130,7 +135,7 @@ impl<'s> Thefts<'s> {
         format!(
             "The most that a few plain plans took, of {} at stake; others may take more. This covers approvals only, \
              not cash, cards or access to the bank.",
-            self.words().approx(self.found[0].funds)
+            self.words().approx(self.at_stake())
         )
     }
 }

@@ -214,14 +214,39 @@ pub(crate) const OF_AUTHORITY: &[Definition] = &[
         COUNT,
         "Honest requests after the warm-up, in all runs with nobody dishonest.",
     ),
-    statistic("requests_per_year", ["per year", "0 and up"], "Their number in a year of one run."),
+    statistic(
+        "requests_per_year",
+        ["per year", "0 and up"],
+        "Their number in a year. This and the following columns count those that had time for their route, in whole cycles of the calendar.",
+    ),
     statistic("money_per_year", MONEY, "The money that they ask for in a year."),
     statistic(
         "wait_days",
         DAYS_UNIT_RANGE,
         "Their mean time to a decision; an open request counts with its time so far.",
     ),
-    statistic("refused_share", SHARE, "Share of them that was rejected, lapsed or was withdrawn."),
+    statistic(
+        "refused_share",
+        SHARE,
+        "Share of the decided ones that was rejected, lapsed or was withdrawn.",
+    ),
+    statistic("decided_per_year", ["per year", "0 and up"], "Those that are decided, in a year."),
+    statistic(
+        "rejected_share",
+        SHARE,
+        "Share of these that was turned down or withdrawn, although it could have been paid.",
+    ),
+    statistic("lapsed_share", SHARE, "Share of these that missed a quorum or ran out of time."),
+    statistic(
+        "no_money_share",
+        SHARE,
+        "Share of these that was approved but not funded, or turned down when it could not be paid.",
+    ),
+    statistic(
+        "counted_days",
+        DAYS_UNIT_RANGE,
+        "The requests of so many days after the warm-up are counted.",
+    ),
 ];
 
 /// The say by seat, as means over the honest runs.

@@ -57,7 +57,7 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
                 why: "no decision in any run",
             };
             interval_rows::draw(canvas, room, &waits, &across);
-            let note = "good requests rejected, by their money";
+            let note = "good requests not approved, by their money";
             let room = add_heading(canvas, rows[1], "What goes wrong?", note);
             error_rates::draw(canvas, Frame { left: room.left + Y_MARGIN, ..room }, story);
             let room = add_heading(canvas, rows[2], "How much is waiting?", "requests open");

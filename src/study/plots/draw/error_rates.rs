@@ -53,7 +53,7 @@ pub(crate) fn draw(canvas: &mut Canvas, frame: Frame, story: &Story) {
     draw_mean_cross(canvas, harm, good, at);
     let lines = [
         format!("{} of harmful requests passed", Notation::PERCENT.words(harm)),
-        format!("{} of good requests rejected", Notation::PERCENT.words(good)),
+        format!("{} of good requests not approved", Notation::PERCENT.words(good)),
     ];
     let dots: Vec<(f64, f64)> = pairs.iter().map(|&(harm, good)| at(harm, good)).collect();
     draw_corner_label(canvas, frame, &lines, &dots);

@@ -14,7 +14,7 @@ use super::over_time::{TimeAxes, empty_reason, last_day};
 use super::panel::{self, add_heading};
 use super::scenario_page::Page;
 use super::style::{
-    AMBER, BLACK, GREEN, LineStyle, ORANGE, PALE, PURPLE, SKY, TEAL, THICK, THIN, WHITE,
+    AMBER, BLACK, GREEN, GREY, LineStyle, ORANGE, PALE, PURPLE, SKY, TEAL, THICK, THIN, WHITE,
 };
 use super::{Story, titles};
 use crate::folder::Date;
@@ -33,6 +33,8 @@ const STACKED_AREAS: [(&str, &str, LineStyle); 5] = [
     ("money_diverted", "stolen", LineStyle { ink: AMBER, dash: &[] }),
     ("money_withdrawn", "taken by leavers", LineStyle { ink: ORANGE, dash: &[] }),
 ];
+const COSTS_AREA: (&str, &str, LineStyle) =
+    ("costs_paid", "fixed costs", LineStyle { ink: GREY, dash: &[] });
 const AUDITS_AREA: (&str, &str, LineStyle) =
     ("control_cost", "paid for audits", LineStyle { ink: PURPLE, dash: &[] });
 const LOST_AREA: (&str, &str, LineStyle) =
@@ -95,7 +97,7 @@ fn stacked_series(story: &Story) -> Vec<MoneySeries> {
         values_by_date: story.series(id).to_vec(),
     };
     let is_used = |id: &str| titles::last_mean(story, id) > Some(0.0);
-    let optional = [AUDITS_AREA, LOST_AREA].into_iter().filter(|(id, ..)| is_used(id));
+    let optional = [COSTS_AREA, AUDITS_AREA, LOST_AREA].into_iter().filter(|(id, ..)| is_used(id));
     let area = |spec: (&str, _, _)| {
         let mut area = series(spec);
         if spec.0 == "money_diverted" && is_used(RECOVERED_METRIC) {

@@ -218,8 +218,7 @@ fn label_lines(points: &[Point]) -> Vec<Vec<(String, Font)>> {
         STRONG,
     );
     let lines = |(point, name): (&Point, String)| {
-        let wait =
-            point.set.mean("wait_by_money_days").or(point.set.mean(RuleSetSummary::WAIT)).map(days);
+        let wait = RuleSetSummary::WAITS.iter().find_map(|id| point.set.mean(id)).map(days);
         let group = point.set.power.strongest().and_then(|group| {
             Some(format!(
                 "top group: {} {}",

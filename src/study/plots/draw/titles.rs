@@ -7,6 +7,7 @@ use crate::quantity::Quantity;
 use crate::quantity::duration_words;
 use folkmoot_base::format::{short, with_currency};
 use folkmoot_base::text::verb_ending_after;
+use folkmoot_model::metrics::REQUEST_WAIT;
 
 /// The last mean of a metric that has dates.
 pub(crate) fn last_mean(story: &Story, id: &str) -> Option<f64> {
@@ -24,10 +25,15 @@ fn level(story: &Story, id: &str) -> Option<String> {
     Some(Quantity::of(id, story.scenario).level(story.summary(id)?.mean, None))
 }
 
+/// Formats the wait. Older folders have only that within the run.
+fn wait(story: &Story) -> Option<String> {
+    level(story, REQUEST_WAIT).or_else(|| level(story, "wait_by_money_days"))
+}
+
 /// How much gets done, and how long a request waits.
 pub(crate) fn throughput(story: &Story) -> Option<String> {
     let time = duration_words(story.days());
-    let wait = level(story, "wait_by_money_days")?;
+    let wait = wait(story)?;
     let done = if story.summary("money_spent").is_some_and(|spent| spent.mean > 0.0) {
         format!("{} is spent on work in {time}", level(story, "money_spent")?)
     } else {
@@ -36,14 +42,13 @@ pub(crate) fn throughput(story: &Story) -> Option<String> {
     Some(format!("{done}, and the wait for a decision is {wait}"))
 }
 
-/// The wait, and the good requests that are rejected. How many requests are bad is assumed, so the
+/// The wait, and the good requests that are not approved. How many requests are bad is assumed, so the
 /// share of them that passes makes no title.
 pub(crate) fn errors(story: &Story) -> Option<String> {
-    let [wait, rejected] =
-        ["wait_by_money_days", "good_blocked_by_money_share"].map(|id| level(story, id));
     Some(format!(
-        "The wait for a decision is {}, and {} of good requests are rejected",
-        wait?, rejected?
+        "The wait for a decision is {}, and {} of good requests are not approved",
+        wait(story)?,
+        level(story, "good_blocked_by_money_share")?
     ))
 }
 

@@ -77,7 +77,7 @@ impl Wording<'_> {
             scenario.names.get("organisation").cloned().unwrap_or_else(|| scenario.display_name());
         let time = duration_words(scenario.clock.days(scenario.horizon));
         let stake = match self.terms.goal {
-            Goal::Money | Goal::Harm => format!("{} at stake", self.approx(found.funds)),
+            Goal::Money | Goal::Harm => format!("{} at stake", self.approx(found.at_stake)),
             Goal::Control => "who can control the decisions".to_owned(),
             Goal::Standstill => "who can halt the work".to_owned(),
         };
@@ -186,7 +186,7 @@ impl Wording<'_> {
             }
         };
 
-        if attack.lost_income >= MIN_LOST_INCOME * found.funds {
+        if attack.lost_income >= MIN_LOST_INCOME * found.at_stake {
             let lost = self.approx(attack.lost_income);
             text += &format!(
                 " A further {lost} is never paid in, because members or funders then leave."

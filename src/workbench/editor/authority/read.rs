@@ -312,10 +312,10 @@ impl Reader<'_> {
 
         let facts = self.side.scenario.facts.iter().find(|(key, _)| key == key_of(&kind.row.path));
         let yearly = match facts {
-            Some((_, facts)) => {
+            Some((_, facts)) if !facts.decided_is_guess => {
                 format::trimmed(365.0 * f64::from(facts.decided) / facts.over.in_days(), 1)
             }
-            None => {
+            _ => {
                 let n: f64 = kind.streams.iter().map(|stream| stream.requests_a_year).sum();
                 format!("{GUESS}{}", format::trimmed(n, usize::from(n < 3.0)))
             }

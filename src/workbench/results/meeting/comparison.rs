@@ -68,6 +68,12 @@ impl<'s> Comparison<'s> {
         self.estimate(side, |course| course.spent).map_or(NO_VALUE.to_owned(), text)
     }
 
+    /// Formats what is paid on dishonest requests; `None` if nothing is.
+    pub(crate) fn dishonest_text(&self, side: usize) -> Option<String> {
+        let (mean, half) = self.estimate(side, |it| it.spent.and(Some(it.dishonest.major())))?;
+        (mean > 0.0).then(|| money(&self.scenarios[side].currency, mean, half))
+    }
+
     pub(crate) fn paid_in_text(&self) -> String {
         let paid_in = self.trials.paid_in(0);
         money(&self.scenarios[0].currency, paid_in, paid_in / 2_000.0)

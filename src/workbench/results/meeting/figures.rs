@@ -64,6 +64,10 @@ impl Look<'_> {
             Some(event) => format!("{} without the {}", event.spent_text(0), self.event_noun()),
             None => format!("of {} paid in", found.paid_in_text()),
         };
+        let dishonest = found.dishonest_text(self.n_sides() - 1);
+        let note = dishonest
+            .map_or(note.clone(), |sum| format!("{note}; {sum} more on dishonest requests"));
+
         let side =
             |side| (found.estimate(side, |it| it.spent).map(|it| it.0), found.spent_text(side));
         Figure::new("money_spent", "Spent on work", (0..self.n_sides()).map(side).collect(), note)
@@ -87,7 +91,7 @@ impl Look<'_> {
             row != Criterion::Value
                 && event
                     .findings
-                    .get(row.id())
+                    .get(row.finding_id())
                     .is_some_and(|it| it.counts() && it.is_gain() == Some(false))
         });
         let before =
@@ -95,7 +99,7 @@ impl Look<'_> {
 
         // A figure of the proposal is about the requests that it concerns.
         let finding = finding_on(&found.findings, row);
-        if let Some(it) = finding.filter(|it| found.differs && it.quantity.id != row.id()) {
+        if let Some(it) = finding.filter(|it| found.differs && it.quantity.id != row.finding_id()) {
             let means = [it.paired.a, it.paired.b].map(Some);
             let sides = means.into_iter().zip(it.levels()).collect();
             let figure = Figure::new(
@@ -112,11 +116,17 @@ impl Look<'_> {
         let unit = if row == Criterion::Value {
             "the present rules = 100"
         } else {
-            found.trials.quantity(row, found.scenarios[1]).note
+            finding_note(found, row)
         };
         let note = unit.to_owned() + &before.unwrap_or_default();
         let verdict =
             found.differs.then(|| finding.map_or_else(String::new, |it| found.verdict(it)));
         Figure { verdict, ..Figure::new(row.id(), label_of(row), sides.collect(), note) }
     }
+}
+
+/// Returns the small print of the figure that stands for a criterion.
+fn finding_note(found: &super::Comparison, row: Criterion) -> &'static str {
+    let shown = found.findings.get(row.finding_id());
+    shown.map_or_else(|| found.trials.quantity(row, found.scenarios[1]).note, |it| it.quantity.note)
 }

@@ -132,9 +132,12 @@ fn caption(look: &Look) -> String {
     let withdrawals = is_noticeable
         .then(|| format!(" Funders who leave take back {}.", amount(|it| it.withdrawn)));
     format!(
-        "At the end{}, on average: {} spent, {} promised, {} left.{}",
+        "At the end{}, on average: {} spent, {}{} promised, {} left.{}",
         if found.differs { ", with the amendment" } else { "" },
         found.spent_text(last),
+        found
+            .dishonest_text(last)
+            .map_or_else(String::new, |sum| format!("{sum} paid on dishonest requests, ")),
         amount(|it| it.promised),
         amount(|it| it.left),
         withdrawals.unwrap_or_default()

@@ -74,6 +74,7 @@ fn stated(rate: &facts::Rate, scenario: &Scenario) -> Option<f64> {
     let per_day = match rate.path.as_str() {
         "passed" => return facts.passed.map(|share| share.value()),
         "objected" => return facts.objected.map(|share| share.value()),
+        "decided" if facts.decided_is_guess => return None,
         "decided" => f64::from(facts.decided) / facts.over.in_days(),
         path => facts.special_meetings.get(key_of(path))?.per_day(),
     };

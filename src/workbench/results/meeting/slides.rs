@@ -162,10 +162,7 @@ fn in_plain_words(finding: &Finding) -> String {
         }
         Some(Criterion::Harmful) => format!("{more} harmful requests {may}get through"),
         Some(Criterion::Stopped | Criterion::StoppedByMoney) => {
-            format!(
-                "{more} good requests {} rejected",
-                if is_firm(finding) { "are" } else { "may be" }
-            )
+            format!("{more} good requests {may}fail")
         }
         Some(Criterion::Left) => format!("{more} funders {may}leave"),
         Some(Criterion::Quorum) => format!("{more} meetings {may}miss their quorum"),
@@ -188,7 +185,9 @@ impl Look<'_> {
         let title = if rows.iter().any(|row| row.say[0].bar > 0.0) { title + scope } else { title };
         let level = |finding: &Finding| Figure {
             label: match row_of(finding) {
-                Some(row @ Criterion::WaitByMoney) => row.label().to_owned(),
+                Some(row @ Criterion::WaitByMoney) => {
+                    crate::results::findings::label_of(row).to_owned()
+                }
                 _ => capital(&finding.quantity.label),
             },
             text: finding.levels()[0].clone(),

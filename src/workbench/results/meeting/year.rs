@@ -97,6 +97,7 @@ fn outcome(request: &Request) -> (&'static str, &'static str) {
     match request.fate.outcome {
         None => ("open", "It is not decided by the end."),
         Some(Outcome::Executed) => ("paid", "The answer is yes."),
+        Some(Outcome::Lapsed) => ("rejected", "It lapses: too few answer in time."),
         Some(outcome) if outcome == Outcome::Unfunded || request.cost > request.money_left => {
             ("unaffordable", "The answer is no: there is no money for it.")
         }

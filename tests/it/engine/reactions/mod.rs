@@ -1,11 +1,15 @@
 //! Reactions to theft, what counts as work, calendars and limits. Each effect has a control, in
 //! which it vanishes.
 
+mod binding_rights;
 mod calendars;
 mod clauses;
+mod counted_requests;
 mod direction;
+mod large_elections;
 mod limits;
 mod searches;
+mod signing;
 mod theft;
 mod value;
 

@@ -109,7 +109,7 @@ fn a_grant_that_is_spent_by_the_last_day_is_no_standstill() {
 
 #[test]
 fn the_shortfall_is_what_the_largest_funder_can_take_along_or_withhold() {
-    let exit = ("exit", r#"{ takes = "own_uncommitted" }"#);
+    let exit = ("exit", r#"{ takes = "own_uncommitted", notice = { length = "0 days" } }"#);
     let tranches = ("people.large.tranches", r#"{ count = 4, every = "7 days" }"#);
     // Nearly all the money is planned for, so the shortfall is about a share of what is paid in.
     for (edits, expected) in [

@@ -1,6 +1,7 @@
 //! Known facts: what reports say is assumed, and `fit` of a scenario.
 
 mod fitting;
+mod stated;
 mod verdicts;
 mod watched_runs;
 
@@ -101,7 +102,11 @@ fn the_simulated_facts_are_those_of_the_table_of_stages() {
     let checks = &report["habits"]["facts"];
 
     let objected = count("stopped") / (count("stopped") + count("passed"));
-    assert!((simulated(checks, "objected") - objected).abs() < 1e-9, "{objected} {checks}");
+    let of_all = report["metrics"]["objected_share_prize"]["mean"].as_f64().unwrap();
+    // The facts leave out the last weeks of a run.
+    for share in [simulated(checks, "objected"), of_all] {
+        assert!((share - objected).abs() < 0.015, "{objected} {share}");
+    }
     assert!((simulated(checks, "turnout") - 0.8).abs() < 0.05, "{checks}");
 }
 

@@ -8,7 +8,7 @@ use folkmoot::scenario::Scenario;
 use folkmoot_study::facts::{Counter, Habits, WatchedRuns};
 use std::sync::atomic::AtomicBool;
 
-/// Its facts ask for 35 replicates, however many the user wants.
+/// Its facts ask for 37 replicates, however many the user wants.
 const WITH_FACTS: &str = "tests/releases/1a26fae0/small.toml";
 
 /// Runs a scenario into the place's folder, which may hold its first replicates already.
@@ -40,8 +40,8 @@ fn enough_watched_runs_give_the_habits_without_a_further_run() {
     let scenario = load(WITH_FACTS, &[]);
     let expected = habits(&scenario, &WatchedRuns::default(), true).expect("it may simulate");
 
-    assert_eq!(habits(&scenario, &run(&Place::new(), &scenario, 35), false), Some(expected));
-    assert_eq!(habits(&scenario, &run(&Place::new(), &scenario, 34), false), None);
+    assert_eq!(habits(&scenario, &run(&Place::new(), &scenario, 37), false), Some(expected));
+    assert_eq!(habits(&scenario, &run(&Place::new(), &scenario, 36), false), None);
 }
 
 #[test]

@@ -7,7 +7,7 @@ import { attempt, change, state } from './store.js'
 
 const YEAR_MS = 20_000
 const STEP_MS = 100
-const KINDS = [['paid', 'accepted'], ['rejected', 'rejected'], ['unaffordable', 'no money for it']]
+const KINDS = [['paid', 'accepted'], ['rejected', 'not approved'], ['unaffordable', 'no money for it']]
 
 let timer = 0
 

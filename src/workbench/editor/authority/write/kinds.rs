@@ -137,11 +137,23 @@ impl Writer<'_> {
         }
 
         let facts = join("facts", key_of(&row.path));
-        if is_guess {
+        let mut keys = self.tree.at(&facts).map_or(&[][..], Tree::entries).iter();
+        let has_rates = keys.any(|(key, _)| {
+            !["over", "decided", "decided_is_guess", "fitted"].contains(&key.as_str())
+        });
+        if is_guess && !has_rates {
             self.remove(&facts);
             self.remove_if_empty("facts");
+            return Ok(());
+        }
+
+        // A rate that was typed stays, even if the count beside it becomes a guess.
+        self.state_count(&facts, wanted);
+        let mark = format!("{facts}.decided_is_guess");
+        if is_guess {
+            self.set(&mark, "true");
         } else {
-            self.state_count(&facts, wanted);
+            self.remove(&mark);
         }
         Ok(())
     }

@@ -1,4 +1,4 @@
-//! Audits the table of who decides what: single edits of nine organisations must mark what they
+//! Audits the table of who decides what: single edits of ten organisations must mark what they
 //! change and nothing else, and its figures must be those of the traces.
 
 use super::reading::screen_faults;
@@ -117,18 +117,25 @@ fn titles_and_names_are_no_differences() {
     assert_eq!(faults, ["nothing is marked"]);
 }
 
-/// Returns the requests, the days waited and the refusals of a row in some traces.
-fn count_in(traces: &[Vec<Value>], row: &crate::support::Row, last_day: f64) -> [f64; 3] {
+/// Returns the requests, the days waited, the refusals and the decisions of a row in some traces.
+/// Only requests that were made before the day `until` count.
+fn count_in(
+    traces: &[Vec<Value>],
+    row: &crate::support::Row,
+    until: f64,
+    last_day: f64,
+) -> [f64; 4] {
     let limit = |column: &str, none: f64| row[column].parse().unwrap_or(none);
     let is_in_row = |event: &&Value| {
         let cost = number(&event["cost"]);
         event["event"] == "submitted"
             && event["kind"] == row["kind"].as_str()
+            && number(&event["day"]) < until
             && cost > limit("cost_above", -1.0)
             && cost <= limit("cost_at_most", f64::MAX)
     };
 
-    let mut sums = [0.0; 3];
+    let mut sums = [0.0; 4];
     for events in traces {
         for request in events.iter().filter(is_in_row) {
             let is_end =
@@ -139,14 +146,22 @@ fn count_in(traces: &[Vec<Value>], row: &crate::support::Row, last_day: f64) -> 
             sums[0] += 1.0;
             sums[1] += end.map_or(last_day, |it| number(&it["day"])) - number(&request["day"]);
             sums[2] += f64::from(end.is_some_and(is_refused));
+            sums[3] += f64::from(end.is_some());
         }
     }
     sums
 }
 
 fn figure_faults(traces: &[Vec<Value>], row: &crate::support::Row, last_day: f64) -> Vec<String> {
-    let [n, days, n_refused] = count_in(traces, row, last_day);
-    let counted = [("n_requests", n), ("wait_days", days / n), ("refused_share", n_refused / n)];
+    let until = row["counted_days"].parse().unwrap_or(last_day);
+    let [n_all, ..] = count_in(traces, row, last_day, last_day);
+    let [n, days, n_refused, n_decided] = count_in(traces, row, until, last_day);
+    let counted = [
+        ("n_requests", n_all),
+        ("requests_per_year", n / traces.len() as f64 * 365.0 / until),
+        ("wait_days", days / n),
+        ("refused_share", n_refused / n_decided),
+    ];
     let fault = |(column, value): (&str, f64)| {
         let stated: f64 = row[column].parse().ok()?;
         ((stated - value).abs() > 1e-6)

@@ -1,5 +1,5 @@
 //! An auditor of advice. It shares no logic with what it checks: it reads the program's text, JSON and
-//! SVG for seven organisations, and for changes of them that must not matter.
+//! SVG for eight organisations, and for changes of them that must not matter.
 
 mod authority;
 mod changes;
@@ -7,6 +7,7 @@ mod edits;
 mod one_answer;
 mod reading;
 mod shapes;
+mod stated_figures;
 mod stress;
 
 use crate::engine::random;

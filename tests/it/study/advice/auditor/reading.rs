@@ -18,7 +18,8 @@ pub fn screen_faults(text: &str) -> Vec<String> {
 pub fn prose_faults(text: &str) -> Vec<String> {
     let ids = text
         .split_whitespace()
-        .filter(|word| word.contains('_'))
+        // A table's header is there to be typed, so it has the name that the file uses.
+        .filter(|word| word.contains('_') && !word.starts_with("[facts."))
         .map(|word| format!("an id: {word}"));
     let phrases = [": none", "too close to call", " is safe", "NaN"]
         .into_iter()

@@ -1,4 +1,4 @@
-//! Seven organisations of different shapes, each with an amendment whose effect is known.
+//! Eight organisations of different shapes, each with an amendment whose effect is known.
 
 use toml::{Table, Value};
 
@@ -14,7 +14,7 @@ pub struct Shape {
 /// The title of every amended rule set.
 pub const AMENDED: &str = "Amended";
 
-pub const SHAPES: [Shape; 7] = [
+pub const SHAPES: [Shape; 8] = [
     Shape {
         name: "grant_fund",
         text: include_str!("../../../../../scenarios/parts/grant_fund.toml"),
@@ -56,6 +56,12 @@ pub const SHAPES: [Shape; 7] = [
         text: include_str!("../../../../../scenarios/partnership.toml"),
         amendment: [r#"window     = "72 hours""#, r#"window     = "30 days""#],
         kind: "operational",
+    },
+    Shape {
+        name: "yearly_round",
+        text: include_str!("shapes/yearly_round.toml"),
+        amendment: [r#"["March"]"#, r#"["March", "June", "September", "December"]"#],
+        kind: "grant",
     },
 ];
 

@@ -32,6 +32,7 @@ fn weakness(shape: &Shape) -> (&'static str, &'static str, f64) {
         "charity" => (SMALL_LINES_ONLY, r#""kinds":["#, 0.11),
         "token_community" => (CHALLENGERS, "_weight", 0.5),
         "open_source" => ("--goal standstill", "obstruct", 0.5),
+        "yearly_round" => ("", r#""group":"trustees""#, 0.5),
         // The core team is the insiders' own group, or the body from which they recruit.
         _ => ("", r#":"core""#, 0.5),
     }

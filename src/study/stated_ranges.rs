@@ -1,11 +1,36 @@
 //! Reads a scenario's `[ranges]`.
 
-use super::span::{Dimension, magnitude};
 use crate::error::{Error, Refusal};
+use folkmoot_base::written::{Length, Rate, ratio_of};
 use folkmoot_model::scenario::Scenario;
 
+/// What a number measures.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Dimension {
+    Plain,
+    /// From 0 to 1.
+    Share,
+    PerDay,
+    Days,
+}
+
+/// Reads a value as a scenario writes it.
+pub(crate) fn magnitude(value: &toml::Value) -> Option<(f64, Dimension)> {
+    let text = match value {
+        toml::Value::Integer(number) => return Some((*number as f64, Dimension::Plain)),
+        toml::Value::Float(number) => {
+            return number.is_finite().then_some((*number, Dimension::Plain));
+        }
+        other => other.as_str()?,
+    };
+    let share = ratio_of(text).map(|it| (it.value(), Dimension::Share));
+    share
+        .or_else(|| Some((Rate::parse(text)?.per_day(), Dimension::PerDay)))
+        .or_else(|| Some((Length::parse(text)?.in_days(), Dimension::Days)))
+}
+
 /// One entry of the table.
-pub(super) struct Override {
+pub(crate) struct Override {
     /// A path, which covers all below it. `*` stands for any name.
     pub pattern: String,
     /// The ends as they are written, and their magnitudes; `None` for `"known"`.
@@ -59,6 +84,29 @@ impl Override {
             hint: hint.to_owned(),
         })
     }
+}
+
+/// Returns whether these entries let a value become another: nothing in it that is known changes, and
+/// no number moves further out of its range.
+pub(crate) fn allows(entries: &[Override], path: &str, [old, new]: [&toml::Value; 2]) -> bool {
+    let below = |word: &str, pair| allows(entries, &format!("{path}.{word}"), pair);
+    if let (Some(old), Some(new)) = (old.as_table(), new.as_table()) {
+        return old.iter().all(|(key, old)| new.get(key).is_none_or(|new| below(key, [old, new])));
+    }
+    if let (Some(old), Some(new)) = (old.as_array(), new.as_array()) {
+        return old
+            .iter()
+            .zip(new)
+            .enumerate()
+            .all(|(at, pair)| below(&at.to_string(), pair.into()));
+    }
+
+    let Some(entry) = entries.iter().find(|entry| entry.covers(path)) else { return true };
+    let Some(((before, _), (after, _))) = magnitude(old).zip(magnitude(new)) else {
+        return old == new || entry.ends.is_some();
+    };
+    let [low, high] = entry.ends.as_ref().map_or([before; 2], |[low, high]| [low.1, high.1]);
+    (low.min(before)..=high.max(before)).contains(&after)
 }
 
 /// Returns whether a path is the one of a pattern, or lies below it.

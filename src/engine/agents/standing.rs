@@ -1,0 +1,64 @@
+//! Who stands in an election of a large membership.
+//!
+//! Every voter weighs every candidate. If all of them stood, the time would grow with the square of
+//! the members, and no real ballot has thousands of names.
+
+use super::electing::Candidate;
+use crate::world::View;
+use folkmoot_base::units::{BodyId, GroupId};
+
+/// Up to so many eligible members, all of them stand.
+const MAX_WHOLE_FIELD: usize = 200;
+
+/// Of more, so many are drawn, or so many for each open seat if that is more.
+const N_DRAWN: usize = 100;
+const N_DRAWN_PER_SEAT: usize = 3;
+
+/// An eligible member.
+struct Entry {
+    candidate: Candidate,
+    group: GroupId,
+    is_insider: bool,
+    lot: u64,
+    stands: bool,
+}
+
+/// Draws the candidates, in a buffer that serves every election of a run.
+#[derive(Default)]
+pub(super) struct CandidateDraw(Vec<Entry>);
+
+impl CandidateDraw {
+    /// Keeps those of the eligible members who stand, in the order of their chairs.
+    pub(super) fn narrow(&mut self, view: View, body: BodyId, eligible: &mut Vec<Candidate>) {
+        if eligible.len() <= MAX_WHOLE_FIELD {
+            return;
+        }
+
+        let lot = view.lots_for_standing(body);
+        let entries = &mut self.0;
+        entries.clear();
+        entries.extend(eligible.drain(..).map(|candidate @ (_, party)| Entry {
+            candidate,
+            group: view.group(party),
+            is_insider: view.is_accomplice(party, party),
+            lot: lot(party),
+            stands: view.office_holders(body).any(|holder| holder == party),
+        }));
+
+        let n_seats = view.n_open_seats(body) as usize;
+        entries.sort_unstable_by_key(|it| (it.lot, it.candidate));
+        for entry in entries.iter_mut().take(N_DRAWN.max(N_DRAWN_PER_SEAT * n_seats)) {
+            entry.stands = true;
+        }
+
+        // However small, each group has a full slate, and so have the insiders in it.
+        entries.sort_unstable_by_key(|it| (it.group, it.is_insider, it.lot, it.candidate));
+        for camp in entries.chunk_by_mut(|a, b| (a.group, a.is_insider) == (b.group, b.is_insider))
+        {
+            camp.iter_mut().take(n_seats).for_each(|entry| entry.stands = true);
+        }
+
+        eligible.extend(entries.iter().filter(|it| it.stands).map(|it| it.candidate));
+        eligible.sort_unstable();
+    }
+}

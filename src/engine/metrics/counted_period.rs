@@ -1,0 +1,195 @@
+//! The part of a run whose requests reports count.
+//!
+//! A run begins with an empty queue and ends with a full one, and neither is a habit of the
+//! organisation. So a request counts by the day on which it was made: only if it had the time for
+//! its route, and only in whole cycles of the calendar.
+
+use crate::control::bands;
+use crate::scenario::{Dates, Kind, Meetings, Scenario, Schedule, Source};
+use folkmoot_base::rules::route::{Next, Stage};
+use folkmoot_base::units::{Tick, Ticks};
+
+const DAYS_PER_YEAR: f64 = 365.0;
+
+/// Dates are evenly spaced if no gap exceeds their mean by this factor. Months differ by less.
+const MAX_UNEVENNESS: f64 = 1.1;
+
+/// The days on which the counted requests of one kind are made.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct CountedPeriod {
+    start: Tick,
+    /// The first tick that is left out.
+    end: Tick,
+    /// The time after which meetings, windows and rounds repeat; one tick without any.
+    pub cycle_days: f64,
+    /// Whether the run has room for a whole cycle and its decisions.
+    pub is_whole: bool,
+}
+
+impl CountedPeriod {
+    /// Returns the period of each kind of decision.
+    pub fn of_kinds(scenario: &Scenario) -> Vec<CountedPeriod> {
+        (0..scenario.kinds.len()).map(|kind| CountedPeriod::of(scenario, kind)).collect()
+    }
+
+    /// Returns the period of the kind in this place. If no whole cycle fits, it has the requests that
+    /// had time, or else all.
+    pub fn of(scenario: &Scenario, kind: usize) -> CountedPeriod {
+        let whole_run = CountedPeriod::after_warm_up(scenario);
+        let start = whole_run.start;
+
+        let mut too_late = whole_run.end;
+        let mut cycle: f64 = 1.0;
+        for (.., rules) in scenario.all_versions() {
+            if let Some(timetable) = Timetable::of(rules, kind) {
+                too_late = too_late.min(timetable.first_tick_too_late());
+                cycle = cycle.max(timetable.cycle_ticks());
+            }
+        }
+
+        // A cycle need not be a whole number of ticks, so half a tick is allowed for rounding.
+        let n_cycles = ((f64::from(too_late.since(start).0) + 0.49) / cycle).floor();
+        let is_whole = n_cycles >= 1.0;
+        let end = if is_whole {
+            start + Ticks((n_cycles * cycle).round() as u32)
+        } else if too_late > start {
+            too_late
+        } else {
+            whole_run.end
+        };
+        CountedPeriod { start, end, cycle_days: cycle * scenario.clock.days_per_tick(), is_whole }
+    }
+
+    fn after_warm_up(scenario: &Scenario) -> CountedPeriod {
+        CountedPeriod {
+            start: Tick(0) + scenario.warm_up,
+            end: Tick(0) + scenario.horizon,
+            cycle_days: 0.0,
+            is_whole: true,
+        }
+    }
+
+    /// Returns whether a request that was made at this tick counts.
+    pub(super) fn contains(&self, submitted: Tick) -> bool {
+        (self.start..self.end).contains(&submitted)
+    }
+
+    /// Returns its length in years.
+    pub fn years(&self, scenario: &Scenario) -> f64 {
+        self.years_before(scenario, self.end)
+    }
+
+    /// Returns the length in years of the part of it that lies before a tick.
+    pub(super) fn years_before(&self, scenario: &Scenario, tick: Tick) -> f64 {
+        scenario.clock.days(self.end.min(tick).since(self.start)) / DAYS_PER_YEAR
+    }
+}
+
+/// When the honest requests of one kind come and can be decided, under one version of the rules.
+struct Timetable<'s> {
+    rules: &'s Scenario,
+    kind: &'s Kind,
+    sources: Vec<&'s Source>,
+}
+
+impl<'s> Timetable<'s> {
+    /// Returns `None` if no such request comes.
+    fn of(rules: &'s Scenario, kind: usize) -> Option<Timetable<'s>> {
+        let is_own = |it: &&Source| it.kind.idx() == kind && it.per_day > 0.0;
+        let sources: Vec<&Source> = rules.sources.iter().filter(is_own).collect();
+        (!sources.is_empty()).then_some(Timetable { rules, kind: &rules.kinds[kind], sources })
+    }
+
+    /// Returns the first tick on which a request can come that may still be open when the run ends.
+    fn first_tick_too_late(&self) -> Tick {
+        let horizon = Tick(0) + self.rules.horizon;
+        let mut too_late = horizon;
+
+        for band in bands(&self.kind.route) {
+            let applies = |it: &&Stage| it.guard.only_escalated || it.guard.holds(band.cost());
+            let stages: Vec<&Stage> = self.kind.route.iter().filter(applies).collect();
+
+            let mut in_time_before = Tick(0);
+            while in_time_before < too_late {
+                let middle = Tick(u32::midpoint(in_time_before.0, too_late.0));
+                if self.latest_end(&stages, middle) <= horizon {
+                    in_time_before = middle + Ticks(1);
+                } else {
+                    too_late = middle;
+                }
+            }
+        }
+
+        let next_requests = self.sources.iter().map(|it| next_date(it.dates.as_ref(), too_late));
+        next_requests.fold(horizon, Tick::min)
+    }
+
+    /// Returns the morning by which a request has left these stages, if it meets no queue and every
+    /// meeting has its quorum.
+    fn latest_end(&self, stages: &[&Stage], submitted: Tick) -> Tick {
+        let mut now = next_date(self.kind.windows.as_ref(), submitted);
+
+        for stage in stages.iter().filter(|stage| !stage.is_at_same_meeting) {
+            let longest = now + self.rules.max_stage_duration(stage);
+            let meetings =
+                self.calendars(stage).map(|it| it.next_regular(now + it.convening.notice));
+            let ways_on = [stage.on_pass, stage.on_block, stage.on_lapse];
+
+            let last_day = if ways_on.iter().any(|next| matches!(next, Next::Revise { .. })) {
+                longest
+            } else if stage.mechanism.is_joint() {
+                stage.mechanism.ends(now)
+            } else {
+                meetings.max().map_or(longest, |meeting| meeting.min(longest))
+            };
+            now = last_day + Ticks(1);
+        }
+        now
+    }
+
+    /// Returns the regular meetings for which a stage waits.
+    fn calendars(&self, stage: &Stage) -> impl Iterator<Item = &'s Meetings> {
+        self.sources.iter().filter_map(move |source| {
+            let body = stage.decider.body(source.own_body)?;
+            let meets = self.rules.bodies[body.idx()].meets.as_ref()?;
+
+            // Where a special meeting is certain to come sooner, the calendar sets no pace.
+            (stage.at_meeting && meets.longest_wait() >= meets.longest_interval()?).then_some(meets)
+        })
+    }
+
+    /// Returns the longest time after which any of its dates repeat, in ticks.
+    fn cycle_ticks(&self) -> f64 {
+        let arrivals = self.sources.iter().flat_map(|source| &source.dates);
+        let dates = self.kind.windows.iter().chain(arrivals);
+        let mut longest = dates.map(|it| self.cycle_of(it)).fold(0.0, f64::max);
+
+        for stage in &self.kind.route {
+            if stage.mechanism.is_joint() {
+                longest = longest.max(f64::from(stage.mechanism.clock().unwrap_or_default().0));
+            }
+            for meets in self.calendars(stage) {
+                longest = longest.max(match &meets.convening.schedule {
+                    Schedule::Calendar(dates) => self.cycle_of(dates),
+                    _ => f64::from(meets.every.0),
+                });
+            }
+        }
+        longest
+    }
+
+    /// Returns the ticks between evenly spaced dates, and otherwise those of a year.
+    fn cycle_of(&self, dates: &Dates) -> f64 {
+        let year = DAYS_PER_YEAR / self.rules.clock.days_per_tick();
+        let interval = f64::from(dates.mean_interval().0);
+        if f64::from(dates.longest_gap().0) > MAX_UNEVENNESS * interval {
+            return year;
+        }
+        year / (year / interval).round().max(1.0)
+    }
+}
+
+/// Returns the first of some dates from a tick on; without any, that tick.
+fn next_date(dates: Option<&Dates>, from: Tick) -> Tick {
+    dates.map_or(from, |it| u32::try_from(it.next(from.0.into())).map_or(Tick::NEVER, Tick))
+}

@@ -1,0 +1,126 @@
+//! Metrics that the start and the end of a run do not move: see [`super::CountedPeriod`].
+
+use super::quality::share_that;
+use super::{Better, History, Metric, Recorder, Topic, Unit, Value};
+use crate::control::flows::asks_for_money;
+use folkmoot_base::units::share_of;
+
+/// The id of the wait that screens and pages show.
+pub const REQUEST_WAIT: &str = "request_wait_days";
+/// The id of the number of requests that are decided in a year.
+pub const DECIDED_PER_YEAR: &str = "requests_decided_per_year";
+/// The id of the share of requests that stay open beyond the time of their route.
+pub const OVERDUE_SHARE: &str = "overdue_share";
+/// The id of the share of requests that fail for lack of money.
+pub const NO_MONEY_SHARE: &str = "no_money_share";
+/// The id by which a worker is asked for the value of the counted requests that were carried out.
+pub const APPROVED_VALUE_ID: &str = "approved value_per_year";
+
+const METRIC_DEFAULTS: Metric = Metric::with_defaults(
+    Topic::Speed,
+    "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
+);
+
+/// See the module.
+pub(super) const METRICS: &[Metric] = &[
+    Metric {
+        id: REQUEST_WAIT,
+        name: "wait for a decision",
+        unit: Unit::Days,
+        better: Better::Down,
+        definition: "Mean time from submission to decision of the counted requests, weighted by the money that they would \
+                     spend; by number if none asks for any. One that is still open counts with its wait so far.",
+        value: Value::OfRun(|r| mean_wait(r, &|_| true, asks_for_money(r.scenario))),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: DECIDED_PER_YEAR,
+        name: "requests decided a year",
+        unit: Unit::Count,
+        definition: "Counted requests that were decided, per year. They are the honest ones that had time for their route, in \
+                     whole cycles of the calendar.",
+        value: Value::OfRun(|r| {
+            Some(r.counted().filter(|it| it.outcome.is_some()).map(|it| r.per_year(it)).sum())
+        }),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: OVERDUE_SHARE,
+        name: "requests left undecided",
+        unit: Unit::Share,
+        definition: "Share of the counted requests that were still open at the end.",
+        value: Value::OfRun(|r| share_that(r.counted(), |it| it.outcome.is_none())),
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: NO_MONEY_SHARE,
+        name: "requests that find no money",
+        unit: Unit::Share,
+        better: Better::Down,
+        definition: "Share of the counted, decided requests that were approved but not funded, or were turned down when \
+                     they asked for all the money left or more.",
+        value: Value::OfRun(|r| {
+            share_that(r.counted().filter(|it| it.outcome.is_some()), History::found_no_money)
+        }),
+        ..Metric::with_defaults(
+            Topic::Health,
+            "SuperBenefit, Multi-Stakeholder Governance: resource flow",
+        )
+    },
+];
+
+/// Tells whether a lead in useful work is more than the end of the run. It is no column of any table.
+pub(super) const APPROVED_VALUE: Metric = Metric {
+    id: APPROVED_VALUE_ID,
+    name: "value of the counted requests that were carried out, per year",
+    better: Better::Up,
+    value: Value::OfRun(|r| {
+        let approved = r.counted().filter(|it| it.executed() && it.spending() > 0.0);
+        Some(approved.map(|it| it.delivered() * r.per_year(it)).sum())
+    }),
+    ..METRIC_DEFAULTS
+};
+
+/// Returns the mean wait of some of the counted requests, in days.
+pub(super) fn mean_wait(
+    record: &Recorder,
+    includes: &dyn Fn(&History) -> bool,
+    weighs_by_money: bool,
+) -> Option<f64> {
+    let mean = |weight_of: fn(&History) -> f64| {
+        let mut sum = 0.0;
+        let mut total_weight = 0.0;
+        for history in record.counted().filter(|it| includes(it)) {
+            let weight = weight_of(history) * record.per_year(history);
+            sum += weight * record.days_waited(history);
+            total_weight += weight;
+        }
+        share_of(sum, total_weight)
+    };
+
+    if !weighs_by_money {
+        return mean(|_| 1.0);
+    }
+    // A budget's money counts where it is spent, unless there is nothing but budgets.
+    mean(History::spending).or_else(|| mean(|it| it.asked))
+}
+
+impl Recorder<'_> {
+    /// Returns the honest requests that were made in the counted period of their kind.
+    pub(super) fn counted(&self) -> impl Iterator<Item = &History> {
+        self.histories.iter().filter(|it| {
+            !it.adversary && !it.is_motion && self.periods[it.kind.idx()].contains(it.submitted)
+        })
+    }
+
+    /// Returns what one counted request adds to a yearly rate. Kinds have periods of their own.
+    pub(super) fn per_year(&self, history: &History) -> f64 {
+        1.0 / self.periods[history.kind.idx()].years_before(self.scenario, self.now)
+    }
+
+    /// Returns the days until a request was decided, or until now. Without the open ones, rules that
+    /// never decide on large sums would look fast.
+    pub(super) fn days_waited(&self, history: &History) -> f64 {
+        self.days_between(history.submitted, history.decided.unwrap_or(self.now))
+    }
+}

@@ -1,0 +1,63 @@
+//! The sentence of "Is this you?" on how many requests are decided, and how many fail.
+
+use super::tally::Tally;
+use super::words::{odds, requests, yearly};
+use crate::authority::{Authority, MIN_NOTABLE_FAILURES};
+use folkmoot_base::units::share_of;
+use folkmoot_model::scenario::Scenario;
+
+/// The simulated requests of one kind, where no fact says how many pass.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Workload {
+    kind: usize,
+    is_count_stated: bool,
+    decided_per_year: f64,
+    /// The share that is not approved, and the share that somebody turns down on its merits.
+    failed: f64,
+    rejected: f64,
+}
+
+impl Workload {
+    /// Returns `None` if none is decided.
+    pub(super) fn of(tally: &Tally, kind: usize, is_count_stated: bool) -> Option<Workload> {
+        let counts = &tally.counts.kinds[kind];
+        Some(Workload {
+            kind,
+            is_count_stated,
+            decided_per_year: tally.decided_per_year(kind)?,
+            failed: 1.0 - counts.passed_share()?,
+            // Only the table knows why they failed.
+            rejected: 0.0,
+        })
+    }
+
+    /// Returns the same with the figures of a table; `None` if it has none.
+    pub(super) fn in_table(self, scenario: &Scenario, table: &Authority) -> Option<Workload> {
+        let kind = &scenario.kinds[self.kind].name;
+        let n = table.decided_per_year(kind, |_| Some(1.0))?;
+        Some(Workload {
+            decided_per_year: n,
+            failed: share_of(table.decided_per_year(kind, |it| it.refused_share)?, n)?,
+            rejected: share_of(table.decided_per_year(kind, |it| it.rejected_share)?, n)?,
+            ..self
+        })
+    }
+
+    pub(super) fn describe(&self, scenario: &Scenario) -> String {
+        let requests = requests(scenario, self.kind);
+        let are_rejected =
+            self.rejected > 0.0 && self.failed - self.rejected < MIN_NOTABLE_FAILURES;
+        let share = odds(if are_rejected { self.rejected } else { self.failed });
+
+        let count = format!(
+            "The simulation decides about {} {requests} a year",
+            yearly(self.decided_per_year)
+        );
+        match (self.is_count_stated, are_rejected) {
+            (true, true) => format!("The simulation rejects {share} of the {requests}."),
+            (true, false) => format!("In the simulation, {share} of the {requests} fail."),
+            (false, true) => format!("{count}, and rejects {share}."),
+            (false, false) => format!("{count}, of which {share} fail."),
+        }
+    }
+}

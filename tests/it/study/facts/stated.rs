@@ -1,0 +1,163 @@
+//! What the user stated stays, is understood, and is what the table shows.
+
+use super::{place_with, printed};
+use crate::support::{Place, edited, try_edited};
+use folkmoot::scenario::Scenario;
+use folkmoot_model::story::authority::AuthorityTable;
+
+const YEARLY: &str = include_str!("../advice/auditor/shapes/yearly_round.toml");
+const ROUTE: &str = "decisions.grant.route";
+
+/// Matches 10 grants a year in place of 40. Returns the report, the ideas a year and their cost.
+fn fit_with(ranges: &str) -> (String, f64, f64) {
+    let place = place_with(
+        YEARLY,
+        &format!("facts.grant = {{ decided = 100, over = '10 years' }}\n[ranges]\n{ranges}"),
+    );
+    let report = printed(&place, "fit now.toml --out matched.toml");
+    let grants = &edited(&place.read("matched.toml"), &[]).sources[0];
+    (report, (365.0 * grants.per_day).round(), grants.cost.median())
+}
+
+#[test]
+fn a_count_is_met_and_a_known_cost_stays() {
+    let (_, ideas, cost) = fit_with("'proposals.grants.size' = 'known'");
+    assert_eq!((ideas, cost), (10.0, 3_000.0));
+}
+
+#[test]
+#[ignore = "gate"]
+fn no_value_leaves_what_is_stated_of_it() {
+    for (range, expected) in [("'known'", 40.0), ("['11 per year', '50 per year']", 11.0)] {
+        let (report, ideas, cost) = fit_with(&format!("'proposals.*.arrivals' = {range}"));
+        assert_eq!((ideas, cost), (expected, 3_000.0));
+        assert!(report.contains("`proposals.grants.arrivals` stays within"), "{report}");
+    }
+}
+
+#[test]
+#[ignore = "gate"]
+fn no_set_of_assumptions_is_said_to_agree_while_a_fact_differs() {
+    for (passed, agrees) in [("", true), ("passed = '5%'", false)] {
+        let place = place_with(YEARLY, &format!("[facts.grant]\ndecided = 40\n{passed}"));
+        let screen = printed(
+            &place,
+            "compare now.toml --with more:people.trustees.count=7 --replicates 100",
+        );
+        assert_eq!(screen.contains("agree with your minutes"), agrees, "{screen}");
+        assert_eq!(screen.contains("differs from your minutes"), !agrees, "{screen}");
+    }
+}
+
+#[test]
+fn another_month_is_no_finding_but_worse_ideas_are() {
+    let place = place_with(YEARLY, "");
+    let findings = |edit: &str| {
+        let report = place.json(&["compare", "now.toml", "--with", edit, "--replicates", "40"]);
+        let all = report["pairs"][0]["findings"].as_array().unwrap().iter();
+        all.filter(|it| it["remark"] == "").map(|it| it["id"].to_string()).collect::<String>()
+    };
+    assert_eq!(findings("late:bodies.board.meets.months=['November']"), "");
+    assert!(findings("worse:proposals.grants.merit=0.1").contains("delivered_value_per_month"));
+}
+
+fn screen_with(place: &Place, edit: &str) -> String {
+    printed(place, &format!("run now.toml --replicates 4 --plots none --force --set {edit}"))
+}
+
+#[test]
+fn a_report_says_when_the_money_or_the_run_is_too_short() {
+    let place = place_with(YEARLY, "");
+    let control = screen_with(&place, "seed=1");
+    for (edit, words) in [
+        ("treasury.balance=100000", "fail for lack of money"),
+        ("treasury.balance=100000", "rejected no money"),
+        ("horizon=1year", "a longer `horizon`"),
+    ] {
+        assert!(screen_with(&place, edit).contains(words) && !control.contains(words), "{edit}");
+    }
+}
+
+#[test]
+fn a_request_that_nobody_answers_is_not_rejected() {
+    let place = place_with(YEARLY, "");
+    let unread = format!(
+        "{ROUTE}=[{{executive={{body=\"board\"}},lapses_after=\"30days\"}}] --set people.trustees.attention=0 --set bodies.board.meets=none"
+    );
+    let screen = screen_with(&place, &unread);
+
+    let row = &place.rows("output/now/authority.csv")[0];
+    assert_eq!([&row["rejected_share"], &row["lapsed_share"]], ["0", "1"]);
+    assert!(screen.contains("rejected lapsed") && !screen.contains("rejects"), "{screen}");
+}
+
+#[test]
+fn a_row_says_what_happens_if_nobody_acts() {
+    let signs = "council = { body = 'applicants', approvals = 2 }, lapses_after = '3 days'";
+    for (stages, expected) in [
+        (format!("{{ {signs} }}"), "Applicants: two sign"),
+        (
+            format!("{{ {signs}, on_lapse = 'accept' }}"),
+            "Applicants: two sign (if undecided after 3 days, it passes)",
+        ),
+        (
+            format!("{{ {signs}, on_lapse = 'accept' }}, {{ vote.body = 'board' }}"),
+            "Applicants: two sign (if undecided after 3 days, it passes without the later steps) → Board: majority",
+        ),
+        ("{ timelock.delay = '0 days' }".to_owned(), "no approval"),
+        ("{ timelock.delay = '2 days' }".to_owned(), "no approval: waits 2 days"),
+    ] {
+        let scenario = edited(YEARLY, &[(ROUTE, &format!("[{stages}]"))]);
+        assert_eq!(AuthorityTable::of(&[&scenario]).rows[0].way_in_words(0), expected);
+    }
+}
+
+#[test]
+fn without_an_approval_the_lead_says_who_may_ask() {
+    let line = format!(
+        "compare now.toml --with free:{ROUTE}=[{{timelock.delay=\"0days\"}}] --replicates 4"
+    );
+    for (limit, is_open) in [("", true), ("decisions.grant.brought_by = ['applicants']", false)] {
+        let screen = printed(&place_with(YEARLY, limit), &line);
+        assert!(screen.contains("Whoever asks would decide"), "{screen}");
+        assert_eq!(screen.contains("any member may ask"), is_open, "{screen}");
+    }
+}
+
+#[test]
+fn minutes_and_accounts_as_people_write_them_get_one_error_with_its_fix() {
+    for (edit, hint) in [
+        (("facts.grant", "{ decided = 40, passed = 36 }"), r#"write `passed = "36/40"`"#),
+        (("facts.grant", "{ decided = 40, refused = 4 }"), r#"`passed = "36/40"`"#),
+        (("facts", "{ decided = 40, passed = '90%' }"), "`[facts.grant]`"),
+        (("treasury.costs", "{ rent = { amount = 5 }, power = { amount = 1 } }"), "add them up"),
+        (("treasury.costs", "[{ amount = 5, every = '1 month' }]"), "add them up"),
+        (("treasury.costs", "{ amount = 5, per = 'month' }"), r#"`every = "1 month"`"#),
+    ] {
+        let error = try_edited(YEARLY, &[edit]).err().unwrap();
+        assert!(error.contains(hint) && error.matches("error:").count() == 1, "{error}");
+    }
+}
+
+#[test]
+fn a_value_that_may_mean_something_else_loads_with_a_warning() {
+    let pledged = YEARLY.replace("count = 5,", "count = 5, pledge = 1_000,");
+    for (path, doubtful, clear, hint) in [
+        (
+            "facts.grant",
+            "{ decided = 40, lapsed = 1 }",
+            "{ decided = 40, lapsed = '1/40' }",
+            r#""1/40""#,
+        ),
+        ("bodies.board.meets.quorum", "1", "'100%'", "members = 1"),
+        ("treasury.reserve", "12.500", "12.5", "12500"),
+        ("exit.takes", "'pro_rata'", "'deposit'", "in proportion to the tokens"),
+    ] {
+        let is_warned = |value: &str| {
+            let edits = [(path.to_owned(), value.to_owned())];
+            let (_, warnings) = Scenario::parse_with("now", &pledged, &edits).unwrap();
+            warnings.iter().any(|it| it.hint.as_ref().is_some_and(|own| own.contains(hint)))
+        };
+        assert!(is_warned(doubtful) && !is_warned(clear), "{path}");
+    }
+}
