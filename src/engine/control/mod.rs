@@ -11,6 +11,8 @@
 //! # Ok::<(), folkmoot_engine::scenario::Problems>(())
 //! ```
 
+#[doc(hidden)]
+pub mod by_body;
 mod caveats;
 mod delegation;
 #[doc(hidden)]

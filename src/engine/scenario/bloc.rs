@@ -17,6 +17,10 @@ pub struct Bloc {
     pub demands: Bias,
     /// Whether its members stay away instead of voting against.
     pub boycotts: bool,
+    /// Whether `demands` applies to its own proposals too, which their proposers then do not back. No
+    /// file can set it: it stages a dispute, and a run reads it from the rules of the first day.
+    #[doc(hidden)]
+    pub opposes_own: bool,
 }
 
 impl Organisation {

@@ -2,7 +2,7 @@
 
 use crate::behaviour::bloc::{common_stakes, stakes};
 use crate::scenario::{Bloc, has_deadline};
-use crate::world::{ProposalView, Review, Slot, View};
+use crate::world::{Members, ProposalView, Review, Run, Slot, View};
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::units::{
     BodyId, GroupId, PartyId, Point, ProposalId, distance_squared, moved, share_of,
@@ -16,6 +16,16 @@ pub(crate) struct BlocStand {
     pub common_stakes: Option<f64>,
     /// Whether its members stay away instead of voting against.
     pub boycotts: bool,
+}
+
+impl Members {
+    /// Returns `false` for a member of a side in a staged dispute. Otherwise an officer who approves
+    /// her own requests would stop none of them.
+    #[inline]
+    pub(super) fn backs_own_proposals(&self, run: &Run, party: PartyId) -> bool {
+        let bloc = || run.day_zero.organisation.bloc_of(self.table.group()[party.idx()]);
+        !run.features.blocs || bloc().is_none_or(|bloc| !bloc.opposes_own)
+    }
 }
 
 impl<'w> View<'w> {
@@ -57,7 +67,9 @@ impl<'w> View<'w> {
                 rules.private_benefit(id, table.source()[at]),
             )
         });
-        let is_own = bloc.groups.contains(&self.group(table.proposer()[at]));
+        let proposer = table.proposer()[at];
+        let is_own = bloc.groups.contains(&self.group(proposer))
+            && self.world.members.backs_own_proposals(&self.world.run, proposer);
         let common = common_stakes(mean, is_own, bloc.favours.0, bloc.demands.0);
         BlocStand {
             common_stakes: table.subject()[at].is_none().then_some(common),

@@ -391,7 +391,9 @@ impl<'w> View<'w> {
         if proposal.is_from_adversary {
             is_paid()
         } else {
-            proposal.proposer == party && !proposal.is_motion
+            proposal.proposer == party
+                && !proposal.is_motion
+                && self.world.members.backs_own_proposals(&self.world.run, party)
         }
     }
 

@@ -30,6 +30,7 @@ impl Resolver<'_, '_> {
                 favours: *favours,
                 demands: *demands,
                 boycotts: *boycotts,
+                opposes_own: false,
             });
         }
         blocs

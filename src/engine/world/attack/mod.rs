@@ -194,6 +194,7 @@ impl Attack {
     /// Returns whether a party brought an open proposal forward, or works for whoever did.
     pub(crate) fn is_behind(
         &self,
+        run: &Run,
         members: &Members,
         decisions: &Decisions,
         party: PartyId,
@@ -203,7 +204,9 @@ impl Attack {
         if decisions.is_from_adversary(slot) {
             members.table.bought()[party.idx()] || self.is_bribed(party, state.proposal)
         } else {
-            decisions.proposals.proposer()[state.proposal.idx()] == party && state.motion.is_none()
+            decisions.proposals.proposer()[state.proposal.idx()] == party
+                && state.motion.is_none()
+                && members.backs_own_proposals(run, party)
         }
     }
 }

@@ -47,7 +47,7 @@ impl Attention {
                 let comes = *luck < turnout;
                 let marks = decisions.states[slot.idx()].readers.marks[party.idx()];
                 if marks.only(Flags::MAY_ACT | Flags::READ, Flags::NONE)
-                    && (comes || takes_part_anyway(members, decisions, attack, party, slot))
+                    && (comes || takes_part_anyway(run, members, decisions, attack, party, slot))
                 {
                     self.finished_reads.push((party, slot));
                 } else if comes && marks.any(Flags::MAY_ACT) {
@@ -115,6 +115,7 @@ pub(super) fn turnout_draws(
 /// Whether somebody who knows a proposal takes part in any case: it is its own, it is paid to, or
 /// to know it is to take part.
 fn takes_part_anyway(
+    run: &Run,
     members: &Members,
     decisions: &Decisions,
     attack: &Attack,
@@ -124,6 +125,6 @@ fn takes_part_anyway(
     let at = decisions.states[slot.idx()].proposal.idx();
     let is_against = decisions.proposals.obstructed()[at] && members.table.bought()[party.idx()];
     decisions.stage(slot).mechanism.asks() == Asks::Objection
-        || attack.is_behind(members, decisions, party, slot)
+        || attack.is_behind(run, members, decisions, party, slot)
         || is_against
 }

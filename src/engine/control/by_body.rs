@@ -1,0 +1,128 @@
+//! Divides formal power among the bodies in which it is used.
+//!
+//! A person with two seats has one share of power. Readers take a bar for a body, so each route's
+//! part of that share goes to the seats that can stop a request on that route.
+
+use super::flows::{flows, flows_in_scope, weighted};
+use super::formal_power::{MemberPower, distinct_routes};
+use super::known_games::KnownGames;
+use super::proposal_case::ProposalCase;
+use super::request::Representation;
+use crate::scenario::Scenario;
+use crate::scenario::report_scope::ReportScope;
+use crate::world::World;
+use folkmoot_base::rules::route::{self, Ending, Step};
+use folkmoot_base::rules::{Asks, Next};
+use folkmoot_base::units::{BodyId, GroupId, PartyId};
+use std::collections::BTreeMap;
+
+/// What one member holds through one body.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct UsedPower {
+    pub share: f64,
+    /// The share of the requests that the member can stop alone, on the routes of that body.
+    pub veto: f64,
+}
+
+/// By body and member. Power without a body comes from the right to ask.
+pub type PowerByBody = BTreeMap<(Option<BodyId>, PartyId), UsedPower>;
+
+/// Returns the formal power in office over the requests of a scope, or over all. The shares add up to
+/// 1; there are none if no request can pass.
+pub fn power_by_body(world: &World, scope: Option<&ReportScope>) -> PowerByBody {
+    let rules = world.rules();
+    let flows = match scope {
+        Some(scope) if !scope.is_whole() => flows_in_scope(rules, scope),
+        _ => flows(rules),
+    };
+
+    let mut used = PowerByBody::new();
+    let mut known = KnownGames::default();
+    let mut total = 0.0;
+    for (case, weight) in distinct_routes(world, &weighted(world, flows.iter())) {
+        if let Some(power) =
+            MemberPower::of(world, &[(case, 1.0)], Representation::InOffice, &mut known)
+        {
+            add_route(&mut used, &case, &power, weight);
+            total += weight;
+        }
+    }
+
+    for power in used.values_mut() {
+        power.share /= total;
+        power.veto /= total;
+    }
+    used
+}
+
+/// Divides each member's power on a route among the member's seats, by the part of its body that each
+/// seat is. So a director's vote at the general meeting takes little from the board.
+fn add_route(used: &mut PowerByBody, case: &ProposalCase, power: &MemberPower, weight: f64) {
+    let bodies = stopping_bodies(case).into_iter();
+    let seats: Vec<(BodyId, Vec<PartyId>)> =
+        bodies.map(|it| (it, case.active_members(it))).collect();
+
+    let mut all_parts = vec![0.0; power.shares.len()];
+    for (_, members) in &seats {
+        for party in members {
+            all_parts[party.idx()] += 1.0 / members.len() as f64;
+        }
+    }
+
+    let mut add = |body: Option<BodyId>, party: PartyId, part: f64| {
+        let own = used.entry((body, party)).or_default();
+        own.share += weight * part * power.shares[party.idx()];
+        own.veto += weight * power.vetoes[party.idx()];
+    };
+    for (body, members) in &seats {
+        for party in members {
+            add(Some(*body), *party, 1.0 / members.len() as f64 / all_parts[party.idx()]);
+        }
+    }
+    for (at, share) in power.shares.iter().enumerate() {
+        if all_parts[at] <= 0.0 && *share > 0.0 {
+            add(None, PartyId::at(at), 1.0);
+        }
+    }
+}
+
+/// Returns the bodies that decide or judge in the stages that a request can reach, and that do more
+/// than advise.
+fn stopping_bodies(case: &ProposalCase) -> Vec<BodyId> {
+    let cost = case.cost_band.cost();
+    let mut bodies = Vec::new();
+    let mut visited = Vec::new();
+    let mut steps = vec![route::begin(case.route, cost)];
+
+    while let Some(step) = steps.pop() {
+        let (Step::Enter(id) | Step::Escalate(id)) = step else { continue };
+        if visited.contains(&id) {
+            continue;
+        }
+        visited.push(id);
+        steps.extend(route::bypass(case.route, step, cost));
+        steps.extend(
+            Ending::ALL.map(|ending| route::advance(case.route, id, ending, cost, u8::MAX)),
+        );
+
+        let stage = &case.route[id.idx()];
+        let is_advice = stage.on_block == Next::Continue && stage.on_pass == Next::Continue;
+        if stage.mechanism.asks() != Asks::Nothing && !is_advice {
+            bodies.extend(case.deciding_body(id).into_iter().chain(case.judging_body(id)));
+        }
+    }
+
+    bodies.sort_unstable();
+    bodies.dedup();
+    bodies
+}
+
+/// Returns the pledges and dues that each group is expected to pay in a run, in major units.
+pub fn money_by_group(scenario: &Scenario) -> Vec<f64> {
+    let groups = scenario.groups.iter().enumerate();
+    groups
+        .map(|(at, group)| {
+            scenario.expected_contribution(group) + scenario.expected_dues(GroupId::at(at))
+        })
+        .collect()
+}
