@@ -8,6 +8,9 @@ use folkmoot_base::units::Ticks;
 /// With more members than this for each signature, a stage is a petition, and nobody's duty.
 const MAX_MEMBERS_PER_SIGNATURE: u32 = 20;
 
+/// A deadline makes signers at most so many times faster, or none could ever be too short.
+const MAX_HASTE: u32 = 5;
+
 /// Returns the signatures without which a proposal fails in a stage outside meetings; 0 in any other.
 fn n_signatures(stage: &Stage) -> u32 {
     // Where silence passes a proposal, members may merely object.
@@ -39,7 +42,8 @@ impl Scenario {
 
         let days = self.organisation.vigilance.signs_within.in_days();
         let usual = Ticks((days / self.clock.days_per_tick()).ceil() as u32);
-        let time = stage.lapses_after.map_or(usual, |limit| limit.min(usual));
+        let fastest = Ticks(usual.0 / MAX_HASTE);
+        let time = stage.lapses_after.map_or(usual, |limit| limit.clamp(fastest, usual));
 
         // The tick on which the stage opens is the first.
         Some(Ticks(time.0.saturating_sub(1)))
