@@ -8,12 +8,13 @@ use folkmoot_workbench::start::{Answers, describe_questions};
 use serde_json::{Value, json};
 
 /// The examples that get a card, and what it says.
-const FEATURED: [(&str, &str); 4] = [
+const FEATURED: [(&str, &str); 5] = [
     (
         "housing_cooperative",
         "A members\u{2019} organisation: dues, an elected committee and a general meeting.",
     ),
     ("partnership", "A core team decides, and funders can object to large requests."),
+    ("partnership_budgets", "A core team decides within budgets that the funders approve."),
     ("funder_control", "The funders approve requests, with votes that follow their money."),
     ("token_vote", "Whoever holds tokens votes on every request."),
 ];

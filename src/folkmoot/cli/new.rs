@@ -127,7 +127,7 @@ fn render_section((folder, kind, heading): (&'static str, Kind, &str)) -> String
     let mut presets: Vec<&Preset> = shipped::in_folder(folder).collect();
     // The order that suits a newcomer: the headline comparison, then `PRESETS`.
     let order = [
-        &["partnership", "funder_approval", "funder_control"][..],
+        &["partnership", "partnership_budgets", "funder_approval", "funder_control"][..],
         &PRESETS.map(|preset| preset.name),
     ]
     .concat();
