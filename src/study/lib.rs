@@ -15,6 +15,9 @@ pub mod tables;
 #[doc(hidden)]
 pub mod authority;
 
+#[doc(hidden)]
+pub mod rights;
+
 mod stated_ranges;
 
 #[doc(hidden)]

@@ -2,12 +2,10 @@
 
 use crate::edit::Tree;
 use folkmoot_base::format;
-use folkmoot_base::power::passes;
-use folkmoot_base::rules::route::{Decider, Next};
-use folkmoot_base::rules::weight::Basis;
-use folkmoot_base::rules::{self, GameForm, Stage};
+use folkmoot_base::rules::Stage;
+use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text;
-use folkmoot_base::units::{Money, Weight};
+use folkmoot_base::units::Money;
 use folkmoot_model::scenario::{Body, Change, Effect, Group, Kind, Scenario};
 use folkmoot_model::story::authority::{self, AuthorityTable};
 use folkmoot_study::export::brief::numbers::duration_words;
@@ -87,23 +85,6 @@ pub(crate) fn step_of<'s>(scenario: &'s Scenario, key: &str) -> Option<Step<'s>>
 /// Returns whether a stage is what a team decides alone, which the map shows as a limit and not as a step.
 pub(crate) fn is_own_limit(stage: &Stage) -> bool {
     stage.decider == Decider::OwnCell && stage.guard.cost_at_most.is_some()
-}
-
-/// Returns how many members can stop a request, if all take part. `None` unless a named body counts
-/// several equal seats.
-pub(crate) fn fewest_to_stop(scenario: &Scenario, stage: &Stage) -> Option<u32> {
-    let n_seats = body_of(scenario, stage)?.seats(&scenario.groups);
-    let is_counted = n_seats > 1
-        && stage.on_block != Next::Continue
-        && stage.mechanism.weighting().basis == Basis::PerSeat
-        && matches!(stage.mechanism.play(), Ok(GameForm::Seats));
-    if !is_counted {
-        return None;
-    }
-
-    let side = |seats: u32| rules::Side { seats, weight: Weight(seats.into()) };
-    let n_needed = (0..=n_seats).find(|n| passes(&*stage.mechanism, side(n_seats), side(*n)))?;
-    (n_needed > 0).then(|| n_seats - n_needed + 1)
 }
 
 /// Returns whether a scenario says that it knows a value, or gives it a range of its own.

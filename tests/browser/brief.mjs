@@ -10,6 +10,7 @@ import { pathToFileURL } from 'node:url'
 const [page, folder, executablePath = '/usr/bin/chromium'] = process.argv.slice(2)
 const address = pathToFileURL(resolve(page)).href
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
+const A4_HEIGHT = 1123
 const faults = []
 const looks = [
   { name: 'light', colorScheme: 'light', viewport: { width: 1000, height: 1200 } },
@@ -37,6 +38,12 @@ for (const { name, slide, ...look } of looks) {
   const wide = await tab.evaluate(() => document.documentElement.scrollWidth - innerWidth)
   if (wide > 0) fault(`${wide} px wider than the screen`)
   await tab.screenshot({ path: join(folder, `${name}.png`), fullPage: !slide })
+  if (name === 'light') {
+    await tab.emulateMedia({ media: 'print' })
+    const bottom = await tab.locator('footer').evaluate((footer) => footer.getBoundingClientRect().bottom)
+    if (bottom > A4_HEIGHT) fault(`${bottom - A4_HEIGHT} px taller than a sheet`)
+    await tab.emulateMedia({ media: 'screen' })
+  }
   await tab.evaluate(axe)
   const { violations } = await tab.evaluate((only) => window.axe.run(only), slide ? '#slide' : 'main')
   for (const { id, help, nodes } of violations) fault(`${id}: ${help}, ${nodes.length} times, first ${nodes[0].html.slice(0, 200)}`)

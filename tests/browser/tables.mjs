@@ -131,11 +131,11 @@ task('an amendment is marked in its cell, moves voting power, and is presented',
   await inspect(bench, page, 'tables')
 
   await bench.click('Show what happens')
-  await page.locator('.lede', { hasText: /voting power of the other Full members rises/ }).waitFor()
+  await page.locator('.lede', { hasText: /The Board would have \d+\s% of the voting power/ }).waitFor()
   await page.waitForSelector('.findings:not(.stale)[data-runs="200"]')
   await inspect(bench, page, 'workshop')
   const slides = await walkThroughDeck(bench, page, 'workshop')
-  assert.match(slides[2].sentence, /^The voting power of the other Full members rises .* decisions (may )?come later$/)
+  assert.match(slides[2].sentence, /^The Board would have \d+ % of the voting power over these requests \(now 100 %\)$/)
 })
 
 task('residents send large expenses to their meeting, with the figures of compare', async (bench, page) => {

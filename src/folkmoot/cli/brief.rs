@@ -65,7 +65,7 @@ decided_by, is_sure, loses_on, compared_with}, priority, other_orders: [{priorit
 [{id, label, note, priority, more_is_better, threshold, is_shown, values: [{value, interval, text,
 tick, robustness}]}], power_balance, sensitivity: {n_varied, reversals}, robustness: {n_assumptions,
 n_sets, warning, n_choosing, find_out_first}, page, results,
-authority}. The page is written too.
+authority, rights}. The page is written too.
 
 `title`, `summary`, `currency` and a `[names]` table in a scenario set labels;
 `names.organisation` heads the page, beside the date, which SOURCE_DATE_EPOCH fixes.
@@ -178,14 +178,14 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         compute,
     )?;
     habits.align_with(&variants[0].scenario, &report.authority);
-    report.page.habits = habits.describe();
+    report.page.habits = habits.describe_for_board();
 
     let page = &report.page;
     let has_choice = options.has_priorities || options.for_researchers;
     let decide =
         if has_choice { format!("{} {}", page.decide, page.condition) } else { String::new() };
     let first = prefixed("Find out first: ", &page.find_out_first);
-    let habits = prefixed("Is this you? ", &page.habits);
+    let habits = prefixed("Is this you? ", &habits.describe());
     let summary = [
         page.finding.as_str(),
         &page.price,

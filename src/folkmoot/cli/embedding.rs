@@ -5,6 +5,7 @@ use super::shipped::{self, FILES, Kind};
 use crate::metrics::PowerBalance;
 use crate::scenario::Scenario;
 use folkmoot_study::experiment::authority::Authority;
+use folkmoot_study::rights::VotingPower;
 use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -59,13 +60,13 @@ pub fn shipped_experiment(name: &str) -> Vec<(String, String)> {
 }
 
 /// Returns the first sentences of `run` on runs with these means, which include any attack, and the
-/// table of who decides what. The runs have no say by seat, so that is the first day's.
+/// table of who decides what. It stages no dispute.
 pub fn opening_of_run(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) -> String {
-    let authority = Authority::of_first_day(scenario);
+    let authority = Authority::of_rules(&[scenario]);
     let by_group = || PowerBalance::new(scenario, mean).headline();
     let power = mean("formal_power_top").map(|_| {
-        authority
-            .describe_strongest()
+        VotingPower::of(&[scenario])
+            .describe_strongest(authority.scope_in_words())
             .map_or_else(by_group, |it| format!("{it}, on the first day."))
     });
 

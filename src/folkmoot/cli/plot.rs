@@ -16,7 +16,7 @@ Examples:
   folkmoot plot grid   every plot that fits the design
   folkmoot plot grid --kind map,front --metrics harm_passed_share,delay_p90_days
   folkmoot plot grid --by window --kind ribbon,ecdf
-  folkmoot plot grid --front decisions_per_month:up,power_imbalance:down
+  folkmoot plot grid --front delay_p90_days:down,harm_passed_share:down
   folkmoot run partnership.toml --replicates 20 --out attacked
   folkmoot run partnership.toml --replicates 20 --honest --out honest
   folkmoot plot attacked honest --out both   power, and power against throughput

@@ -31,7 +31,7 @@ meaning of every column), the scenario with all defaults written out, plots and 
 scenario, seed and number of runs always give the same bytes, regardless of threads, interruptions
 and the order of execution.
 
-The summary fits one screen: throughput (authority.csv) and the power balance (say.csv) if
+The summary fits one screen: throughput (authority.csv) and the power balance (sides.csv) if
 everybody is honest, then what the scenario's attack costs (without_attack.csv). The plots show the
 same honest runs, and the money under attack too. The other tables include the attack. --all adds every metric and what each step did; stages.csv has the totals over all runs.
 A member or group is decisive in a step if the outcome would have been different without them.
@@ -44,6 +44,7 @@ without_honest.csv. If `without` names only changes, as in `without = \"changes.
 recovery.csv and --all also give the time to recover from them.
 
 With --json: {scenario, seed, replicates, model_version, runs_failed, stands_out, power_notes, authority,
+  rights,
   habits: {assumed, agreement, facts: [{kind, fact, body, known, simulated, agrees}]},
   power_balance: {groups: [{group, money_given, formal_power, indirect_power, veto_share,
     decisions_swung, dependence}], ...},

@@ -69,6 +69,7 @@ impl CompareReport<'_> {
             stated: &self.comparison,
             honest: self.honest.as_ref(),
             test: SignificanceTest { has_chosen_metrics, ..SignificanceTest::USUAL },
+            judges_power: has_chosen_metrics,
         }
     }
 
@@ -201,7 +202,8 @@ impl Serialize for CompareReport<'_> {
             "scenarios": scenarios.collect::<Value>(),
             "metrics": metrics.collect::<Value>(),
             "authority": self.rule_sets().authority(),
-        "pairs": pairs.iter().map(|pair| self.pair_json(pair)).collect::<Value>(),
+            "pairs": pairs.iter().map(|pair| self.pair_json(pair)).collect::<Value>(),
+            "rights": (!self.has_chosen_metrics).then_some(&self.comparison.rights),
         });
         object.serialize(serializer)
     }

@@ -304,8 +304,8 @@ type Objective = (usize, bool);
 
 /// Candidates for the default axes of the front: throughput and power balance.
 const DEFAULT_PARETO_METRICS: [&[&str]; 2] = [
-    &["decisions_per_month", "delivered_value_per_month", "delay_median_days"],
-    &[RuleSetSummary::BALANCE, "power_imbalance", "decisive_share_top", "harm_passed_share"],
+    &["delivered_value_per_month", "delay_median_days"],
+    &[RuleSetSummary::BALANCE, "decisive_share_top", "harm_passed_share"],
 ];
 
 /// The metrics of the front; `None` if none is named and the tables lack the default ones.
@@ -319,7 +319,7 @@ fn pareto_metrics(tables: &Tables, front: Option<&str>) -> Result<Option<[Object
     };
     let parts: Vec<&str> = text.split(',').map(str::trim).collect();
     let [one, other] = parts.as_slice() else {
-        let hint = "for example `--front decisions_per_month:up,power_imbalance:down`";
+        let hint = "for example `--front delay_p90_days:down,harm_passed_share:down`";
         return Err(invalid(
             "--front",
             &format!("`{text}`"),

@@ -8,6 +8,7 @@ use crate::scenario::Scenario;
 use crate::stats::Summary;
 use crate::story::power_notes;
 use folkmoot_study::experiment::authority::Authority;
+use folkmoot_study::rights::Rights;
 use serde::Serialize;
 
 /// The results of one scenario over many runs.
@@ -48,6 +49,9 @@ pub struct RunReport<'a> {
     /// Who decides what, with nobody dishonest.
     #[doc(hidden)]
     pub authority: &'a Authority,
+    /// What each side can do.
+    #[doc(hidden)]
+    pub rights: &'a Rights,
 }
 
 impl<'a> RunReport<'a> {
@@ -77,6 +81,7 @@ impl<'a> RunReport<'a> {
             results,
             power_notes: power_notes(scenario),
             authority: &results.authority,
+            rights: &results.rights,
         }
     }
 }

@@ -5,12 +5,12 @@ mod files;
 pub(crate) mod honest_runs;
 mod say;
 
+pub(crate) use say::others_of;
 pub use say::{Bar, Segment};
 
-use folkmoot_base::units::{Ticks, share_of};
-use folkmoot_model::engine::Simulation;
+use folkmoot_base::units::share_of;
+use folkmoot_model::metrics::CountedPeriod;
 use folkmoot_model::metrics::report_scope::{ReportScope, RowSum, ScopeMetric};
-use folkmoot_model::metrics::{CountedPeriod, Recorder};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::{AuthorityTable, Row};
 use serde::Serialize;
@@ -32,6 +32,9 @@ pub struct Authority {
     pub figures: Vec<Vec<Option<RowFigures>>>,
     /// The say over the scope; empty if no row has a measure of power.
     pub say: Vec<Segment>,
+    /// The place of a row that the opening of a report names, and that its table therefore shows.
+    #[serde(skip)]
+    pub(crate) named_row: Option<usize>,
 }
 
 /// The counted requests of a row, as ratios of sums over all runs.
@@ -61,7 +64,7 @@ impl Authority {
     pub fn of_rules(scenarios: &[&Scenario]) -> Authority {
         let table = AuthorityTable::of(scenarios);
         let figures = vec![vec![None; scenarios.len()]; table.rows.len()];
-        Authority { table, figures, say: Vec::new() }
+        Authority { table, figures, say: Vec::new(), named_row: None }
     }
 
     /// Returns the table with the results of so many finished runs of each rule set. Rule sets
@@ -94,22 +97,6 @@ impl Authority {
         let counted: Vec<_> = rows.filter(|(row, _)| !row.is_motion && row.pays == pays).collect();
         let [(_, figures)] = counted[..] else { return None };
         figures[0]?.wait_days
-    }
-
-    /// Returns the table of a scenario with the say by seat on the first day of run 0.
-    pub fn of_first_day(scenario: &Scenario) -> Authority {
-        let mut scenario = Scenario { warm_up: Ticks(0), ..scenario.clone() };
-        AuthorityTable::set_scope(vec![&mut scenario]);
-
-        let mut simulation = Simulation::new(&scenario, 0);
-        let mut record = Recorder::new(&scenario);
-        simulation.step();
-        record.observe(simulation.world(), simulation.events());
-
-        let details = scenario.scope.iter().flat_map(|scope| scope.details());
-        let means: Vec<Option<f64>> = details.map(|metric| metric.value(&record)).collect();
-        let Authority { say, .. } = honest_runs::authority_of(&scenario, 1, &means);
-        Authority { say, ..Authority::of_rules(&[&scenario]) }
     }
 
     /// Returns the requests of a kind that are decided in a year under the first rule set, times a

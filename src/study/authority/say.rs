@@ -1,8 +1,7 @@
 //! The say by seat: who pays and who decides, divided among the same members under every rule set.
 
-use super::{Authority, MeanOf, side_name};
-use folkmoot_base::format::whole_percent;
-use folkmoot_base::text::{is_plural, verb_ending_after};
+use super::MeanOf;
+use folkmoot_base::text::is_plural;
 use folkmoot_model::metrics::report_scope::{
     PartMeasure, ReportScope, ScopeMetric, ScopeSeat, SeatPart,
 };
@@ -204,7 +203,7 @@ fn n_members_of(sets: &[&Scenario], seat: &ScopeSeat) -> u32 {
     groups.map(|group| group.count).sum()
 }
 
-fn others_of(name: &str) -> String {
+pub(crate) fn others_of(name: &str) -> String {
     if is_plural(name) { format!("other {name}") } else { format!("other members of the {name}") }
 }
 
@@ -215,44 +214,4 @@ fn group_name(sets: &[&Scenario], key: &str, is_rest: bool) -> String {
     };
     let (name, count) = sets.iter().find_map(find).unwrap_or_default();
     if is_rest && count > 1 { others_of(&name) } else { name }
-}
-
-impl Authority {
-    /// Returns who pays, unless nobody does, and who decides under each rule set that has a measure
-    /// of power.
-    pub fn bars(&self) -> Vec<Bar> {
-        let bar = |label: String, share: &dyn Fn(&Segment) -> f64| Bar {
-            label,
-            shares: self.say.iter().map(share).collect(),
-        };
-        let label = |set: usize| match (self.n_sets(), set) {
-            (1, _) => "Who decides".to_owned(),
-            (_, 0) => "Who decides now".to_owned(),
-            (2, _) => "Who would decide".to_owned(),
-            (n, _) => format!("Under {}", side_name(set, n)),
-        };
-
-        let mut bars = vec![bar("Who pays".to_owned(), &|it| it.money_share[0])];
-        bars.extend((0..self.n_sets()).map(|set| bar(label(set), &|it| it.say[set])));
-        bars.retain(|bar| bar.shares.iter().any(|share| *share > 0.0));
-        bars
-    }
-
-    /// Says who has most of the say under the first rule set; `None` without a measure of power.
-    pub fn describe_strongest(&self) -> Option<String> {
-        let most =
-            self.say.iter().rev().max_by(|one, other| one.say[0].total_cmp(&other.say[0]))?;
-        let ending = verb_ending_after(&most.name);
-        let has = if ending.is_empty() { "have" } else { "has" };
-
-        let money = most.money_share[0];
-        let gives = if money >= MIN_SHOWN_SHARE {
-            format!(" give{ending} {} of the money and", whole_percent(money))
-        } else {
-            String::new()
-        };
-        let say = whole_percent(most.say[0]);
-        let over = self.scope_in_words();
-        Some(format!("The {}{gives} {has} {say} of the voting power over {over}", most.name))
-    }
 }

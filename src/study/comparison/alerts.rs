@@ -45,7 +45,7 @@ pub fn describe_suppositions(scenarios: &[&Scenario], names: &[String]) -> Vec<S
 fn describe_short_run(scenario: &Scenario) -> Option<String> {
     let kind = CountedPeriod::of_kinds(scenario).iter().position(|period| !period.is_whole)?;
     Some(format!(
-        "The run is too short to count {} requests fairly: give it a longer `horizon`.",
+        "The run is too short to count {} requests fairly: it needs a longer horizon.",
         scenario.called(&scenario.kinds[kind].name)
     ))
 }
@@ -79,7 +79,7 @@ fn describe_missing_slates(scenarios: &[&Scenario]) -> Option<String> {
     let is_about_elections =
         bodies.any(|body| scenarios[0].bodies.iter().any(|it| differs(it, body)));
     (is_about_elections && scenarios.iter().all(|it| it.organisation.blocs.is_empty())).then(|| {
-"Slates are left out: everybody stands and votes alone, which favours a minority. `[blocs]` lets a camp vote as one.".to_owned()
+"Slates are left out: everybody stands and votes alone, which favours a minority. No blocs are declared.".to_owned()
 })
 }
 

@@ -3,10 +3,11 @@
 use super::alerts::{describe_alerts_of, describe_different_attacks};
 use super::authority::Authority;
 use super::compare::Comparison;
-use super::finding::{Finding, attack_clause};
+use super::finding::{Finding, Role, Theme, attack_clause};
 use super::significance::SignificanceTest;
 use super::view::{Block, Opening, USEFUL_WORK, View};
 use crate::command_line::without_attack;
+use crate::rights::{Measure, PowerBlock};
 use folkmoot_model::scenario::Scenario;
 
 /// Returns the rule sets with nobody dishonest. `None` if there is no attack, or if without it they
@@ -32,6 +33,16 @@ pub struct ComparedRuleSets<'a> {
     /// That of their [`honest_rule_sets`].
     pub honest: Option<&'a Comparison>,
     pub test: SignificanceTest,
+    /// Whether the reader has asked for the metrics of power, by name or by priorities.
+    pub judges_power: bool,
+}
+
+/// Takes a metric of power off the first screen. The block on power tells that, as neither gain nor drawback.
+fn without_verdict_on_power(mut finding: Finding) -> Finding {
+    if finding.quantity.theme == Theme::Power {
+        finding.quantity.role = Role::Other;
+    }
+    finding
 }
 
 impl ComparedRuleSets<'_> {
@@ -42,25 +53,34 @@ impl ComparedRuleSets<'_> {
         let mut opening = None;
         if pair[0] == 0 && self.scenarios[0].scope.is_some() {
             let authority = self.authority();
-
-            // Under the same rules, an attack moves voting power only through the seats that it empties.
-            let is_attacks_doing = self.honest.is_none()
-                && blocks[0].attack.is_some()
-                && !authority.table.differs(pair[1]);
-            let shift = if is_attacks_doing { None } else { authority.describe_shift(pair[1]) };
+            let shift = self.stated.rights.describe_shift(pair[1]).map(|it| it + ".");
 
             // Where nobody approves, voting power is only the right to ask.
             let unapproved = pair
                 .iter()
                 .rev()
                 .find_map(|set| authority.describe_unapproved(*set, self.scenarios[*set]));
-            let shift = unapproved.or(shift);
+            let line = self.stated.rights.opening_line(pair[1]);
+            let is_of_a_side = line
+                .is_some_and(|it| matches!(it.measure, Measure::StopShare | Measure::LeaveShare));
+            let shift = match (shift, unapproved) {
+                (Some(shift), Some(unapproved)) if is_of_a_side => {
+                    Some(format!("{shift} {unapproved}"))
+                }
+                (shift, unapproved) => unapproved.or(shift),
+            };
             opening = Some(Opening { scope: authority.describe_scope(), shift });
         }
 
         View {
             names: pair.map(|set| self.names[set].clone()),
             who_gains: blocks[0].findings.describe_beneficiaries(self.scenarios[pair[0]]),
+            has_losers: blocks[0].findings.has_losers(self.scenarios[pair[0]]),
+            power: if opening.is_some() {
+                self.stated.rights.block(&pair)
+            } else {
+                PowerBlock::default()
+            },
             blocks,
             has_chosen_metrics: self.test.has_chosen_metrics,
             opening,
@@ -69,7 +89,8 @@ impl ComparedRuleSets<'_> {
 
     /// Returns who decides what, with nobody dishonest if there are such runs.
     pub fn authority(&self) -> Authority {
-        self.honest.unwrap_or(self.stated).authority(&self.scenarios, self.n_runs)
+        let table = self.honest.unwrap_or(self.stated).authority(&self.scenarios, self.n_runs);
+        Authority { named_row: self.stated.rights.leading_row(1), ..table }
     }
 
     /// Returns the findings and alerts of one comparison of these rule sets.
@@ -81,11 +102,12 @@ impl ComparedRuleSets<'_> {
         if includes_attack {
             alerts.extend(describe_different_attacks(&scenarios));
         }
-        Block {
-            findings: comparison.findings(pair, scenarios, attack.as_ref(), self.test),
-            alerts,
-            attack,
+
+        let mut findings = comparison.findings(pair, scenarios, attack.as_ref(), self.test);
+        if !self.judges_power && scenarios[0].scope.is_some() {
+            findings = findings.iter().cloned().map(without_verdict_on_power).collect();
         }
+        Block { findings, alerts, attack }
     }
 
     /// Returns the alerts of one comparison on some of the rule sets.

@@ -9,6 +9,7 @@ use super::finding::{Finding, Findings, Role, Theme};
 use super::robustness::FirstQuestion;
 use crate::quantity::STANDSTILL;
 use crate::quantity::failures::ENDED_WITHOUT_MONEY;
+use crate::rights::PowerBlock;
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
 use folkmoot_model::metrics::REQUEST_WAIT;
@@ -36,6 +37,8 @@ pub struct View {
     pub blocks: Vec<Block>,
     /// Who gains and who loses in the first block; `None` if no group clearly does.
     pub who_gains: Option<String>,
+    pub has_losers: bool,
+    pub power: PowerBlock,
     pub(super) has_chosen_metrics: bool,
     /// `None` unless the pair begins with the first rule set and has a scope.
     pub(super) opening: Option<Opening>,
@@ -45,7 +48,7 @@ pub struct View {
 pub(super) struct Opening {
     /// Which requests are concerned.
     pub scope: String,
-    /// Where voting power moves; `None` if too little does.
+    /// How power shifts; `None` if it does not.
     pub shift: Option<String>,
 }
 
@@ -91,6 +94,7 @@ impl View {
             [title + ".", answer.assurance]
                 .into_iter()
                 .chain(others.into_iter().flatten())
+                .filter(|sentence| !sentence.is_empty())
                 .collect::<Vec<_>>()
         };
         let fits = |all: &Vec<String>| all.join(" ").chars().count() <= max_length;
@@ -100,7 +104,16 @@ impl View {
         shorter.find(fits).unwrap_or_else(|| with((false, !is_price, is_price)))
     }
 
-    /// Says where voting power moves, what is traded for what, and what changes under attack.
+    /// Returns the sentence on power if no finding counts, and otherwise the main findings.
+    pub fn title(&self) -> String {
+        let findings = &self.blocks[0].findings;
+        match self.opening.as_ref().and_then(|opening| opening.shift.as_ref()) {
+            Some(shift) if findings.quotable().next().is_none() => shift.clone(),
+            _ => findings.answer(true).title,
+        }
+    }
+
+    /// Says how power shifts, what is traded for what, and what changes under attack.
     pub(crate) fn describe_effects(&self) -> Vec<String> {
         let shift = self.opening.as_ref().and_then(|opening| opening.shift.clone());
         let trade = self.blocks[0].findings.describe_trade(shift.as_ref().map(|_| Theme::Power));

@@ -20,6 +20,7 @@ use crate::folder::{
 };
 use crate::folder::{WITHOUT_ATTACK, WITHOUT_HONEST};
 use crate::plan::{Plan, SCENARIO, Schedule};
+use crate::rights::{DisputeRunner, Rights};
 use crate::runs::variants::Halt;
 use crate::runs::{Identity, Pool, Run, Stopwatch};
 use folkmoot_base::stats::Paired;
@@ -55,6 +56,9 @@ pub struct RunResults {
     /// The habits that were counted on the way.
     #[doc(hidden)]
     pub watched: WatchedRuns,
+    /// What each side can do.
+    #[doc(hidden)]
+    pub rights: Rights,
 }
 
 /// Runs the replicates of one scenario and writes a result folder, as `folkmoot run` does.
@@ -87,6 +91,7 @@ pub fn run_scenario(
         let differences = other.as_ref().map_or(Ok(Vec::new()), |_| differences(folder))?;
         let recovery = recovery::read(folder, request.scenario)?;
         let honest_differences = honest_effect::read(folder, WITHOUT_HONEST, request.scenario)?;
+        let authority = Authority::read(folder, request.scenario)?;
         Ok(RunResults {
             runs,
             findings,
@@ -96,7 +101,8 @@ pub fn run_scenario(
             recovery,
             honest_differences,
             watched,
-            authority: Authority::read(folder, request.scenario)?,
+            rights: Rights::read(folder, request.scenario, &authority)?,
+            authority,
             attack_differences: honest_effect::read(folder, WITHOUT_ATTACK, request.scenario)?,
         })
     };
@@ -176,6 +182,15 @@ fn write_results(
     }
     let honest =
         honest_effect::measure(request, other, (folder, rows, &schedule.plan().columns), watch)?;
+
+    // Staged runs have no time limit, so there are no more of them than ordinary runs finished.
+    let runner = DisputeRunner {
+        max_replicates: rows.counts().ok,
+        threads: watch.pool.size(),
+        stop: watch.stop,
+    };
+    Rights::measure(&[request.scenario], &runner)?.write(folder)?;
+
     let plan = schedule.plan();
     let threads = watch.pool.threads();
     let ending = sweep::FinishedSweep {

@@ -23,9 +23,6 @@ const MAX_FINAL_STEPS: usize = 3;
 /// A count within this gap is met, in logarithms.
 const MAX_GAP_OF_COUNT: f64 = 0.01;
 
-/// A share that agrees although it is further off than this needs its reason.
-const NOTABLE_GAP_OF_SHARE: f64 = 0.05;
-
 /// An assumption that was moved.
 #[derive(Clone, Debug, Serialize)]
 pub struct Move {
@@ -295,7 +292,7 @@ fn describe(
                 describe_offset(dial, offset)
             )
         }
-        Some(true) if is_far_off(check) => format!(
+        Some(true) if words::is_far_off(check) => format!(
             "Too few to tell: {label}, {known}; simulated {simulated}. Chance can explain that in {}: count more years.",
             count_of(check.of.n_cases as u64, "request")
         ),
@@ -312,14 +309,6 @@ fn describe(
             )
         }
     }
-}
-
-fn is_far_off(check: &Check) -> bool {
-    let is_share = matches!(
-        check.of.measure,
-        Measure::Turnout | Measure::Lapsed | Measure::Passed | Measure::Objected
-    );
-    is_share && check.simulated.is_some_and(|it| (it - check.known).abs() > NOTABLE_GAP_OF_SHARE)
 }
 
 fn describe_offset(dial: &Dial, offset: f64) -> String {

@@ -17,6 +17,9 @@ use folkmoot_model::story::authority::AuthorityTable;
 use serde::Serialize;
 use std::borrow::Cow;
 
+/// A share that agrees although it is further off than this needs its reason.
+const NOTABLE_GAP_OF_SHARE: f64 = 0.05;
+
 /// A warning names so many facts.
 const MAX_NAMED_FACTS: usize = 2;
 
@@ -143,6 +146,33 @@ impl Habits {
     /// Returns what follows "Is this you?"; empty if nothing was decided.
     pub fn describe(&self) -> String {
         format!("{} {}", self.agreement, self.describe_assumed()).trim().to_owned()
+    }
+
+    /// Returns the same for a board, which has seen neither the file nor the program.
+    pub fn describe_for_board(&self) -> String {
+        let mut matched = Vec::new();
+        let mut differing = Vec::new();
+        for (check, [label, known, simulated, _]) in self.facts.iter().zip(&self.rows) {
+            match check.agrees {
+                Some(true) if !is_far_off(check) => matched.push(format!("{label}, {known}")),
+                Some(false) => differing.push(format!("{label}, {simulated} instead of {known}")),
+                _ => {}
+            }
+        }
+
+        let mut text = String::new();
+        for (start, mut facts) in
+            [("Unlike our minutes", differing), ("As in our minutes", matched)]
+        {
+            if facts.len() > MAX_NAMED_FACTS + 1 {
+                let n_more = facts.split_off(MAX_NAMED_FACTS).len();
+                facts.push(format!("and {}", count_of(n_more, "more figure")));
+            }
+            if !facts.is_empty() {
+                text += &format!("{start}: {}. ", facts.join("; "));
+            }
+        }
+        (text + &self.assumed).trim_end().to_owned()
     }
 
     /// Returns the rates that are assumed, and how to correct them; empty if there are none.
@@ -394,9 +424,19 @@ pub(super) fn levels(check: &Check) -> [String; 2] {
     [level(check.known), check.simulated.map_or("no case".to_owned(), level)]
 }
 
+/// Returns whether a share is far from the stated one, whatever chance can explain.
+pub(super) fn is_far_off(check: &Check) -> bool {
+    let is_share = matches!(
+        check.of.measure,
+        Measure::Turnout | Measure::Lapsed | Measure::Passed | Measure::Objected
+    );
+    is_share && check.simulated.is_some_and(|it| (it - check.known).abs() > NOTABLE_GAP_OF_SHARE)
+}
+
 fn row(scenario: &Scenario, check: &Check) -> [String; 4] {
     let [known, simulated] = levels(check);
     let verdict = match check.agrees {
+        Some(true) if is_far_off(check) => "too few to tell",
         Some(true) => "agrees",
         Some(false) => "differs",
         None => "no business",

@@ -70,8 +70,14 @@ pub(crate) fn finish_with(
             Some((runs, values)) => story.behind(runs, values),
             None => story,
         };
-        crate::plots::draw::write_all(folder, &story.with_authority(&authority), threads, plots)
-            .err()
+        let rights = crate::rights::Rights::read(folder, &plan.base, &authority)?;
+        crate::plots::draw::write_all(
+            folder,
+            &story.with_rules(&authority, &rights),
+            threads,
+            plots,
+        )
+        .err()
     };
     #[cfg(not(feature = "plots"))]
     let undrawn = {

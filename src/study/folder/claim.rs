@@ -18,8 +18,8 @@ use super::manifest::{Manifest, State};
 use super::owned_files::{self, BOOKKEEPING_FILES, DERIVED_FILES, Hashes};
 use super::writer::{Existing, Writer};
 use super::{
-    AUTHORITY, CHECKPOINT, RECOVERY, SAY, STAGES, SUMMARY, WITHOUT, WITHOUT_ATTACK, WITHOUT_HONEST,
-    atomic_write,
+    AUTHORITY, CHECKPOINT, RECOVERY, SAY, SIDES, STAGES, SUMMARY, WITHOUT, WITHOUT_ATTACK,
+    WITHOUT_HONEST, atomic_write,
 };
 use crate::error::{Error, refusal};
 use crate::runs::{Identity, identity};
@@ -98,6 +98,7 @@ impl Folder {
                             RECOVERY,
                             RUNS,
                             SAY,
+                            SIDES,
                             STAGES,
                             SUMMARY,
                             WITHOUT,

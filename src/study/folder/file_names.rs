@@ -50,6 +50,9 @@ pub(crate) const RECOVERY: &str = "recovery.csv";
 pub(crate) const AUTHORITY: &str = "authority.csv";
 /// The table of the say by seat.
 pub(crate) const SAY: &str = "say.csv";
+
+/// What each side can stop and withdraw.
+pub(crate) const SIDES: &str = "sides.csv";
 /// The table of what each stage did.
 pub const STAGES: &str = "stages.csv";
 

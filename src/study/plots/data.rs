@@ -86,9 +86,9 @@ pub enum Chart<'s> {
     /// Findings from their old level to their new one.
     #[doc(hidden)]
     Arrows(Vec<Arrow>),
-    /// Who pays and who decides.
+    /// Who pays, who decides, and what each side can do.
     #[doc(hidden)]
-    Say(crate::authority::Authority),
+    Rights(crate::rights::Rights),
     /// What attacks take under some rules, with the name of each.
     #[doc(hidden)]
     Losses(Vec<&'static str>, Vec<LossRow>),

@@ -3,6 +3,8 @@
 pub(crate) mod failures;
 mod words;
 
+pub(crate) use words::rounded_money;
+
 pub(crate) use words::rounded;
 pub use words::{attack_clause, attack_notice, duration_words, quoted};
 
@@ -188,7 +190,8 @@ impl Quantity {
                 metrics::name(id)
             },
             note,
-            scale: Scale::of(unit, scenario),
+            // The label of the hours names their unit.
+            scale: if id == HOURS { Scale::Number } else { Scale::of(unit, scenario) },
             is_more_better: better.more().or(side),
             theme,
             role,

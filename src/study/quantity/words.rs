@@ -41,6 +41,16 @@ pub(crate) fn rounded(number: f64, further: i32) -> String {
     format::trimmed(number, format::places(number.abs(), &[9.95, 0.095]) + further as usize)
 }
 
+/// Formats a sum that has been rounded. From ten million on, zeros are too many to count.
+pub(crate) fn rounded_money(currency: &str, sum: f64) -> String {
+    let amount = match sum.abs() {
+        1e9.. => format!("{} billion", format::trimmed(sum / 1e9, 3)),
+        1e7.. => format!("{} million", format::trimmed(sum / 1e6, 3)),
+        _ => format::fixed(sum, 0),
+    };
+    format::with_currency(currency, &amount)
+}
+
 impl Quantity {
     /// Formats a level. `base` is the useful work that is shown as 100.
     pub fn level(&self, value: f64, base: Option<f64>) -> String {
@@ -64,7 +74,7 @@ impl Quantity {
                 let mut steps = std::iter::successors(Some(1.0), |step| Some(10.0 * step));
                 let most = f64::from(10_u32.pow(2 + further as u32));
                 let step = steps.find(|step| value.abs() < most * step).unwrap_or(1.0);
-                format::with_currency(currency, &format::fixed((value / step).round() * step, 0))
+                rounded_money(currency, (value / step).round() * step)
             }
             (Scale::Index, Some(base)) => format::fixed(100.0 * value / base, further as usize),
             (Scale::Index, None) | (Scale::Number, _) => {

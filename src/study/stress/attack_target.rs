@@ -1,9 +1,9 @@
 //! What an adversary who has read the rules knows of one kind of decision.
 
-use super::absence::has_quorum;
 use super::{SearchOptions, two_digits};
 use crate::amendments::controls::sanctions_accused;
 use crate::amendments::two_digits_down;
+use crate::rights::absence::has_quorum;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::rules::weight::{Basis, Measure};

@@ -4,8 +4,8 @@
 //! The rule itself is evaluated. Seats are bought in order of weight per price, which is cheapest
 //! when weights are equal and nearly so otherwise.
 
-use super::absence::fewest_absentees;
 use super::evolution::Phase;
+use crate::rights::absence::fewest_absentees;
 use folkmoot_base::power::passes;
 use folkmoot_base::rules::meeting_quorum::{Attendees, Presence};
 use folkmoot_base::rules::quorum::least;

@@ -10,7 +10,6 @@
 //! Results are lower bounds: a search can show that an attack exists, never that none does. Effort
 //! is counted in runs, not seconds, so the answer is the same on every machine.
 
-mod absence;
 mod attack_names;
 mod attack_search;
 mod attack_summary;

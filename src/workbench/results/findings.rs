@@ -8,7 +8,7 @@
 use folkmoot_model::metrics::NET_LOSS;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::experiment::brief::{Criterion, Trials};
-use folkmoot_study::experiment::finding::{AUDIT_FEES, Finding, Findings, Role};
+use folkmoot_study::experiment::finding::{AUDIT_FEES, Finding, Findings, Role, Theme};
 use folkmoot_study::experiment::robustness::Worlds;
 use folkmoot_study::experiment::view::SignificanceTest;
 
@@ -70,10 +70,9 @@ pub(crate) fn row_of(finding: &Finding) -> Option<Criterion> {
     Criterion::EVERY.iter().copied().find(is_it)
 }
 
-/// Returns whether a finding is worth a headline. What teams decide alone only repeats the rule that was set,
-/// and the bars show the voting power of each group.
+/// Returns whether a finding is about what happens. The block on power tells the others.
 pub(crate) fn is_outcome(finding: &Finding) -> bool {
-    row_of(finding) != Some(Criterion::Autonomy) && finding.quantity.group.is_none()
+    finding.quantity.theme != Theme::Power
 }
 
 /// Returns what the meeting view calls a criterion.

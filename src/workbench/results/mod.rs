@@ -8,6 +8,7 @@ mod flow;
 mod frame;
 mod meeting;
 mod requests;
+mod rights;
 mod robustness;
 mod story;
 mod table;
@@ -27,8 +28,10 @@ use folkmoot_study::error::Error;
 use folkmoot_study::experiment::brief::RangeRunner;
 use folkmoot_study::experiment::robustness::Worlds;
 use folkmoot_study::facts::{Counter, Habits};
+use folkmoot_study::rights::DisputeRunner;
 use folkmoot_study::stress::Halt as CountHalt;
 use meeting::{Comparison, Look, Rates};
+use rights::RightsCache;
 use serde_json::{Value, json};
 use std::collections::VecDeque;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -42,6 +45,7 @@ pub type Publish<'a> = &'a dyn Fn(&'static str, Value);
 /// Computes the results of one task after another, and reuses their trials.
 pub struct Runner {
     cache: Cache,
+    rights: RightsCache,
     /// The latest pairs of rule sets that were run under other assumptions, with those runs.
     checked: VecDeque<([String; 2], Worlds)>,
     /// The latest pair of rule sets whose habits were counted, and those in words.
@@ -74,6 +78,7 @@ impl Runner {
     pub fn new(threads: usize) -> Runner {
         Runner {
             cache: Cache::new(threads),
+            rights: RightsCache::default(),
             checked: VecDeque::new(),
             habits: Default::default(),
             threads,
@@ -177,7 +182,7 @@ impl Runner {
         stop: &AtomicBool,
     ) -> Result<(Summary, Value), Halt> {
         let habits = self.describe_habits(task, n, stop)?;
-        let summary = Look { is_last: true, habits, ..self.look(task, n, stop)? }.summary();
+        let summary = Look { habits, ..self.last_look(task, n, stop)? }.summary();
         let scenarios = task.pair.scenarios();
         Ok((summary, meeting::years(scenarios, &self.cache.logs(scenarios, stop)?)))
     }
@@ -189,7 +194,7 @@ impl Runner {
         n: usize,
         stop: &AtomicBool,
     ) -> Result<Look<'t>, Halt> {
-        Ok(Look { is_last: true, ..self.comparisons(task, n, stop)? })
+        self.comparisons(task, n, true, stop)
     }
 
     /// Runs the proposal and the events under other assumptions, and returns whether that was new.
@@ -272,16 +277,26 @@ impl Runner {
         let is_last = n >= TRIALS_BEFORE_CHECK;
         let habits = if is_last { self.describe_habits(task, n, stop)? } else { Rates::default() };
 
-        Ok(Look { is_last, habits, ..self.comparisons(task, n, stop)? })
+        Ok(Look { habits, ..self.comparisons(task, n, is_last, stop)? })
     }
 
     fn comparisons<'t>(
         &mut self,
         task: &'t Staged,
         n: usize,
+        is_last: bool,
         stop: &AtomicBool,
     ) -> Result<Look<'t>, Halt> {
         let scenarios @ [baseline, _] = task.pair.scenarios();
+        let runner = DisputeRunner { max_replicates: n as u64, threads: self.threads, stop };
+        let runner = is_last.then_some(&runner);
+        let rights = self.rights.get(scenarios, runner)?;
+
+        let mut named_rights = Vec::new();
+        for (_, named) in &task.named {
+            named_rights.push(self.rights.get([baseline, &named.scenario], runner)?);
+        }
+
         let proposal = self.compare(scenarios, n, stop)?;
         let event =
             task.reference.as_ref().map(|it| self.compare([&it.scenario, baseline], n, stop));
@@ -289,7 +304,9 @@ impl Runner {
             task.named.iter().map(|(_, it)| self.compare([baseline, &it.scenario], n, stop));
         Ok(Look {
             task,
-            is_last: false,
+            is_last,
+            rights,
+            named_rights,
             is_checking: false,
             habits: Rates::default(),
             proposal,

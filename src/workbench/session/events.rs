@@ -10,6 +10,7 @@ use folkmoot_base::text::capital;
 use folkmoot_model::scenario::{Group, Scenario};
 use folkmoot_study::command_line::Edit;
 use folkmoot_study::export::brief::numbers::duration_words;
+use folkmoot_study::rights::leaving_edit;
 
 /// From so many on, those who pay are members, who do not act as one funder would.
 pub(super) const MANY_MEMBERS: u32 = 20;
@@ -62,10 +63,7 @@ pub(super) fn time_field(Side { scenario, .. }: &Side) -> Field {
 
 pub(super) fn funder_leaves(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
     let [funder, days] = values else { return None };
-    let paths = (1..).map(|n| format!("changes.what_if{}", "_too".repeat(n - 1)));
-    let path = paths.into_iter().find(|path| side.resolved.at(path).is_none())?;
-    let effect = format!("{{ leaves = {{ group = {}, notice = true }} }}", quoted(funder));
-    Some(vec![(path, format!("{{ at = \"{days} days\", does = [{effect}] }}"))])
+    Some(vec![leaving_edit(&side.scenario, std::slice::from_ref(funder), &format!("{days} days"))])
 }
 
 pub(super) fn funder_pays_half(side: &Side, values: &[String]) -> Option<Vec<Edit>> {

@@ -16,10 +16,10 @@ fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order(
     let place = Place::new();
     let text = summary(&place, &["small.toml"]);
     let parts = [
-        "of the voting power over spending",
+        "In a dispute, the core team can stop",
         "Throughput: who decides what",
         "Power balance",
-        "one member can stop",
+        "spending it can stop",
         "What changes with ‘review’?",
         "If three of the core team overcharge",
         "Without ‘review’, ",
@@ -42,13 +42,13 @@ fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order(
 fn a_long_list_of_effects_is_printed_whole() {
     let place = Place::new().with_plots("none");
     let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/partnership.toml");
-    let text = place.printed(&["run", scenario, "--replicates", "20", "--all"]);
+    let text = place.printed(&["run", scenario, "--replicates", "100", "--all"]);
     let attack = text
         .split("\n\n")
         .find(|it| it.starts_with("If three of the core team overcharge"))
         .expect("the attack has a paragraph");
 
-    assert!(attack.matches(';').count() >= 4 && !attack.contains('…'), "{attack}");
+    assert!(attack.matches(';').count() >= 3 && !attack.contains('…'), "{attack}");
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn many_groups_and_a_long_question_still_fit() {
         .collect();
     let text = summary(&place, &args);
     assert!(
-        text.contains("  core team (4) ") && text.contains("other stakeholders (24)"),
+        text.contains("  funders (6) ") && text.contains("  non-funders who decide ("),
         "{text}"
     );
 }

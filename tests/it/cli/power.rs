@@ -286,7 +286,7 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
             every_rule
             Who could turn what?
 
-            POWER BALANCE
+            POWER BY GROUP
             Means of 200 runs, seed 1.
               group (members)  pays  voting power  one member can stop  decisions swung  reserves short
               funders (3)      -     -             -                    73 %             -

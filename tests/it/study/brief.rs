@@ -91,8 +91,8 @@ fn the_page_says_what_is_traded_and_chooses_only_by_a_given_priority() {
     let (said, page) = written(&[&PATRON, &QUICK]);
     assert!(said.starts_with("‘Equal votes’ or ‘Patron’?\n"), "{said}");
     for part in [
-        "to the patron (20 % to 100 %)",
-        "but the wait for a decision falls from 14 days to 2",
+        "the patron could stop 100 % of the spending",
+        "The wait for a decision falls from 14 days to 2",
         "Theft was not tested",
     ] {
         assert!(said.contains(part), "`{part}` in {said}");
@@ -237,7 +237,7 @@ fn a_significant_difference_that_is_too_small_to_count_gets_no_tick() {
 #[test]
 fn rules_that_are_the_same_make_no_difference() {
     let (said, page) = written(&[&TWIN, &QUICK]);
-    assert!(said.contains("None of these results changes."), "{said}");
+    assert!(said.contains("useful work stay about the same."), "{said}");
     assert!(!page.contains(GAIN));
 }
 
@@ -252,7 +252,7 @@ fn an_attack_is_presented_as_a_test_and_honest_removes_every_word_of_it() {
             && between(&page, "<h2>If two of the members overcharge", "</table>")
                 .contains("Money stolen")
     );
-    assert!(between(&page, "class=\"lead\"", "</p>").contains("Voting power moves"));
+    assert!(between(&page, "class=\"lead\"", "</p>").contains("In a dispute"));
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack, "--honest"]]);
     let page = between(&page, "<main>", "<footer");
     assert!(page.contains("nobody is dishonest"));

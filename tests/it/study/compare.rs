@@ -199,8 +199,7 @@ fn a_comparison_reads_in_plain_words() {
     expect![[r#"
         From ‘Partners can object’ to ‘Day’
 
-        It makes hardly any difference if three of the core team overcharge. Every difference is too small
-        to count.
+        These results stay about the same if three of the core team overcharge.
 
                                                 now      proposed
         If three of the core team overcharge
@@ -305,7 +304,7 @@ fn the_answer_is_about_honest_runs_and_the_table_of_metrics_comes_on_request() {
 #[test]
 fn equal_rule_sets_have_no_significant_difference_and_chosen_metrics_are_still_shown() {
     let (verdict, rows) = verdict_and_rows(&["--with", "copy:people.core.count=4"]);
-    assert!(verdict.contains("None of these results changes"), "{verdict}");
+    assert!(verdict.contains("Every run gives the same numbers"), "{verdict}");
     assert!(rows.is_empty(), "{rows:?}");
     assert_eq!(
         verdict_and_rows(&["--with", "copy:people.core.count=4", "--metrics", "backlog"]).1,

@@ -20,6 +20,7 @@ mod plot_pages;
 mod point_ids;
 mod reform;
 mod replay;
+mod rights;
 pub mod robust;
 pub mod scenario_lists;
 mod sensitivity;

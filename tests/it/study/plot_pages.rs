@@ -103,18 +103,10 @@ fn the_numbers_in_the_power_plot_are_those_of_the_summary() {
     let core = format!("Core team, {}", means("formal_power_core")[0]);
     assert!(drawn.contains(&core), "{drawn:?}");
 
-    let text = drawn.join(" ");
-    assert!(
-        text.contains(&format!("strongest member has {} of", means("formal_power_top")[0])),
-        "{text}"
-    );
-    assert!(
-        text.contains(&format!(
-            "Shortfall if the largest funder leaves: {} of",
-            means("funder_shortfall")[0]
-        )),
-        "{text}"
-    );
+    let [_, funders, lead] = &place.rows("one/sides.csv")[..] else { panic!("it has three sides") };
+    let [all, alone] =
+        [funders, lead].map(|row| whole_percent(row["leave_share"].parse().unwrap()));
+    assert!(drawn.contains(&all) && drawn.contains(&format!("lead funder: {alone}")), "{drawn:?}");
 }
 
 #[test]

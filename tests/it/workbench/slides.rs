@@ -55,6 +55,9 @@ fn the_slide_of_a_proposal_is_without_the_events_whatever_came_before() {
     slide(&mut presenter, 4);
 
     assert_eq!(slide(&mut presenter, 2), first);
-    assert!(first["sentence"].as_str().unwrap().ends_with("decisions may come later"), "{first}");
+    assert!(
+        first["sentence"].as_str().unwrap().starts_with("The Board would have 22 %"),
+        "{first}"
+    );
     assert!(first["changes"][0].as_str().unwrap().starts_with("Contract, above $3 000"), "{first}");
 }

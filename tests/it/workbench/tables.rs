@@ -314,7 +314,7 @@ fn an_amendment_adds_one_stage_and_moves_say_from_the_board_to_the_members() {
 
     let mut presenter = Presenter::new(&Setup::of(&page.session).unwrap(), 2).unwrap();
     let found = headline(&mut presenter, json!({}), 50).join(" ");
-    assert!(found.contains("voting power of the other Full members rises from 0 %"), "{found}");
+    assert!(found.contains("The Board would have 22 % of the voting power"), "{found}");
 }
 
 #[test]

@@ -54,6 +54,10 @@ impl SharedHabits {
         self.habits.has_disagreement()
     }
 
+    pub(crate) fn describe_for_board(&self) -> String {
+        self.habits.describe_for_board()
+    }
+
     /// Returns what follows "Is this you?".
     pub(crate) fn describe(&self) -> String {
         format!("{} {}", self.habits.describe(), self.shared.join(" ")).trim().to_owned()

@@ -73,20 +73,21 @@ fn rule_set_plots<'t>(
     );
     let mut plots = Picture::of_rule_sets(&sets.collect::<Vec<_>>(), &note, command);
     let authority = report.rule_sets().authority();
-    if !authority.say.is_empty() {
+    let mut rights = report.comparison.rights.clone();
+    rights.voting_power = rights.voting_power.or_by_seat(&authority);
+    if !rights.voting_power.holders.is_empty() {
         let last = report.variants.len() - 1;
         let names = report.variants.iter().enumerate().map(|(set, it)| {
             format!("{}: {}.", capital(&side_name(set, last + 1)), quoted(&it.title()))
         });
-        let shift = if last == 1 { authority.describe_shift(1) } else { None };
+        let shift = if last == 1 { rights.describe_shift(1) } else { None };
         plots[0].1 = Picture {
             title: shift
-                .map(|it| it.trim_end_matches('.').to_owned())
                 .unwrap_or_else(|| format!("Voting power over {}", authority.scope_in_words())),
             question: names.collect::<Vec<_>>().join(" "),
-            note: format!("{attack} Means of {} runs of each rule set.", report.replicates),
+            note: format!("{} Everybody is honest.", authority.describe_scope()),
             command,
-            drawn: Chart::Say(authority),
+            drawn: Chart::Rights(rights),
         };
     }
 
@@ -142,7 +143,7 @@ fn contrast_plot<'t>(report: &CompareReport, view: &View, command: &'t str) -> P
         report.variants[0].scenario.seed
     );
     Picture {
-        title: view.blocks[0].findings.answer(true).title,
+        title: view.title(),
         question: format!("From {from} to {to}"),
         note,
         command,

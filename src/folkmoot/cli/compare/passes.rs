@@ -8,6 +8,7 @@ use crate::folder::Checkpoint;
 use crate::report::{Alternative, CompareReport};
 use crate::stress::Halt;
 use folkmoot_study::experiment::view::{finding_metrics, honest_rule_sets};
+use folkmoot_study::rights::{DisputeRunner, Rights};
 
 /// The passes over the rule sets, and how far they have come.
 pub(super) struct Passes<'a> {
@@ -42,7 +43,7 @@ impl Passes<'_> {
 
         let n_blocks = 1 + u64::from(honest_request.is_some());
         let bar = ComparisonBar::new(replicates, n_blocks, depth != Depth::Unchecked);
-        let (comparison, honest) = match &honest_request {
+        let (mut comparison, honest) = match &honest_request {
             // The runs that a checkpoint saves come first, or a job that is often interrupted would
             // never reach them.
             Some(honest) if self.checkpoint.is_some() => {
@@ -56,6 +57,12 @@ impl Passes<'_> {
         };
         if scenarios.iter().all(|it| it.organisation.adversary.is_none()) {
             bar.show_first_figures(1, &|| comparison.authority(&scenarios, replicates));
+        }
+
+        if !has_chosen_metrics {
+            let runner =
+                DisputeRunner { max_replicates: replicates, threads: request.threads, stop: &STOP };
+            comparison.rights = Rights::measure(&scenarios, &runner)?;
         }
 
         let mut report =

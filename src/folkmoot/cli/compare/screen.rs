@@ -4,6 +4,7 @@ use super::robustness;
 use crate::cli::habits_text;
 use crate::cli::number_format::aligned_table;
 use crate::cli::reports::authority_text::{render_bodies, render_differences, render_rows};
+use crate::cli::reports::rights_text;
 use crate::cli::trace_text::wrapped;
 use crate::experiment::robustness::Verdict;
 use crate::export::brief::numbers::duration_words;
@@ -134,8 +135,10 @@ fn section(view: &View, rules: &str, most: usize) -> String {
         paragraph(&answer, "")
     );
     text += rules;
+    text += &rights_text::render_pair(&view.power);
     text.extend(lines.next());
-    let mut who_gains = view.who_gains.clone();
+    let mut who_gains =
+        if view.has_losers || most == usize::MAX { view.who_gains.clone() } else { None };
     for (block, rows) in view.blocks.iter().zip(&shown) {
         text += &paragraph(&[heading(block.attack.as_deref())], "");
         text.extend(lines.by_ref().take(rows.len()));

@@ -15,6 +15,8 @@ use super::{Failure, Output, messages};
 use crate::experiment::{BESIDE, measure_power};
 use crate::report::power::PowerReport;
 use crate::scenario::{Repeats, Scenario};
+use crate::stress::Halt;
+use folkmoot_study::rights::{DisputeRunner, Rights};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -169,10 +171,17 @@ fn run_on_weights(args: &Args) -> Result<ExitCode, Failure> {
 fn run_on_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(path, &scenario::with_seed(&args.sets, args.seed))?;
     let replicates = args.replicates.unwrap_or_else(|| default_replicates(&scenario));
-    let measure =
-        || measure_power(&scenario, replicates, run_options::thread_count(args.threads), &STOP);
+    let threads = run_options::thread_count(args.threads);
+    let runner = DisputeRunner { max_replicates: replicates, threads, stop: &STOP };
+    let rights = match Rights::measure(&[&scenario], &runner) {
+        Ok(rights) => rights,
+        Err(Halt::Interruption) => Rights::default(),
+        Err(Halt::Fault(error)) => return Err(error.into()),
+    };
+
+    let measure = || measure_power(&scenario, replicates, threads, &STOP);
     let power_balance = (replicates > 0).then(measure).transpose()?.flatten();
-    let report = PowerReport { power_balance, replicates, ..PowerReport::new(&scenario) };
+    let report = PowerReport { power_balance, replicates, rights, ..PowerReport::new(&scenario) };
     let output =
         Output::new(args.json, || scenario_text::render_report(&scenario, &report), || &report);
     let Some(folder) = &args.out else { return output.print() };

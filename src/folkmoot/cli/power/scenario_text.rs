@@ -3,6 +3,7 @@
 use super::text::{index, label, render_sheet};
 use crate::cli::balance_text;
 use crate::cli::number_format::{aligned_table, header_row};
+use crate::cli::reports::rights_text;
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::control::ABOVE_LIMIT;
 use crate::power::{Estimate, Method};
@@ -11,7 +12,7 @@ use crate::report::power::{PowerReport, PowerUnderChange, stages::AtRest};
 use crate::scenario::Scenario;
 use crate::story::words::{decisions, list};
 use crate::stress::bounds;
-use crate::text::message_line;
+use crate::text::{message_line, visible};
 use crate::units::Money;
 use folkmoot_base::format::{count_of, exact_money, whole_percent};
 use std::cmp::Reverse;
@@ -63,8 +64,15 @@ fn describe_finding(scenario: &Scenario, routes: &[RoutePower]) -> Option<String
 /// Renders a scenario's report: the main finding, each route, each stage, and what each change
 /// alters.
 pub(crate) fn render_report(scenario: &Scenario, report: &PowerReport) -> String {
-    let mut text =
-        report.power_balance.as_ref().map(balance_text::render_headline).unwrap_or_default();
+    let mut text = match report.rights.describe_dispute(scenario) {
+        Some(answer) => wrapped(&format!("{}.", visible(&answer)), "") + "\n",
+        None => {
+            report.power_balance.as_ref().map(balance_text::render_headline).unwrap_or_default()
+        }
+    };
+    if report.replicates > 0 && !report.rights.voting_power.holders.is_empty() {
+        text += &(rights_text::render(&report.rights, scenario, balance_text::MAX_GROUPS) + "\n");
+    }
     text += &balance_text::render_notes(&report.power_notes, "");
     text.extend(describe_finding(scenario, &report.whole_way));
     text.extend(report.whole_way.iter().filter_map(|route| describe_amendment(scenario, route)));
@@ -76,7 +84,7 @@ pub(crate) fn render_report(scenario: &Scenario, report: &PowerReport) -> String
             let legend = wrapped(&balance_text::legend(balance, true), "");
             let attack = balance_text::render_attack_notice(scenario);
             format!(
-                "\nPOWER BALANCE\nMeans of {runs}, seed {}.\n{attack}{table}{legend}\n",
+                "\nPOWER BY GROUP\nMeans of {runs}, seed {}.\n{attack}{table}{legend}\n",
                 scenario.seed
             )
         }

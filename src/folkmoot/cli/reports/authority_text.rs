@@ -1,17 +1,14 @@
-//! The table of who decides what, and that of the say by seat, for the terminal.
+//! The table of who decides what, for the terminal.
 
-use crate::cli::number_format::aligned_table;
 use crate::cli::trace_text::{wrapped, wrapped_after};
-use crate::text::{name, shortened, visible, width};
-use folkmoot_base::format::{count, whole_percent, words};
+use crate::text::{visible, width};
+use folkmoot_base::format::words;
 use folkmoot_model::story::authority::Cell;
 use folkmoot_study::experiment::authority::{Authority, ShownRow, ShownTable};
 
 const LINE_WIDTH: usize = 100;
 const MAX_LABEL_WIDTH: usize = 22;
 const MIN_WAY_WIDTH: usize = 20;
-/// What a line leaves for the name of a seat, beside its size and three shares.
-const MAX_SEAT_WIDTH: usize = 46;
 const HEADING: &str = "Who decides what";
 
 /// The widths of the columns.
@@ -54,7 +51,7 @@ fn padded(text: &str, room: usize) -> String {
 }
 
 /// Breaks a text between words into lines of a width. A word that is longer loses its middle.
-fn lines_of(text: &str, room: usize) -> Vec<String> {
+pub(super) fn lines_of(text: &str, room: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in words(&visible(text)) {
         let word = crate::text::shortened(word, room);
@@ -141,27 +138,4 @@ pub(crate) fn render_rules(authority: &Authority) -> String {
     let table = authority.shown(usize::MAX);
     let below = render_bodies(&table, false) + &render_differences(&table, usize::MAX);
     render_rows(&table) + if below.is_empty() { "" } else { "\n" } + &below
-}
-
-/// Renders who pays, who decides and who can stop requests under one rule set.
-pub(crate) fn render_say(authority: &Authority, max_rows: usize) -> String {
-    let mut segments: Vec<_> = authority.say.iter().collect();
-    let size = |say: &[f64], money: &[f64]| say[0].max(money[0]);
-    segments.sort_by(|a, b| size(&b.say, &b.money_share).total_cmp(&size(&a.say, &a.money_share)));
-    let n_hidden = segments.split_off(max_rows.min(segments.len())).len();
-
-    let mut rows =
-        vec![["  (members)", "pays", "voting power", "one member can stop"].map(str::to_owned)];
-    for segment in segments {
-        let n = segment.members[0].round();
-        let members = if n > 1.0 { format!(" ({})", count(n)) } else { String::new() };
-        rows.push([
-            format!("  {}{members}", shortened(&name(&segment.name), MAX_SEAT_WIDTH)),
-            whole_percent(segment.money_share[0]),
-            whole_percent(segment.say[0]),
-            segment.veto_share[0].map_or("-".to_owned(), whole_percent),
-        ]);
-    }
-    let more = if n_hidden > 0 { format!("  and {n_hidden} more\n") } else { String::new() };
-    aligned_table(rows) + &more
 }

@@ -10,7 +10,7 @@ use crate::stats::{Paired, holm};
 use crate::story::words::list;
 use crate::text::{capital, message_line};
 use folkmoot_study::experiment::finding::{
-    Finding, Findings, Quantity, Role, attack_clause, loss_metric, quoted,
+    Finding, Findings, Quantity, Role, Theme, attack_clause, loss_metric, quoted,
 };
 
 /// Returns the findings that screens show in a table of differences, with Holm's adjustment.
@@ -31,7 +31,10 @@ fn findings(differences: &[(String, Paired)], report: &RunReport, scenario: &Sce
 
 /// Words up to so many findings that count, besides the money stolen; `None` if there is none.
 fn describe_effects(findings: &Findings, most: usize) -> Option<String> {
-    let is_told = |it: &&Finding| it.counts() && !it.quantity.is_theft();
+    // Voting power also moves when thieves are dismissed, which would read as their doing.
+    let is_told =
+        |it: &&Finding| it.counts() && !it.quantity.is_theft() && it.quantity.theme != Theme::Power;
+
     // Each clause is shortened by itself: a cut in the whole sentence would join two findings.
     let clauses: Vec<_> =
         findings.iter().filter(is_told).take(most).map(|it| message_line(&it.clause())).collect();

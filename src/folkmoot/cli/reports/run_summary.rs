@@ -2,7 +2,7 @@
 
 use super::run_text::{caveats, metric_mean};
 use super::timeline_text::{render_recovery, render_timeline};
-use super::{authority_text, balance_text, rule_effect};
+use super::{authority_text, balance_text, rights_text, rule_effect};
 use crate::cli::trace_text::wrapped;
 use crate::export::brief::alerts::describe_alerts_of;
 use crate::export::brief::numbers::duration_words;
@@ -57,13 +57,14 @@ impl Levels<'_> {
             "Throughput: who decides what",
             &authority.shown(n_rows),
         );
-        // Older folders have the say by group only.
-        let say = if authority.say.is_empty() {
-            balance_text::render_summary(&self.balance(), n_seats)
+
+        let rights = self.report.rights;
+        let power = if rights.voting_power.holders.is_empty() {
+            format!("Power balance\n{}", balance_text::render_summary(&self.balance(), n_seats))
         } else {
-            authority_text::render_say(authority, n_seats)
+            rights_text::render(rights, self.scenario, n_seats)
         };
-        format!("\n{rows}\nPower balance\n{say}")
+        format!("\n{rows}\n{power}")
     }
 
     /// Renders the name of the rule set, the answer on power and throughput, and its caveats.
@@ -72,7 +73,11 @@ impl Levels<'_> {
             self.report.results.findings.iter().any(|it| it.metric.id == "formal_power_top");
         let by_group =
             || if has_power { self.balance().headline() } else { WITHOUT_POWER.to_owned() };
-        let power = self.report.authority.describe_strongest().map_or_else(by_group, |it| it + ".");
+        let power = self
+            .report
+            .rights
+            .describe(self.scenario, self.report.authority)
+            .map_or_else(by_group, |it| it + ".");
         let unapproved = self.report.authority.describe_unapproved(0, self.scenario);
         let power = unapproved.into_iter().fold(power, |text, more| format!("{text} {more}"));
 

@@ -9,6 +9,7 @@ pub mod stages;
 use crate::metrics::PowerBalance;
 use crate::scenario::{ChangeSet, Scenario};
 use crate::story::power_notes;
+use folkmoot_study::rights::Rights;
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -38,6 +39,9 @@ pub struct PowerReport {
     pub replicates: u64,
     /// What formal power leaves out, as sentences: see [`power_notes`].
     pub power_notes: Vec<String>,
+    /// What each side can do; [`PowerReport::new`] leaves it empty.
+    #[doc(hidden)]
+    pub rights: Rights,
 }
 
 /// Voting power while a change and its prerequisites are in force, among the members whom they
@@ -158,6 +162,7 @@ impl PowerReport {
             power_balance: None,
             replicates: 0,
             power_notes: Vec::new(),
+            rights: Rights::default(),
         }
     }
 }

@@ -3,7 +3,11 @@
 
 use crate::scenario::{Scenario, Source};
 use crate::story::constitution::{Redline, redlines_beside_ways};
-use folkmoot_base::text::capital;
+use folkmoot_base::rules::exit::Takes;
+use folkmoot_base::text::{capital, counted, exact_part};
+use folkmoot_base::units::Ticks;
+use folkmoot_base::written::Length;
+use std::borrow::Cow;
 
 pub(super) struct Differences {
     /// One short line for each.
@@ -14,8 +18,26 @@ pub(super) struct Differences {
 
 /// Lists the differences, without those of the stages and of these bodies.
 pub(super) fn between(sets: [&Scenario; 2], bodies: &[String]) -> Differences {
-    let (redlines, mut kinds) = redlines_beside_ways(sets, bodies);
-    let mut lines: Vec<String> = redlines.iter().map(describe).collect();
+    let terms = sets.map(exit_terms);
+    let mut lines = Vec::new();
+    for ((term, old), (_, new)) in terms[0].iter().zip(&terms[1]) {
+        if old != new {
+            lines.push(format!("{term}: {new} (now {old})."));
+        }
+    }
+
+    // Those terms have been told, so the rest is compared without them.
+    let mut rest = Cow::Borrowed(sets[1]);
+    if !lines.is_empty() {
+        let old = &sets[0].organisation.exit;
+        let new = &mut rest.to_mut().organisation.exit;
+        new.takes = old.takes;
+        new.penalty = old.penalty;
+        new.notice.length = old.notice.length;
+        new.lock_up = old.lock_up;
+    }
+    let (redlines, mut kinds) = redlines_beside_ways([sets[0], &rest], bodies);
+    lines.extend(redlines.iter().map(describe));
 
     let kind_of = |side: usize, source: &Source| sets[side].kinds[source.kind.idx()].name.clone();
     for new in sets[1].sources.iter().filter(|source| !source.is_attack()) {
@@ -30,14 +52,46 @@ pub(super) fn between(sets: [&Scenario; 2], bodies: &[String]) -> Differences {
     Differences { lines, kinds }
 }
 
+/// Returns the main terms of leaving, each with its name.
+fn exit_terms(scenario: &Scenario) -> [(&'static str, String); 3] {
+    let exit = &scenario.organisation.exit;
+    let time = |length: Ticks| describe_length(scenario, length);
+
+    let mut refund = match exit.takes {
+        Takes::Nothing => "none",
+        Takes::OwnUncommitted => "what is left of their contribution",
+        Takes::ProRata => "their share of the uncommitted money",
+        Takes::Deposit => "all that they paid in",
+    }
+    .to_owned();
+    if exit.penalty.num > 0 && exit.takes != Takes::Nothing {
+        refund += &format!(", less {}", exact_part(exit.penalty));
+    }
+
+    [
+        ("Refund to those who leave", refund),
+        ("Notice to leave", time(exit.notice.length)),
+        ("Time before anybody may give notice", time(exit.lock_up)),
+    ]
+}
+
+fn describe_length(scenario: &Scenario, length: Ticks) -> String {
+    let year = Length::days(365).0;
+    match u64::from(length.0).saturating_mul(scenario.clock.tick_ms) {
+        0 => "none".to_owned(),
+        time if time.is_multiple_of(year) => counted((time / year) as u32, "year"),
+        time => Length(time).to_string(),
+    }
+}
+
 fn describe(redline: &Redline) -> String {
     let [before, after] = [&redline.removed, &redline.added].map(|prose| prose.text());
     let place = &redline.chapter;
     if before.is_empty() {
-        format!("{place}: {after}")
+        format!("{place}, proposed: {after}")
     } else if after.is_empty() {
-        format!("{place}, no longer: {before}")
+        format!("{place}, now: {before} Proposed: this no longer applies.")
     } else {
-        format!("{place}: {after} Until now: {before}")
+        format!("{place}, now: {before} Proposed: {after}")
     }
 }

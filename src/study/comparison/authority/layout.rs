@@ -69,7 +69,13 @@ impl Authority {
         let money = |at: usize| {
             self.figures[at].iter().flatten().map(|it| it.money_per_year).fold(0.0, f64::max)
         };
-        let rank = |at: usize| (!rows[at].is_ever_changed(), rows[at].is_motion);
+        let rank = |at: usize| {
+            let row = &rows[at];
+            // The opening names a row that gains or loses its only approval.
+            let is_unapproved = row.pays && distinct(&row.needs_no_approval).len() > 1;
+            let is_named = is_unapproved || self.named_row == Some(at);
+            (!row.is_ever_changed(), !is_named, row.is_motion)
+        };
 
         let mut chosen: Vec<usize> = (0..rows.len()).collect();
         chosen.sort_by(|a, b| rank(*a).cmp(&rank(*b)).then(money(*b).total_cmp(&money(*a))));
@@ -103,11 +109,13 @@ impl Authority {
 
         let mut shown = rows.iter().map(|at| &self.table.rows[*at]);
         let are_rounds = shown.all(|row| row.is_motion || row.is_round);
-        let heading = if are_rounds { "not funded" } else { "rejected" };
-        let mut columns = vec![OutcomeColumn { heading, share: |it| it.rejected_share }];
+        // What a round passes over lapses.
+        let lapsed = if are_rounds { "not funded" } else { "lapsed" };
+        let mut columns =
+            vec![OutcomeColumn { heading: "rejected", share: |it| it.rejected_share }];
 
         for column in [
-            OutcomeColumn { heading: "lapsed", share: |it| it.lapsed_share },
+            OutcomeColumn { heading: lapsed, share: |it| it.lapsed_share },
             OutcomeColumn { heading: "no money", share: |it| it.no_money_share },
         ] {
             let figures = rows.iter().flat_map(|at| self.figures[*at].iter().flatten());

@@ -1,11 +1,11 @@
 //! The sentences that lead a comparison: which requests are concerned, how their waits change, and
-//! where voting power moves. Each is a fixed form with slots for names and numbers.
+//! where nobody approves. Each is a fixed form with slots for names and numbers.
 
 use super::layout::{MIN_REQUESTS, count_in_words};
-use super::{Authority, Segment, side_name};
+use super::{Authority, side_name};
 use crate::comparison::Criterion;
 use crate::quantity::rounded;
-use folkmoot_base::format::{whole_percent, with_noun};
+use folkmoot_base::format::with_noun;
 use folkmoot_model::scenario::Scenario;
 
 impl Authority {
@@ -62,34 +62,10 @@ impl Authority {
             _ => format!("about {} a year", with_noun(count_in_words(n.max(1.0)), "request")),
         };
 
-        let label = |at: usize| self.table.rows[at].label();
         if let [only] = changed[..] {
-            return format!("The change concerns {amount} ({}).", label(only));
+            return format!("The change concerns {amount} ({}).", self.table.rows[only].label());
         }
-
-        // A mean over the rows can hide one that goes the other way.
-        let waits = [(-1.0, "falls"), (1.0, "rises")].into_iter().filter_map(|(sign, verb)| {
-            let at = self.row_with_largest_change(&changed, sign)?;
-            Some(format!("{verb} most for \u{201c}{}\u{201d}", label(at)))
-        });
-        match waits.collect::<Vec<_>>().join(", but ") {
-            none if none.is_empty() => format!("The change concerns {amount}."),
-            waits => format!("The change concerns {amount}; the wait {waits}."),
-        }
-    }
-
-    /// Returns the row whose wait moves furthest in a direction, if that counts.
-    fn row_with_largest_change(&self, rows: &[usize], sign: f64) -> Option<usize> {
-        let change = |at: usize| {
-            let enough =
-                self.figures[at].iter().map(|it| it.filter(|it| it.n_requests >= MIN_REQUESTS));
-            let mut waits = enough.map(|it| it?.wait_days);
-            let first = waits.next()??;
-            Some((at, waits.flatten().map(|wait| sign * (wait - first)).fold(0.0, f64::max)))
-        };
-        let changes = rows.iter().filter_map(|at| change(*at));
-        let counting = changes.filter(|(_, days)| *days > Criterion::Wait.threshold(0.0));
-        counting.max_by(|one, other| one.1.total_cmp(&other.1)).map(|(at, _)| at)
+        format!("The change concerns {amount}.")
     }
 
     /// Says where nobody has to approve under a rule set, and who may ask there; `None` if somebody
@@ -104,33 +80,18 @@ impl Authority {
 
         let kind = scenario.kinds.iter().find(|kind| kind.name == row.kind)?;
         let is_open = kind.admission.brought_by.is_empty() && kind.admission.holding.is_none();
-        let who =
-            if is_open { ", and any member may ask (`brought_by` can limit that)" } else { "" };
+        let who = match (is_open, is_alone) {
+            (false, _) => "",
+            // A comparison may be read by a board, which has never seen the file.
+            (true, false) => ", and any member may ask",
+            (true, true) => ", and any member may ask (`brought_by` can limit that)",
+        };
         let decides = match set {
             _ if is_alone => "decides",
             0 => "now decides",
             _ => "would decide",
         };
         Some(format!("Whoever asks {decides} \u{201c}{}\u{201d} alone{who}.", row.label()))
-    }
-
-    /// Names those who lose most of the say and those who gain most; `None` if too little moves.
-    pub fn describe_shift(&self, set: usize) -> Option<String> {
-        let gain = |segment: &Segment| segment.say[set] - segment.say[0];
-        let by_gain = |one: &&Segment, other: &&Segment| gain(one).total_cmp(&gain(other));
-        let loser = self.say.iter().min_by(by_gain)?;
-        let winner = self.say.iter().max_by(by_gain)?;
-
-        let moved = |sign: f64| self.say.iter().map(|it| (sign * gain(it)).max(0.0)).sum::<f64>();
-        if moved(1.0).min(moved(-1.0)) <= Criterion::Power.threshold(0.0) {
-            return None;
-        }
-        let [from, to] = [loser, winner].map(|it| {
-            let [before, after] = [0, set].map(|set| whole_percent(it.say[set]));
-            format!("the {} ({before} to {after})", it.name)
-        });
-        let scope = if self.is_whole() { "" } else { " over them" };
-        Some(format!("Voting power{scope} moves from {from} to {to}."))
     }
 
     /// Returns whether the rule sets differ in a check on spending.

@@ -32,6 +32,7 @@ use super::authority::Authority;
 use super::power_balance::balance_of;
 use super::robustness::{Coverage, FirstQuestion, Robustness};
 use crate::error::Error;
+use crate::rights::Rights;
 use crate::runs::variants::{Halt, Sample, holm_adjusted, unless_interrupted};
 use crate::runs::{Pool, Run, Status, Worker, in_order};
 use folkmoot_base::stats::{self, Paired, Summary};
@@ -125,6 +126,9 @@ pub struct Comparison {
     pub summaries: Vec<BTreeMap<String, Summary>>,
     /// How the plausible assumptions were sampled; `None` if they were not.
     pub coverage: Option<Coverage>,
+    /// What each side can do; [`compare`] leaves it empty.
+    #[doc(hidden)]
+    pub rights: Rights,
 }
 
 impl Comparison {
@@ -157,6 +161,7 @@ impl Comparison {
             balances: Vec::new(),
             summaries: measured.map(|(scenario, sample)| summarise(scenario, sample)).collect(),
             coverage: None,
+            rights: Rights::default(),
         }
     }
 
@@ -199,6 +204,7 @@ impl Comparison {
             balances: Vec::new(),
             summaries: Vec::new(),
             coverage: None,
+            rights: Rights::default(),
         }
     }
 }

@@ -4,12 +4,14 @@ use super::{AUDIT_FEES, Finding, Role, STANDSTILL, Theme};
 use crate::comparison::robustness::{FirstQuestion, Verdict};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
+use folkmoot_model::metrics::REQUEST_WAIT;
 
 /// A loss of so many thresholds of useful work, which is a fifth of it, comes before any gain.
 const COLLAPSE_OF_WORK: f64 = 4.0;
 
-/// What is compared, for a sentence that finds no gain or no price.
-const LOOKED_AT: &str = "useful work, wrong decisions or the money";
+/// Rules can differ in a right that ordinary years never use, so no report denies a difference in general.
+const SAME_IN_ORDINARY_YEARS: &str =
+    "In ordinary years, waits, rejections and useful work stay about the same";
 
 /// The findings on two rule sets, the most important first.
 #[derive(Clone, Debug, Default)]
@@ -54,8 +56,10 @@ impl Finding {
 impl FromIterator<Finding> for Findings {
     fn from_iter<I: IntoIterator<Item = Finding>>(all: I) -> Findings {
         let rank = |it: &Finding| {
-            // A collapse that may vanish still matters more than a lesser change that holds.
-            let is_grave = it.is_collapse() && it.verdict() != Some(Verdict::Depends);
+            // A standstill that may vanish still matters more than a lesser change that holds.
+            let is_grave = it.quantity.id == STANDSTILL
+                && it.is_collapse()
+                && it.verdict() != Some(Verdict::Depends);
             let doubts = [!it.counts(), it.no_credit.is_some(), !it.may_hold() && !is_grave];
             (!it.is_significant, it.quantity.role, doubts, !it.is_collapse())
         };
@@ -151,9 +155,9 @@ impl Findings {
                 None if side.is_some() && self.iter().any(is_small_counterpart) => {
                     format!("There is no notable {noun}.")
                 }
-                None => {
-                    side.map_or_else(String::new, |_| format!("No {noun} shows in {LOOKED_AT}."))
-                }
+                None => side.map_or_else(String::new, |_| {
+                    format!("No {noun} shows in {}.", self.setting())
+                }),
             },
         }
     }
@@ -171,9 +175,9 @@ impl Findings {
         let lack = |is_gain: bool| {
             let noun = if is_gain { "gain" } else { "drawback" };
             if self.iter().any(|it| it.leans(is_gain)) {
-                format!("there is no notable {noun}")
+                format!("there is no notable {noun} in {}", self.setting())
             } else {
-                format!("no {noun} shows in {LOOKED_AT}")
+                format!("no {noun} shows in {}", self.setting())
             }
         };
 
@@ -188,15 +192,18 @@ impl Findings {
                 format!("{}, but {gain}.", capital(&price))
             }
             [Some(gain), Some(price)] => format!("{}, but {price}.", capital(&gain)),
+            // A shift of power may be the very gain or drawback that the other side lacks.
+            [Some(only), None] | [None, Some(only)] if is_told.is_some() => {
+                format!("{}.", capital(&only))
+            }
             // A price against rules that earn no credit is not quoted. Tables list it, so it is
             // not denied either.
             [Some(gain), None] if self.iter().any(is_price) => format!("{}.", capital(&gain)),
             [Some(gain), None] => format!("{}; {}.", capital(&gain), lack(false)),
             [None, Some(price)] => format!("{}; {}.", capital(&price), lack(true)),
-            [None, None] if is_told.is_some() => "No other difference counts.".to_owned(),
             [None, None] => {
                 let Answer { title, assurance, .. } = self.answer(false);
-                format!("{title}. {assurance}")
+                format!("{title}. {assurance}").trim_end().to_owned()
             }
         }
     }
@@ -218,6 +225,19 @@ impl Findings {
         }
     }
 
+    /// Returns whether these are the usual findings of honest runs, and not a few chosen metrics.
+    fn is_about_ordinary_years(&self) -> bool {
+        let has = |id: &str| self.get(id).is_some();
+        let is_usual =
+            has("scope_wait_days") || has(REQUEST_WAIT) && has("delivered_value_per_month");
+        is_usual && self.iter().all(|it| it.attack.is_none())
+    }
+
+    /// Returns where a gain or a drawback was looked for, to follow "in".
+    fn setting(&self) -> &'static str {
+        if self.is_about_ordinary_years() { "ordinary years" } else { "these results" }
+    }
+
     fn lack_of_answer(&self) -> Answer {
         let any = |is_so: fn(&Finding) -> bool| {
             self.iter().any(|it| it.quantity.role == Role::Headline && is_so(it))
@@ -232,8 +252,8 @@ impl Findings {
         }
         let (title, why) = if self.0.is_empty() {
             ("Nothing can be compared", "No run has a value under both rule sets.")
-        } else if self.iter().all(Finding::is_identical) {
-            ("None of these results changes", "Every run gives the same numbers.")
+        } else if self.iter().all(Finding::is_identical) && !self.is_about_ordinary_years() {
+            ("These results stay the same", "Every run gives the same numbers.")
         } else if any(Finding::counts) {
             ("Neither side is better", "What looks like a gain comes from doing less.")
         } else if any(Finding::is_end_effect) {
@@ -245,8 +265,10 @@ impl Findings {
             ("No difference is sure", "Each side is ahead under some assumptions.")
         } else if any(|it| it.size() > 1.0 && !it.is_significant) {
             ("No clear difference shows", "What differs could be chance.")
+        } else if self.is_about_ordinary_years() {
+            (SAME_IN_ORDINARY_YEARS, "")
         } else {
-            ("It makes hardly any difference", "Every difference is too small to count.")
+            ("These results stay about the same", "")
         };
         Answer { title: title.to_owned(), assurance: why.to_owned(), ..Answer::default() }
     }
@@ -258,7 +280,7 @@ mod tests {
     use folkmoot_base::stats::paired;
     use folkmoot_model::scenario::{PRESETS, Scenario};
 
-    const WAIT: &str = folkmoot_model::metrics::REQUEST_WAIT;
+    const WAIT: &str = REQUEST_WAIT;
     const WORK: &str = "delivered_value_per_month";
 
     fn answer(levels: &[(&str, f64, f64)]) -> String {
@@ -287,7 +309,7 @@ mod tests {
         );
         assert_eq!(
             answer(&[(WORK, 1.0, 0.99), (WAIT, 29.0, 4.0)]),
-            format!("{faster} No drawback shows in useful work, wrong decisions or the money.")
+            format!("{faster} No drawback shows in these results.")
         );
         assert!(
             answer(&[(WORK, 1.0, 0.7), (WAIT, 29.0, 4.0)])
@@ -297,11 +319,11 @@ mod tests {
             answer(&[("survived", 1.0, 0.0), (WAIT, 29.0, 4.0)])
                 .starts_with("The chance of a standstill rises from 0 % to 100 %.")
         );
-        assert_eq!(answer(&[(WAIT, 29.0, 29.5)]), "It makes hardly any difference. ");
+        assert_eq!(answer(&[(WAIT, 29.0, 29.5)]), "These results stay about the same. ");
         assert_eq!(answer(&[]), "Nothing can be compared. ");
         assert!(
             answer(&[("exits", 0.0, 2.0)]).starts_with("The number of members who leave rises")
         );
-        assert_eq!(answer(&[(WAIT, 29.0, 29.0)]), "None of these results changes. ");
+        assert_eq!(answer(&[(WAIT, 29.0, 29.0)]), "These results stay the same. ");
     }
 }

@@ -41,7 +41,12 @@ pub(crate) struct Context<'a> {
 }
 
 impl<'a> Context<'a> {
-    pub(crate) fn new(scenarios: &'a [Scenario], names: &'a [String], brief: &'a Brief) -> Self {
+    pub(crate) fn new(
+        scenarios: &'a [Scenario],
+        names: &'a [String],
+        brief: &'a Brief,
+        has_priorities: bool,
+    ) -> Self {
         let Brief { trials, choice, .. } = brief;
         let controls = folkmoot_model::metrics::control_metrics(scenarios);
         let balances = scenarios
@@ -60,12 +65,16 @@ impl<'a> Context<'a> {
             stated: &brief.comparisons.stated,
             honest: brief.comparisons.honest.as_ref(),
             test: SignificanceTest::USUAL,
+            judges_power: has_priorities,
         };
 
         // Rule sets that differ only in a theft have no honest comparison, but their trials are honest.
         let authority = match compared.honest {
             Some(_) => compared.authority(),
-            None => trials.authority(&compared.scenarios),
+            None => Authority {
+                named_row: compared.stated.rights.leading_row(1),
+                ..trials.authority(&compared.scenarios)
+            },
         };
         Context {
             scenarios,

@@ -111,8 +111,11 @@ fn is_dominant(context: &Context) -> bool {
         !sides.is_empty() && sides.iter().all(|is_gain| *is_gain == (best > other))
     };
 
-    // A shift of voting power is neither better nor worse.
-    let shifts = context.sets().skip(1).any(|set| context.authority.describe_shift(set).is_some());
+    // A shift of power is neither better nor worse.
+    let shifts = context
+        .sets()
+        .skip(1)
+        .any(|set| context.compared.stated.rights.describe_shift(set).is_some());
     !shifts && !has_untested_check(context) && context.sets().filter(|set| *set != best).all(beats)
 }
 

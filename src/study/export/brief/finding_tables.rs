@@ -8,7 +8,7 @@ use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
 
 /// The most honest findings on one pair of rule sets.
-const MAX_ROWS: usize = 10;
+pub(super) const MAX_ROWS: usize = 10;
 
 /// The findings with nobody dishonest, or those under attack.
 pub(super) struct FindingTable {

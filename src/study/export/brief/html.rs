@@ -5,13 +5,14 @@
 //! the folder that askama reads.
 
 use super::handout::{Alternative, Handout};
+use super::sheet;
 use crate::stress::words::Summary;
 use askama::Template;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use folkmoot_base::format::{whole_percent, with_unbroken_numbers};
+use folkmoot_base::format::with_unbroken_numbers;
 
-use folkmoot_base::text::{count, visible_lines};
+use folkmoot_base::text::{capital, count, visible_lines};
 
 /// The embedded TrueType fonts, by weight.
 pub const FONTS: [(u32, &[u8]); 2] = [
@@ -19,16 +20,14 @@ pub const FONTS: [(u32, &[u8]); 2] = [
     (700, include_bytes!("../../plots/font/OpenSans-Bold.ttf")),
 ];
 
-/// A segment of a bar holds its share from the first width on, and its name if each letter has the second.
-const MIN_LABELLED_SHARE: f64 = 0.075;
-const SHARE_PER_LETTER: f64 = 0.0135;
-
 #[derive(Template)]
 #[template(path = "brief.html")]
 struct PageTemplate<'a> {
     page: &'a Handout,
     /// The number of rule sets as a word.
     set_count: String,
+    /// The size of the type on paper, up to 1.
+    scale: f64,
 }
 
 #[derive(Template)]
@@ -52,22 +51,6 @@ fn group_by_choice(answers: &[Alternative]) -> impl Iterator<Item = &[Alternativ
     answers.chunk_by(|a, b| a.best == b.best)
 }
 
-fn percent(share: &f64) -> String {
-    typeset(&whole_percent(*share))
-}
-
-/// Returns as much of a segment's name and share as fits into it.
-fn segment_label(name: &str, share: &f64) -> String {
-    let whole = format!("{name}, {}", whole_percent(*share));
-    if *share >= SHARE_PER_LETTER * (whole.chars().count() + 1) as f64 {
-        typeset(&whole)
-    } else if *share >= MIN_LABELLED_SHARE {
-        percent(share)
-    } else {
-        String::new()
-    }
-}
-
 /// Renders the report of a stress test in the same way, with what it rests on and its command.
 pub fn stress_html(summary: &Summary, basis: &str, command: &str) -> String {
     let losses = summary.rows.iter().flat_map(|row| &row.losses);
@@ -78,7 +61,8 @@ pub fn stress_html(summary: &Summary, basis: &str, command: &str) -> String {
 
 /// Renders the page as HTML. All text is escaped, and control characters are made visible.
 pub fn html(page: &Handout) -> String {
-    PageTemplate { page, set_count: count(page.sets.len() as u32) }.to_string()
+    PageTemplate { page, set_count: count(page.sets.len() as u32), scale: sheet::scale(page) }
+        .to_string()
 }
 
 #[cfg(test)]
@@ -87,6 +71,7 @@ mod tests {
     use super::super::{Appendix, Doubt, Episode, ListedFinding, Overview, RuleSet, TimelineRow};
     use super::*;
     use crate::comparison::authority::{Bar, ShownBody, ShownRow, ShownTable, WayLine};
+    use crate::rights::{PowerBlock, ShownPowerLine};
     use folkmoot_model::story::authority::Cell;
 
     #[test]
@@ -117,6 +102,16 @@ mod tests {
                 bodies: vec![ShownBody { name: evil(), parts: cells(), is_changed: true }],
                 differences: vec![evil()],
                 note: evil(),
+            },
+            power: PowerBlock {
+                note: evil(),
+                lines: vec![ShownPowerLine {
+                    label: evil(),
+                    texts: vec![evil(); n],
+                    full_turnout: vec![None; n],
+                    notes: vec![evil(); n],
+                    bars: vec![Some(0.5); n],
+                }],
             },
             say_heading: evil(),
             seats: vec![evil()],

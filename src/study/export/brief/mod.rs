@@ -15,6 +15,7 @@ mod overview;
 mod page;
 mod robustness;
 mod rule_sets;
+mod sheet;
 mod thefts;
 mod timeline;
 mod verdict;

@@ -1,6 +1,7 @@
 //! Formats the brief's numbers for lay readers, with only the digits that the runs support.
 
 pub use crate::quantity::duration_words;
+use crate::quantity::rounded_money;
 use folkmoot_base::format;
 use folkmoot_base::units::DAYS_PER_CALENDAR_MONTH;
 use folkmoot_model::scenario::Scenario;
@@ -24,8 +25,7 @@ pub fn money(sign: &str, value: f64, half: f64) -> String {
     let step = floor_power_of_ten((2.0 * half).max(1.0));
     let rounded = round_to_interval(value, half);
     let is_less = value > 0.0 && rounded == 0.0;
-    let amount =
-        format::with_currency(sign, &format::fixed(if is_less { step } else { rounded }, 0));
+    let amount = rounded_money(sign, if is_less { step } else { rounded });
     if is_less { format!("under {amount}") } else { amount }
 }
 
@@ -56,6 +56,7 @@ mod tests {
         let shown =
             [(70_479.0, 2_450.0), (3_612.0, 420.0), (12.0, 300.0), (0.0, 0.0), (1_234_567.0, 10.0)];
         let shown = shown.map(|(value, half)| money("€", value, half));
+        assert_eq!([1.3e9, 25e6].map(|sum| money("$", sum, 1e4)), ["$1.3 billion", "$25 million"]);
         assert_eq!(shown, ["€70 000", "€3 600", "under €100", "€0", "€1 234 570"]);
         assert_eq!(
             [0.4, 1.2, 11.0, 95.0, 125.0].map(format_wait),

@@ -1,19 +1,16 @@
-//! The middle of the brief: the table of who decides what, the bars of voting power, and the
+//! The middle of the brief: the table of who decides what, the power balance, and the
 //! findings.
 
 use super::context::Context;
 use super::finding_tables::{FindingTable, finding_tables};
 use super::thefts::Thefts;
 use crate::comparison::authority::{Authority, Bar, ShownTable, side_name};
-use folkmoot_base::format::{distinct, list, whole_percent};
+use crate::rights::PowerBlock;
 use folkmoot_base::text::{capital, counted};
 use serde::Serialize;
 
 const MAX_BODY_LINES: usize = 8;
 const MAX_DIFFERENCES: usize = 4;
-/// Vetoes over less are not mentioned, and no more of them are named.
-const MIN_VETO_SHARE: f64 = 0.5;
-const MAX_VETOES: usize = 2;
 
 /// What stands between the lead and the small print.
 #[derive(Default, Serialize)]
@@ -28,7 +25,7 @@ pub struct Overview {
     pub seats: Vec<String>,
     /// Who pays, and who decides under each rule set.
     pub bars: Vec<Bar>,
-    /// What voting power is, and who can stop requests alone.
+    /// What voting power is.
     pub say_note: String,
     /// The rows of all `tables`, each with its attack as its note.
     pub findings: Vec<ListedFinding>,
@@ -39,6 +36,9 @@ pub struct Overview {
     /// The findings with nobody dishonest, and under attack.
     #[serde(skip)]
     pub(super) tables: Vec<FindingTable>,
+    /// What the page shows of power, in place of the bars.
+    #[serde(skip)]
+    pub(super) power: PowerBlock,
 }
 
 /// A row of a table of findings.
@@ -60,14 +60,22 @@ pub(crate) fn overview(context: &Context) -> Overview {
         [capital(&side_name(set, context.sets().len())), context.scenarios[set].summary.clone()]
     };
     let tables = finding_tables(context);
+    let rights = &context.compared.stated.rights;
+    let voting_power = rights.voting_power.clone().or_by_seat(authority);
+    let say_note = if voting_power.holders.is_empty() {
+        "Voting power was not measured: none of these requests is expected to pass."
+    } else {
+        "Voting power follows from the rules; requests are weighted by amount, if they ask for money."
+    };
 
     Overview {
+        power: rights.block(&context.sets().collect::<Vec<usize>>()),
         sides: context.sets().map(side).collect(),
-        table: table(context),
+        table: table(context, Authority::MAX_ROWS),
         say_heading: format!("Who has the voting power over {}", authority.scope_in_words()),
-        seats: authority.say.iter().map(|segment| capital(&segment.name)).collect(),
-        bars: authority.bars(),
-        say_note: describe_say(context),
+        seats: voting_power.holders.iter().map(|holder| capital(&holder.name)).collect(),
+        bars: voting_power.bars(),
+        say_note: say_note.to_owned(),
         findings: tables.iter().flat_map(FindingTable::rows_with_attack).collect(),
         tables,
         thefts: context.thefts.as_ref().map(Thefts::rows).unwrap_or_default(),
@@ -75,54 +83,14 @@ pub(crate) fn overview(context: &Context) -> Overview {
     }
 }
 
-fn table(context: &Context) -> ShownTable {
-    // With more rule sets, a changed row takes more lines.
-    let max_rows =
-        if context.sets().len() > 2 { Authority::MAX_ROWS / 2 } else { Authority::MAX_ROWS };
+pub(super) fn table(context: &Context, max_rows: usize) -> ShownTable {
     let mut table = context.authority.shown(max_rows);
     table.bodies.truncate(MAX_BODY_LINES);
 
     if table.differences.len() > MAX_DIFFERENCES {
         let n_more = table.differences.split_off(MAX_DIFFERENCES - 1).len();
         let more = counted(n_more as u32, "more difference");
-        table
-            .differences
-            .push(format!("And {more}, which \u{201c}folkmoot explain\u{201d} lists."));
+        table.differences.push(format!("And {more}, for which this page has no room."));
     }
     table
-}
-
-/// Says what voting power is, and who can stop most of the requests alone.
-fn describe_say(context: &Context) -> String {
-    let segments = &context.authority.say;
-    if segments.is_empty() {
-        return "Voting power was not measured: none of these requests is expected to pass."
-            .to_owned();
-    }
-
-    let vetoes = |set: usize| -> Vec<String> {
-        let clauses = segments.iter().filter_map(|segment| {
-            let share = segment.veto_share[set].filter(|share| *share >= MIN_VETO_SHARE)?;
-            let one_of = if segment.members[set] > 1.5 { "one of " } else { "" };
-            Some(format!("{one_of}the {} can stop {} of them", segment.name, whole_percent(share)))
-        });
-        clauses.take(MAX_VETOES).collect()
-    };
-    let all: Vec<Vec<String>> = context.sets().map(vetoes).collect();
-    let is_common = distinct(&all).len() == 1;
-
-    let mut text =
-        "Voting power follows from the rules; requests are weighted by amount, if they ask for money."
-            .to_owned();
-    for (set, clauses) in all.iter().enumerate().take(if is_common { 1 } else { all.len() }) {
-        let side = if is_common {
-            String::new()
-        } else {
-            format!(" {}:", capital(&side_name(set, all.len())))
-        };
-        if !clauses.is_empty() {
-            text += &format!("{side} Acting alone, {}.", list(clauses));
-        }
-    }
-    text
 }

@@ -9,9 +9,12 @@ use super::numbers::{duration_words, format_wait};
 
 use super::appendix::{power, tables};
 use super::{Episode, Handout};
-use super::{finding, overview, robustness, rule_sets, timeline};
-use crate::experiment::brief::{Attempt, End, Priorities, Remedy};
+use super::{finding, overview, robustness, rule_sets, sheet, timeline};
+use crate::experiment::brief::{Attempt, End, Remedy};
 use folkmoot_base::format;
+
+const MIN_ROWS: usize = 2;
+const MIN_SCALE_FOR_UNCHANGED_ROWS: f64 = 0.92;
 
 /// An example must stand for at least this share of dishonest proposals.
 const MIN_EXAMPLE_SHARE: f64 = 0.01;
@@ -44,10 +47,25 @@ pub struct PageOptions {
     pub differs_from_facts: bool,
 }
 
-/// Builds the page.
+/// Builds the page, with as many rows of who decides what as fit its sheet.
 pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
-    let has_priorities =
-        options.has_priorities || context.trials.priorities() != Priorities::default();
+    let mut page = whole_page(context, options);
+    let n_changed = context.authority.n_changed_rows();
+
+    for n_rows in (MIN_ROWS..page.overview.table.rows.len()).rev() {
+        // A changed row is worth the smallest type, and another is not.
+        let scale =
+            if n_rows < n_changed { sheet::scale(&page) } else { MIN_SCALE_FOR_UNCHANGED_ROWS };
+        if sheet::fits(&page, scale) {
+            break;
+        }
+        page.overview.table = overview::table(context, n_rows);
+    }
+    page
+}
+
+fn whole_page(context: &Context, options: &PageOptions) -> Handout {
+    let has_priorities = context.compared.judges_power;
     let (common, is_same_attack, sets) = rule_sets::describe_rule_sets(context, &options.changes);
     let Context { brief, scenarios, .. } = *context;
     let days = scenarios[0].clock.days(scenarios[0].horizon);
@@ -64,7 +82,7 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
         if options.for_researchers { scenarios[0].describe_value_unit() } else { String::new() };
 
     let who_gains = context.main_view().who_gains;
-    let untried = if options.tries_thefts {
+    let untried = if options.tries_thefts || finding::describe_untested_check(context).is_some() {
         ""
     } else if context.has_attack() {
         " No other attack was tried."

@@ -16,6 +16,7 @@ use crate::error::{Error, refusal};
 use crate::experiment::brief::{
     self as experiment, AnalysisOptions, Brief, BriefRequest, Priorities,
 };
+use crate::rights::{DisputeRunner, Rights};
 use crate::runs::variants::unless_interrupted;
 use folkmoot_model::metrics::PowerBalance;
 use folkmoot_model::story::authority::AuthorityTable;
@@ -51,6 +52,9 @@ pub struct BriefReport {
     /// Who decides what.
     #[doc(hidden)]
     pub authority: Authority,
+    /// What each side can do.
+    #[doc(hidden)]
+    pub rights: Rights,
 }
 
 impl BriefReport {
@@ -117,12 +121,21 @@ impl BriefReport {
         let request = &BriefRequest { scenarios: &scenarios, ..*request };
 
         let results = experiment::analyse_rule_sets(request, analysis, stop, progress);
-        let Some(results) = unless_interrupted(results)? else { return Ok(None) };
+        let Some(mut results) = unless_interrupted(results)? else { return Ok(None) };
         let thefts = if options.tries_thefts { Thefts::find(request, stop) } else { Ok(None) };
         let Some(thefts) = unless_interrupted(thefts)? else { return Ok(None) };
 
-        let context =
-            Context { thefts, ..Context::new(request.scenarios, &options.names, &results) };
+        let runner =
+            DisputeRunner { max_replicates: request.trials, threads: request.threads, stop };
+        let rights = Rights::measure(&Vec::from_iter(request.scenarios), &runner);
+        let Some(rights) = unless_interrupted(rights)? else { return Ok(None) };
+        results.comparisons.stated.rights = rights.clone();
+
+        let has_priorities = options.has_priorities || analysis.priorities != Priorities::default();
+        let context = Context {
+            thefts,
+            ..Context::new(request.scenarios, &options.names, &results, has_priorities)
+        };
         Ok(Some(BriefReport {
             rule_sets: options.names.clone(),
             recommendation: figures::advice(&context),
@@ -135,6 +148,7 @@ impl BriefReport {
             power_balance: context.balances,
             authority: context.authority,
             results,
+            rights,
         }))
     }
 
@@ -157,7 +171,7 @@ impl AssumptionsReport {
     /// Summarises the `results` that [`experiment::brief`] returned for `request`. `names` has one
     /// name for each scenario.
     pub fn new(request: &BriefRequest, names: &[String], results: &Brief) -> AssumptionsReport {
-        let context = Context::new(request.scenarios, names, results);
+        let context = Context::new(request.scenarios, names, results, true);
         let sentences: Vec<_> = context
             .alerts_of_criteria()
             .into_iter()

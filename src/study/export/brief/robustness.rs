@@ -6,10 +6,18 @@ use crate::quantity::Role;
 use folkmoot_base::sort::StableSort;
 use std::cmp::Reverse;
 
+use super::finding_tables::MAX_ROWS;
 use super::verdict::Verdict;
-use crate::comparison::robustness::FirstQuestion;
+use crate::comparison::finding::{Finding, Remark};
+use crate::comparison::robustness::{self, FirstQuestion};
 use crate::experiment::brief::Trials;
 use folkmoot_model::story::words::list;
+
+const MEANINGS: [(robustness::Verdict, &str); 3] = [
+    (robustness::Verdict::Holds, "holds if it is true in nine of ten"),
+    (robustness::Verdict::MayVanish, "may vanish if it is true in under nine of ten"),
+    (robustness::Verdict::Depends, "depends if each side is ahead in some"),
+];
 
 /// Returns the small print of a rule set that leads in a metric without a lead that holds; empty for
 /// any other. `is_worse` compares the first of a pair with the second.
@@ -45,8 +53,18 @@ pub(crate) fn describe_check(context: &Context) -> String {
     };
     let warning = coverage.warning.as_ref().map_or_else(String::new, |it| format!(" {it}."));
     let agreement = coverage.describe_agreement().map_or_else(String::new, |it| format!(" {it}"));
+
+    let shown = context.views.iter().flat_map(|view| view.shown(MAX_ROWS).concat());
+    let remarks: Vec<Remark> = shown.filter_map(Finding::applicable_remark).collect();
+    let used = MEANINGS.iter().filter(|(verdict, _)| remarks.contains(&Remark::Verdict(*verdict)));
+    let meanings: Vec<String> = used.map(|(_, meaning)| (*meaning).to_owned()).collect();
+    let legend = if meanings.is_empty() {
+        String::new()
+    } else {
+        format!(" A finding {}.", list(&meanings))
+    };
     format!(
-        "Each finding was tried under {} plausible sets of assumptions. It holds if it is true in nine of ten, may vanish if in fewer, and depends if each side is ahead in some.{agreement}{warning}",
+        "The results were tried under {} plausible sets of assumptions.{legend}{agreement}{warning}",
         coverage.n_sets
     )
 }

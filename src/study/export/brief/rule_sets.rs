@@ -92,12 +92,7 @@ fn describe_funders(scenario: &Scenario) -> String {
     };
     let who = body.map_or(anonymous, |body| members(scenario, body));
     let total = payers.iter().map(|&group| mean_pledge(scenario, group)).sum();
-    format!(
-        "{} {} {}.",
-        capital(&who),
-        if n == 1 { "promises" } else { "promise" },
-        money(&scenario.currency, total, 0.0)
-    )
+    format!("{} will give {}.", capital(&who), money(&scenario.currency, total, 0.0))
 }
 
 /// Says what is in the bank, what comes in regularly and what fixed costs take; empty if nothing.

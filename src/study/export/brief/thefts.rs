@@ -25,6 +25,15 @@ pub(crate) struct Thefts<'s> {
     found: Vec<NamedAttacks>,
 }
 
+/// Says who does what, to follow the label of a row.
+fn describe_attack(attack: &Attack) -> String {
+    if attack.row == Row::Stranger {
+        format!("({})", attack.name)
+    } else {
+        format!("({}: {})", attack.ring, attack.name)
+    }
+}
+
 impl<'s> Thefts<'s> {
     /// Runs the attacks; `None` if a rule set has no money, or pays nobody.
     pub(crate) fn find(
@@ -111,7 +120,7 @@ impl<'s> Thefts<'s> {
             let cell = |set: usize| [self.loss(set, row), self.describe_cell(set, row, first)];
             Some(ListedFinding {
                 label: capital(row_label(row)),
-                note: first.map_or_else(String::new, |it| format!("{}: {}", it.ring, it.name)),
+                note: first.map_or_else(String::new, describe_attack),
                 now: self.loss(0, row),
                 others: (1..self.found.len()).map(cell).collect(),
             })

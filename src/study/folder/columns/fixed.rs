@@ -271,6 +271,28 @@ pub(crate) const OF_SAY: &[Definition] = &[
     ),
 ];
 
+/// What each side can do, as means over the staged disputes.
+pub(crate) const OF_SIDES: &[Definition] = &[
+    key_column("role", TEXT_UNIT_RANGE, "`staff`, `funders` or `lead`."),
+    note_column("name", "What people call the side."),
+    statistic(
+        "stop_share",
+        SHARE,
+        "Share of the spending that it stops by refusing every request.",
+    ),
+    statistic(
+        "stop_share_full_turnout",
+        SHARE,
+        "The same if its members always take part; empty unless that adds 0.05.",
+    ),
+    statistic(
+        "leave_share",
+        SHARE,
+        "Share of the money paid in that it takes along or withholds by leaving; empty for the staff.",
+    ),
+    statistic("leave_money", MONEY, "That sum."),
+];
+
 /// What a setting may come to, whatever the world.
 pub(crate) const OF_WORST: &[Definition] = &[
     statistic("worst", METRIC, "Mean in the setting's worst world."),

@@ -16,6 +16,7 @@ use super::scenario_page::Page;
 use super::style::{AMBER, TEAL};
 use super::titles;
 use super::{Story, error_rates, ribbon};
+use folkmoot_base::stats::{Kind, Summary};
 use folkmoot_base::text::{capital, snake_case};
 use folkmoot_model::metrics::WAIT_OF_KIND;
 
@@ -29,7 +30,15 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     let is_capped = story.runs.ok > error_rates::DOTS as u64;
     let dots =
         if is_capped { format!("the first {} runs", error_rates::DOTS) } else { "runs".to_owned() };
-    let waits = waits_by_kind(story);
+    let (waits, about_waits) = match waits_by_row(story) {
+        rows if rows.is_empty() => (
+            waits_by_kind(story),
+            "half of the requests of each kind wait longer; bands show how runs differ",
+        ),
+        rows => {
+            (rows, "the mean for each kind and size of request; the title weighs them by amount")
+        }
+    };
     Page {
         finding: titles::errors(story),
         subject: "waits and wrong decisions",
@@ -44,12 +53,7 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
             .map(panel::row)
             .collect(),
         draw: Box::new(move |canvas, rows| {
-            let room = add_heading(
-                canvas,
-                rows[0],
-                "How long do decisions take?",
-                "half of the requests of each kind wait longer; bands show how runs differ",
-            );
+            let room = add_heading(canvas, rows[0], "How long do decisions take?", about_waits);
             let across = ValueAxis {
                 measure: Notation::DAYS,
                 unit: "",
@@ -69,6 +73,20 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
             ribbon::draw(canvas, frame, story.series(BACKLOG_METRIC), "no reporting date", &[]);
         }),
     }
+}
+
+/// Returns the waits of the table of who decides what; none without that table.
+fn waits_by_row(story: &Story) -> Vec<Span> {
+    let Some(authority) = story.authority else { return Vec::new() };
+
+    let mut spans = Vec::new();
+    for (row, figures) in authority.table.rows.iter().zip(&authority.figures) {
+        if let Some(days) = figures[0].and_then(|it| it.wait_days) {
+            let summary = Summary::of(&[days], Kind::Mean, 0.95);
+            spans.push(Span { label: row.label(), summary, inks: [AMBER, TEAL] });
+        }
+    }
+    spans
 }
 
 /// Returns the median wait for each kind of decision that has one.

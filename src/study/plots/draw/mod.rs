@@ -55,6 +55,7 @@ mod say_bars;
 mod scatter;
 mod scenario_page;
 mod sensitivity;
+mod side_bars;
 mod small_multiples;
 mod stage_flow;
 mod style;
@@ -107,7 +108,7 @@ pub(crate) fn draw(picture: &Picture) -> Result<String, Error> {
             effects::draw(picture, &effects.iter().map(Arrow::from).collect::<Vec<_>>())
         }
         Chart::Arrows(arrows) => effects::draw(picture, arrows),
-        Chart::Say(authority) => say_bars::draw(picture, authority),
+        Chart::Rights(rights) => say_bars::draw(picture, rights),
         Chart::Losses(sides, rows) => losses::draw(picture, sides, rows),
         Chart::Gains(panels) => gains::draw(picture, panels),
         Chart::Boxes(boxes) => prim_boxes::draw(picture, boxes),

@@ -11,7 +11,6 @@ use super::power_bars::{self, FORMAL, INDIRECT, MONEY, Measure, Row};
 use super::scenario_page::Page;
 use super::style::{MARGIN, NAME, WIDTH};
 use super::{phases, say_bars};
-use crate::authority::Authority;
 use crate::plots::RuleSetSummary;
 use folkmoot_base::format;
 use folkmoot_base::sort::StableSort;
@@ -43,31 +42,35 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
         &measures,
         if lines.is_some() { MAX_ROWS_WITH_SERIES } else { MAX_ROWS - 8 },
     );
-    let facts: Vec<String> =
-        key_facts(&sets[0]).flat_map(|fact| wrap_text(&fact, WIDTH - 2.0 * MARGIN, NAME)).collect();
+    let mut facts = Vec::new();
+    if story.rights.is_none_or(|rights| !rights.has_dispute()) {
+        facts.extend(
+            key_facts(&sets[0]).flat_map(|fact| wrap_text(&fact, WIDTH - 2.0 * MARGIN, NAME)),
+        );
+    }
+
     let timeline = if lines.is_some() { story.timeline() } else { Vec::new() };
     let marks = phases::marks(&timeline);
     let series_height = lines.as_ref().map(|_| panel::row(PLOT_HEIGHT + phases::height(&marks)));
     let page = Page {
         finding: story
-            .authority
-            .and_then(Authority::describe_strongest)
+            .rights
+            .zip(story.authority)
+            .and_then(|(rights, table)| rights.describe(story.scenario, table))
             .or_else(|| title(&sets[0], &measures)),
         subject: "power balance",
         signs: Vec::new(),
-        notes: story
-            .authority
-            .map_or_else(|| caption(&sets, &measures), |_| say_bars::CAPTION.to_owned()),
+        notes: story.rights.map_or_else(|| caption(&sets, &measures), say_bars::caption),
         rows: [
-            story.authority.map_or(power_bars::height(rows.len()), say_bars::height),
+            story.rights.map_or(power_bars::height(rows.len()), say_bars::height),
             height_of(&facts, NAME) - 8.0,
         ]
         .into_iter()
         .chain(series_height)
         .collect(),
         draw: Box::new(move |canvas, frames| {
-            if let Some(authority) = story.authority {
-                say_bars::draw_bars(canvas, frames[0], authority);
+            if let Some(rights) = story.rights {
+                say_bars::draw_bars(canvas, frames[0], rights);
             } else if measures.is_empty() {
                 panel::draw_placeholder(canvas, frames[0], "no run measured power");
             } else {

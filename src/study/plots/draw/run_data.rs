@@ -7,6 +7,7 @@ use crate::folder::series::Spread;
 use crate::folder::{Counts, Date, Finding};
 use crate::folder::{LEVEL, known};
 use crate::quantity::attack_notice;
+use crate::rights::Rights;
 use folkmoot_base::format::with_noun;
 use folkmoot_base::stats::Summary;
 use folkmoot_base::text::snake_case;
@@ -28,6 +29,8 @@ pub(crate) struct Story<'a> {
     pub stages: Vec<StageTotals>,
     /// Who decides what; `None` if that was not measured.
     pub authority: Option<&'a Authority>,
+    /// `None` if no power was measured.
+    pub rights: Option<&'a Rights>,
     /// The same runs with the scenario's attack, if these are without it.
     pub attacked: Option<Box<Story<'a>>>,
     summaries: BTreeMap<String, Summary>,
@@ -57,6 +60,7 @@ impl<'a> Story<'a> {
             kept,
             stages: Vec::new(),
             authority: None,
+            rights: None,
             attacked: None,
             summaries,
             series,
@@ -68,8 +72,10 @@ impl<'a> Story<'a> {
         Story { stages, ..self }
     }
 
-    pub(crate) fn with_authority(self, authority: &'a Authority) -> Story<'a> {
-        Story { authority: (!authority.say.is_empty()).then_some(authority), ..self }
+    /// Adds who decides what, and what each side can do.
+    pub(crate) fn with_rules(self, authority: &'a Authority, rights: &'a Rights) -> Story<'a> {
+        let rights = (!rights.voting_power.holders.is_empty()).then_some(rights);
+        Story { authority: Some(authority), rights, ..self }
     }
 
     /// Returns the story of the honest runs, with this one as that of the attack.

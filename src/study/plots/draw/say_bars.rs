@@ -3,62 +3,74 @@
 use super::canvas::{Anchor, Canvas, width_of};
 use super::frame::Frame;
 use super::multi_scenario_page;
-use super::style::{
-    AMBER, BLACK, Font, GREY, GRID, Ink, LIGHT_TEAL, NAME, PALE, PLUM, PURPLE, STRONG, TEAL, WHITE,
-};
-use crate::authority::Authority;
+use super::side_bars;
+use super::style::{BLACK, Font, Ink, NAME, PALE, PURPLE, STRONG, WHITE};
 use crate::error::Error;
 use crate::plots::Picture;
+use crate::rights::{N_COLOURS, Rights};
 use folkmoot_base::format::whole_percent;
-use folkmoot_base::text::{capital, shortened};
+use folkmoot_base::text::capital;
 
-pub(super) const CAPTION: &str = "Who decides: shares of voting power. Each member counts with the smallest body in which the member \
-    sits. Who pays: pledges and dues.";
+const CAPTION: &str = "Who decides: voting power on the first day, by the body in which it is used; it includes \
+    the right to ask. Who pays: pledges and dues.";
 
 const BAR_HEIGHT: f64 = 30.0;
 const ROW_HEIGHT: f64 = 36.0;
 const LABEL_WIDTH: f64 = 112.0;
 const KEY_HEIGHT: f64 = 17.0;
-const MAX_KEY_LETTERS: usize = 38;
 
-/// The colour of each segment, and of the text on it.
-const INKS: [[Ink; 2]; 8] = [
-    [PLUM, WHITE],
-    [TEAL, WHITE],
-    [AMBER, BLACK],
-    [GREY, WHITE],
-    [LIGHT_TEAL, BLACK],
+/// The colour of each group or body, and of the text on it. Plum, teal and amber stand for rule sets.
+/// The brief and the workbench have the same.
+const INKS: [[Ink; 2]; N_COLOURS] = [
+    [Ink(47, 93, 30, 1.0), WHITE],
+    [Ink(227, 195, 66, 1.0), BLACK],
+    [Ink(140, 74, 47, 1.0), WHITE],
+    [Ink(158, 207, 138, 1.0), BLACK],
     [PURPLE, BLACK],
+    [Ink(61, 77, 183, 1.0), WHITE],
     [PALE, BLACK],
-    [GRID, BLACK],
+    [Ink(232, 217, 192, 1.0), BLACK],
 ];
+
+pub(super) fn caption(rights: &Rights) -> String {
+    if rights.sides.is_empty() {
+        CAPTION.to_owned()
+    } else {
+        format!("{} {CAPTION}", side_bars::CAPTION)
+    }
+}
 
 /// Draws the bars alone as SVG.
 ///
 /// # Errors
 /// When it cannot be drawn.
-pub(crate) fn draw(picture: &Picture, authority: &Authority) -> Result<String, Error> {
-    let heights = std::iter::once(height(authority));
-    multi_scenario_page::draw(picture, CAPTION, heights, |canvas, rooms| {
-        draw_bars(canvas, rooms[0], authority);
+pub(crate) fn draw(picture: &Picture, rights: &Rights) -> Result<String, Error> {
+    let heights = std::iter::once(height(rights));
+    multi_scenario_page::draw(picture, &caption(rights), heights, |canvas, rooms| {
+        draw_bars(canvas, rooms[0], rights);
     })
 }
 
-pub(super) fn height(authority: &Authority) -> f64 {
-    let n_key_lines = authority.say.len().div_ceil(2);
-    ROW_HEIGHT * authority.bars().len() as f64 + 4.0 + KEY_HEIGHT * n_key_lines as f64
+pub(super) fn height(rights: &Rights) -> f64 {
+    let n_key_lines = rights.voting_power.holders.len().div_ceil(2);
+    side_bars::height(rights)
+        + ROW_HEIGHT * rights.voting_power.bars().len() as f64
+        + 4.0
+        + KEY_HEIGHT * n_key_lines as f64
 }
 
-pub(super) fn draw_bars(canvas: &mut Canvas, room: Frame, authority: &Authority) {
-    let left = room.left + LABEL_WIDTH;
-    let mut top = room.top;
+pub(super) fn draw_bars(canvas: &mut Canvas, room: Frame, rights: &Rights) {
+    side_bars::draw(canvas, room, rights);
 
-    for bar in authority.bars() {
+    let left = room.left + LABEL_WIDTH;
+    let mut top = room.top + side_bars::height(rights);
+
+    for bar in rights.voting_power.bars() {
         canvas.text(&bar.label, (room.left, top + 9.0), Anchor::Left, STRONG);
         let mut x = left;
-        for (at, (segment, share)) in authority.say.iter().zip(bar.shares).enumerate() {
+        for (segment, share) in rights.voting_power.holders.iter().zip(bar.shares) {
             let width = share * (room.right - left);
-            let [fill, ink] = INKS[at % INKS.len()];
+            let [fill, ink] = INKS[segment.colour];
             if width > 0.0 {
                 canvas.fill_box((x, top), (x + (width - 1.0).max(0.5), top + BAR_HEIGHT), fill);
             }
@@ -74,11 +86,12 @@ pub(super) fn draw_bars(canvas: &mut Canvas, room: Frame, authority: &Authority)
         top += ROW_HEIGHT;
     }
 
-    for (at, segment) in authority.say.iter().enumerate() {
+    for (at, segment) in rights.voting_power.holders.iter().enumerate() {
         let x = left + (at % 2) as f64 * (room.right - left) / 2.0;
         let y = top + 4.0 + KEY_HEIGHT * (at / 2) as f64;
-        canvas.fill_box((x, y + 1.0), (x + 10.0, y + 11.0), INKS[at % INKS.len()][0]);
-        let name = capital(&shortened(&segment.name, MAX_KEY_LETTERS));
+        canvas.fill_box((x, y + 1.0), (x + 10.0, y + 11.0), INKS[segment.colour][0]);
+        let name =
+            side_bars::fitted(&capital(&segment.name), (room.right - left) / 2.0 - 22.0, NAME);
         canvas.text(&name, (x + 15.0, y), Anchor::Left, NAME);
     }
 }

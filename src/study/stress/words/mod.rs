@@ -103,7 +103,12 @@ impl Wording<'_> {
 
     /// An amount with two digits.
     pub fn approx(&self, major: f64) -> String {
-        self.fmt_money(Money(two_digits(major * Money::MAJOR as f64)))
+        let sum = Money(two_digits(major * Money::MAJOR as f64));
+        if sum.0.is_multiple_of(Money::MAJOR) {
+            crate::quantity::rounded_money(&self.scenario.currency, sum.major())
+        } else {
+            self.fmt_money(sum)
+        }
     }
 
     pub fn fmt_money(&self, amount: Money) -> String {

@@ -2,7 +2,7 @@
 
 use super::Look;
 use crate::results::course::Course;
-use crate::results::findings::{finding_on, label_of, row_of};
+use crate::results::findings::{finding_on, is_outcome, label_of, row_of};
 use folkmoot_base::format;
 use folkmoot_base::text::capital;
 use folkmoot_study::experiment::brief::Criterion;
@@ -43,7 +43,8 @@ impl Look<'_> {
     /// Others take the place of those that these rules do not have.
     pub(super) fn figures(&self) -> Vec<Figure> {
         let found = &self.proposal;
-        let prices = found.findings.quotable().filter(|it| it.is_gain() == Some(false));
+        let prices =
+            found.findings.quotable().filter(|it| is_outcome(it) && it.is_gain() == Some(false));
         let price = prices.filter_map(row_of).find(|row| !USUAL_FIGURES.contains(row));
         let theft = found.scenarios[1].organisation.adversary.is_some().then_some(Criterion::Taken);
         let spare = theft.into_iter().chain([

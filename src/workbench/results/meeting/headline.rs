@@ -1,5 +1,5 @@
 //! The headline of the meeting view. The first that applies: the money runs out sooner, the largest
-//! loss from an event, the proposal's finding, and who has the most say. An event never gets a gain.
+//! loss from an event, what the proposal does, and who has the most say. An event never gets a gain.
 
 use super::comparison::{Comparison, RunOut};
 use super::{Look, say};
@@ -28,11 +28,8 @@ pub(crate) fn headline(look: &Look, say: &[say::Row]) -> [String; 3] {
             .map_or("Now it usually lasts".to_owned(), |it| format!("Now {}", describe(it)));
         return [title, format!("{} {now}.", frequency(run_out)), in_brief(proposal)];
     }
-    let [title, lead, rest] = if proposal.differs {
-        of_proposal(look, say::largest_shift(say))
-    } else {
-        of_say(proposal, say)
-    };
+    let [title, lead, rest] =
+        if proposal.differs { of_proposal(look) } else { of_say(proposal, say) };
     [title, lead, format!("{rest} {}", alerts(proposal)).trim().to_owned()]
 }
 
@@ -139,9 +136,8 @@ fn with_proposal(proposal: &Comparison, finding: &Finding) -> String {
     format!("With the amendment, {} ({}).", finding.clause(), proposal.verdict(finding))
 }
 
-/// `shift` is the largest change in who has the say. It follows from the rules, and is neither a gain
-/// nor a price.
-fn of_proposal(look: &Look, shift: Option<String>) -> [String; 3] {
+/// A shift of power comes first, as in every comparison.
+fn of_proposal(look: &Look) -> [String; 3] {
     let proposal = &look.proposal;
     let n = look.proposal.trials.n();
     let outcomes: Findings =
@@ -156,17 +152,14 @@ fn of_proposal(look: &Look, shift: Option<String>) -> [String; 3] {
     };
     let is_checking = look.is_checking && has_finding && proposal.trials.coverage().is_none();
     let lead = if is_checking { CHECKING.to_owned() } else { lead };
-    let reason = say::describe_reason(proposal.scenarios).unwrap_or_default();
-    match shift.map(|shift| capital(&shift)) {
-        Some(shift) if has_finding => [title, lead, format!("{rest} {shift}. {reason}")],
-        Some(shift) if is_too_few => {
-            [shift, format!("{n} runs are too few to tell what else differs."), reason]
-        }
-        Some(shift) => {
-            [shift, detail.unwrap_or("Nothing else differs by enough to count.".to_owned()), reason]
-        }
-        None => [title, lead, format!("{rest} {reason}").trim().to_owned()],
+    let Some(shift) = look.rights.describe_shift(1) else { return [title, lead, rest] };
+    if is_too_few {
+        return [shift, format!("{n} runs are too few to tell what else differs."), String::new()];
     }
+
+    // A shift of power may be the very drawback that the findings lack.
+    let counterpart = if outcomes.answer(false).has_counterpart { rest } else { String::new() };
+    [shift, format!("{title}."), format!("{lead} {counterpart}").trim().to_owned()]
 }
 
 fn of_say(found: &Comparison, rows: &[say::Row]) -> [String; 3] {
@@ -184,6 +177,9 @@ fn of_say(found: &Comparison, rows: &[say::Row]) -> [String; 3] {
     let givers = rows.iter().find(|row| row.money.bar > 0.5 && row.subject != strongest.subject);
     let lead = givers.map_or_else(String::new, |row| {
         let gives = verb(row, ["gives", "give"]);
+        if row.say[0].bar <= 0.0 {
+            return capital(&format!("{} {gives} {} of the money.", row.subject, row.money.text));
+        }
         let can = row.can.as_ref().map_or_else(String::new, |can| format!(", but {can}"));
         capital(&format!(
             "{} {gives} {} of the money and {}{can}.",

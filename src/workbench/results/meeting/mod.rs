@@ -13,12 +13,14 @@ pub(crate) use comparison::Comparison;
 pub(crate) use rates::Rates;
 pub(crate) use year::years;
 
-use super::findings::{label_of, row_of};
+use super::findings::{is_outcome, label_of, row_of};
 use super::frame::assumption;
 use crate::session::Staged;
 use folkmoot_base::format;
+use folkmoot_base::text::capital;
 use folkmoot_study::experiment::brief::Criterion;
 use folkmoot_study::export::brief::numbers::duration_words;
+use folkmoot_study::rights::{PowerBlock, Rights};
 use serde::Serialize;
 
 /// All comparisons at one number of runs.
@@ -32,6 +34,9 @@ pub(crate) struct Look<'t> {
     pub event: Option<Comparison<'t>>,
     /// From the baseline to each named proposal.
     pub named: Vec<Comparison<'t>>,
+    /// The power balance of `proposal`, and of each of `named`. It has no sides before the last look.
+    pub rights: Rights,
+    pub named_rights: Vec<Rights>,
     /// Whether other assumptions are about to be run.
     pub is_checking: bool,
     /// What follows "Is this you?"; empty before the last look.
@@ -58,6 +63,8 @@ pub struct Summary {
     /// Those rates, to be corrected, and whether the stated ones agree.
     rates: Vec<rates::Rate>,
     agreement: String,
+    /// The power balance; it has no lines without a proposal.
+    pub rights: PowerBlock,
 }
 
 impl Look<'_> {
@@ -68,13 +75,13 @@ impl Look<'_> {
     pub(crate) fn summary(&self) -> Summary {
         let Look { proposal, event, .. } = self;
         let is_checked = |it: &Comparison| !it.differs || it.trials.coverage().is_some();
-        let say = say::rows(proposal, self.n_sides());
+        let say = say::rows(self, self.n_sides());
         Summary {
             n: proposal.trials.n(),
             is_checked: is_checked(proposal) && event.iter().all(is_checked),
             headline: headline::headline(self, &say),
             figures: self.figures(),
-            stacks: say::stacks(&say),
+            stacks: say::stacks(self, self.n_sides()),
             say,
             money: money::chart(self).filter(|_| proposal.is_about_spending()),
             named: self.named_table(),
@@ -82,6 +89,7 @@ impl Look<'_> {
             habits: self.habits.words.clone(),
             rates: self.habits.rates.clone(),
             agreement: self.habits.agreement.clone(),
+            rights: self.rights.block(&[0, 1]),
         }
     }
 
@@ -95,15 +103,10 @@ impl Look<'_> {
             let named = self.named.iter().map(|found| cell(found, 1));
             [label.to_owned(), cell(first, 0)].into_iter().chain(named).collect::<Vec<_>>()
         };
-        let levels = [
-            Criterion::Autonomy,
-            Criterion::WaitByMoney,
-            Criterion::StoppedByMoney,
-            Criterion::Harmful,
-            Criterion::Power,
-        ];
+        let levels = [Criterion::WaitByMoney, Criterion::StoppedByMoney, Criterion::Harmful];
         let quoted = self.named.iter().flat_map(|found| found.findings.quotable());
-        let prices = quoted.filter(|it| it.is_gain() == Some(false)).filter_map(row_of);
+        let prices =
+            quoted.filter(|it| is_outcome(it) && it.is_gain() == Some(false)).filter_map(row_of);
         let levels = format::distinct(levels.into_iter().chain(prices)).into_iter();
         let levels =
             levels.filter(|of| self.named.iter().any(|it| it.trials.typical(1, *of).is_some()));
@@ -113,7 +116,31 @@ impl Look<'_> {
         let currency = first.scenarios[0].currency.as_str();
         let label = format!("Spent on work, {currency}");
         let spent = |found: &Comparison, side| found.spent_text(side).replacen(currency, "", 1);
-        [head, row(label.trim_end_matches([',', ' ']), &spent)].into_iter().chain(levels).collect()
+        [head, row(label.trim_end_matches([',', ' ']), &spent)]
+            .into_iter()
+            .chain(self.named_power_rows())
+            .chain(levels)
+            .collect()
+    }
+
+    /// Returns a row for the leading line on power of each named proposal that shifts it.
+    fn named_power_rows(&self) -> Vec<Vec<String>> {
+        let mut rows = Vec::new();
+        for leader in self.named_rights.iter().filter_map(|rights| rights.opening_line(1)) {
+            let mut row = vec![capital(&leader.label), leader.by_rule_set[0].describe_range()];
+            for rights in &self.named_rights {
+                let same = rights.lines.iter().find(|it| {
+                    it.label == leader.label
+                        && it.rows == leader.rows
+                        && it.by_rule_set[0].value == leader.by_rule_set[0].value
+                });
+                row.push(
+                    same.map_or("\u{2013}".to_owned(), |it| it.by_rule_set[1].describe_range()),
+                );
+            }
+            rows.push(row);
+        }
+        format::distinct(rows)
     }
 
     fn method(&self) -> String {

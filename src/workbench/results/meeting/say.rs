@@ -1,24 +1,21 @@
-//! Who gives the money and who has the say: formal power, by seat where there are offices, and
+//! Who gives the money and who has the say: formal power, by body where there are offices, and
 //! otherwise summed over four kinds of member.
 
-use super::Comparison;
+use super::Look;
 use crate::roles::{
-    committee, fewest_to_stop, gives_money, groups_of, in_sentence, is_team, main_kind, pledged,
-    usual_steps, with_article,
+    committee, gives_money, groups_of, in_sentence, is_team, main_kind, pledged, with_article,
 };
 use folkmoot_base::format;
 use folkmoot_base::power::passes;
 use folkmoot_base::rules::route::{Decider, Judge, Next};
 use folkmoot_base::rules::{GameForm, Side, Stage};
-use folkmoot_base::text::{capital, count};
+use folkmoot_base::text::capital;
 use folkmoot_base::units::{Money, StageId};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::metrics::{GroupBalance, PowerBalance};
 use folkmoot_model::scenario::{Body, Group, Scenario};
-use folkmoot_model::story::authority::AuthorityTable;
 use folkmoot_model::world::World;
-use folkmoot_study::experiment::authority::Segment;
-use folkmoot_study::experiment::brief::Criterion;
+use folkmoot_study::rights::Holder;
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -42,6 +39,16 @@ pub struct Share {
     pub bar: f64,
 }
 
+impl Share {
+    fn new(share: Option<f64>) -> Share {
+        let Some(share) = share else { return Share { text: "\u{2013}".to_owned(), bar: 0.0 } };
+
+        // The shares of all groups sum to 1 but for rounding.
+        let bar = if share > 1.0 - 1e-9 { 1.0 } else { share };
+        Share { text: format::whole_percent(bar), bar }
+    }
+}
+
 #[derive(Clone, Copy, PartialEq)]
 enum Role {
     Funder,
@@ -53,10 +60,11 @@ enum Role {
 /// So many groups that neither pay, sit on the committee nor are teams keep a row each.
 const MAX_NAMED_OTHERS: usize = 3;
 
-pub(crate) fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
-    let authority = found.trials.authority(&found.scenarios);
-    if !authority.say.is_empty() && found.scenarios.iter().any(|it| has_offices(it)) {
-        return authority.say.iter().map(|segment| row_of_seat(segment, n_sides)).collect();
+pub(crate) fn rows(look: &Look, n_sides: usize) -> Vec<Row> {
+    let found = &look.proposal;
+    let power = &look.rights.voting_power;
+    if !power.holders.is_empty() && found.scenarios.iter().any(|it| has_offices(it)) {
+        return power.holders.iter().map(|holder| row_of_holder(holder, n_sides)).collect();
     }
 
     let [baseline, draft] = found.scenarios;
@@ -80,15 +88,16 @@ pub(crate) fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
         let share = |balance: &PowerBalance, of: fn(&GroupBalance) -> Option<f64>| {
             let own =
                 balance.groups.iter().filter(|it| groups.iter().any(|own| own.name == it.group));
-            let share = own.filter_map(of).fold(0.0, |sum, share| sum + share);
-            // The shares of all groups sum to 1 but for rounding.
-            let bar = if share > 1.0 - 1e-9 { 1.0 } else { share };
-            Share { text: format::whole_percent(bar), bar }
+            own.filter_map(of).fold(0.0, |sum, share| sum + share)
         };
-        let say: Vec<Share> =
-            balances[..n_sides].iter().map(|it| share(it, |group| group.formal_power)).collect();
+        let names: Vec<String> = groups.iter().map(|group| group.name.clone()).collect();
+        // Bodies that form later have no power on day 0.
+        let of_runs = |side: usize| Some(share(&balances[side], |group| group.formal_power));
+        let say: Vec<Share> = (0..n_sides)
+            .map(|side| Share::new(power.of_groups(side, &names).or_else(|| of_runs(side))))
+            .collect();
         let can = describe_veto(baseline, start.world(), groups).filter(|_| say[0].bar < 0.5);
-        let money = share(&balances[0], |group| group.money_given);
+        let money = Share::new(Some(share(&balances[0], |group| group.money_given)));
         Row { label: capital(&label), subject, money, say, can, groups: Vec::new() }
     };
     let single =
@@ -113,21 +122,22 @@ pub(crate) fn rows(found: &Comparison, n_sides: usize) -> Vec<Row> {
     [Role::Funder, Role::Committee, Role::Team, Role::Other].into_iter().flat_map(row).collect()
 }
 
-/// Returns whether only some members of a group sit in a body, so that groups hide who has the say.
+/// Returns whether only some members of a group sit in a body, or a group sits in several. Groups
+/// then hide where power is used.
 fn has_offices(scenario: &Scenario) -> bool {
     let is_office = |body: &Body| {
         body.drawn.is_none() && body.seats(&scenario.groups) < body.members(&scenario.groups)
     };
-    scenario.bodies.iter().any(is_office)
+    let seats: Vec<_> = scenario.bodies.iter().flat_map(|body| &body.groups).collect();
+    scenario.bodies.iter().any(is_office) || format::distinct(&seats).len() < seats.len()
 }
 
-fn row_of_seat(segment: &Segment, n_sides: usize) -> Row {
-    let share = |share: &f64| Share { text: format::whole_percent(*share), bar: share.min(1.0) };
+fn row_of_holder(holder: &Holder, n_sides: usize) -> Row {
     Row {
-        label: capital(&segment.name),
-        subject: with_article(&segment.name),
-        money: share(&segment.money_share[0]),
-        say: segment.say[..n_sides].iter().map(share).collect(),
+        label: capital(&holder.name),
+        subject: with_article(&holder.name),
+        money: Share::new(holder.money_share),
+        say: (0..n_sides).map(|side| Share::new(holder.shares.get(side).copied())).collect(),
         can: None,
         groups: Vec::new(),
     }
@@ -170,24 +180,6 @@ fn describe_veto(scenario: &Scenario, world: &World, groups: &[&Group]) -> Optio
     Some(format!("{together}can stop every request{above}"))
 }
 
-/// Gives the reason for a shift of the say, if all that changes is how many can stop a request at one step.
-pub(super) fn describe_reason(scenarios @ [baseline, draft]: [&Scenario; 2]) -> Option<String> {
-    let changed = usual_steps(draft).filter_map(|(stage, body)| {
-        let (old, _) = usual_steps(baseline).find(|(it, _)| it.name == stage.name)?;
-        let counts = [fewest_to_stop(baseline, old)?, fewest_to_stop(draft, stage)?];
-        (counts[0] != counts[1]).then_some((body, counts))
-    });
-    let [(body, [before, after])] = changed.collect::<Vec<_>>()[..] else { return None };
-
-    let table = AuthorityTable::of(&scenarios);
-    let has_other_cause =
-        table.rows.iter().any(|it| it.is_changed[1] && !it.bodies.contains(&body.name));
-    let name = with_article(&draft.called(&body.name));
-    (!has_other_cause).then(|| {
-        format!("In {name}, {} can then stop a request instead of {}.", count(after), count(before))
-    })
-}
-
 /// One of the bars of who pays and who decides.
 #[derive(Serialize)]
 pub struct Stack {
@@ -204,56 +196,32 @@ pub struct StackSegment {
     pub colour: usize,
 }
 
-/// The colours of the brief.
-const N_COLOURS: usize = 8;
+/// Returns who pays, who decides, and who would.
+pub(super) fn stacks(look: &Look, n_sides: usize) -> Vec<Stack> {
+    let found = &look.proposal;
+    let power =
+        look.rights.voting_power.clone().or_by_seat(&found.trials.authority(&found.scenarios));
 
-/// Returns who pays, who decides, and who would. Funders are named as long as the colours last.
-pub(super) fn stacks(rows: &[Row]) -> Vec<Stack> {
-    let mut parts: Vec<&Row> = Vec::new();
-    for row in rows {
-        let has_room = rows.len() + row.groups.len() <= N_COLOURS + 1 && parts.len() < rows.len();
-        if row.money.bar > 0.0 && !row.groups.is_empty() && has_room {
-            parts.extend(&row.groups);
-        } else {
-            parts.push(row);
-        }
-    }
-
-    let stack = |label, share: &dyn Fn(&Row) -> &Share| {
-        let segment = |(at, row): (usize, &&Row)| StackSegment {
-            name: row.label.clone(),
-            text: share(row).text.clone(),
-            share: share(row).bar,
-            colour: at % N_COLOURS,
+    let stack = |label, share: &dyn Fn(&Holder) -> f64| {
+        let segment = |holder: &Holder| StackSegment {
+            name: capital(&holder.name),
+            text: format::whole_percent(share(holder)),
+            share: share(holder),
+            colour: holder.colour,
         };
-        let segments = parts.iter().enumerate().map(segment).filter(|it| it.share > 0.0);
-        Stack { label, segments: segments.collect() }
+        Stack {
+            label,
+            segments: power.holders.iter().map(segment).filter(|it| it.share > 0.0).collect(),
+        }
     };
 
-    let has_proposal = rows.iter().any(|row| row.say.len() > 1);
-    let mut stacks = vec![stack("Who pays", &|row| &row.money)];
-    stacks.push(stack(if has_proposal { "Who decides now" } else { "Who decides" }, &|row| {
-        &row.say[0]
-    }));
-    if has_proposal {
-        stacks.push(stack("As proposed", &|row| &row.say[1]));
+    let mut stacks = vec![stack("Who pays", &|it| it.money_share.unwrap_or(0.0))];
+    if n_sides > 1 {
+        stacks.push(stack("Who decides now", &|it| it.share(0)));
+        stacks.push(stack("As proposed", &|it| it.share(1)));
+    } else {
+        stacks.push(stack("Who decides", &|it| it.share(0)));
     }
     stacks.retain(|stack| !stack.segments.is_empty());
     stacks
-}
-
-/// Returns `the say of the funders rises from 3 % to 14 %` for the row that a proposal raises most, or
-/// else for the group; `None` if none moves by much.
-pub(crate) fn largest_shift(rows: &[Row]) -> Option<String> {
-    let shift = |row: &Row| row.say.get(1).map_or(0.0, |after| after.bar - row.say[0].bar);
-    let least = Criterion::Power.threshold(0.0);
-    let among = |all: Vec<&Row>| {
-        let moved = all.into_iter().filter(|row| shift(row).abs() >= least);
-        let row = moved.max_by(|one, other| shift(one).total_cmp(&shift(other)))?;
-        let verb = if shift(row) > 0.0 { "rises" } else { "falls" };
-        let [before, after] = [0, 1].map(|side| &row.say[side].text);
-        Some(format!("the voting power of {} {verb} from {before} to {after}", row.subject))
-    };
-    let groups = rows.iter().flat_map(|row| &row.groups).collect();
-    among(rows.iter().collect()).or_else(|| among(groups))
 }

@@ -8,7 +8,8 @@ use folkmoot_base::text::capital;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::AuthorityTable;
 use folkmoot_study::experiment::brief::Criterion;
-use folkmoot_study::experiment::finding::Finding;
+use folkmoot_study::experiment::finding::{Finding, Findings};
+use folkmoot_study::rights::PowerBlock;
 use serde::Serialize;
 
 const MAX_FIGURES: usize = 3;
@@ -34,6 +35,8 @@ pub struct Slide {
     pub footnote: String,
     /// Whether its differences have yet to be run under other assumptions.
     pub awaits_verdicts: bool,
+    /// The power balance, which is shown in place of the chart; `None` unless a proposal shifts it.
+    pub rights: Option<PowerBlock>,
 }
 
 #[derive(Serialize)]
@@ -79,6 +82,7 @@ impl Slide {
             figures: Vec::new(),
             footnote: String::new(),
             awaits_verdicts: false,
+            rights: None,
         }
     }
 
@@ -177,7 +181,7 @@ impl Look<'_> {
 
     pub(crate) fn slide_of_today(&self) -> Slide {
         let found = &self.proposal;
-        let rows = say::rows(found, 1);
+        let rows = say::rows(self, 1);
         let [title, ..] = headline::headline(self, &rows);
         let has_other_decisions = found.scenarios[0].kinds.iter().any(|kind| !kind.pays_out);
         let scope =
@@ -203,49 +207,50 @@ impl Look<'_> {
             ),
             figures: known.map(level).collect(),
             footnote: self.footnote(),
-            ..Slide::new(title, Chart::Say(say::stacks(&rows)))
+            ..Slide::new(title, Chart::Say(say::stacks(self, 1)))
         }
     }
 
     pub(crate) fn slide_of_proposal(&self) -> Slide {
         let found = &self.proposal;
-        let rows = say::rows(found, self.n_sides());
-        let shift = say::largest_shift(&rows);
-        // A shift between bodies says more than that of the top member, or than a gain that may vanish.
-        let is_told = |it: &&Finding| {
-            let is_doubtful_gain = it.is_gain() == Some(true) && !is_firm(it);
-            shift.is_some() && (row_of(it) == Some(Criterion::Power) || is_doubtful_gain)
-        };
-        let outcomes = || found.findings.quotable().filter(|it| is_outcome(it) && !is_told(it));
+        let outcomes = || found.findings.quotable().filter(|it| is_outcome(it));
         let [gain, price] = [true, false]
             .map(|is_gain| outcomes().find(|it| it.is_gain() == Some(is_gain)).map(in_plain_words));
 
-        let sentence = match (gain, price, shift) {
-            (Some(gain), Some(price), _) => format!("{gain}, but {price}"),
-            (None, Some(price), Some(shift)) => format!("{shift}, and {price}"),
-            (Some(gain), None, Some(shift)) => format!("{gain}, and {shift}"),
-            (Some(only), None, None) | (None, Some(only), None) | (None, None, Some(only)) => only,
-            (None, None, None) => found
-                .findings
-                .largest_detail()
-                .map_or("nothing changes by enough to count".to_owned(), Finding::clause),
-        };
+        let shift = self.rights.describe_shift(1);
+        let rights = shift.is_some().then(|| self.rights.block(&[0, 1]));
+
+        // Below a shift of power, the figures tell the gain and the drawback.
+        let sentence = shift.unwrap_or_else(|| match (gain, price) {
+            (Some(gain), Some(price)) => format!("{gain}, but {price}"),
+            (Some(only), None) | (None, Some(only)) => only,
+            (None, None) => {
+                let rest = found.findings.iter().filter(|it| is_outcome(it)).cloned();
+                rest.collect::<Findings>().answer(false).title
+            }
+        });
         let figures = shown_findings(found).into_iter().take(MAX_FIGURES);
         Slide {
             question: Some("What does this gain, and what are the drawbacks?".to_owned()),
             figures: figures.map(|finding| figure_of(found, finding)).collect(),
-            footnote: format!("For the requests that the change concerns. {}", self.footnote()),
-            ..Slide::new(capital(&sentence), Chart::Say(say::stacks(&rows)))
+            footnote: format!(
+                "Waits and errors are for the requests that the change concerns. {}",
+                self.footnote()
+            ),
+            rights,
+            ..Slide::new(capital(&sentence), Chart::Say(say::stacks(self, self.n_sides())))
         }
     }
 
     /// Its figures go from the present rules without the event to those with it.
     pub(crate) fn slide_of_event(&self) -> Slide {
-        let rows = say::rows(&self.proposal, self.n_sides());
+        let rows = say::rows(self, self.n_sides());
         let [title, lead, _] = headline::headline(self, &rows);
         let money = money::chart(self).filter(|_| self.proposal.is_about_spending());
-        let chart =
-            money.map_or_else(|| Chart::Say(say::stacks(&rows)), |it| Chart::Money(Box::new(it)));
+        let chart = money.map_or_else(
+            || Chart::Say(say::stacks(self, self.n_sides())),
+            |it| Chart::Money(Box::new(it)),
+        );
 
         let mut slide = Slide { footnote: lead, ..Slide::new(title, chart) };
         slide.question = self.task.events.first().map(|event| format!("What happens if {event}?"));

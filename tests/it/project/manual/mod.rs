@@ -131,5 +131,6 @@ fn the_page_on_the_model_has_every_description_of_the_engine() {
         page += &format!("\n## {heading}\n\n{}", read(format!("src/engine/description/{file}.md")));
     }
     assert_eq!(SECTIONS.split(' ').count(), files(Path::new("src/engine/description"), "md").len());
+    page += &format!("\n## Staged disputes\n\n{}", read("src/study/rights/disputes.md"));
     expect_test::expect_file!["../../../../docs/model.md"].assert_eq(&page);
 }

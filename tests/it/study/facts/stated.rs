@@ -72,7 +72,7 @@ fn a_report_says_when_the_money_or_the_run_is_too_short() {
     for (edit, words) in [
         ("treasury.balance=100000", "fail for lack of money"),
         ("treasury.balance=100000", "rejected no money"),
-        ("horizon=1year", "a longer `horizon`"),
+        ("horizon=1year", "a longer horizon"),
     ] {
         assert!(screen_with(&place, edit).contains(words) && !control.contains(words), "{edit}");
     }

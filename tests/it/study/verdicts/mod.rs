@@ -79,7 +79,7 @@ fn a_file_compared_with_its_copy_has_no_finding() {
     let found = verdicts(&report);
     assert!(found.len() > 40 && found.iter().all(|it| *it == "too_small"), "{found:?}");
     let text = place.printed(&args);
-    assert!(text.contains("None of these results changes."), "{text}");
+    assert!(text.contains(" the same."), "{text}");
     assert!(!text.contains("Find out first"), "{text}");
 }
 

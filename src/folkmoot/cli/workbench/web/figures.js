@@ -1,6 +1,6 @@
 // The results of the meeting view. `templates/meeting.html` of the crate `folkmoot-workbench` has the same markup for readers without scripts.
 
-/** @import { Chart, Figure, Label, SayRow, Stack, Summary } from './types' */
+/** @import { Chart, Figure, Label, PowerBlock, SayRow, Stack, Summary } from './types' */
 /** @import { Child } from './dom.js' */
 import { bar, button, h, mark, withValue } from './dom.js'
 import { change, send, state, toggleUnfolded } from './store.js'
@@ -24,6 +24,21 @@ function figureView({ id, label, values, means, n_letters, note, verdict }) {
     h('p.level', {}, hasProposal && h('i.mark.s1', { role: 'img', 'aria-label': 'proposed' }), values.at(-1)),
     h('small', {}, note),
     verdict && h('small.judged', {}, verdict))
+}
+
+/**
+ * What each side can do, now and as proposed.
+ * @param {PowerBlock} block
+ */
+export function rightsView({ lines, note }) {
+  const row = (/** @type {PowerBlock['lines'][0]} */ { label, texts, notes, bars }) => h('tr', {},
+    h('th', { scope: 'row' }, label),
+    bars.map((size, side) => h('td', {}, h('p.share', {}, size !== null && bar(side, size), texts[side]), h('small', {}, notes[side]))))
+
+  return h('table.rights.outcome', {},
+    h('caption', {}, note),
+    h('thead', {}, h('tr', {}, ['Power balance', 'Now', 'Proposed'].map((label) => h('th', { scope: 'col' }, label)))),
+    h('tbody', {}, lines.map(row)))
 }
 
 /**

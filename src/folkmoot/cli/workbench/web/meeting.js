@@ -3,7 +3,7 @@
 /** @import { Meeting } from './types' */
 /** @import { Child } from './dom.js' */
 import { h } from './dom.js'
-import { chartsView, figuresView, habitsView, ledeView, namedView, stacksView } from './figures.js'
+import { chartsView, figuresView, habitsView, ledeView, namedView, rightsView, stacksView } from './figures.js'
 import { mapView } from './map.js'
 import { current, state } from './store.js'
 import { watchView } from './watch.js'
@@ -21,8 +21,9 @@ export function meetingView(meeting, { tools, notes, source, command }) {
     ledeView(summary.headline),
     printedView(meeting),
     h('div.notes', {}, meeting.what_ifs.map(({ note }) => note && !summary.headline[1].includes(note) && h('p.small', {}, note)), notes),
+    summary.rights.lines.length > 0 && rightsView(summary.rights),
     figuresView(summary),
-    stacksView(summary.stacks),
+    summary.rights.lines.length === 0 && stacksView(summary.stacks),
     chartsView(summary),
     h('div.below.outcome', {}, namedView(summary), habitsView(summary), watchView(), h('p.small.method', {}, summary.method)),
   ]

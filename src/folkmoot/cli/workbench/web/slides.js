@@ -3,7 +3,7 @@
 /** @import { Meeting, Slide } from './types' */
 import { HOST, call } from './api.js'
 import { bar, h, link } from './dom.js'
-import { moneyView, stacksView } from './figures.js'
+import { moneyView, rightsView, stacksView } from './figures.js'
 import { attempt, change, current, state } from './store.js'
 import { setPresenting } from './toolbar.js'
 import { watchView } from './watch.js'
@@ -72,12 +72,12 @@ export function presentationView(meeting) {
 }
 
 /** @param {Slide} slide */
-function slideView({ question, changes, sentence, chart, figures, footnote }) {
+function slideView({ question, changes, sentence, chart, rights, figures, footnote }) {
   if (state.showsYear) return [h('h1', {}, 'One year of a typical run'), h('div.picture', {}, watchView())]
   if (isHidden()) return [h('h1', { 'aria-live': 'polite' }, question), h('div.picture.changes', {}, changes.map((line) => h('p', {}, line)))]
   return [
     h('h1', { 'aria-live': 'polite' }, sentence),
-    h('div.picture', {}, chartView(chart)),
+    h('div.picture', {}, rights ? rightsView(rights) : chartView(chart)),
     figures.length > 0 && h('div.results-of-slide', {}, figures.map(figureView)),
     h('p.footnote', {}, footnote),
   ]

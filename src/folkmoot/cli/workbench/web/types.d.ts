@@ -74,12 +74,14 @@ export interface Chart {
 }
 export interface Summary {
   revision: number, n: number, is_checked: boolean, headline: string[], figures: Figure[], say: SayRow[], money: Chart | null,
-  named: string[][], method: string, habits?: string, stacks: Stack[], agreement: string,
+  named: string[][], method: string, habits?: string, stacks: Stack[], agreement: string, rights: PowerBlock,
   rates: { kind: string, path: string, label: string, text: string, simulated: string | null, is_guess: boolean }[],
 }
+export interface PowerBlock { lines: { label: string, texts: string[], notes: string[], bars: (number | null)[] }[], note: string }
 export interface Stack { label: string, segments: { name: string, text: string, share: number, colour: number }[] }
 export interface Slide {
   outline: string[], question: string | null, changes: string[], sentence: string, footnote: string, awaits_verdicts: boolean,
+  rights: PowerBlock | null,
   chart: { say?: Stack[], money?: Chart, table?: string[][], bars?: { label: string, note: string, text: string, size: number, side: number }[] },
   figures: { label: string, text: string, is_gain: boolean | null, verdict: string, note: string }[],
 }

@@ -125,7 +125,7 @@ fn a_brief_of_the_three_steps_tells_what_delegating_alone_does() {
     let said = stdout(&Place::new().folkmoot(&args));
     assert!(
         said.contains(
-            "\u{2018}Funders approve large requests\u{2019}: Voting power moves from the lead funder"
+            "\u{2018}Funders approve large requests\u{2019}: In a dispute, the core team could stop"
         ),
         "{said}"
     );

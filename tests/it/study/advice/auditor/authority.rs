@@ -14,7 +14,7 @@ const MEMBERS_ORGANISATIONS: [(&str, &str, &str); 2] = [
     ("choir", include_str!("shapes/choir.toml"), "purchase"),
 ];
 
-fn organisations() -> Vec<(&'static str, Table, &'static str)> {
+pub fn organisations() -> Vec<(&'static str, Table, &'static str)> {
     let shapes = SHAPES.iter().map(|shape| {
         let [present, _] = shape.rule_sets();
         (shape.name, present, shape.kind)
@@ -23,7 +23,7 @@ fn organisations() -> Vec<(&'static str, Table, &'static str)> {
     shapes.chain(MEMBERS_ORGANISATIONS.map(parse)).collect()
 }
 
-fn items(list: &Value) -> &[Value] {
+pub fn items(list: &Value) -> &[Value] {
     list.as_array().expect("it is a list")
 }
 
@@ -31,7 +31,7 @@ fn number(value: &Value) -> f64 {
     value.as_f64().unwrap_or(0.0)
 }
 
-fn place_with(rule_sets: [&Table; 2]) -> Place {
+pub fn place_with(rule_sets: [&Table; 2]) -> Place {
     let place = Place::new();
     place.write("now.toml", rule_sets[0].to_string());
     place.write("new.toml", rule_sets[1].to_string());

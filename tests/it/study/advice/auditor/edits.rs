@@ -7,6 +7,7 @@ pub enum Target {
     /// The stages of a kind of decision.
     Route(String),
     Body,
+    Terms,
 }
 
 impl Target {
@@ -61,6 +62,37 @@ pub const ALL: [(&str, Edit); 10] = [
         Some(Target::Body)
     }),
 ];
+
+/// Further edits, of rights that an ordinary year may never use.
+pub const OF_RIGHTS: [(&str, Edit); 7] = [
+    ("another window", |rules, kind| {
+        edit_route(rules, kind, |route| {
+            let veto = route.iter_mut().find_map(|stage| stage.get_mut("optimistic"))?;
+            veto.get_mut("window").map(|it| *it = Value::from("1 day"))
+        })
+    }),
+    ("another threshold", |rules, kind| {
+        edit_vote(rules, kind, "majority", parse("at_least = '9/10'"))
+    }),
+    ("another term", |rules, kind| {
+        *voting_body(rules, kind)?.get_mut("elected")?.get_mut("term")? = Value::from("500 days");
+        Some(Target::Body)
+    }),
+    ("a limit on spending", |rules, kind| {
+        let limit = parse("amount = 77_000\nevery = '1 year'");
+        rules["decisions"][kind].as_table_mut()?.insert("limit".into(), limit);
+        Some(Target::Terms)
+    }),
+    ("another refund", |rules, _| edit_exit(rules, "takes = 'deposit'\npenalty = '37%'")),
+    ("another notice", |rules, _| edit_exit(rules, "notice.length = '400 days'")),
+    ("a lock-up", |rules, _| edit_exit(rules, "lock_up = '400 days'")),
+];
+
+fn edit_exit(rules: &mut Table, terms: &str) -> Option<Target> {
+    let exit = rules.entry("exit").or_insert(parse("takes = 'nothing'"));
+    exit.as_table_mut()?.extend(terms.parse::<Table>().expect("it is TOML"));
+    Some(Target::Terms)
+}
 
 fn parse(text: &str) -> Value {
     Value::Table(text.parse().expect("it is TOML"))

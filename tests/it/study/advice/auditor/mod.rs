@@ -9,6 +9,7 @@ mod reading;
 mod shapes;
 mod stated_figures;
 mod stress;
+mod untold;
 
 use crate::engine::random;
 use crate::support::{Place, code, stderr};

@@ -1,0 +1,171 @@
+//! The block on the power balance, for the terminal.
+
+use super::authority_text::lines_of;
+use crate::cli::number_format::aligned_table;
+use crate::cli::trace_text::wrapped;
+use crate::scenario::Scenario;
+use crate::text::{message_line, name, shortened, width};
+use folkmoot_base::format::{count, whole_percent};
+use folkmoot_base::text::verb_ending_after;
+use folkmoot_study::rights::{Holder, PowerBlock, Rights, ShownPowerLine, SideRole, leaving_verb};
+
+const HEADING: &str = "Power balance";
+const LINE_WIDTH: usize = 100;
+
+/// What a line leaves for a name, beside its size and its shares.
+const MAX_HOLDER_WIDTH: usize = 46;
+const MAX_SIDE_WIDTH: usize = 26;
+const MIN_LABEL_WIDTH: usize = 24;
+
+/// Cells or an officer with this share of the voting power get a row beside the sides.
+const MIN_NOTABLE_POWER: f64 = 0.2;
+
+fn label(who: &str, n_members: u32, room: usize) -> String {
+    let members = if n_members > 1 { format!(" ({})", count(n_members)) } else { String::new() };
+    format!("  {}{members}", shortened(&name(who), room))
+}
+
+fn share(value: Option<f64>) -> String {
+    value.map_or("-".to_owned(), whole_percent)
+}
+
+/// Renders the block of one rule set: its sides, or else up to so many groups and bodies.
+pub(crate) fn render(rights: &Rights, scenario: &Scenario, max_rows: usize) -> String {
+    let table = if rights.has_dispute() {
+        render_sides(rights, scenario)
+    } else {
+        render_holders(&rights.voting_power.holders, max_rows)
+    };
+
+    let mut notes = Vec::new();
+    for power in &rights.sides {
+        notes.extend(
+            power
+                .describe_full_turnout(0)
+                .map(|more| message_line(&format!("The {} can stop {more}.", power.side.name))),
+        );
+    }
+    if !rights.has_dispute()
+        && let Some(funders) = rights.side(SideRole::Funders)
+    {
+        let who = name(&funders.side.name);
+        notes.extend(
+            funders.describe_leaving(scenario).map(|it| format!("By leaving, the {who} can {it}.")),
+        );
+    }
+    notes.extend(describe_election(scenario));
+    if rights.voting_power.counts_right_to_ask {
+        notes.push("The right to ask counts as voting power here.".to_owned());
+    }
+    if notes.is_empty() { table } else { table + &wrapped(&notes.join(" "), "  ") }
+}
+
+/// Names the electors of the largest elected body. No figure of the block counts their votes.
+fn describe_election(scenario: &Scenario) -> Option<String> {
+    let elected = scenario.bodies.iter().filter_map(|body| Some((body, body.elected.as_ref()?)));
+    let (body, election) = elected.max_by_key(|(_, election)| election.seats)?;
+
+    let [electors, body] =
+        [&scenario.bodies[election.by.idx()], body].map(|it| name(&scenario.called(&it.name)));
+    Some(format!("The {electors} elect{} the {body}.", verb_ending_after(&electors)))
+}
+
+fn render_sides(rights: &Rights, scenario: &Scenario) -> String {
+    let leaving = format!("money it can {}", leaving_verb(&[scenario]));
+    let headings = [HEADING, "pays", "voting power", "spending it can stop", &leaving];
+    let mut rows = vec![headings.map(str::to_owned).to_vec()];
+
+    for power in &rights.sides {
+        let side = &power.side;
+        let who = label(&side.name, side.members, MAX_SIDE_WIDTH);
+        rows.push(vec![
+            if side.role == SideRole::Lead { format!("  {who} alone") } else { who },
+            whole_percent(side.money_share(scenario)),
+            share(rights.voting_power.of_groups(0, &side.groups)),
+            share(power.by_rule_set[0].stop_share),
+            share(power.by_rule_set[0].leave_share),
+        ]);
+    }
+
+    for holder in &rights.voting_power.holders {
+        let is_side = rights.sides.iter().any(|it| it.side.name == holder.name);
+        if !is_side && holder.is_teams_or_officer() && holder.share(0) >= MIN_NOTABLE_POWER {
+            // An officer belongs to one of the sides above.
+            let who = if holder.members == 1 {
+                format!("of these, {}", holder.name)
+            } else {
+                holder.name.clone()
+            };
+            rows.push(vec![
+                label(&who, holder.members, MAX_SIDE_WIDTH),
+                String::new(),
+                whole_percent(holder.share(0)),
+            ]);
+        }
+    }
+    aligned_table(rows)
+}
+
+fn render_holders(holders: &[Holder], max_rows: usize) -> String {
+    let mut holders = Vec::from_iter(holders);
+    holders.sort_by(|one, other| other.largest_share().total_cmp(&one.largest_share()));
+    let n_hidden = holders.split_off(max_rows.min(holders.len())).len();
+
+    let mut rows =
+        vec![[HEADING, "pays", "voting power", "one member can stop"].map(str::to_owned)];
+    for holder in holders {
+        rows.push([
+            label(&holder.name, holder.members, MAX_HOLDER_WIDTH),
+            share(holder.money_share),
+            share(holder.shares.first().copied()),
+            share(holder.veto_share),
+        ]);
+    }
+
+    let more = if n_hidden > 0 { format!("  and {n_hidden} more\n") } else { String::new() };
+    aligned_table(rows) + &more
+}
+
+/// Renders the block of two rule sets; nothing if it has no line.
+pub(crate) fn render_pair(block: &PowerBlock) -> String {
+    if block.lines.is_empty() {
+        return String::new();
+    }
+
+    let has_turnout = block.lines.iter().flat_map(|line| &line.full_turnout).any(Option::is_some);
+    let headings =
+        [HEADING, "now", "proposed", if has_turnout { "if they always take part" } else { "" }];
+    let widest = |set: usize| {
+        block
+            .lines
+            .iter()
+            .map(|it| width(&it.texts[set]))
+            .fold(width(headings[1 + set]), usize::max)
+    };
+    let room = LINE_WIDTH
+        .saturating_sub(widest(0) + widest(1) + width(headings[3]) + 10)
+        .max(MIN_LABEL_WIDTH);
+
+    let mut rows = vec![headings.map(str::to_owned).to_vec()];
+    for line in &block.lines {
+        let mut parts = lines_of(&line.label, room).into_iter();
+        let first = format!("  {}", parts.next().unwrap_or_default());
+        rows.push(vec![
+            first,
+            message_line(&line.texts[0]),
+            message_line(&line.texts[1]),
+            at_full_turnout(line),
+        ]);
+        rows.extend(parts.map(|part| vec![format!("    {part}")]));
+    }
+
+    let table = aligned_table(rows);
+    if block.note.is_empty() { table } else { table + &wrapped(&block.note, "  ") }
+}
+
+fn at_full_turnout(line: &ShownPowerLine) -> String {
+    let sides = ["now", "proposed"].into_iter().zip(&line.full_turnout);
+    let known =
+        sides.filter_map(|(side, share)| Some(format!("{side} {}", whole_percent((*share)?))));
+    known.collect::<Vec<String>>().join(", ")
+}

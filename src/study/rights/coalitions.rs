@@ -1,0 +1,281 @@
+//! The lines on the changed rows of who decides what: the voting power of their bodies, and how few
+//! members can stop or approve a request if everybody votes.
+
+use super::lines::{MIN_SHIFT, Measure, NO_VALUE, PowerLevel, PowerLine, Rank, distance};
+use folkmoot_base::format::{self, distinct};
+use folkmoot_base::text::{count, counted};
+use folkmoot_model::control::{Coalitions, Control, Procedure, procedures};
+use folkmoot_model::scenario::{Pays, Scenario};
+use folkmoot_model::story::authority::{AuthorityTable, Row};
+
+/// Sampled shares that are closer than this count as equal.
+const TIE: f64 = 0.01;
+
+/// The size of a smallest coalition.
+#[derive(Clone, Copy, PartialEq)]
+struct CoalitionSize {
+    n_members: u32,
+    /// Whether only one body decides.
+    is_one_body: bool,
+    /// The number of members with a seat on the way.
+    n_seated: usize,
+    is_proven: bool,
+}
+
+/// The voting power of a body's members on one row, by rule set, in whole per cent.
+#[derive(PartialEq)]
+struct BodyPower {
+    name: String,
+    shares: Vec<Option<f64>>,
+    /// Whether anybody has two seats on the way.
+    has_overlap: bool,
+}
+
+/// A changed row, with its games under each rule set: several if it matters who asks.
+struct RowGames<'a> {
+    row: &'a Row,
+    /// In the table.
+    place: usize,
+    by_set: Vec<Vec<&'a Control>>,
+}
+
+/// The rows that share a line.
+struct Requests {
+    /// In quotation marks; `None` for all changed rows.
+    name: Option<String>,
+    rows: Vec<usize>,
+}
+
+pub(super) fn lines(sets: &[&Scenario], table: &AuthorityTable) -> Vec<PowerLine> {
+    let mut rows: Vec<(usize, &Row)> = table.rows.iter().enumerate().collect();
+
+    // Other holdings of tokens or money change no row, but they do change who can prevail.
+    if table.rows.iter().any(Row::is_ever_changed) {
+        rows.retain(|(_, row)| row.is_ever_changed());
+    }
+    rows.sort_by(|(_, one), (_, other)| {
+        money_asked(sets[0], other).total_cmp(&money_asked(sets[0], one))
+    });
+
+    let all: Vec<Vec<Procedure>> = sets.iter().map(|set| procedures(set)).collect();
+    let games: Vec<RowGames> = rows.iter().map(|row| RowGames::new(*row, sets, &all)).collect();
+
+    let mut lines = Vec::new();
+    for (power, requests) in merge_rows(&games, &|it| it.largest_shift(sets)) {
+        lines.push(power_line(&power, requests));
+    }
+    for (sizes, requests) in merge_rows(&games, &|it| it.sizes(|control| &control.stop)) {
+        lines.push(size_line(Measure::FewestToStop, &sizes, requests));
+    }
+    for (sizes, requests) in merge_rows(&games, &|it| it.sizes(|control| &control.carry)) {
+        lines.push(size_line(Measure::FewestToApprove, &sizes, requests));
+    }
+
+    lines.sort_by_key(|line| games.iter().position(|it| it.place == line.rows[0]));
+    lines
+}
+
+/// Returns a figure that orders rows by the money that they are asked for, without a run.
+fn money_asked(scenario: &Scenario, row: &Row) -> f64 {
+    const N_QUANTILES: u32 = 50;
+    let low = row.band.above.map_or(0.0, |it| it.major());
+    let high = row.band.at_most.map_or(f64::INFINITY, |it| it.major());
+
+    let mut sum = 0.0;
+    for source in scenario.sources.iter().filter(|it| it.pays != Pays::Nothing && !it.is_attack()) {
+        if scenario.kinds[source.kind.idx()].name == row.kind {
+            let steps = (0..N_QUANTILES).map(|at| (f64::from(at) + 0.5) / f64::from(N_QUANTILES));
+            let costs = steps.map(|step| source.cost.quantile(step));
+            sum += source.per_day * costs.filter(|it| *it > low && *it <= high).sum::<f64>();
+        }
+    }
+    sum
+}
+
+/// Returns each distinct figure with the rows that have it.
+fn merge_rows<T: PartialEq>(
+    games: &[RowGames],
+    figure: &dyn Fn(&RowGames) -> Option<T>,
+) -> Vec<(T, Requests)> {
+    let mut merged: Vec<(T, Vec<&RowGames>)> = Vec::new();
+    for own in games {
+        let Some(found) = figure(own) else { continue };
+        match merged.iter_mut().find(|(known, _)| *known == found) {
+            Some((_, rows)) => rows.push(own),
+            None => merged.push((found, vec![own])),
+        }
+    }
+
+    let mut all = Vec::new();
+    for (figure, same) in merged {
+        let first = format!("\u{201c}{}\u{201d}", same[0].row.label());
+        let name = match same.len() {
+            n if n == games.len() && !same[0].row.is_motion => None,
+            1 => Some(first),
+            n => Some(format!("{first} and {} more", count(n as u32 - 1))),
+        };
+        all.push((figure, Requests { name, rows: same.iter().map(|it| it.place).collect() }));
+    }
+    all
+}
+
+impl<'a> RowGames<'a> {
+    fn new(
+        (place, row): (usize, &'a Row),
+        sets: &[&Scenario],
+        all: &'a [Vec<Procedure>],
+    ) -> RowGames<'a> {
+        let mut by_set = Vec::new();
+        for (set, procedures) in sets.iter().zip(all) {
+            let own = procedures.iter().filter(|it| {
+                set.kinds[it.kind.idx()].name == row.kind
+                    && it.motion.is_some() == row.is_motion
+                    && (row.is_motion || it.band.contains(row.band.cost()))
+            });
+            by_set.push(own.filter_map(|it| it.control.as_ref().ok()).collect());
+        }
+        RowGames { row, place, by_set }
+    }
+
+    /// Returns the smallest coalition under each rule set; `None` if there is nothing to compare.
+    fn sizes(&self, of: fn(&Control) -> &Coalitions) -> Option<Vec<Option<CoalitionSize>>> {
+        let size = |control: &&Control| CoalitionSize {
+            n_members: of(control).smallest.len() as u32,
+            is_one_body: control.bodies.len() == 1,
+            n_seated: control.n_parties,
+            is_proven: of(control).is_proven,
+        };
+        let smallest = |games: &Vec<&Control>| games.iter().map(size).min_by_key(|it| it.n_members);
+
+        let sizes: Vec<_> = self.by_set.iter().map(smallest).collect();
+        (sizes[0].is_some() && sizes[1..].iter().any(Option::is_some)).then_some(sizes)
+    }
+
+    /// Returns the body whose voting power moves most, and of equals the one that loses.
+    fn largest_shift(&self, sets: &[&Scenario]) -> Option<BodyPower> {
+        if !self.row.is_ever_changed() {
+            return None;
+        }
+
+        let mut by_set = Vec::new();
+        for (at, games) in self.by_set.iter().enumerate() {
+            let of_nobody = self.row.needs_no_approval[at].then(Vec::new);
+            by_set.push(games.first().map(|game| shares_of_bodies(sets[at], game)).or(of_nobody));
+        }
+
+        let n_seats = |game: &Control| game.bodies.iter().map(|it| it.1.len()).sum::<usize>();
+        let has_overlap = self.by_set.iter().flatten().any(|game| n_seats(game) > game.n_parties);
+
+        let mut largest = None;
+        let mut most = MIN_SHIFT;
+        for name in distinct(by_set.iter().flatten().flatten().map(|(name, _)| name)) {
+            let share = |bodies: &Option<Vec<(String, Option<f64>)>>| {
+                bodies.as_ref()?.iter().find(|it| it.0 == *name).map_or(Some(0.0), |it| it.1)
+            };
+            let shares: Vec<Option<f64>> = by_set.iter().map(share).collect();
+
+            for share in &shares[1..] {
+                let size = distance(shares[0], *share) - if *share > shares[0] { TIE } else { 0.0 };
+                if size > most {
+                    most = size;
+                    largest =
+                        Some(BodyPower { name: name.clone(), shares: shares.clone(), has_overlap });
+                }
+            }
+        }
+        largest
+    }
+}
+
+/// Returns each body of a game by name, with the voting power of its members. A body that includes a
+/// smaller one has no figure: a general meeting would be credited with the power of its board.
+fn shares_of_bodies(scenario: &Scenario, control: &Control) -> Vec<(String, Option<f64>)> {
+    let power = (control.bodies.len() > 1).then(|| control.power(scenario));
+
+    let mut shares = Vec::new();
+    for (body, members) in &control.bodies {
+        let is_cell = scenario.cells.iter().any(|cell| cell.body == *body);
+        let own_name = scenario.called(&scenario.bodies[body.idx()].name);
+        let name = if is_cell { "team that asks".to_owned() } else { own_name };
+
+        let includes_another = control.bodies.iter().any(|(_, others)| {
+            others.len() < members.len() && others.iter().all(|party| members.contains(party))
+        });
+        let share = power.as_ref().map_or(1.0, |power| {
+            let all = control.game.parties().iter().zip(&power.parties);
+            let own = all.filter(|(party, _)| members.contains(party));
+            own.map(|(_, indices)| indices.shapley_shubik.value).sum()
+        });
+        shares.push((name, (!includes_another).then_some((100.0 * share).round() / 100.0)));
+    }
+    shares
+}
+
+fn power_line(
+    BodyPower { name, shares, has_overlap }: &BodyPower,
+    requests: Requests,
+) -> PowerLine {
+    let over = requests.name.as_deref().unwrap_or("these requests");
+    let now = PowerLevel::of_share(shares[0]).text;
+
+    let mut by_rule_set = Vec::new();
+    for share in shares {
+        let mut level = PowerLevel::of_share(*share);
+        if distance(shares[0], *share) > MIN_SHIFT {
+            level.rank = Rank::VotingPower;
+        }
+
+        // Its members may keep other seats on the way.
+        let as_body = if *has_overlap && *share == Some(0.0) { ", as a body," } else { "" };
+        level.sentence = format!(
+            "The {name}{as_body} would have {} of the voting power over {over} (now {now})",
+            level.text
+        );
+        if *has_overlap {
+            level.caveats.push("A member with two seats counts here with both.");
+        }
+        by_rule_set.push(level);
+    }
+
+    let mut label = format!("voting power of the {name}");
+    label.extend(requests.name.map(|requests| format!(" over {requests}")));
+    PowerLine { measure: Measure::BodyVotingPower, label, by_rule_set, rows: requests.rows }
+}
+
+fn size_line(measure: Measure, sizes: &[Option<CoalitionSize>], requests: Requests) -> PowerLine {
+    let verb = if measure == Measure::FewestToStop { "stop" } else { "approve" };
+    let against = if measure == Measure::FewestToStop { "" } else { " against all others" };
+    let rows = requests.rows;
+    let requests = requests.name.unwrap_or("such a request".to_owned());
+    let bound = |size: CoalitionSize| if size.is_proven { "" } else { "at most " };
+    let is_one_body = sizes.iter().flatten().all(|size| size.is_one_body);
+
+    let mut by_rule_set = Vec::new();
+    for size in sizes {
+        let Some((now, own)) = sizes[0].zip(*size) else {
+            by_rule_set.push(PowerLevel::new(None, NO_VALUE.to_owned()));
+            continue;
+        };
+
+        let mut text = format!("{}{}", bound(own), format::count(own.n_members));
+        if is_one_body {
+            text += &format!(" of {}", format::count(own.n_seated));
+        }
+
+        let mut level = PowerLevel::new(Some(own.n_members.into()), text);
+        if own.n_members != now.n_members {
+            level.rank = Rank::Coalition;
+        } else if own.n_seated != now.n_seated && measure == Measure::FewestToStop {
+            level.rank = Rank::Equal;
+        }
+        level.sentence = format!(
+            "It would take {}{} to {verb} {requests}{against} (now {}{})",
+            bound(own),
+            counted(own.n_members, "member"),
+            bound(now),
+            count(now.n_members)
+        );
+        by_rule_set.push(level);
+    }
+    PowerLine { measure, label: format!("fewest who can {verb} {requests}"), by_rule_set, rows }
+}

@@ -1,0 +1,55 @@
+//! `sides.csv`: what each side can do under the rule set of a result folder.
+
+use super::{Rights, Side, SideFigures, SidePower};
+use crate::authority::Authority;
+use crate::error::Error;
+use crate::folder::columns::OF_SIDES;
+use crate::folder::{Folder, SIDES, cell, column_names, csv_table, table};
+use folkmoot_model::scenario::Scenario;
+
+impl Rights {
+    pub(crate) fn write(&self, folder: &Folder) -> Result<(), Error> {
+        let mut rows: Vec<Vec<String>> = vec![column_names(OF_SIDES).collect()];
+        for SidePower { side, by_rule_set } in &self.sides {
+            let own = &by_rule_set[0];
+            let figures =
+                [own.stop_share, own.stop_share_full_turnout, own.leave_share, own.leave_money];
+
+            let mut row = vec![side.role.key().to_owned(), side.name.clone()];
+            row.extend(figures.map(cell));
+            rows.push(row);
+        }
+        folder.write(SIDES, &csv_table(rows))
+    }
+
+    /// Reads the results of one scenario; there are no sides if the folder is older than them.
+    pub(crate) fn read(
+        folder: &Folder,
+        scenario: &Scenario,
+        authority: &Authority,
+    ) -> Result<Rights, Error> {
+        let mut rights = Rights::of_rules(&[scenario]);
+        rights.voting_power = rights.voting_power.or_by_seat(authority);
+
+        let path = folder.path().join(SIDES);
+        if !path.is_file() {
+            return Ok(rights);
+        }
+
+        let sides = Side::all_of(&[scenario], &rights.voting_power);
+        table::each_row(&path, |row| {
+            let number = |at: usize| row.get(at)?.parse().ok();
+            let figures = SideFigures {
+                stop_share: number(2),
+                stop_share_full_turnout: number(3),
+                leave_share: number(4),
+                leave_money: number(5),
+                stop_by_replicate: Vec::new(),
+            };
+            if let Some(side) = sides.iter().find(|side| row.get(0) == Some(side.role.key())) {
+                rights.sides.push(SidePower { side: side.clone(), by_rule_set: vec![figures] });
+            }
+        })?;
+        Ok(rights)
+    }
+}

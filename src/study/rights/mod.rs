@@ -1,0 +1,127 @@
+//! The power balance: what each side can do under the rules, whether or not it ever does.
+//!
+//! A veto, a quorum or a right to leave shows only in a dispute, and ordinary runs hold none.
+//!
+//! ```text
+//!   sides --> staged disputes --> what each can stop or withdraw --+--> ranked lines
+//!   seats of day 0 --> voting power, coalitions, quorums ----------+
+//! ```
+//!
+//! Screens, pages and plots only lay out a [`Rights`].
+//!
+#![doc = include_str!("disputes.md")]
+
+pub(crate) mod absence;
+mod coalitions;
+mod dispute;
+mod file;
+mod holders;
+mod lines;
+mod quorums;
+mod side_lines;
+mod sides;
+mod voting_power;
+
+pub use dispute::{DisputeRunner, leaving_edit};
+pub use holders::{Holder, N_COLOURS};
+pub use lines::{Measure, PowerBlock, PowerLine, ShownPowerLine};
+pub use side_lines::leaving_verb;
+pub use sides::{Side, SideRole};
+pub use voting_power::VotingPower;
+
+use crate::runs::variants::Halt;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::story::authority::AuthorityTable;
+use serde::Serialize;
+
+/// The power balance under one rule set or several. Lists by rule set have the order of the scenarios.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct Rights {
+    /// Where there is no dispute to stage, at most what the funders can withdraw.
+    pub sides: Vec<SidePower>,
+    pub voting_power: VotingPower,
+    /// What an amendment may change; empty for a single rule set.
+    pub lines: Vec<PowerLine>,
+}
+
+/// A side, and what it can do.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct SidePower {
+    #[serde(flatten)]
+    pub side: Side,
+    pub by_rule_set: Vec<SideFigures>,
+}
+
+/// What a side can do under one rule set, as means over the staged disputes. `None` is not measured.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct SideFigures {
+    /// The share of the spending that it can stop.
+    pub stop_share: Option<f64>,
+    /// The same if its members always take part; `None` unless that adds five points.
+    pub stop_share_full_turnout: Option<f64>,
+    /// The share of the money paid in that it takes along or withholds by leaving, and that sum.
+    pub leave_share: Option<f64>,
+    pub leave_money: Option<f64>,
+    /// The values behind `stop_share`, for a paired test. A result folder does not keep them.
+    #[serde(skip)]
+    stop_by_replicate: Vec<Option<f64>>,
+}
+
+impl Rights {
+    /// Returns the part that needs no runs.
+    pub fn of_rules(scenarios: &[&Scenario]) -> Rights {
+        let voting_power = VotingPower::of(scenarios);
+
+        let mut lines = Vec::new();
+        if scenarios.len() > 1 {
+            lines = coalitions::lines(scenarios, &AuthorityTable::of(scenarios));
+            let do_bodies_stay = lines.iter().all(|line| line.measure != Measure::BodyVotingPower);
+            lines.extend(voting_power.lines_on_groups(scenarios, do_bodies_stay));
+            lines.extend(quorums::lines(scenarios));
+        }
+        Rights { sides: Vec::new(), voting_power, lines }
+    }
+
+    /// Adds what the sides can do to the result of [`Rights::of_rules`] for the same scenarios.
+    ///
+    /// # Errors
+    /// If the runs are stopped, or the machine has no room for them.
+    pub fn with_disputes(
+        mut self,
+        scenarios: &[&Scenario],
+        runner: &DisputeRunner,
+    ) -> Result<Rights, Halt> {
+        let sides = Side::all_of(scenarios, &self.voting_power);
+
+        let mut by_set = Vec::new();
+        for scenario in scenarios {
+            by_set.push(runner.measure(scenario, &sides)?);
+        }
+        for (at, side) in sides.into_iter().enumerate() {
+            let by_rule_set = by_set.iter().map(|figures| figures[at].clone()).collect();
+            self.sides.push(SidePower { side, by_rule_set });
+        }
+
+        if scenarios.len() > 1 {
+            self.lines.splice(..0, side_lines::lines(scenarios, &self.sides));
+        }
+        Ok(self)
+    }
+
+    /// Returns the whole power balance.
+    ///
+    /// # Errors
+    /// As [`Rights::with_disputes`].
+    pub fn measure(scenarios: &[&Scenario], runner: &DisputeRunner) -> Result<Rights, Halt> {
+        Rights::of_rules(scenarios).with_disputes(scenarios, runner)
+    }
+
+    /// Returns whether it was measured what any side can stop.
+    pub fn has_dispute(&self) -> bool {
+        self.sides.iter().flat_map(|it| &it.by_rule_set).any(|it| it.stop_share.is_some())
+    }
+
+    pub fn side(&self, role: SideRole) -> Option<&SidePower> {
+        self.sides.iter().find(|it| it.side.role == role)
+    }
+}

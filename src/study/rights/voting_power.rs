@@ -1,0 +1,170 @@
+//! Who pays and who decides on day 0: money by the groups that pay it, and voting power by the body in
+//! which it is used.
+
+use super::holders::{Holder, MIN_SHOWN_SHARE, N_COLOURS, assign_colours, holders_of};
+use super::lines::{LARGE_SHIFT, MIN_SHIFT, Measure, PowerLevel, PowerLine, Rank};
+use super::sides::{group_name, has_seat};
+use crate::authority::{Authority, Bar, side_name};
+use folkmoot_base::format::{distinct, list, whole_percent};
+use folkmoot_base::text::{capital, verb_ending_after};
+use folkmoot_model::control::by_body::{PowerByBody, power_by_body};
+use folkmoot_model::engine::Simulation;
+use folkmoot_model::scenario::Scenario;
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[serde(transparent)]
+pub struct VotingPower {
+    /// Over the scope; empty if no request can pass on day 0.
+    pub holders: Vec<Holder>,
+    /// By rule set and name in the file, over all requests and over the scope.
+    #[serde(skip)]
+    groups: Vec<BTreeMap<String, f64>>,
+    #[serde(skip)]
+    groups_in_scope: Vec<BTreeMap<String, f64>>,
+    /// Whether a notable part of it is only the right to ask, under the first rule set.
+    #[serde(skip)]
+    pub counts_right_to_ask: bool,
+}
+
+impl VotingPower {
+    pub fn of(sets: &[&Scenario]) -> VotingPower {
+        let mut whole = Vec::new();
+        let mut scoped = Vec::new();
+        for set in sets {
+            let start = Simulation::new(set, 0);
+            let over_all = power_by_body(start.world(), None);
+            scoped.push(match set.scope.as_deref() {
+                Some(scope) if !scope.is_whole() => power_by_body(start.world(), Some(scope)),
+                _ => over_all.clone(),
+            });
+            whole.push(over_all);
+        }
+
+        let mut holders = holders_of(sets, &scoped);
+        assign_colours(&mut holders, &holders_of(&sets[..1], &whole[..1]));
+
+        let of_askers = scoped[0].iter().filter(|((body, _), _)| body.is_none());
+        VotingPower {
+            holders,
+            groups: shares_by_group(sets, &whole),
+            groups_in_scope: shares_by_group(sets, &scoped),
+            counts_right_to_ask: of_askers.map(|(_, used)| used.share).sum::<f64>() >= MIN_SHIFT,
+        }
+    }
+
+    /// Falls back on the means by seat, for an organisation whose bodies form after day 0.
+    #[must_use]
+    pub fn or_by_seat(mut self, authority: &Authority) -> VotingPower {
+        if self.holders.is_empty() {
+            self.holders.extend(authority.say.iter().enumerate().map(|(at, seat)| Holder {
+                name: seat.name.clone(),
+                members: seat.members[0].round() as u32,
+                money_share: Some(seat.money_share[0]),
+                veto_share: seat.veto_share[0],
+                shares: seat.say.clone(),
+                colour: at % N_COLOURS,
+            }));
+        }
+        self
+    }
+
+    /// Returns the share of some groups over all requests; `None` if none can pass on day 0.
+    pub fn of_groups(&self, set: usize, names: &[String]) -> Option<f64> {
+        let shares = self.groups.get(set).filter(|shares| !shares.is_empty())?;
+        Some(names.iter().filter_map(|name| shares.get(name)).fold(0.0, |sum, own| sum + own))
+    }
+
+    /// Returns who pays, unless nobody does, and who decides under each rule set that has a measure
+    /// of power.
+    pub fn bars(&self) -> Vec<Bar> {
+        let n_sets = self.holders.iter().map(|it| it.shares.len()).max().unwrap_or(0);
+        let bar = |label: String, share: &dyn Fn(&Holder) -> f64| Bar {
+            label,
+            shares: self.holders.iter().map(share).collect(),
+        };
+        let label = |set: usize| match (n_sets, set) {
+            (1, _) => "Who decides".to_owned(),
+            (_, 0) => "Who decides now".to_owned(),
+            (2, _) => "Who would decide".to_owned(),
+            (n, _) => format!("Under {}", side_name(set, n)),
+        };
+
+        let mut bars = vec![bar("Who pays".to_owned(), &|it| it.money_share.unwrap_or(0.0))];
+        bars.extend((0..n_sets).map(|set| bar(label(set), &|it| it.share(set))));
+        bars.retain(|bar| bar.shares.iter().any(|share| *share > 0.0));
+        bars
+    }
+
+    /// Says who has most voting power `over` some requests under the first rule set; `None` if nobody has any.
+    pub fn describe_strongest(&self, over: &str) -> Option<String> {
+        let share = whole_percent(self.holders.iter().map(|it| it.share(0)).reduce(f64::max)?);
+        let strongest: Vec<&Holder> =
+            self.holders.iter().filter(|it| whole_percent(it.share(0)) == share).collect();
+
+        let [only] = strongest[..] else {
+            let names: Vec<String> =
+                strongest.iter().map(|it| format!("the {}", it.name)).collect();
+            let who = capital(&list(&names));
+            return Some(format!("{who} have equal voting power over {over}, {share} each"));
+        };
+
+        let ending = verb_ending_after(&only.name);
+        let has = if ending.is_empty() { "have" } else { "has" };
+        let gives = match only.money_share {
+            Some(money) if money >= MIN_SHOWN_SHARE => {
+                format!(" give{ending} {} of the money and", whole_percent(money))
+            }
+            _ => String::new(),
+        };
+        Some(format!("The {}{gives} {has} {share} of the voting power over {over}", only.name))
+    }
+
+    /// Returns a line for each group of people that gains its first seat, or loses its last. If `by_weight`, a large
+    /// shift counts too: other weights move power within a body.
+    pub(super) fn lines_on_groups(&self, sets: &[&Scenario], by_weight: bool) -> Vec<PowerLine> {
+        let mut lines = Vec::new();
+        for key in distinct(sets.iter().flat_map(|set| &set.groups).map(|group| &group.name)) {
+            let name = group_name(sets, key);
+            let share = |set: usize| self.groups_in_scope[set].get(key).copied().unwrap_or(0.0);
+            let words =
+                |set| if share(set) > 0.0 { whole_percent(share(set)) } else { "none".into() };
+
+            let mut by_rule_set = Vec::new();
+            for (set, scenario) in sets.iter().enumerate() {
+                let mut level = PowerLevel::of_share(Some(share(set)));
+                let [now, then] = [0, set].map(words);
+                if has_seat(scenario, key) != has_seat(sets[0], key) {
+                    level.rank = if now == then { Rank::Equal } else { Rank::Seat };
+                } else if by_weight && (share(set) - share(0)).abs() >= LARGE_SHIFT {
+                    level.rank = Rank::VotingPower;
+                }
+                level.sentence =
+                    format!("The {name} would have {then} of the voting power (now {now})");
+                by_rule_set.push(level);
+            }
+
+            if by_rule_set.iter().any(|level| level.rank != Rank::Unchanged) {
+                let label = format!("voting power of the {name}");
+                lines.push(PowerLine {
+                    measure: Measure::GroupVotingPower,
+                    label,
+                    by_rule_set,
+                    rows: Vec::new(),
+                });
+            }
+        }
+        lines
+    }
+}
+
+fn shares_by_group(sets: &[&Scenario], powers: &[PowerByBody]) -> Vec<BTreeMap<String, f64>> {
+    let mut all = vec![BTreeMap::new(); sets.len()];
+    for ((set, power), shares) in sets.iter().zip(powers).zip(&mut all) {
+        for ((_, party), used) in power {
+            *shares.entry(set.groups[set.group_of(*party)].name.clone()).or_default() += used.share;
+        }
+    }
+    all
+}

@@ -1,0 +1,92 @@
+//! The sentence that opens a comparison, and the holders of voting power.
+
+use super::{CLUB, Edits, FUND, OBJECTIONS, ROUTE, WINDOW, measure};
+use expect_test::expect;
+
+const BOARD_ALONE: (&str, &str) = (ROUTE, "[{ vote.body = 'board' }]");
+
+/// Returns the sentence on an amendment of some present rules.
+fn opening(text: &str, present: Edits, amendment: (&str, &str), n_runs: u64) -> String {
+    let rights = measure(text, &[present, &[present, &[amendment]].concat()], n_runs);
+    rights.describe_shift(1).unwrap_or("(nothing)".to_owned()) + "\n"
+}
+
+#[test]
+fn the_rules_alone_tell_seats_voting_power_coalitions_and_quorums() {
+    let vote = |quorum| {
+        format!("[{{ vote = {{ body = 'meeting', period = '7 days', quorum.for = '{quorum}' }} }}]")
+    };
+    let guests = ("people.guests", "{ archetype = 'domain_expert', count = 3, seats = ['board'] }");
+    let signs = |n| format!("[{{ council = {{ body = 'meeting', approvals = {n} }} }}]");
+
+    let all = [
+        opening(FUND, &[BOARD_ALONE], guests, 0),
+        opening(CLUB, &[], (OBJECTIONS, "6"), 0),
+        opening(CLUB, &[(ROUTE, &signs(12))], (ROUTE, &signs(9)), 0),
+        opening(FUND, &[], ("bodies.board.meets.quorum", "100%"), 0),
+        opening(CLUB, &[(ROUTE, &vote("4%"))], (ROUTE, &vote("20%")), 0),
+        opening(
+            FUND,
+            &[
+                (ROUTE, "[{ vote = { body = 'board', weight = 'tokens' } }]"),
+                ("people.trustees.tokens", "1"),
+            ],
+            ("people.donors.tokens", "9"),
+            0,
+        ),
+        opening(FUND, &[], ("bodies.board.meets.every", "7 days"), 0),
+    ];
+    expect![[r#"
+        The guests would have 30 % of the voting power (now none)
+        The meeting would have 54 % of the voting power over these requests (now 69 %)
+        It would take four members to stop such a request (now one)
+        One member of the board could stop a request by staying away (now six)
+        A request that nobody opposes would need 20 % of the votes of the meeting (now 4 %)
+        The donors would have 100 % of the voting power (now none)
+        (nothing)
+    "#]]
+    .assert_eq(&all.concat());
+}
+
+#[test]
+fn a_staged_dispute_tells_the_time_to_object_and_the_terms_of_exit() {
+    let all = [(WINDOW, "1 day"), ("exit.penalty", "50%"), ("title", "Other")];
+    expect![[r#"
+        In a dispute, the donors could stop 57 % to 100 % of the spending (now 98 %)
+        By leaving, the donors could withdraw 70 000 (now 140 000)
+        (nothing)
+    "#]]
+    .assert_eq(&all.map(|edit| opening(FUND, &[], edit, 4)).concat());
+}
+
+#[test]
+fn objectors_who_pay_nothing_are_a_side_of_a_comparison() {
+    let unpaid = [
+        ("people.members.pledge", "0"),
+        ("people.members.dues", "none"),
+        ("treasury.balance", "50000"),
+    ];
+    let found = opening(CLUB, &unpaid, (OBJECTIONS, "12"), 4);
+    assert!(found.starts_with("In a dispute, the members could stop"), "{found}");
+}
+
+#[test]
+fn money_counts_with_the_group_and_power_with_the_body_that_can_stop_a_request() {
+    let advice = "[{ name = 'advice', vote = { body = 'donors', period = '7 days' }, on_block = 'continue', on_lapse = 'continue' }, { vote.body = 'board' }]";
+    let holders = measure(FUND, &[&[(ROUTE, advice)]], 0).voting_power.holders;
+
+    let found: Vec<_> = holders
+        .iter()
+        .map(|it| (it.name.as_str(), it.money_share, (100.0 * it.share(0)).round()))
+        .collect();
+    assert_eq!(found, [("donors", Some(1.0), 0.0), ("board", None, 100.0)]);
+}
+
+#[test]
+fn two_equal_chambers_are_said_to_be_equal() {
+    let both =
+        "[{ name = 'a', consent.body = 'donors' }, { name = 'b', consent.body = 'applicants' }]";
+    let rights = measure(FUND, &[&[(ROUTE, both), ("people.applicants.count", "3")]], 0);
+    expect!["The donors and the applicants have equal voting power over spending, 50 % each"]
+        .assert_eq(&rights.voting_power.describe_strongest("spending").unwrap());
+}
