@@ -40,15 +40,22 @@ function assertNear(found, expected, margin) {
 const SCOPED = {
   'wait for these requests': 'scope_wait_days',
   'wait (weighted by amount)': 'scope_wait_days',
-  'requests rejected': 'scope_refused_share',
+  'requests not approved': 'scope_refused_share',
   'requests that are harmful but pass': 'scope_weak_passed_share',
-  'requests that are good but rejected': 'scope_good_refused_share',
+  'requests that are good but not approved': 'scope_good_refused_share',
+}
+
+/** Returns the committee's voting power on each side, from runs that end before anybody can leave. */
+function firstPowerOfCore(bench, command) {
+  const { scenarios } = JSON.parse(bench.shell(`${command} --set horizon=14days --replicates 2 --no-verdicts --json`))
+  return scenarios.map(({ power_balance }) => power_balance.groups.find(({ group }) => group === 'core').formal_power)
 }
 
 /** The figures on a page must be the means of `compare`, for this command of the workbench. */
-async function assertAsCompare(bench, page, command, runs, committee = 'Steering committee') {
-  const { pairs: [{ metrics, findings }], scenarios } = JSON.parse(bench.shell(`${command} --replicates ${runs} --no-verdicts --json`))
-  const say = scenarios.map(({ power_balance }) => Math.round(100 * power_balance.groups.find(({ group }) => group === 'core').formal_power))
+async function assertAsCompare(bench, page, command, runs, committee = 'Steering committee', isByBody = false) {
+  const { pairs: [{ metrics, findings }], rights } = JSON.parse(bench.shell(`${command} --replicates ${runs} --no-verdicts --json`))
+  const shares = isByBody ? rights.voting_power.find(({ name }) => name === committee).shares : firstPowerOfCore(bench, command)
+  const say = shares.map((share) => Math.round(100 * share))
   assert.equal(await text(page, `[data-say="${committee}"] td:last-child`), `${say[0]} % ${say[1]} %`)
   const shown = Object.entries(await means(page))
   assert.equal(shown.length, 4)
@@ -303,10 +310,10 @@ async function answer(page, fields, choices = []) {
   for (const choice of choices) await page.getByLabel(choice, { exact: true }).click()
 }
 
-async function assertProposalAsCompare(bench, page, committee) {
+async function assertProposalAsCompare(bench, page, committee, isByBody) {
   await page.locator('.figure .before').first().waitFor()
   await settled(page, 200, '')
-  await assertAsCompare(bench, page, await page.locator('.findings').getAttribute('data-command'), 200, committee)
+  await assertAsCompare(bench, page, await page.locator('.findings').getAttribute('data-command'), 200, committee, isByBody)
 }
 
 task('shapes: a fund of five donors with an advisory board, by mouse', null, async (bench, page) => {
@@ -331,7 +338,7 @@ task('shapes: a fund of five donors with an advisory board, by mouse', null, asy
   await inspect(bench, page, 'tables-of-a-fund')
   await bench.click('Show what happens')
   await page.getByLabel('Funders must approve').click()
-  await assertProposalAsCompare(bench, page, 'Secretariat')
+  await assertProposalAsCompare(bench, page, 'Secretariat', true)
   assert.match(await text(page, '.map'), /majority.* now: two can object.* Advisory Board advises.* Secretariat/)
 })
 

@@ -41,7 +41,7 @@ task('a week: the page shows the numbers of the command in its footer', PARTNERS
   const { metrics } = JSON.parse(bench.shell(`${await page.locator('footer code').innerText()} --json`)).pairs[0]
   const numbers = async (row) => (await bench.row(row).innerText()).match(/\d([\d\s.]*\d)?/g).map((digits) => Number(digits.replace(/\s/g, '')))
   // Figures have two significant digits. The wait earns no credit, so its row has a remark in place of the interval.
-  for (const [row, id, n] of [['money_lost', 'money_diverted', 5], ['wait_by_money_days', 'wait_by_money_days', 3]]) {
+  for (const [row, id, n] of [['money_lost', 'money_diverted', 5], ['wait_by_money_days', 'request_wait_days', 3]]) {
     const { a, b, difference, low, high } = metrics[id]
     const expected = [a, b, Math.abs(difference), ...[low, high].map(Math.abs).sort((one, other) => one - other)]
     const shown = await numbers(row)

@@ -4,9 +4,11 @@
 use super::lines::{MIN_SHIFT, Measure, NO_VALUE, PowerLevel, PowerLine, Rank, distance};
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::text::{count, counted};
+use folkmoot_base::units::PartyId;
 use folkmoot_model::control::{Coalitions, Control, Procedure, procedures};
 use folkmoot_model::scenario::{Pays, Scenario};
 use folkmoot_model::story::authority::{AuthorityTable, Row};
+use std::collections::BTreeSet;
 
 /// Sampled shares that are closer than this count as equal.
 const TIE: f64 = 0.01;
@@ -151,6 +153,26 @@ impl<'a> RowGames<'a> {
         (sizes[0].is_some() && sizes[1..].iter().any(Option::is_some)).then_some(sizes)
     }
 
+    /// Returns the bodies on the way under a rule set, by name, and then those under the others. A
+    /// treasurer who no longer signs alone may still sign with the board.
+    fn bodies_for(&self, sets: &[&Scenario], own: usize) -> Vec<(String, &'a [PartyId])> {
+        let people = |at: usize| sets[at].groups.iter().map(|it| (&it.name, it.first));
+        let with_same_people = (0..sets.len()).filter(|at| people(*at).eq(people(own)));
+
+        let mut all: Vec<(String, &[PartyId])> = Vec::new();
+        for at in [own].into_iter().chain(with_same_people) {
+            for (body, members) in self.by_set[at].first().into_iter().flat_map(|it| &it.bodies) {
+                let is_cell = sets[at].cells.iter().any(|cell| cell.body == *body);
+                let called = sets[at].called(&sets[at].bodies[body.idx()].name);
+                let name = if is_cell { "team that asks".to_owned() } else { called };
+                if all.iter().all(|(known, _)| *known != name) {
+                    all.push((name, members));
+                }
+            }
+        }
+        all
+    }
+
     /// Returns the body whose voting power moves most, and of equals the one that loses.
     fn largest_shift(&self, sets: &[&Scenario]) -> Option<BodyPower> {
         if !self.row.is_ever_changed() {
@@ -160,7 +182,10 @@ impl<'a> RowGames<'a> {
         let mut by_set = Vec::new();
         for (at, games) in self.by_set.iter().enumerate() {
             let of_nobody = self.row.needs_no_approval[at].then(Vec::new);
-            by_set.push(games.first().map(|game| shares_of_bodies(sets[at], game)).or(of_nobody));
+            let bodies = self.bodies_for(sets, at);
+            by_set.push(
+                games.first().map(|game| shares_of_bodies(sets[at], game, bodies)).or(of_nobody),
+            );
         }
 
         let n_seats = |game: &Control| game.bodies.iter().map(|it| it.1.len()).sum::<usize>();
@@ -187,25 +212,34 @@ impl<'a> RowGames<'a> {
     }
 }
 
-/// Returns each body of a game by name, with the voting power of its members. A body that includes a
-/// smaller one has no figure: a general meeting would be credited with the power of its board.
-fn shares_of_bodies(scenario: &Scenario, control: &Control) -> Vec<(String, Option<f64>)> {
-    let power = (control.bodies.len() > 1).then(|| control.power(scenario));
+/// Returns the voting power that the members of each body have in a game. A body that includes a
+/// smaller one on the way has no figure: a general meeting would be credited with the power of its board.
+fn shares_of_bodies(
+    scenario: &Scenario,
+    control: &Control,
+    bodies: Vec<(String, &[PartyId])>,
+) -> Vec<(String, Option<f64>)> {
+    let players = control.game.parties();
+    let mut power = None;
 
     let mut shares = Vec::new();
-    for (body, members) in &control.bodies {
-        let is_cell = scenario.cells.iter().any(|cell| cell.body == *body);
-        let own_name = scenario.called(&scenario.bodies[body.idx()].name);
-        let name = if is_cell { "team that asks".to_owned() } else { own_name };
-
+    for (name, members) in bodies {
+        let members: BTreeSet<&PartyId> = members.iter().collect();
         let includes_another = control.bodies.iter().any(|(_, others)| {
             others.len() < members.len() && others.iter().all(|party| members.contains(party))
         });
-        let share = power.as_ref().map_or(1.0, |power| {
-            let all = control.game.parties().iter().zip(&power.parties);
-            let own = all.filter(|(party, _)| members.contains(party));
-            own.map(|(_, indices)| indices.shapley_shubik.value).sum()
-        });
+
+        // The indices can take seconds, and a body with all players or none does not need them.
+        let own: Vec<usize> =
+            (0..players.len()).filter(|at| members.contains(&players[*at])).collect();
+        let share = match own.len() {
+            0 => 0.0,
+            n if n == players.len() => 1.0,
+            _ => {
+                let power = power.get_or_insert_with(|| control.power(scenario));
+                own.iter().map(|at| power.parties[*at].shapley_shubik.value).sum()
+            }
+        };
         shares.push((name, (!includes_another).then_some((100.0 * share).round() / 100.0)));
     }
     shares
@@ -225,10 +259,8 @@ fn power_line(
             level.rank = Rank::VotingPower;
         }
 
-        // Its members may keep other seats on the way.
-        let as_body = if *has_overlap && *share == Some(0.0) { ", as a body," } else { "" };
         level.sentence = format!(
-            "The {name}{as_body} would have {} of the voting power over {over} (now {now})",
+            "The {name} would have {} of the voting power over {over} (now {now})",
             level.text
         );
         if *has_overlap {

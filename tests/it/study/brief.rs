@@ -146,7 +146,7 @@ fn other_assumptions_are_judged_by_the_same_priority_and_a_lead_that_they_remove
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn an_assumption_gets_more_trials_only_while_its_verdict_is_open_whatever_the_threads() {
     let [one, two] = ["1", "2"].map(|threads| {
         report(&[&PATRON, &["--replicates", "60", "--priority", "delivery", "--threads", threads]])

@@ -48,7 +48,7 @@ fn the_deck_follows_the_hour_and_each_slide_has_at_most_three_figures() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_slide_of_a_proposal_is_without_the_events_whatever_came_before() {
     let first = slide(&mut presenter(), 2);
     let mut presenter = presenter();

@@ -37,20 +37,29 @@ pub(super) fn render(report: &CompareReport, habits: &str, all: bool) -> String 
     let table = |n_rows: usize| {
         if report.has_chosen_metrics { String::new() } else { changed_rows(&authority, n_rows) }
     };
+    let habits = habits_text::render(habits);
+    let question = views.iter().find_map(|view| view.first_question()?.describe());
+    let mut advice = habits.clone();
+    advice.extend(question.map(|it| wrapped(&message_line(&format!("Find out first: {it}")), "")));
+
+    let screen = |n_rows, n_findings, advice: &str| {
+        render_sized(report, &views, advice, &table(n_rows), n_findings)
+    };
     if all {
-        return render_sized(report, &views, habits, &table(usize::MAX), usize::MAX);
+        return screen(usize::MAX, usize::MAX, &advice);
     }
 
     // The table gives way first, down to two rows, and then the findings do.
     let most = (MAX_ROWS / views.len().max(1)).max(MIN_ROWS);
     let fewer_rows = (2..=Authority::MAX_ROWS).rev().map(|n_rows| (n_rows, most));
     let fewer_findings = (MIN_ROWS..most).rev().map(|n_findings| (2, n_findings));
-    let screens = fewer_rows.chain(fewer_findings).chain([(1, MIN_ROWS)]);
-    let mut screens = screens.map(|(n_rows, n_findings)| {
-        render_sized(report, &views, habits, &table(n_rows), n_findings)
-    });
-    let fitting = screens.find(|screen| screen.lines().count() <= MAX_LINES);
-    fitting.unwrap_or_else(|| render_sized(report, &views, habits, &table(1), MIN_ROWS))
+    let sizes = fewer_rows.chain(fewer_findings).chain([(1, MIN_ROWS)]);
+    let usual = sizes.map(|(n_rows, n_findings)| screen(n_rows, n_findings, &advice));
+
+    // A crowded screen leaves the question, and then the lesser findings, to `--all`.
+    let crowded = (2..=MIN_ROWS).rev().map(|n_findings| screen(1, n_findings, &habits));
+    let fitting = usual.chain(crowded).find(|text| text.lines().count() <= MAX_LINES);
+    fitting.unwrap_or_else(|| screen(1, MIN_ROWS, &advice))
 }
 
 /// Renders up to so many of the changed rows, and what else differs in the rules.
@@ -70,7 +79,7 @@ fn changed_rows(authority: &Authority, most: usize) -> String {
 fn render_sized(
     report: &CompareReport,
     views: &[View],
-    habits: &str,
+    advice: &str,
     table: &str,
     most: usize,
 ) -> String {
@@ -78,9 +87,7 @@ fn render_sized(
     let tables = [table].into_iter().chain(std::iter::repeat(""));
     let mut text: String =
         views.iter().zip(tables).map(|(view, table)| section(view, table, most) + "\n").collect();
-    text += &habits_text::render(habits);
-    let question = views.iter().find_map(|view| view.first_question()?.describe());
-    text.extend(question.map(|it| wrapped(&message_line(&format!("Find out first: {it}")), "")));
+    text += advice;
 
     let remarks: Vec<_> = views
         .iter()

@@ -90,14 +90,8 @@ fn render_sides(rights: &Rights, scenario: &Scenario) -> String {
     for holder in &rights.voting_power.holders {
         let is_side = rights.sides.iter().any(|it| it.side.name == holder.name);
         if !is_side && holder.is_teams_or_officer() && holder.share(0) >= MIN_NOTABLE_POWER {
-            // An officer belongs to one of the sides above.
-            let who = if holder.members == 1 {
-                format!("of these, {}", holder.name)
-            } else {
-                holder.name.clone()
-            };
             rows.push(vec![
-                label(&who, holder.members, MAX_SIDE_WIDTH),
+                label(&holder.name, holder.members, MAX_SIDE_WIDTH),
                 String::new(),
                 whole_percent(holder.share(0)),
             ]);

@@ -90,3 +90,9 @@ fn two_equal_chambers_are_said_to_be_equal() {
     expect!["The donors and the applicants have equal voting power over spending, 50 % each"]
         .assert_eq(&rights.voting_power.describe_strongest("spending").unwrap());
 }
+
+#[test]
+fn a_body_that_leaves_the_route_keeps_the_power_of_its_other_seats() {
+    let found = opening(FUND, &[], BOARD_ALONE, 0);
+    assert!(found.starts_with("The donors would have 43 % of the voting power"), "{found}");
+}

@@ -42,7 +42,7 @@ fn a_useless_stage_is_shortened_by_an_edit_that_can_be_applied() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_loophole_below_a_limit_is_never_on_the_front() {
     // The plan asks for more than the limit, and so never finds the loophole.
     let place = board_with(

@@ -215,7 +215,7 @@ fn every_front_end_gives_the_same_waits_and_every_plot_can_be_read() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_known_effect_is_told_and_chosen_whatever_the_other_options() {
     assert_silent(SHAPES.iter().map(|shape| {
         let audit = Audit::new(shape, |_, _| ());
@@ -253,7 +253,7 @@ fn one_change_of_each_shape_leaves_the_advice_alone() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn every_command_ends_on_a_few_random_scenarios() {
     audit_endings(0..2);
 }

@@ -141,7 +141,7 @@ fn assert_agreement_on_the_flagship(options: &[&str]) {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn they_agree_on_every_shape() {
     assert_silent(SHAPES.iter().map(|shape| {
         let audit = Audit::new(shape, |_, _| ());
