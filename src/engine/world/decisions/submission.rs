@@ -301,7 +301,15 @@ impl Decisions<'_> {
             chosen = { persons }.nth(rank as usize)?.0;
         }
         let bars_thieves = scenario.kinds[source.kind.idx()].admission.bars_thieves;
-        let circle = seats.members(source.body).cycle().skip(chosen).take(n_members as usize);
+
+        // Each lap of an elected body passes all who could stand, so whole laps are left out.
+        let mut n_tried = n_members as usize;
+        if !seats.vacancies(source.body).is_empty() {
+            let n_in_office = seats.members(source.body).count();
+            chosen = chosen.checked_rem(n_in_office)?;
+            n_tried = n_tried.min(n_in_office);
+        }
+        let circle = seats.members(source.body).cycle().skip(chosen).take(n_tried);
         let proposer = { circle }.find(|party| {
             parties.active()[party.idx()]
                 && parties.is_person(*party)
