@@ -51,8 +51,8 @@ pub(crate) fn conditions(scenario: &Scenario) -> (String, String) {
 
 /// Returns the first sentences of `folkmoot run`, as far as these metrics give them.
 #[pyfunction]
-pub(crate) fn opening(scenario: &Scenario, samples: Samples) -> String {
-    opening_of_run(&scenario.loaded, &|id| stats::mean(samples.get(id)?))
+pub(crate) fn opening(scenario: &Scenario, samples: Samples, max_staged: u64) -> String {
+    opening_of_run(&scenario.loaded, &|id| stats::mean(samples.get(id)?), max_staged)
 }
 
 /// Returns what readers call a built-in metric, and some of its values with their unit.

@@ -1,15 +1,17 @@
 //! What the Python package needs of the command line. It is no part of the library's interface.
 
 use super::reports::authority_text::render_rows;
+use super::reports::rights_text;
 use super::shipped::{self, FILES, Kind};
 use crate::metrics::PowerBalance;
 use crate::scenario::Scenario;
 use folkmoot_study::experiment::authority::Authority;
-use folkmoot_study::rights::VotingPower;
+use folkmoot_study::rights::{DisputeRunner, Rights};
 use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::OnceLock;
+use std::sync::atomic::AtomicBool;
 
 pub use super::run_options::thread_count;
 
@@ -59,20 +61,31 @@ pub fn shipped_experiment(name: &str) -> Vec<(String, String)> {
     experiment.into_iter().chain(scenarios).map(|file| (file.file_name(), file.text())).collect()
 }
 
-/// Returns the first sentences of `run` on runs with these means, which include any attack, and the
-/// table of who decides what. It stages no dispute.
-pub fn opening_of_run(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) -> String {
+/// Returns the first sentences of `run` on runs with these means, which include any attack, the table
+/// of who decides what, and the power balance from up to so many staged replicates.
+pub fn opening_of_run(
+    scenario: &Scenario,
+    mean: &dyn Fn(&str) -> Option<f64>,
+    max_replicates: u64,
+) -> String {
     let authority = Authority::of_rules(&[scenario]);
-    let by_group = || PowerBalance::new(scenario, mean).headline();
-    let power = mean("formal_power_top").map(|_| {
-        VotingPower::of(&[scenario])
-            .describe_strongest(authority.scope_in_words())
-            .map_or_else(by_group, |it| format!("{it}, on the first day."))
-    });
+    let mut tables = render_rows(&authority.shown(Authority::MAX_ROWS));
+
+    let mut power = None;
+    if mean("formal_power_top").is_some() {
+        let runner = DisputeRunner { max_replicates, threads: 1, stop: &AtomicBool::new(false) };
+        let rights = Rights::measure(&[scenario], &runner).unwrap_or_default();
+        if !rights.voting_power.holders.is_empty() {
+            tables += &format!("\n{}", rights_text::render(&rights, scenario, Authority::MAX_ROWS));
+        }
+
+        let by_group = || PowerBalance::new(scenario, mean).headline();
+        power = Some(rights.describe(scenario, &authority).map_or_else(by_group, |it| it + "."));
+    }
 
     let is_honest = scenario.organisation.adversary.is_none();
     let opening = super::run_summary::opening(scenario, mean, is_honest, power);
-    format!("{opening}\n{}", render_rows(&authority.shown(Authority::MAX_ROWS)))
+    format!("{opening}\n{tables}")
 }
 
 /// Returns the text of a shipped scenario, as `folkmoot new` writes it.

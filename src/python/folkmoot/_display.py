@@ -42,9 +42,12 @@ def caption(runs: Runs) -> str:
 
 def text(runs: Runs) -> str:
     native, metrics, points = runs.scenario._native, _main_metrics(runs), runs._points()
-    opening = (
-        "" if runs._paths else _native.opening(native, runs._samples(runs._metrics(), points[0]))
-    )
+    opening = ""
+    if not runs._paths:
+        # A staged dispute would not use the caller's own behaviour.
+        max_staged = 0 if runs.custom_behaviour else len(runs)
+        opening = _native.opening(native, runs._samples(runs._metrics(), points[0]), max_staged)
+
     shown = points[: max(1, _MAX_ROWS_SHOWN // max(1, len(metrics)))]
     table = _in_words(runs, runs._summary(metrics, shown))
     parts = [opening.rstrip(), caption(runs), "\n".join(aligned(table, table.columns, len(table)))]

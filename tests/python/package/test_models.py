@@ -113,8 +113,8 @@ def test_the_display_begins_as_the_command_does_and_names_an_attack(base, comman
     printed = command("run", "partnership.toml", "--honest", "--replicates=10", "--plots=none")
     opening = " ".join(" ".join(printed.split("\n\n")[:2]).split())
     shown = " ".join(base.honest().run(10)._repr_html_().split())
-    # Python's runs do not keep the say by seat, so the display gives that of the first day.
-    assert opening.replace("spending.", "spending, on the first day.") in shown
+    assert opening in shown
+    assert "Power balance" in shown
     page = base.set({COUNT: 5}).run(10)._repr_html_()
     assert "With an attack" in page
     assert f"{COUNT} = 5" in page
