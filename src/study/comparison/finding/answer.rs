@@ -228,8 +228,11 @@ impl Findings {
     /// Returns whether these are the usual findings of honest runs, and not a few chosen metrics.
     fn is_about_ordinary_years(&self) -> bool {
         let has = |id: &str| self.get(id).is_some();
-        let is_usual =
-            has("scope_wait_days") || has(REQUEST_WAIT) && has("delivered_value_per_month");
+
+        // Every chosen metric is a headline.
+        let has_others = has("delivered_value_per_month")
+            || self.iter().any(|it| it.quantity.role != Role::Headline);
+        let is_usual = has("scope_wait_days") || has(REQUEST_WAIT) && has_others;
         is_usual && self.iter().all(|it| it.attack.is_none())
     }
 
