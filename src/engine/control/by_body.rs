@@ -37,7 +37,7 @@ pub fn power_by_body(world: &World, scope: Option<&ReportScope>) -> PowerByBody 
     };
 
     let mut used = PowerByBody::new();
-    let mut known = KnownGames::default();
+    let mut known = KnownGames::precise();
     let mut total = 0.0;
     for (case, weight) in distinct_routes(world, &weighted(world, flows.iter())) {
         if let Some(power) =
