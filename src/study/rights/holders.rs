@@ -7,6 +7,7 @@ use folkmoot_base::units::{BodyId, GroupId, PartyId};
 use folkmoot_model::control::by_body::{PowerByBody, money_by_group};
 use folkmoot_model::scenario::{Body, Scenario};
 use serde::Serialize;
+use std::collections::BTreeSet;
 
 /// The size of the palette for groups and bodies.
 pub const N_COLOURS: usize = 8;
@@ -69,6 +70,7 @@ pub(super) fn holders_of(sets: &[&Scenario], powers: &[PowerByBody]) -> Vec<Hold
         return holders;
     }
 
+    let mut counted = BTreeSet::new();
     for (at, power) in powers.iter().enumerate() {
         for body in distinct(power.keys().map(|(body, _)| *body)) {
             let namer = SeatNamer::new(sets, at, power, body);
@@ -77,7 +79,7 @@ pub(super) fn holders_of(sets: &[&Scenario], powers: &[PowerByBody]) -> Vec<Hold
                 holder.shares.resize(sets.len(), 0.0);
                 holder.shares[at] += used.share;
                 if at == 0 {
-                    holder.members += 1;
+                    holder.members += u32::from(counted.insert((holder.name.clone(), *party)));
                     holder.veto_share = Some(used.veto.max(holder.veto_share.unwrap_or(0.0)));
                 }
             }
@@ -147,13 +149,28 @@ struct SeatNamer<'a> {
     body_name: Option<String>,
     /// A member who has far more than the others, by name.
     strongest: Option<(PartyId, String)>,
+    /// For the right to ask: each deciding body that is one whole group, by name.
+    filled_bodies: Vec<(GroupId, String)>,
 }
 
 impl<'a> SeatNamer<'a> {
     fn new(sets: &[&'a Scenario], set: usize, power: &PowerByBody, body: Option<BodyId>) -> Self {
         let scenario = sets[set];
-        let mut namer = SeatNamer { scenario, body_name: None, strongest: None };
-        let Some(id) = body else { return namer };
+        let mut namer =
+            SeatNamer { scenario, body_name: None, strongest: None, filled_bodies: Vec::new() };
+        let Some(id) = body else {
+            for id in distinct(power.keys().filter_map(|(body, _)| *body)) {
+                let body = &scenario.bodies[id.idx()];
+                let n_seats = power.keys().filter(|(own, _)| *own == Some(id)).count();
+                if let [group] = body.groups[..]
+                    && n_seats == scenario.groups[group.idx()].count as usize
+                {
+                    namer.filled_bodies.push((group, body_name(sets, scenario, body)));
+                }
+            }
+            return namer;
+        };
+
         if scenario.cells.iter().any(|cell| cell.body == id) {
             return SeatNamer { body_name: Some(TEAMS.to_owned()), ..namer };
         }
@@ -177,11 +194,17 @@ impl<'a> SeatNamer<'a> {
         let is_cell = self.scenario.cells.iter().any(|cell| cell.group.idx() == group);
         match (&self.body_name, &self.strongest) {
             (None, _) if is_cell => TEAMS.to_owned(),
-            (None, _) => self.scenario.people(group),
+            (None, _) => self.name_of_askers(group),
             (Some(name), None) => name.clone(),
             (Some(_), Some((strongest, name))) if *strongest == party => name.clone(),
             (Some(name), Some(_)) => others_of(name),
         }
+    }
+
+    /// Names a group after a deciding body that it fills alone, so that the same people are not listed twice.
+    fn name_of_askers(&self, group: usize) -> String {
+        let own = self.filled_bodies.iter().find(|(filler, _)| filler.idx() == group);
+        own.map_or_else(|| self.scenario.people(group), |(_, name)| name.clone())
     }
 }
 

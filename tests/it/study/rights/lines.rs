@@ -96,3 +96,41 @@ fn a_body_that_leaves_the_route_keeps_the_power_of_its_other_seats() {
     let found = opening(FUND, &[], BOARD_ALONE, 0);
     assert!(found.starts_with("The donors would have 43 % of the voting power"), "{found}");
 }
+
+#[test]
+fn estimated_voting_power_is_right_to_a_point_or_two() {
+    // Each of 101 members has about a hundredth, and unequal weights are too many to count.
+    let vote = "[{ vote = { body = 'meeting', weight = 'tokens', period = '7 days' } }]";
+    for seed in ["1", "2", "3"] {
+        let edits = [
+            ("seed", seed),
+            (ROUTE, vote),
+            ("proposals.repairs.body", "meeting"),
+            ("people.members.count", "71"),
+            ("people.manager.count", "30"),
+            ("people.manager.seats", "['office', 'meeting']"),
+            ("people.members.tokens", "{ uniform = [999, 1001] }"),
+            ("people.manager.tokens", "{ uniform = [999, 1001] }"),
+        ];
+        let share =
+            measure(CLUB, &[&edits], 0).voting_power.of_groups(0, &["manager".to_owned()]).unwrap();
+        assert!((share - 0.297).abs() < 0.02, "{share}");
+    }
+}
+
+#[test]
+fn those_who_ask_and_fill_a_body_are_one_holder() {
+    let edits = [
+        ("people.manager.count", "3"),
+        ("people.manager.seats", "['office', 'meeting']"),
+        ("decisions.operational.brought_by", "['office']"),
+        (ROUTE, "[{ when.cost_above = 1000, vote = { body = 'office', period = '7 days' } }]"),
+        ("proposals.repairs.size", "{ uniform = [500, 1500] }"),
+    ];
+    let mut holders = measure(CLUB, &[&edits], 0).voting_power.holders;
+    holders.retain(|holder| holder.share(0) > 0.0);
+    assert_eq!(
+        holders.iter().map(|it| (it.name.as_str(), it.members)).collect::<Vec<_>>(),
+        [("office", 3)]
+    );
+}
