@@ -15,6 +15,50 @@ const DENIALS: [&str; 6] = [
 ];
 const NOTES_TO_THE_AUTHOR: [&str; 3] = ["[facts", "folkmoot fit", "`"];
 
+fn is_other_count(line: &Value) -> bool {
+    line["measure"].as_str().is_some_and(|it| it.starts_with("fewest"))
+        && line["by_rule_set"][0]["value"] != line["by_rule_set"][1]["value"]
+}
+
+/// Checks that `explain` finds other coalitions wherever the brief counts others.
+fn explain_faults(brief: &Value, explained: &Value) -> Vec<String> {
+    let is_shown = |line: &Value| {
+        // Its coalitions assume that everybody takes part, so it has a quorum only as a changed rule.
+        if line["measure"].as_str().is_some_and(|it| it.contains("absent")) {
+            return !items(&explained["changes"]).is_empty();
+        }
+        items(&explained["shifts"]).iter().any(|shift| shift["control"][0] != shift["control"][1])
+    };
+    let lines = items(&brief["rights"]["lines"])
+        .iter()
+        .filter(|line| is_other_count(line) && !is_shown(line));
+    lines.map(|line| format!("`explain` shows no change of {}", line["label"])).collect()
+}
+
+/// Checks that the same groups can stop and withdraw as much in the brief as in a run of the amended rules.
+fn run_faults(brief: &Value, run: &Value) -> Vec<String> {
+    let mut faults = Vec::new();
+    for side in items(&run["rights"]["sides"]) {
+        for other in
+            items(&brief["rights"]["sides"]).iter().filter(|it| it["groups"] == side["groups"])
+        {
+            for key in ["stop_share", "leave_share"] {
+                let shares =
+                    side["by_rule_set"][0][key].as_f64().zip(other["by_rule_set"][1][key].as_f64());
+                if let Some((alone, compared)) = shares
+                    && (alone - compared).abs() > 1e-9
+                {
+                    faults.push(format!(
+                        "{key} of {}: {alone} in `run`, {compared} in the brief",
+                        side["name"]
+                    ));
+                }
+            }
+        }
+    }
+    faults
+}
+
 fn page_faults(page: &str, brief: &Value) -> Vec<String> {
     let body = page.split_once("<main>").map_or(page, |(_, body)| body);
     let unwanted = DENIALS.iter().chain(&NOTES_TO_THE_AUTHOR).filter(|it| body.contains(*it));
@@ -24,10 +68,6 @@ fn page_faults(page: &str, brief: &Value) -> Vec<String> {
         faults.push("the change is not stated".to_owned());
     }
 
-    let is_other_count = |line: &Value| {
-        line["measure"].as_str().is_some_and(|it| it.starts_with("fewest"))
-            && line["by_rule_set"][0]["value"] != line["by_rule_set"][1]["value"]
-    };
     let is_judged = body.contains("no drawback shows") || body.contains("Choose ");
     if items(&brief["rights"]["lines"]).iter().any(is_other_count)
         && (is_judged || !body.contains("Power balance"))
@@ -57,8 +97,13 @@ fn audit(n_organisations: usize) {
             let brief = place.json(&[&["brief", "--quick", "--out", "page"][..], &files].concat());
             let screen = place.printed(&[&["compare"][..], &files].concat());
 
-            let faults =
-                [page_faults(&place.read("page/brief.html"), &brief), screen_faults(&screen)];
+            let run = place.json(&[&["run", "--plots", "none"], &files[1..]].concat());
+            let faults = [
+                page_faults(&place.read("page/brief.html"), &brief),
+                screen_faults(&screen),
+                explain_faults(&brief, &place.json(&["explain", "now.toml", "new.toml"])),
+                run_faults(&brief, &run),
+            ];
             cases.push((format!("{name}, {what}"), faults.concat()));
         }
         assert!(cases.len() > n_before, "no organisation has {what}");
@@ -86,4 +131,13 @@ fn the_auditor_speaks_of_a_denial_a_missing_mark_and_an_ignored_veto() {
 
     assert_eq!(page_faults("<mark>17 sign</mark> Power balance", &brief), [""; 0]);
     assert_eq!(page_faults("It makes hardly any difference.", &brief).len(), 3);
+    assert_eq!(explain_faults(&brief, &json!({ "shifts": [] })).len(), 1);
+}
+
+#[test]
+fn the_auditor_speaks_of_a_share_that_differs_from_that_of_run() {
+    let shares = json!([{ "stop_share": 0.4 }, { "stop_share": 0.02 }]);
+    let report =
+        json!({ "rights": { "sides": [{ "groups": ["funders"], "by_rule_set": shares }] } });
+    assert_eq!(run_faults(&report, &report).len(), 1);
 }
