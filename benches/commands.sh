@@ -9,7 +9,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
 cp "$root/benches/million.toml" .
-for name in partnership funder_approval funder_control where_it_fails --votes; do "$program" new "$name" >log 2>&1; done
+for name in partnership funder_approval funder_control where_it_fails veto quorum exit capture --votes; do "$program" new "$name" >log 2>&1; done
 
 row() {
   [[ $* =~ $pattern ]] || return 0
@@ -32,6 +32,10 @@ row stress partnership.toml
 row sensitivity partnership.toml
 row sensitivity partnership.toml --rules --front
 row sweep where_it_fails.toml --out sweep
+row sweep veto.toml
+row sweep quorum.toml
+row sweep exit.toml
+row sweep capture.toml
 row summarize sweep
 row discover sweep --where 'drained_share > 15%'
 row plot sweep

@@ -5,7 +5,7 @@ use crate::scenario::Scenario;
 use folkmoot::cli::embedding::opening_of_run;
 use folkmoot::export::{Chart, Course, Picture, RuleSetSummary};
 use folkmoot::folder::{Date, LEVEL, unit};
-use folkmoot::metrics::Columns;
+use folkmoot::metrics::{Columns, is_dispute_metric};
 use folkmoot::stats::{self, Summary};
 use folkmoot_study::quantity::{Quantity, attack_notice};
 use pyo3::prelude::*;
@@ -18,7 +18,8 @@ fn summaries(scenario: &Scenario, samples: &Samples) -> BTreeMap<String, Summary
     let columns = Columns::of(&scenario.loaded);
     let summarise = |(id, values): (&String, &Vec<f64>)| {
         let column = columns.all().find(|column| column.id == *id);
-        let kind = column.map_or(stats::Kind::Mean, |column| column.unit.kind());
+        let other = if is_dispute_metric(id) { stats::Kind::Share } else { stats::Kind::Mean };
+        let kind = column.map_or(other, |column| column.unit.kind());
         Some((id.clone(), Summary::of(values, kind, LEVEL)?))
     };
     samples.iter().filter_map(summarise).collect()

@@ -4,6 +4,7 @@
 use crate::record::{RunRecord, Wanted};
 use crate::simulation::POLL_INTERVAL;
 use folkmoot::agents::{Opinion, Reading, Response, Voter};
+use folkmoot::cli::embedding::DisputeMetrics;
 use folkmoot::event::Event;
 use folkmoot::rules::Asks;
 use folkmoot::runs::{Ensemble, Run, Status, Stopwatch};
@@ -58,6 +59,7 @@ pub(crate) fn run_here(
     let mut since_poll = Stopwatch::start();
     for (point, scenario) in ensemble.scenarios.iter().enumerate() {
         let mut worker = ensemble.worker(point, series, stop);
+        let disputes = DisputeMetrics::new(scenario, ensemble.metrics, stop);
         let mut finds_pivots = false;
         let claim = |name: &String| hooks.groups.iter().position(|claimed| claimed == name);
         let claims: Vec<_> = scenario.groups.iter().map(|group| claim(&group.name)).collect();
@@ -78,7 +80,8 @@ pub(crate) fn run_here(
             };
             let run = worker.run_with(replicate, Some(&mut voter), &mut watch);
             abort.error.into_inner().map_or(Ok(()), Err)?;
-            let run = run.expect("only an exception stops a run");
+            let run =
+                run.and_then(|run| disputes.complete(run)).expect("only an exception stops a run");
             if let Some(observe) = &hooks.observe {
                 let tables = record.filter(|_| run.status == Status::Ok).map(RunRecord::finish);
                 Python::attach(|py| observe.call1(py, (point, replicate, tables)).map(drop))?;

@@ -59,6 +59,7 @@ fn _native(module: &Bound<PyModule>) -> PyResult<()> {
     module.add("VERSION", env!("CARGO_PKG_VERSION"))?;
     module.add("MODEL_VERSION", folkmoot::runs::MODEL_VERSION)?;
     module.add("MAX_RUNS", folkmoot::scenario::MOST_RUNS)?;
+    module.add("DISPUTE_METRICS", folkmoot::metrics::DISPUTE_METRICS.each_ref().map(|it| it.id))?;
     module.add_class::<scenario::Scenario>()?;
     let functions = [
         wrap_pyfunction!(run_command, module),

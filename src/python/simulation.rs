@@ -5,7 +5,7 @@ use crate::hooks::{self, Hooks};
 use crate::points::on_threads;
 use crate::scenario::Scenario;
 use crate::source::Edit;
-use folkmoot::cli::embedding::thread_count;
+use folkmoot::cli::embedding::{DisputeMetrics, thread_count};
 use folkmoot::runs::{Dates, Ensemble, Run, run_id};
 use pyo3::exceptions::{PyBaseException, PyKeyboardInterrupt};
 use pyo3::prelude::*;
@@ -143,9 +143,16 @@ fn run_on_threads(
     poll: &dyn Fn() -> PyResult<()>,
 ) -> PyResult<()> {
     let stop = &AtomicBool::new(false);
+    let complete = &|scenario: &folkmoot::scenario::Scenario, runs: Vec<Run>| {
+        let disputes = DisputeMetrics::new(scenario, ensemble.metrics, stop);
+        runs.into_iter().map(|run| disputes.complete(run)).collect()
+    };
+
     let (sender, ended) = mpsc::channel();
     std::thread::scope(|scope| {
-        scope.spawn(move || _ = sender.send(ensemble.stream(series, stop, take)));
+        scope.spawn(move || {
+            _ = sender.send(ensemble.stream_completed(series, stop, complete, take))
+        });
         loop {
             match ended.recv_timeout(POLL_INTERVAL) {
                 Ok(outcome) => return outcome.map(drop).map_err(from_error),

@@ -14,6 +14,9 @@ pub struct RankedSetting {
     pub rivals: bool,
     /// The best mean less this one, where both can be compared.
     pub from_best: Option<Interval>,
+    /// Where nothing is better: whether it has the highest mean, and that is significantly above the lowest.
+    #[doc(hidden)]
+    pub is_above_lowest: bool,
 }
 
 impl RankedSetting {
@@ -52,15 +55,37 @@ pub fn rank_settings(
     let ranked = (0..summaries.len()).filter(|&idx| sign.is_some() && score(idx).is_some());
     let best = ranked.reduce(|best, idx| if score(idx) > score(best) { idx } else { best });
     let n = summaries.iter().flatten().count();
+    let above_lowest =
+        if more.is_none() { highest_if_significant(summaries, level, &compare) } else { None };
+
     let sight = |idx: usize| {
         let open = best.filter(|&best| idx != best && summaries[idx].is_some());
         let compared = open.and_then(|best| compare(idx, best));
         let rivals =
             open.is_some() && !compared.is_some_and(|found| is_significant(&found, n, level));
         let from_best = compared.and_then(|found| found.interval);
-        RankedSetting { summary: summaries[idx], best: best == Some(idx), rivals, from_best }
+        RankedSetting {
+            summary: summaries[idx],
+            best: best == Some(idx),
+            rivals,
+            from_best,
+            is_above_lowest: above_lowest == Some(idx),
+        }
     };
     (0..summaries.len()).map(sight).collect()
+}
+
+/// Returns the setting with the highest mean, if that differs significantly from the lowest.
+fn highest_if_significant(
+    summaries: &[Option<Summary>],
+    level: f64,
+    compare: &dyn Fn(usize, usize) -> Option<Paired>,
+) -> Option<usize> {
+    let means = summaries.iter().enumerate().filter_map(|(at, it)| Some((at, it.as_ref()?.mean)));
+    let (lowest, low) = means.clone().min_by(|a, b| a.1.total_cmp(&b.1))?;
+    let (highest, high) = means.clone().max_by(|a, b| a.1.total_cmp(&b.1))?;
+    (low < high && is_significant(&compare(lowest, highest)?, means.count(), level))
+        .then_some(highest)
 }
 
 /// Whether a difference between two of `n` settings is more than luck gives to any pair of them.

@@ -97,7 +97,8 @@ enum ColumnSource {
 }
 
 impl Column {
-    fn for_metric(metric: &'static Metric) -> Column {
+    #[doc(hidden)]
+    pub fn for_metric(metric: &'static Metric) -> Column {
         Column::from_parts(
             metric,
             metric.id.to_owned(),

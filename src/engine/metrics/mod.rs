@@ -15,6 +15,7 @@ mod column_families;
 mod controls_in_use;
 mod counted_period;
 mod counted_requests;
+mod disputes;
 mod evolution;
 mod formal_power_record;
 mod funder_influence;
@@ -55,6 +56,8 @@ pub use counted_period::CountedPeriod;
 pub use counted_requests::{
     APPROVED_VALUE_ID, DECIDED_PER_YEAR, NO_MONEY_SHARE, OVERDUE_SHARE, REQUEST_WAIT,
 };
+#[doc(hidden)]
+pub use disputes::{DISPUTE_METRICS, dispute_metric_hint, is_dispute_metric};
 pub use funder_influence::Pull;
 #[doc(hidden)]
 pub use funding::MONEY_GAP_SHARE;
@@ -290,8 +293,11 @@ pub fn name(id: &str) -> String {
             .max_by_key(|(family, _)| family.id.len())?;
         Some(family.name.replace(family.over().placeholder(), &rest.replace('_', " ")))
     };
-    let plain =
-        all().chain(optional()).find(|metric| metric.id == id).map(|metric| metric.name.to_owned());
+    let plain = all()
+        .chain(optional())
+        .chain(DISPUTE_METRICS)
+        .find(|metric| metric.id == id)
+        .map(|metric| metric.name.to_owned());
     plain.or_else(of_family).unwrap_or_else(|| id.replace('_', " "))
 }
 

@@ -9,7 +9,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Power, "Srinivasan 
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: "power_imbalance",
-        name: "imbalance of power",
+        name: "skew in who was decisive",
         unit: Unit::Share,
         better: Better::Down,
         definition: "Distance between the groups' shares of decisive influence and the scenario's `fair` split, 0 to 1; \

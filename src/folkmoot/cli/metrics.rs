@@ -18,7 +18,8 @@ Examples:
 `when`: `run` metrics have one value per run, `run and series` metrics also have one at each
 reporting date. An id with `<group>`, `<kind>` or `<change>` becomes one column for each group, kind
 of decision or change. The metrics from `amendments` on are columns only of scenarios in which rules
-or members change.";
+or members change. The last five take a staged dispute, and are columns only of sweeps that
+name them.";
 
 /// List the metrics with their units, preferred directions and definitions
 #[derive(clap::Args)]
@@ -46,6 +47,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             always
                 .chain(metrics::optional().map(metric_entry))
                 .chain(metrics::optional_families().map(metric_entry))
+                .chain(metrics::DISPUTE_METRICS.iter().map(metric_entry))
                 .collect()
         }
     };

@@ -3,8 +3,10 @@
 
 use super::command_line::Line;
 use super::{Failure, Output, messages, result_folders};
+use crate::export::survey::SweepContext;
 use crate::folder::{Kind, refuse_results, write_outputs};
-use crate::report::{PlotReport, SkippedPlot, plot_data, rule_set_plots};
+use crate::report::stored_sweep::stored_context;
+use crate::report::{PlotReport, SkippedPlot, plot_data_in, rule_set_plots};
 use crate::tables::Tables;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -22,19 +24,19 @@ Examples:
   folkmoot plot attacked honest --out both   power, and power against throughput
 
 Kinds:
-  map        a heat map of two levers; framed cells are not significantly worse than the best
+  map        a heat map of two levers; framed cells are the best, or close to it
   ribbon     along one numeric lever: the mean, its interval, and a band that contains most runs
   multiples  small ribbons, one for each value of a second lever; for a sampled design, one per axis
   intervals  a dot and an interval per setting, the best first
-  front      two metrics against each other; settings that are significantly dominated are grey
+  front      power balance against throughput, or the two metrics of --front
   ecdf       for up to 8 settings: the share of runs at or below each value
   time       a time series for each setting; needs `report_every` in the experiment
 
-Plots are drawn from the result tables alone and written to DIR/plots as SVG and PNG, replacing
+Plots are drawn from the result tables and written to DIR/plots as SVG and PNG, replacing
 existing files. The title states the finding and the caption describes the data. Map, ribbon,
 multiples and intervals show the same means, so without --kind at most one is drawn. Metrics that do
 not fit on a page are left out. --front names two metrics, each with :up or :down if columns.csv
-gives no direction; the default is throughput against power balance.
+gives no direction; clearly dominated settings are then grey.
 
 Given up to 16 folders written by `run`, or --out, it compares their rule sets: plots/power shows
 money given and the measures of power on one scale, and plots/front power balance against value
@@ -93,14 +95,18 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     if !args.others.is_empty() || args.out.is_some() {
         return compare_folders(args, args.out.as_deref().unwrap_or(Path::new("output/rule_sets")));
     }
+    draw_folder(args, None)
+}
+
+/// Draws the plots of one folder. A sweep passes its context, which is otherwise read from the folder.
+pub(crate) fn draw_folder(args: &Args, context: Option<SweepContext>) -> Result<ExitCode, Failure> {
     let tables = result_folders::open_tables(&args.folder, &args.worlds)?;
-    let data = plot_data(
-        &tables,
-        &args.metrics,
-        &args.by,
-        args.front.as_deref(),
-        reproducing_command(args, &tables),
-    )?;
+    let context = context.unwrap_or_else(|| stored_context(&args.folder, &tables));
+    let command = reproducing_command(args, &tables);
+    let data =
+        plot_data_in(context, &tables, [&args.metrics, &args.by], args.front.as_deref(), command)?
+            .for_readers();
+
     let is_default = args.metrics.is_empty() && args.by.is_empty() && args.worlds.is_empty();
     let levers =
         Some("levers").filter(|_| is_default && args.folder.join("plots/levers.svg").exists());

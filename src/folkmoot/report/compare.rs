@@ -51,7 +51,7 @@ pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Ve
                 "--metrics",
                 &format!("`{id}`"),
                 &expected,
-                "`folkmoot metrics` lists them",
+                crate::metrics::dispute_metric_hint(id).unwrap_or("`folkmoot metrics` lists them"),
             ));
         }
     }

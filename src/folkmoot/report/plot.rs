@@ -1,10 +1,12 @@
 //! The report of `folkmoot plot`, and the conversion of result tables to the data of its plots.
 
 use super::number_format::{distinct, prefixed};
+use super::stored_sweep::survey_of;
+use super::trade_off::{Objective, TradeOff};
 use super::{invalid, selection};
 use crate::error::Error;
 use crate::export::survey::{
-    Front, Lever, Response, SAMPLED, Survey, Trend, shown_settings, value_label,
+    Front, Response, SAMPLED, Survey, SweepContext, Trend, shown_settings, value_label,
 };
 use crate::export::{Drawing, Head, RuleSetSummary};
 use crate::folder::Kind;
@@ -123,30 +125,77 @@ pub fn plot_data(
     front: Option<&str>,
     command: String,
 ) -> Result<Survey, Error> {
+    plot_data_in(SweepContext::default(), tables, [metrics, by], front, command)
+}
+
+/// Collects the data like [`plot_data`], for a sweep whose context is known.
+pub(crate) fn plot_data_in(
+    context: SweepContext,
+    tables: &Tables,
+    [metrics, by]: [&[String]; 2],
+    front: Option<&str>,
+    command: String,
+) -> Result<Survey, Error> {
     let settings = &selection::group_settings(tables, by)?;
     let metrics = selection::select_metrics(tables, metrics)?;
-    let pair = pareto_metrics(tables, front)?;
-    let all = distinct(
-        metrics.iter().copied().chain(pair.into_iter().flatten().map(|(metric, _)| metric)),
-    );
-    let rule_sets = if front.is_none() { named_rule_sets(tables, settings)? } else { Vec::new() };
+    let trade_off = match front {
+        Some(text) => Some(TradeOff::parse(tables, text)?),
+        None => TradeOff::usual(tables, &metrics),
+    };
+    let is_voting_power =
+        trade_off.as_ref().map(|it| it.up.metric) == tables.metric(RuleSetSummary::BALANCE);
+    let rule_sets = if front.is_none() && is_voting_power {
+        named_rule_sets(tables, settings)?
+    } else {
+        Vec::new()
+    };
+
+    let objectives = trade_off.iter().flat_map(|it| it.along.iter().chain([&it.up]));
+    let all = distinct(metrics.iter().copied().chain(objectives.map(|it| it.metric)));
     let values = tables.values(&all)?;
     let mut responses: Vec<Response> = all
         .iter()
         .zip(&values)
-        .map(|(metric, values)| metric_response(tables, settings, *metric, values))
+        .map(|(metric, values)| metric_response(tables, settings, *metric, values, &context))
         .collect();
+
     let courses = tables.over_time(settings, &all)?.unwrap_or_default();
     let timelines = if courses.is_empty() { Vec::new() } else { timelines(tables, settings)? };
     responses.iter_mut().zip(courses).for_each(|(response, courses)| response.courses = courses);
-    let front = pair.filter(|_| settings.len() <= SAMPLED).map(|pair| {
-        let places =
-            pair.map(|(metric, _)| all.iter().position(|known| *known == metric).unwrap_or(0));
-        let more = pair.map(|(_, more)| more);
-        let found = standings(tables, settings, places.map(|place| values[place].as_slice()), more);
-        let found = found.into_iter().map(|standing| standing.unwrap_or(Standing::Dominated));
-        Front { metrics: places, more, places: found.collect() }
-    });
+
+    let mut front = None;
+    if let Some(TradeOff { along, up }) = trade_off
+        && settings.len() <= SAMPLED
+    {
+        let place = |it: &Objective| all.iter().position(|known| *known == it.metric).unwrap_or(0);
+        let pair =
+            [along.iter().find(|it| responses[place(it)].counts()).unwrap_or(&along[0]), &up];
+        let more = pair.map(|it| it.is_more_better.unwrap_or(false));
+        let found = standings(tables, settings, pair.map(|it| values[place(it)].as_slice()), more);
+        front = Some(Front {
+            metrics: pair.map(place),
+            more,
+            places: found
+                .into_iter()
+                .map(|standing| standing.unwrap_or(Standing::Dominated))
+                .collect(),
+            is_ranked: pair.iter().all(|it| it.is_more_better.is_some()),
+        });
+    }
+
+    let head = heading(tables, settings, command);
+    let drawn = metrics.len();
+    Ok(Survey {
+        head,
+        drawn,
+        front,
+        timelines,
+        rule_sets,
+        ..survey_of(tables, settings, responses, context)
+    })
+}
+
+fn heading(tables: &Tables, settings: &Settings, command: String) -> Head {
     let worlds = if settings.n_worlds > 1 {
         format!(" in {} worlds", settings.n_worlds)
     } else {
@@ -163,27 +212,14 @@ pub fn plot_data(
     let failed =
         if tables.failed > 0 { format!(", {} more failed", tables.failed) } else { String::new() };
     let beside = prefixed(", ", &settings.beside());
-    let lever = |(place, &axis): (usize, &usize)| {
-        Lever::of(&tables.axes[axis].name, &settings.values(place))
-    };
+
     let basis = format!("{} runs{worlds}{beside}{failed}{seed}{model}.", tables.n_rows());
-    Ok(Survey {
-        head: Head {
-            name: tables.about.name.clone(),
-            question: tables.about.question.clone(),
-            basis,
-            command,
-        },
-        over: settings.over,
-        drawn: metrics.len(),
-        levers: settings.by.iter().enumerate().map(lever).collect(),
-        settings: shown_settings(&settings.cells),
-        metrics: responses,
-        front,
-        timelines,
-        rule_sets,
-        present: None,
-    })
+    Head {
+        name: tables.about.name.clone(),
+        question: tables.about.question.clone(),
+        basis,
+        command,
+    }
 }
 
 /// Returns the settings as rule sets if they are a few words on one axis and have power balance and
@@ -206,7 +242,9 @@ fn named_rule_sets(tables: &Tables, settings: &Settings) -> Result<Vec<RuleSetSu
     let responses: Vec<Response> = used
         .iter()
         .zip(&values)
-        .map(|(metric, values)| metric_response(tables, settings, *metric, values))
+        .map(|(metric, values)| {
+            metric_response(tables, settings, *metric, values, &SweepContext::default())
+        })
         .collect();
     let lever = &tables.axes[*axis].name;
     let rule_set = |(setting, cells): (usize, Vec<String>)| {
@@ -266,6 +304,7 @@ fn metric_response(
     settings: &Settings,
     metric: usize,
     values: &[Option<f64>],
+    context: &SweepContext,
 ) -> Response {
     let sampled = settings.len() > SAMPLED;
     let sights =
@@ -273,11 +312,9 @@ fn metric_response(
             .sights;
     let kept = if settings.len() > MAX_ECDF_SETTINGS { 0 } else { settings.len() };
     Response {
-        measure: tables.metrics[metric].clone(),
-        sights,
         runs: (0..kept).map(|setting| settings.units(&Column(tables, values), setting)).collect(),
-        courses: Vec::new(),
         trends: if sampled { axis_trends(tables, metric, values) } else { Vec::new() },
+        ..Response::new(tables.metrics[metric].clone(), sights, context)
     }
 }
 
@@ -297,51 +334,4 @@ fn axis_trends(tables: &Tables, metric: usize, values: &[Option<f64>]) -> Vec<Tr
         bins: course(tables, axis, values, kind),
     };
     axes.map(trend).collect()
-}
-
-/// A metric, and whether more of it is better.
-type Objective = (usize, bool);
-
-/// Candidates for the default axes of the front: throughput and power balance.
-const DEFAULT_PARETO_METRICS: [&[&str]; 2] = [
-    &["delivered_value_per_month", "delay_median_days"],
-    &[RuleSetSummary::BALANCE, "decisive_share_top", "harm_passed_share"],
-];
-
-/// The metrics of the front; `None` if none is named and the tables lack the default ones.
-fn pareto_metrics(tables: &Tables, front: Option<&str>) -> Result<Option<[Objective; 2]>, Error> {
-    let Some(text) = front else {
-        let [one, other] = DEFAULT_PARETO_METRICS.map(|ids| {
-            let metric = ids.iter().find_map(|id| tables.metric(id))?;
-            Some((metric, tables.metrics[metric].better.more()?))
-        });
-        return Ok(one.zip(other).map(Into::into));
-    };
-    let parts: Vec<&str> = text.split(',').map(str::trim).collect();
-    let [one, other] = parts.as_slice() else {
-        let hint = "for example `--front delay_p90_days:down,harm_passed_share:down`";
-        return Err(invalid(
-            "--front",
-            &format!("`{text}`"),
-            "two metrics with a comma between them",
-            hint,
-        ));
-    };
-    Ok(Some([parse_objective(tables, one)?, parse_objective(tables, other)?]))
-}
-
-/// `ID`, `ID:up` or `ID:down`.
-fn parse_objective(tables: &Tables, text: &str) -> Result<Objective, Error> {
-    let (id, way) = text.split_once(':').map_or((text, None), |(id, way)| (id, Some(way)));
-    let metric = selection::find_metric(tables, "--front", id)?;
-    let more = match way {
-        Some("up") => Some(true),
-        Some("down") => Some(false),
-        Some(_) => None,
-        None => tables.metrics[metric].better.more(),
-    };
-    more.map(|more| (metric, more)).ok_or_else(|| {
-        let hint = format!("write `{id}:up` if higher is better, `{id}:down` if lower is better");
-        invalid("--front", &format!("`{text}`"), "a metric with a direction", &hint)
-    })
 }

@@ -2,7 +2,7 @@
 
 use super::{invalid, number_format::distinct};
 use crate::error::Error;
-use crate::metrics::Better;
+use crate::metrics::{Better, dispute_metric_hint};
 use crate::plan::REPORTED;
 use crate::scenario::nearest_or_all;
 use crate::tables::{Settings, Tables};
@@ -31,7 +31,7 @@ pub(crate) fn select_metrics(tables: &Tables, asked: &[String]) -> Result<Vec<us
     let any = || (0..tables.metrics.len()).take(4);
     let choices = [
         distinct(found),
-        known(&reported),
+        distinct(known(&reported)),
         known(&REPORTED),
         directed().collect(),
         any().collect(),
@@ -90,6 +90,9 @@ pub(crate) fn group_settings(tables: &Tables, by: &[String]) -> Result<Settings,
 
 /// Returns a hint that names the most similar known id, or `otherwise` if none is similar.
 pub(crate) fn suggest_similar(id: &str, known: &[&str], otherwise: &str) -> String {
+    if let Some(hint) = dispute_metric_hint(id) {
+        return hint.to_owned();
+    }
     nearest_or_all(id, known)
         .filter(|hint| hint.starts_with("did"))
         .unwrap_or_else(|| otherwise.to_owned())

@@ -63,13 +63,7 @@ impl<'a> SummaryReport<'a> {
     pub(crate) fn metric_evidence<'r>(&'r self, answer: &'r Answer) -> Evidence<'r> {
         let measure = &self.tables.metrics[answer.metric];
         let levers = self.axis_names(&self.settings.by);
-        Evidence {
-            measure,
-            sights: &answer.sights,
-            runs: &answer.runs,
-            levers,
-            settings: &self.settings.cells,
-        }
+        Evidence { name: &measure.id, runs: &answer.runs, levers, settings: &self.settings.cells }
     }
 }
 

@@ -3,6 +3,7 @@ from os import PathLike
 from typing import Any, Self, TypeAlias, final
 
 __all__ = [
+    "DISPUTE_METRICS",
     "MAX_RUNS",
     "MODEL_VERSION",
     "VERSION",
@@ -28,6 +29,7 @@ _Samples: TypeAlias = dict[str, list[float]]
 
 VERSION: str
 MODEL_VERSION: str
+DISPUTE_METRICS: list[str]
 MAX_RUNS: int
 
 @final

@@ -216,11 +216,15 @@ def _task(
     voters = _functions(voters, "voters")
     ids = list(design.has_series) if metrics is None else names(metrics)
     ids = [name for name in ids if name not in extra]
-    for name in (name for name in ids if name not in design.has_series):
-        raise unknown("metrics", name, "a metric of the scenario", design.has_series)
+    known = [*design.has_series, *_native.DISPUTE_METRICS]
+    for name in (name for name in ids if name not in known):
+        raise unknown("metrics", name, "a metric of the scenario", known)
+    for name in (name for name in ids if voters and name in _native.DISPUTE_METRICS):
+        hint = "a staged dispute does not call your voters: measure it without `voters`"
+        raise invalid("metrics", f"`{name}`", "a metric of the run itself", hint)
     for name in (name for name in voters if name not in design.groups):
         raise unknown("voters", name, "a group of the scenario", design.groups)
-    series = [name for name in ids if design.has_series[name] and options.get("series")]
+    series = [name for name in ids if design.has_series.get(name) and options.get("series")]
     if options.get("series") and not series:
         hint = "`folkmoot metrics` shows which have one"
         raise invalid("series", str(ids), "a metric with a time series", hint)

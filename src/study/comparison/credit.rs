@@ -2,7 +2,7 @@
 //! it funds few bad ideas, keeps its money, and needs no funder. `brief`, `compare` and the
 //! workbench all ask here before they call a rule set better.
 
-use super::criterion::Criterion;
+use crate::quantity::criterion::Criterion;
 use crate::quantity::failures::hardly_ever_has_quorum;
 use folkmoot_base::random::Distribution;
 use folkmoot_base::rules::Exit;

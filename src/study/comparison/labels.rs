@@ -1,6 +1,6 @@
 //! What each criterion is called.
 
-use super::criterion::Criterion;
+use crate::quantity::criterion::Criterion;
 use crate::quantity::note_of;
 use folkmoot_base::text::capital;
 use folkmoot_model::metrics;

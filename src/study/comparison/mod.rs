@@ -12,7 +12,6 @@ pub mod alerts;
 pub mod authority;
 pub mod compare;
 pub(crate) mod credit;
-pub(crate) mod criterion;
 pub(crate) mod end_of_run;
 #[doc(hidden)]
 pub mod finding;
@@ -30,8 +29,8 @@ mod significance;
 #[doc(hidden)]
 pub mod view;
 
+pub(crate) use crate::quantity::criterion::COST_THRESHOLDS;
+pub(crate) use crate::quantity::criterion::Criterion;
 pub use credit::NoCredit;
-pub(crate) use criterion::COST_THRESHOLDS;
-pub(crate) use criterion::Criterion;
 pub(crate) use significance::significant_increase;
 pub use significance::{LEVEL, bounds};

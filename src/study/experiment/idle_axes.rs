@@ -4,6 +4,7 @@
 use super::RunOptions;
 use crate::final_tables::sweep::SweepSummary;
 use crate::plan::{AxisPairs, EXPERIMENT, Plan, Point};
+use crate::rights::DisputeMetrics;
 use crate::runs::{MODEL_VERSION, Status, Worker};
 use folkmoot_base::format::{count_of, list};
 use folkmoot_model::scenario::Scenario;
@@ -29,7 +30,7 @@ pub fn describe_idle_axes(
     let mut unpaired = Vec::new();
     for axis in (0..plan.axes.len()).filter(|axis| plan.axes[*axis].path != "seed") {
         match are_pairs_equal(plan, summary, &points, axis) {
-            Some(true) => idle.push(plan.axes[axis].short.clone()),
+            Some(true) => idle.push(plan.axes[axis].name.clone()),
             Some(false) => {}
             None => unpaired.push(axis),
         }
@@ -101,7 +102,7 @@ impl Trials<'_> {
             if let Some(n_equal) = self.count_equal_pairs(pairs, axis) {
                 sentences.push(format!(
                     "No result changes with {} in {} of trial runs that differ in nothing else.",
-                    self.plan.axes[axis].short,
+                    self.plan.axes[axis].name,
                     count_of(n_equal, "pair")
                 ));
             }
@@ -143,7 +144,14 @@ impl Trials<'_> {
 
     fn metrics(&self, scenario: &Scenario, replicate: usize) -> Option<Vec<Option<f64>>> {
         let worker = Worker::new(scenario, self.stop).without_series();
-        let run = worker.with_limit(self.time_limit).run(replicate as u64)?;
+        let mut run = worker.with_limit(self.time_limit).run(replicate as u64)?;
+
+        // A right can change nothing but a dispute.
+        let ids = self.plan.dispute_metrics();
+        run.metrics.splice(..0, vec![None; ids.len()]);
+        let run = DisputeMetrics::new(scenario, ids, self.stop)
+            .with_limit(self.time_limit)
+            .complete(run)?;
         (run.status == Status::Ok).then_some(run.metrics)
     }
 }

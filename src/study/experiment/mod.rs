@@ -24,6 +24,8 @@ mod runner;
 pub mod sensitivity;
 mod stored;
 pub mod sweep;
+#[doc(hidden)]
+pub mod sweep_notices;
 pub mod tornado;
 pub mod verify;
 mod worker_cache;

@@ -7,6 +7,7 @@ use crate::folder::{COLUMNS, Manifest, POINTS, RUNS, column_names, table};
 use crate::plan::{Plan, Point, Replicates};
 use folkmoot_base::text::unguarded;
 use folkmoot_model::input::Limit;
+use folkmoot_model::metrics::is_dispute_metric;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
@@ -95,6 +96,8 @@ pub(crate) fn for_writing<'p>(
     folder: &Path,
     manifest: &Manifest,
 ) -> Result<Cow<'p, Plan>, Error> {
+    ensure_same_disputes(plan, folder)?;
+
     if plan.hash == manifest.scenario_hash && folder.join(COLUMNS).is_file() {
         let mut unknown = None;
         // A damaged dictionary says nothing about the rows; it is written again.
@@ -133,6 +136,28 @@ pub(crate) fn for_writing<'p>(
         }
         _ => Ok(Cow::Owned(stored)),
     }
+}
+
+/// Refuses rows with other measures of a dispute than the plan: their columns would be lost, or stay empty.
+fn ensure_same_disputes(plan: &Plan, folder: &Path) -> Result<(), Error> {
+    let header = if folder.join(RUNS).is_file() { header(folder)? } else { Vec::new() };
+    let stored: Vec<&String> = header.iter().filter(|id| is_dispute_metric(id)).collect();
+    let asked = plan.dispute_metrics();
+
+    let found = if let Some(id) = stored.iter().find(|id| !asked.contains(id)) {
+        format!("results with `{id}`")
+    } else if let Some(id) = asked.iter().find(|id| !header.is_empty() && !stored.contains(id)) {
+        format!("results without `{id}`")
+    } else {
+        return Ok(());
+    };
+    let expected = "results with the measures of a dispute that `metrics` names";
+    Err(refusal(
+        folder,
+        found,
+        expected,
+        "`--force` replaces the results, `--out DIR` writes elsewhere",
+    ))
 }
 
 /// The plan with only the columns of these numbers.

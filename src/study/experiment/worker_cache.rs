@@ -1,6 +1,7 @@
 //! Per-thread state for running the points of a plan.
 
 use crate::plan::{Job, Plan, Point};
+use crate::rights::DisputeMetrics;
 use crate::runs::{Run, Worker};
 use folkmoot_model::event::Event;
 use folkmoot_model::world::World;
@@ -17,7 +18,7 @@ pub struct WorkerCache<'p> {
     plan: &'p Plan,
     stop: &'p AtomicBool,
     run_time_limit: Option<Duration>,
-    workers_by_point: BTreeMap<u32, Worker<'p>>,
+    workers_by_point: BTreeMap<u32, (Worker<'p>, DisputeMetrics<'p>)>,
     /// Bytes that their buffers take, about.
     used_bytes: f64,
 }
@@ -38,7 +39,11 @@ impl<'p> WorkerCache<'p> {
     /// Bytes that a thread takes for the points of a plan, about.
     pub fn bytes(plan: &Plan) -> f64 {
         let all: f64 = plan.points.iter().map(estimated_buffer_bytes).sum();
-        plan.points.iter().map(estimated_buffer_bytes).fold(all.min(MAX_CACHE_BYTES), f64::max)
+        let largest = plan.points.iter().map(estimated_buffer_bytes).fold(0.0, f64::max);
+
+        // A staged run has buffers of its own, for as long as it lasts.
+        let staged = if plan.dispute_metrics().is_empty() { 0.0 } else { largest };
+        largest.max(all.min(MAX_CACHE_BYTES)) + staged
     }
 
     /// Runs a job; `None` if it was given up.
@@ -65,8 +70,11 @@ impl<'p> WorkerCache<'p> {
             self.used_bytes += bytes;
         }
 
-        let new = || worker(self.plan, number, self.stop).with_limit(self.run_time_limit);
-        let worker = self.workers_by_point.entry(job.point).or_insert_with(new);
+        let limit = self.run_time_limit;
+        let (worker, disputes) = self.workers_by_point.entry(job.point).or_insert_with(|| {
+            let disputes = DisputeMetrics::new(&point.scenario, self.plan.ids(), self.stop);
+            (worker(self.plan, number, self.stop).with_limit(limit), disputes.with_limit(limit))
+        });
         let run = worker.run_watched(u64::from(job.replicate), watch)?;
 
         let mut metrics = vec![None; self.plan.columns.len()];
@@ -75,7 +83,7 @@ impl<'p> WorkerCache<'p> {
                 *cell = value;
             }
         }
-        Some(Run { point: number, metrics, ..run })
+        disputes.complete(Run { point: number, metrics, ..run })
     }
 }
 

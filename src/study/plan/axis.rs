@@ -66,7 +66,7 @@ impl Axis {
             _ => {
                 let message =
                     "expected a list of values, a range or a distribution, found one value";
-                let hint = "a list has brackets, as in `[1, 2]`; a value that does not vary belongs in the scenario";
+                let hint = "a list has brackets, as in `[1, 2]`; a value that does not vary belongs in `set`, as in `set = { \"people.core.count\" = 5 }`";
                 return Err(document.problem(Some(node.span()), message).hint(hint).into());
             }
         };

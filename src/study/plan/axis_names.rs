@@ -17,8 +17,11 @@ const BUILT_IN_NAMES: &[(&str, &str)] = &[
     ("vote.cap", "cap on one vote"),
     ("bodies.*.meets.every", "time between meetings of the {}"),
     ("bodies.*.meets.attendance", "attendance of the {}"),
+    ("bodies.*.meets.quorum", "quorum of the {}"),
+    ("vote.quorum.participation", "quorum of the vote"),
+    ("vote.period", "time to vote"),
     ("bodies.*.meets.slots", "requests per meeting of the {}"),
-    ("people.*.count", "members of the {}"),
+    ("people.*.count", "head count of the {}"),
     ("people.*.attention", "requests read by the {}"),
     ("people.*.turnout", "turnout of the {}"),
     ("people.*.context", "knowledge of the {}"),
@@ -32,7 +35,7 @@ const BUILT_IN_NAMES: &[(&str, &str)] = &[
     ("self_deal.every", "time between thefts"),
     ("buy_weight.tokens", "tokens bought"),
     ("flood.arrivals", "requests of a flood"),
-    ("exit.takes", "money taken along"),
+    ("exit.takes", "refund"),
     ("exit.notice.length", "notice before leaving"),
 ];
 

@@ -125,8 +125,9 @@ pub(crate) fn add_point_problems(
                 let said = experiment
                     .document
                     .problem(Some(span), problem.message.clone() + &file.mention());
-                let own = if in_path { None } else { distribution_hint(axis, value) };
-                let hint = own.map(str::to_owned).or(problem.hint.clone());
+                let own =
+                    distribution_hint(axis, value).map(str::to_owned).or_else(|| list_hint(axis));
+                let hint = if in_path { None } else { own }.or(problem.hint.clone());
                 Problem { hint, ..said }
             }
             None => {
@@ -167,4 +168,17 @@ fn distribution_hint(axis: &Axis, drawn: &Value) -> Option<&'static str> {
     } else {
         "the distribution draws values that this key does not take: use `uniform` with bounds that it takes"
     })
+}
+
+/// Returns how to vary a key that takes a list, if the axis has none. The key's own hint would have the same fault.
+fn list_hint(axis: &Axis) -> Option<String> {
+    let Domain::Listed(values) = &axis.levels else { return None };
+    let takes_list = Term::at(&axis.path)?.forms.first()?.starts_with('[');
+    if !takes_list || values.is_empty() || values.iter().any(|value| value.text.starts_with('[')) {
+        return None;
+    }
+
+    let lists: Vec<String> =
+        values.iter().take(2).map(|value| format!("[{}]", value.text)).collect();
+    Some(format!("each value of this axis is a list, as in `[{}]`", lists.join(", ")))
 }

@@ -9,10 +9,10 @@ use super::experiment_plan::Plan;
 use super::file::Experiment;
 use super::point::Point;
 use super::section::Section;
-use super::value::{Value, all_shown};
+use super::value::{Value, all_shown, removed_part};
 use super::world_seeds::Seeds;
 use crate::runs::Identity;
-use folkmoot_model::scenario::{Document, NONE, Problem, Problems, Scenario, Severity, report};
+use folkmoot_model::scenario::{Document, Problem, Problems, Scenario, Severity, report};
 use rayon::prelude::*;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -25,7 +25,8 @@ struct AxisCombination<'v> {
     world_index: usize,
 }
 
-/// The scenario at a point, without its text: thousands of points have to fit into memory.
+/// The scenario at a point, without its text unless disputes are staged from it: thousands of points have to fit
+/// into memory.
 pub(super) struct LoadedPoint {
     pub scenario: Scenario,
     id: String,
@@ -65,11 +66,8 @@ impl Plan {
                 .into());
         }
         let constraints = parse_constraints(experiment)?;
-        // Whatever else is said of a part that was taken out, the scenario is the same.
-        let takes_out =
-            || levers.iter().chain(&worlds).flatten().any(|value| value.shown() == NONE);
         let may_repeat =
-            experiment.levers.design.samples() || experiment.worlds.design.samples() || takes_out();
+            may_repeat(&experiment.levers, &levers) || may_repeat(&experiment.worlds, &worlds);
         let mut places: BTreeMap<String, usize> = BTreeMap::new();
         let mut problems = Vec::new();
         let mut axis_warnings = AxisWarnings::default();
@@ -145,23 +143,33 @@ impl Plan {
         }
 
         self.warnings.extend(axis_warnings.finish());
-        self.present_setting = find_present_setting(experiment, &levers, &self.base);
+        self.present_setting = find_present_setting(experiment, &levers, self);
         Ok(())
     }
 }
 
-/// Finds the setting of a grid of two levers that leaves the scenario as it is. Only a map marks it.
+/// Returns whether two rows of a design may be the same scenario.
+fn may_repeat(section: &Section, rows: &[Vec<Value>]) -> bool {
+    // Whatever else is said of a part that was taken out, the scenario is the same.
+    let mut cells = rows.iter().flat_map(|row| section.axes.iter().zip(row));
+    section.design.samples()
+        || cells.any(|(axis, value)| removed_part(&axis.path, &value.shown()).is_some())
+}
+
+/// Finds the listed setting of the levers that leaves the scenario as it is.
 fn find_present_setting(
     experiment: &Experiment,
     levers: &[Vec<Value>],
-    base: &Scenario,
+    plan: &Plan,
 ) -> Option<usize> {
-    let section = &experiment.levers;
-    if section.axes.len() != 2 || section.design.samples() || section.lists_scenarios {
+    if experiment.levers.axes.is_empty() || experiment.levers.design.samples() {
         return None;
     }
 
-    let present = Identity::of(&base.resolved).point;
+    let present = Identity::of(&plan.base.resolved).point;
+    if experiment.worlds.axes.is_empty() {
+        return plan.points.iter().find(|point| point.id == present).map(|point| point.lever);
+    }
     levers.par_iter().position_first(|setting| {
         let values: Vec<&Value> = setting.iter().collect();
         load_point(experiment, None, &values, None).is_ok_and(|point| point.id == present)
@@ -237,7 +245,10 @@ pub(super) fn load_point(
         }
     }
 
-    let id = Identity::of_identifying_text(&std::mem::take(&mut scenario.resolved)).point;
+    let id = Identity::of_identifying_text(&scenario.resolved).point;
+    if experiment.dispute_metrics().next().is_none() {
+        scenario.resolved = String::new();
+    }
     Ok(LoadedPoint { scenario, id, warnings })
 }
 

@@ -2,10 +2,11 @@
 
 use super::Role;
 use super::analysis::Analysis;
+use super::caveats::Caveat;
 use super::point::{AxisHead, Point};
 use super::replicates::Replicates;
 use crate::runs::{Identity, MODEL_VERSION};
-use folkmoot_model::metrics::{Column, Columns};
+use folkmoot_model::metrics::{Column, Columns, is_dispute_metric};
 use folkmoot_model::scenario::{Problem, Scenario};
 
 /// A checked experiment: its design points, each with its scenario, and the replicates and metrics
@@ -50,8 +51,14 @@ pub struct Plan {
     pub warnings: Vec<Problem>,
     /// Whether only the reported metrics have rows in `summary.csv`.
     pub has_short_summary: bool,
-    /// In a grid of two levers, the [setting](Point::lever) that the scenario has by itself.
+    /// The [setting](Point::lever) that the scenario has by itself, where the levers are listed.
     pub present_setting: Option<usize>,
+    /// The scenarios of a list after the first, without any axis.
+    #[doc(hidden)]
+    pub further_scenarios: Vec<Scenario>,
+    /// Where the label of a setting is untrue, each with its fix.
+    #[doc(hidden)]
+    pub caveats: Vec<Caveat>,
 }
 
 impl Plan {
@@ -99,6 +106,8 @@ impl Plan {
             counts_stages: false,
             has_short_summary: false,
             present_setting: None,
+            further_scenarios: Vec::new(),
+            caveats: Vec::new(),
             asked: Analysis::default(),
             hash: String::new(),
             copies: [String::new(), String::new()],
@@ -143,6 +152,16 @@ impl Plan {
     /// Numbers of the axes that are levers.
     pub fn levers(&self) -> Vec<usize> {
         (0..self.axes.len()).filter(|&idx| self.axes[idx].role == Role::Lever).collect()
+    }
+
+    /// Returns the ids of the columns.
+    pub(crate) fn ids(&self) -> impl Iterator<Item = &String> {
+        self.columns.iter().map(|column| &column.id)
+    }
+
+    /// Returns the ids of the columns that take a staged dispute.
+    pub(crate) fn dispute_metrics(&self) -> Vec<&String> {
+        self.ids().filter(|id| is_dispute_metric(id)).collect()
     }
 
     /// The number of the column with this id.

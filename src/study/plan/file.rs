@@ -12,14 +12,17 @@
 //! ```
 
 use super::axis::Axis;
+use super::cents::axes_in_cents;
 use super::fixed_values::{self, FixedValue};
 use super::key_places;
 use super::replicates::Replicates;
 use super::scenario_files::{self, ScenarioFile};
 use super::section::{Section, read_section};
-use super::value::{Value, value};
+use super::value::{Value, removed_part, value};
+use crate::command_line::honest_edits;
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::input::read_toml;
+use folkmoot_model::metrics::{DISPUTE_METRICS, Metric};
 use folkmoot_model::scenario::{
     Document, Length, NONE, Node, Problem, Problems, Seed, Severity, ambiguity_warnings, entries,
     nearest_or_all, report, unreadable,
@@ -107,6 +110,8 @@ pub(crate) struct Experiment<'t> {
     pub levers: Section,
     /// What nobody controls.
     pub worlds: Section,
+    /// Whether the command line takes the attack out.
+    pub is_honest: bool,
 }
 
 /// The text of an experiment file.
@@ -200,7 +205,51 @@ impl<'t> Experiment<'t> {
             levers.cross_with_scenarios(&document, axis)?;
         }
         let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        Ok(Experiment { name, scenarios, fixed, top, baseline, levers, worlds, document })
+
+        let mut experiment = Experiment {
+            name,
+            scenarios,
+            fixed,
+            top,
+            baseline,
+            levers,
+            worlds,
+            document,
+            is_honest: false,
+        };
+        experiment.levers.axes_in_cents =
+            axes_in_cents(&experiment, experiment.levers.designed_axes());
+        experiment.worlds.axes_in_cents =
+            axes_in_cents(&experiment, experiment.worlds.designed_axes());
+        Ok(experiment)
+    }
+
+    /// Takes the attack out of every point.
+    ///
+    /// # Errors
+    /// When an axis varies the attack.
+    pub(crate) fn make_honest(&mut self) -> Result<(), Problems> {
+        for (part, _) in honest_edits() {
+            if let Some(axis) = self.axes().find(|axis| axis.path.split('.').next() == Some(&part))
+            {
+                let message = format!(
+                    "expected no axis in `{part}` beside `--honest`, found `{}`",
+                    axis.path
+                );
+                let problem = self.document.problem(Some(axis.span.clone()), message);
+                return Err(problem.hint("remove this axis, or omit `--honest`").into());
+            }
+        }
+        self.is_honest = true;
+        Ok(())
+    }
+
+    /// Returns the measures of a dispute that it reports, or runs until.
+    pub(crate) fn dispute_metrics(&self) -> impl Iterator<Item = &'static Metric> {
+        DISPUTE_METRICS.iter().filter(|metric| {
+            matches!(&self.top.replicates, Replicates::Until(target) if target.metric == metric.id)
+                || self.top.metrics.iter().any(|id| id.get_ref() == metric.id)
+        })
     }
 
     /// Returns the scenario of the point with these values of all axes.
@@ -222,6 +271,15 @@ impl<'t> Experiment<'t> {
             self.axes().zip(values).map(|(axis, value)| (axis.path.clone(), value.text.clone()));
         let mut edits: Vec<(String, String)> =
             fixed.chain(varied.skip(usize::from(self.levers.lists_scenarios))).collect();
+        if self.is_honest {
+            edits.extend(honest_edits());
+        }
+        for (path, text) in &mut edits {
+            if let Some(part) = removed_part(path, text) {
+                (*path, *text) = (part.to_owned(), NONE.to_owned());
+            }
+        }
+
         // What is taken out goes last: other axes may speak of its parts.
         edits.stable_sort_by_key(|(_, text)| text.trim_matches('"') == NONE);
         let seed = of_world
@@ -261,6 +319,13 @@ impl<'t> Experiment<'t> {
                 );
                 warnings.push(problem.hint("add an axis, such as `\"people.core.context\" = { uniform = [0.1, 0.6] }`, or remove the design").warning());
             }
+        }
+        if let Some(size) = self.levers.size_of_smaller_grid() {
+            let message = format!(
+                "these levers have only {size} settings, which a sample can repeat or miss"
+            );
+            let problem = self.document.problem(self.levers.span.clone(), message);
+            warnings.push(problem.hint("`design = \"grid\"` runs each of them once").warning());
         }
         report::extend(&mut warnings, Severity::Warning, ambiguity_warnings(&self.document));
         warnings

@@ -1,6 +1,7 @@
 //! Loads a plan from an experiment file: names its axes, chooses its columns and hashes it.
 
 use super::analysis;
+use super::caveats::{broken_limits, erased_values};
 use super::errors::{check_comparable, refuse_two_seeds};
 use super::experiment_plan::Plan;
 use super::file::{self, Experiment, Overrides, unknown_metric_problem};
@@ -8,7 +9,7 @@ use super::point::AxisHead;
 use super::replicates::Replicates;
 use super::{Role, called, named, short, stored_inputs};
 use crate::runs::sha256;
-use folkmoot_model::metrics::Columns;
+use folkmoot_model::metrics::{Column, Columns, DISPUTE_METRICS};
 use folkmoot_model::scenario::{Problem, Problems, Scenario, Severity, report};
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -32,23 +33,38 @@ impl Plan {
     /// # Errors
     /// Everything that is wrong with the experiment, its scenario or a point.
     pub fn load(path: &Path, instead: Overrides) -> Result<Plan, Problems> {
-        Plan::load_with(path, instead, Defaults::Shared)
+        Plan::load_with(path, instead, Defaults::Shared, false)
+    }
+
+    /// Reads an experiment like [`Plan::load`], with nobody dishonest.
+    #[doc(hidden)]
+    pub fn load_honest(path: &Path, instead: Overrides) -> Result<Plan, Problems> {
+        Plan::load_with(path, instead, Defaults::Shared, true)
     }
 
     /// Reads a stored experiment as the releases up to model version 0.3.0 ran it: each point
     /// derives its own defaults.
     pub(crate) fn load_with_defaults_per_point(path: &Path) -> Result<Plan, Problems> {
-        Plan::load_with(path, Overrides::default(), Defaults::PerPoint)
+        Plan::load_with(path, Overrides::default(), Defaults::PerPoint, false)
     }
 
-    fn load_with(path: &Path, instead: Overrides, defaults: Defaults) -> Result<Plan, Problems> {
+    fn load_with(
+        path: &Path,
+        instead: Overrides,
+        defaults: Defaults,
+        is_honest: bool,
+    ) -> Result<Plan, Problems> {
         let text = file::text(path)?;
         let shown = path.display().to_string();
-        let experiment = Experiment::read(path, &shown, &text, instead)?;
+        let mut experiment = Experiment::read(path, &shown, &text, instead)?;
+        if is_honest {
+            experiment.make_honest()?;
+        }
         refuse_two_seeds(&experiment, instead)?;
+
         let texts = experiment.scenarios.iter().map(|file| file.text(&experiment.document));
         let texts: Vec<String> = texts.collect::<Result<_, _>>()?;
-        let (scenarios, warnings) = load_scenarios(&experiment)?;
+        let (mut scenarios, warnings) = load_scenarios(&experiment)?;
         let copies = stored_inputs::portable_copies(&text, &texts, &scenarios, &experiment);
         let base = scenarios[0].clone();
         let mut plan = Plan {
@@ -61,7 +77,12 @@ impl Plan {
             has_short_summary: experiment.top.summary == super::file::SummaryRows::Reported,
             ..Plan::without_points(base, experiment.top.replicates.clone())
         };
+
         plan.expand_points(&experiment, (defaults == Defaults::Shared).then_some(&scenarios))?;
+        plan.caveats = broken_limits(&experiment, &scenarios, &plan.points);
+        plan.caveats.extend(erased_values(&experiment));
+        plan.further_scenarios = scenarios.split_off(1);
+
         plan.choose_columns(&experiment)?;
         plan.asked = analysis::requested_analysis(&experiment, &plan.points)?;
         plan.hash = plan.compute_hash();
@@ -80,7 +101,11 @@ impl Plan {
                 }
             }
         }
-        let known: Vec<&str> = self.columns.iter().map(|column| column.id.as_str()).collect();
+        self.columns.extend(experiment.dispute_metrics().map(Column::for_metric));
+
+        // Those measures of a dispute that are not named are only suggested, for a misspelt id.
+        let ids = self.columns.iter().map(|column| column.id.as_str());
+        let known: Vec<&str> = ids.chain(DISPUTE_METRICS.iter().map(|metric| metric.id)).collect();
         let place = |id: &str, span| {
             let found = known.iter().position(|known| *known == id);
             found.ok_or_else(|| unknown_metric_problem(&experiment.document, id, span, &known))
@@ -127,6 +152,7 @@ impl Plan {
             parts.push("summary");
             parts.extend(self.reported.iter().map(|&column| self.columns[column].id.as_str()));
         }
+        parts.extend(self.dispute_metrics().into_iter().map(String::as_str));
         sha256(parts.join("\n").as_bytes())
     }
 }

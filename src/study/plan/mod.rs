@@ -13,6 +13,8 @@ mod axis;
 mod axis_names;
 mod axis_pairs;
 mod axis_warnings;
+mod caveats;
+mod cents;
 mod constraint;
 pub(crate) mod cube;
 mod dependent_bounds;
@@ -40,6 +42,8 @@ mod world_seeds;
 pub use analysis::Analysis;
 pub use axis_names::{called, ends_in, named, short, two_words};
 pub(crate) use axis_pairs::AxisPairs;
+#[doc(hidden)]
+pub use caveats::Caveat;
 pub use design::Design;
 pub use experiment_plan::Plan;
 pub use file::{Overrides, is_experiment};

@@ -2,6 +2,7 @@
 //! table may list.
 
 use super::axis::{Axis, Domain};
+use super::cents::round_to_cent;
 use super::design::{self, Design, MAX_AXES};
 use super::key_places::{MOVE_TO_TOP, design_key_hint, is_top_level};
 use super::value::Value;
@@ -29,6 +30,8 @@ pub(crate) struct Section {
     /// Whether the first axis is a list of scenarios, each of which meets every setting that the
     /// design gives the other axes.
     pub lists_scenarios: bool,
+    /// The places among [`Section::designed_axes`] of those whose draws are rounded to the cent.
+    pub axes_in_cents: Vec<usize>,
 }
 
 impl Section {
@@ -40,6 +43,20 @@ impl Section {
     /// Returns the axes that the design combines: all but a list of scenarios.
     pub(crate) fn designed_axes(&self) -> &[Axis] {
         &self.axes[usize::from(self.lists_scenarios)..]
+    }
+
+    /// Returns the size of the grid of its axes, if that has no more points than a sample of them.
+    pub(crate) fn size_of_smaller_grid(&self) -> Option<usize> {
+        if !self.design.samples() || self.is_for_sensitivity() || self.axes.is_empty() {
+            return None;
+        }
+
+        let mut size = 1_usize;
+        for axis in &self.axes {
+            let Domain::Listed(values) = &axis.levels else { return None };
+            size = size.checked_mul(values.len())?;
+        }
+        (size <= self.settings(0).ok()?.len()).then_some(size)
     }
 
     /// Makes a list of scenarios the first axis.
@@ -69,10 +86,14 @@ impl Section {
     /// # Errors
     /// A message and a hint, when the design does not suit the axes or gives too many settings.
     pub(crate) fn settings(&self, seed: u64) -> Result<Vec<Vec<Value>>, (String, &'static str)> {
-        let rows = self
+        let mut rows = self
             .rows
             .clone()
             .map_or_else(|| self.design.settings(self.designed_axes(), seed), Ok)?;
+        for row in &mut rows {
+            self.axes_in_cents.iter().for_each(|at| round_to_cent(&mut row[*at]));
+        }
+
         let Some(Domain::Listed(scenarios)) =
             self.axes.first().filter(|_| self.lists_scenarios).map(|axis| &axis.levels)
         else {

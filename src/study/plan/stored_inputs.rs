@@ -4,6 +4,7 @@ use super::design::Design;
 use super::file::{Experiment, seed_as_toml};
 use super::replicates::Replicates;
 use super::section::Section;
+use crate::command_line::honest_edits;
 use folkmoot_model::scenario::{Scenario, portable};
 use toml_edit::{DocumentMut, Item, Value, value};
 
@@ -48,6 +49,11 @@ pub(crate) fn portable_copies(
             "replicates",
             i64::try_from(n).unwrap_or(i64::MAX).into(),
         );
+    }
+    if experiment.is_honest {
+        for (part, none) in honest_edits() {
+            document["set"][&part] = value(none);
+        }
     }
     for (name, section) in [("levers", &experiment.levers), ("worlds", &experiment.worlds)] {
         if matches!(section.design, Design::Table(_)) {

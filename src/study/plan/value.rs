@@ -27,6 +27,16 @@ impl Value {
     }
 }
 
+/// Returns the part of the scenario that a value takes out. No insiders are no attack, which is the control of a sweep
+/// over their number.
+pub(crate) fn removed_part<'p>(path: &'p str, shown: &str) -> Option<&'p str> {
+    match (path, shown) {
+        (_, NONE) => Some(path),
+        ("adversary.insiders.seats", "0") => Some("adversary"),
+        _ => None,
+    }
+}
+
 /// The values of a setting as tables show them: of a part that another axis takes out there is
 /// nothing to vary either.
 pub(crate) fn all_shown<'v>(
@@ -37,11 +47,10 @@ pub(crate) fn all_shown<'v>(
     let gone: Vec<String> = paths
         .iter()
         .zip(&shown)
-        .filter(|(_, cell)| *cell == NONE)
-        .map(|(path, _)| format!("{path}."))
+        .filter_map(|(path, cell)| Some(format!("{}.", removed_part(path, cell)?)))
         .collect();
     for (path, cell) in paths.iter().zip(&mut shown) {
-        if gone.iter().any(|gone| path.starts_with(gone)) {
+        if removed_part(path, cell).is_none() && gone.iter().any(|gone| path.starts_with(gone)) {
             NONE.clone_into(cell);
         }
     }

@@ -4,7 +4,7 @@ use super::RuleSetSummary;
 use folkmoot_base::power::Estimate;
 
 /// What stands above and below every picture of a folder.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Head {
     /// Name of what ran.
     pub name: String,

@@ -1,8 +1,11 @@
 //! A metric as readers know it: its label, unit and denominator, and its levels in words.
 
+pub(crate) mod criterion;
 pub(crate) mod failures;
+mod threshold;
 mod words;
 
+pub(crate) use threshold::Threshold;
 pub(crate) use words::rounded_money;
 
 pub(crate) use words::rounded;
@@ -191,7 +194,7 @@ impl Quantity {
             },
             note,
             // The label of the hours names their unit.
-            scale: if id == HOURS { Scale::Number } else { Scale::of(unit, scenario) },
+            scale: if id == HOURS { Scale::Number } else { Scale::of(unit, &scenario.currency) },
             is_more_better: better.more().or(side),
             theme,
             role,
@@ -315,12 +318,12 @@ impl Quantity {
 }
 
 impl Scale {
-    fn of(unit: Unit, scenario: &Scenario) -> Scale {
+    pub(crate) fn of(unit: Unit, currency: &str) -> Scale {
         match unit {
             Unit::Share | Unit::YesNo => Scale::Share,
             Unit::Days => Scale::Time("day"),
             Unit::Hours => Scale::Time("hour"),
-            Unit::Money => Scale::Money(scenario.currency.clone()),
+            Unit::Money => Scale::Money(currency.to_owned()),
             Unit::MeritPerMonth => Scale::Index,
             Unit::PerMonth | Unit::Count | Unit::Score | Unit::Distance => Scale::Number,
         }

@@ -58,11 +58,18 @@ impl Quantity {
     }
 
     pub(crate) fn level_with(&self, value: f64, base: Option<f64>, further: i32) -> String {
-        match (&self.scale, base) {
-            (Scale::Share, _)
-                if further == 0
-                    && (self.theme == Theme::Power || !(0.0001..0.1).contains(&value)) =>
-            {
+        if self.scale == Scale::Share && self.theme == Theme::Power && further == 0 {
+            return format::whole_percent(value);
+        }
+        self.scale.level(value, base, further)
+    }
+}
+
+impl Scale {
+    /// Formats a level with two significant digits, and so many further ones.
+    pub(crate) fn level(&self, value: f64, base: Option<f64>, further: i32) -> String {
+        match (self, base) {
+            (Scale::Share, _) if further == 0 && !(0.0001..0.1).contains(&value) => {
                 format::whole_percent(value)
             }
             (Scale::Share, _) => format!("{} %", rounded(100.0 * value, further)),

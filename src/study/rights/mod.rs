@@ -12,21 +12,26 @@
 #![doc = include_str!("disputes.md")]
 
 pub(crate) mod absence;
+mod accounts;
 mod coalitions;
 mod dispute;
 mod file;
 mod holders;
 mod lines;
+mod metrics;
 mod quorums;
 mod side_lines;
 mod sides;
+mod staging;
 mod voting_power;
 
-pub use dispute::{DisputeRunner, leaving_edit};
+pub use dispute::DisputeRunner;
 pub use holders::{Holder, N_COLOURS};
 pub use lines::{Measure, PowerBlock, PowerLine, ShownPowerLine};
-pub use side_lines::leaving_verb;
+pub use metrics::{DisputeMetrics, describe_full_turnout};
+pub use side_lines::{exit_caveats, leaving_verb};
 pub use sides::{Side, SideRole};
+pub use staging::leaving_edit;
 pub use voting_power::VotingPower;
 
 use crate::runs::variants::Halt;

@@ -32,6 +32,23 @@ impl SideFigures {
     }
 }
 
+/// Returns what a reader must know about the terms of exit of a rule set, beside the present ones.
+pub fn exit_caveats(present: &Scenario, other: &Scenario) -> Vec<&'static str> {
+    let [old, new] = [present, other].map(|set| &set.organisation.exit);
+
+    let mut caveats = Vec::new();
+    if (old.takes, old.penalty) != (new.takes, new.penalty) {
+        caveats.push(REFUND_CAVEAT);
+    }
+    if outlasts_the_run(other) {
+        caveats.push(HORIZON_CAVEAT);
+    }
+    if has_refund(other) && other.groups.iter().any(|group| group.dues.is_some()) {
+        caveats.push(DUES_CAVEAT);
+    }
+    caveats
+}
+
 impl SidePower {
     /// Returns `54 % if they always take part`; `None` if that adds little under a rule set.
     pub fn describe_full_turnout(&self, set: usize) -> Option<String> {
@@ -91,15 +108,7 @@ impl SidePower {
             if old != new || shift >= LARGE_SHIFT {
                 level.rank = if now == then { Rank::Equal } else { Rank::Leaving };
             }
-            if (old.takes, old.penalty) != (new.takes, new.penalty) {
-                level.caveats.push(REFUND_CAVEAT);
-            }
-            if outlasts_the_run(sets[set]) {
-                level.caveats.push(HORIZON_CAVEAT);
-            }
-            if has_refund(sets[set]) && sets[set].groups.iter().any(|group| group.dues.is_some()) {
-                level.caveats.push(DUES_CAVEAT);
-            }
+            level.caveats.extend(exit_caveats(sets[0], sets[set]));
             by_rule_set.push(level);
         }
 

@@ -64,34 +64,29 @@ impl SideRole {
 impl Side {
     /// Returns the sides that a report shows. A group is on a side if it is under any rule set.
     pub(super) fn all_of(sets: &[&Scenario], power: &VotingPower) -> Vec<Side> {
-        let under_any =
-            |of: fn(&Scenario) -> Vec<String>| distinct(sets.iter().flat_map(|it| of(it)));
-        let funders = under_any(paying_groups);
-        let lead = Vec::from_iter(sets.iter().find_map(|it| lead_funder(it)));
-        let mut staff = under_any(|set| seated_groups(set, false));
-        staff.retain(|group| !funders.contains(group));
+        let funders = Side::new(sets, SideRole::Funders);
+        let lead = Side::new(sets, SideRole::Lead);
+        let staff = Side::new(sets, SideRole::Staff);
 
         let is_contested = |(at, set): (usize, &&Scenario)| {
-            let is_club = lead.is_empty()
-                && staff.is_empty()
-                && power.of_groups(at, &funders) > Some(MAX_CONTESTED_POWER);
+            let is_club = lead.groups.is_empty()
+                && staff.groups.is_empty()
+                && power.of_groups(at, &funders.groups) > Some(MAX_CONTESTED_POWER);
             !is_club && funders_have_rights(set) && set.organisation.protest.is_none()
         };
         let has_dispute = sets.iter().enumerate().any(is_contested);
 
         let mut sides = Vec::new();
         if has_dispute {
-            sides.push(Side::new(sets, SideRole::Staff, staff));
-            sides.push(Side::new(sets, SideRole::Funders, funders));
-            sides.push(Side::new(sets, SideRole::Lead, lead));
+            sides.extend([staff, funders, lead]);
         } else if is_leaving_at_issue(sets) {
-            sides.push(Side { refuses: false, ..Side::new(sets, SideRole::Funders, funders) });
+            sides.push(Side { refuses: false, ..funders });
         }
 
-        let objectors = under_any(|set| seated_groups(set, true));
-        let is_new = sides.iter().all(|it| !it.refuses || !are_same(&it.groups, &objectors));
+        let objectors = Side::new(sets, SideRole::Objectors);
+        let is_new = sides.iter().all(|it| !it.refuses || !are_same(&it.groups, &objectors.groups));
         if sets.len() > 1 && is_new {
-            sides.push(Side::new(sets, SideRole::Objectors, objectors));
+            sides.push(objectors);
         }
 
         sides.retain(|side| !side.groups.is_empty());
@@ -99,13 +94,17 @@ impl Side {
         sides
     }
 
-    fn new(sets: &[&Scenario], role: SideRole, groups: Vec<String>) -> Side {
+    /// Returns the side with a role, which may have no groups.
+    pub(super) fn new(sets: &[&Scenario], role: SideRole) -> Side {
+        let groups = groups_with_role(sets, role);
         let find =
             |name: &String| sets.iter().flat_map(|it| &it.groups).find(|it| it.name == *name);
         let members = groups.iter().filter_map(find).map(|group| group.count).sum();
+        let pay_dues = groups.iter().filter_map(find).all(|group| group.dues.is_some());
 
         let name = match (&groups[..], role) {
             ([only], _) => group_name(sets, only),
+            (_, SideRole::Funders) if pay_dues => "paying members".to_owned(),
             (_, SideRole::Funders) => "funders".to_owned(),
             (_, SideRole::Objectors) => {
                 filled_body(sets, &groups).unwrap_or("objectors".to_owned())
@@ -130,6 +129,21 @@ impl Side {
         let own = scenario.groups.iter().zip(&money).filter(|it| self.groups.contains(&it.0.name));
         own.fold(0.0, |sum, (_, paid)| sum + paid)
             / money.iter().sum::<f64>().max(f64::MIN_POSITIVE)
+    }
+}
+
+fn groups_with_role(sets: &[&Scenario], role: SideRole) -> Vec<String> {
+    let under_any = |of: fn(&Scenario) -> Vec<String>| distinct(sets.iter().flat_map(|it| of(it)));
+    match role {
+        SideRole::Funders => under_any(paying_groups),
+        SideRole::Lead => Vec::from_iter(sets.iter().find_map(|it| lead_funder(it))),
+        SideRole::Objectors => under_any(|set| seated_groups(set, true)),
+        SideRole::Staff => {
+            let funders = under_any(paying_groups);
+            let mut staff = under_any(|set| seated_groups(set, false));
+            staff.retain(|group| !funders.contains(group));
+            staff
+        }
     }
 }
 

@@ -12,6 +12,9 @@ use std::sync::atomic::AtomicBool;
 /// The most replicates that are run as one job, in the same buffers.
 const MAX_REPLICATES_PER_JOB: u64 = 25;
 
+/// Adds values to some runs of a scenario; `None` if it was stopped.
+type Completer<'a> = &'a (dyn Fn(&Scenario, Vec<Run>) -> Option<Vec<Run>> + Sync);
+
 /// Several scenarios to run with common random numbers, keeping the results in memory.
 pub struct Ensemble<'a> {
     /// The scenarios. If they have the same seed, replicate `r` of each uses the same random
@@ -56,6 +59,18 @@ impl Ensemble<'_> {
         stop: &AtomicBool,
         take: &mut dyn FnMut(Run),
     ) -> Result<bool, Error> {
+        self.stream_completed(series, stop, &|_, runs| Some(runs), take)
+    }
+
+    /// Streams the runs after `complete` has added to them, a batch at a time and on their thread.
+    #[doc(hidden)]
+    pub fn stream_completed(
+        &self,
+        series: &[String],
+        stop: &AtomicBool,
+        complete: Completer,
+        take: &mut dyn FnMut(Run),
+    ) -> Result<bool, Error> {
         let Range { start, end } = self.replicates;
         let n_runs = (end - start) * self.scenarios.len() as u64;
         let per_job = n_runs.div_ceil(self.threads.max(1) as u64).clamp(1, MAX_REPLICATES_PER_JOB);
@@ -73,9 +88,10 @@ impl Ensemble<'_> {
                 last.take_if(|(other, _)| *other != point);
                 let (_, worker) =
                     last.get_or_insert_with(|| (point, self.worker(point, series, stop)));
-                (from..end.min(from + per_job))
+                let runs: Option<Vec<Run>> = (from..end.min(from + per_job))
                     .map(|replicate| Some(Run { point, ..worker.run(replicate)? }))
-                    .collect()
+                    .collect();
+                complete(self.scenarios[point], runs?)
             }
         };
         let take = |runs: Vec<Run>| {

@@ -29,7 +29,10 @@ impl Measure {
     /// What the registry knows of an id; a metric of one group or kind goes by the beginning of its
     /// id.
     pub fn of(id: &str) -> Measure {
-        let metric = metrics::all().chain(metrics::optional()).find(|metric| metric.id == id);
+        let metric = metrics::all()
+            .chain(metrics::optional())
+            .chain(metrics::DISPUTE_METRICS)
+            .find(|metric| metric.id == id);
         let begins = |family: &&metrics::Family| {
             family.id.split_once('<').is_some_and(|(start, _)| {
                 id.strip_prefix(start).is_some_and(|rest| !rest.is_empty())

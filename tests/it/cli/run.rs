@@ -544,7 +544,8 @@ fn every_metric_is_listed_and_has_its_column() {
         metrics::all().map(|metric| metric.id.to_owned()).chain(families).collect();
     let optional = metrics::optional()
         .map(|metric| metric.id)
-        .chain(metrics::optional_families().map(|family| family.id));
+        .chain(metrics::optional_families().map(|family| family.id))
+        .chain(metrics::DISPUTE_METRICS.iter().map(|metric| metric.id));
     assert_eq!(
         listed(&["metrics", "--json"]),
         [all, optional.map(str::to_owned).collect()].concat()

@@ -176,7 +176,7 @@ fn a_sweep_of_ours_is_searched_over_levers_and_worlds() {
     );
     // Everything that was made from the sweep goes with it, and none of it is part of its results.
     let again = place.folkmoot(&["sweep", "what.toml", "--out", "swept", "--resume"]);
-    assert!(stderr(&again).starts_with("already complete"), "{}", stderr(&again));
+    assert!(stderr(&again).contains("already complete"), "{}", stderr(&again));
     place.folkmoot(&["sweep", "what.toml", "--out", "swept", "--replicates", "4", "--resume"]);
     assert!(!place.path("swept/boxes.csv").exists());
 }

@@ -19,27 +19,22 @@ fn four() -> String {
 }
 
 #[test]
-fn the_first_lines_say_of_each_metric_which_setting_is_best_and_which_worst() {
+fn the_first_lines_say_how_far_each_metric_moves_and_under_which_settings() {
     let text = place("replicates = 40", &four()).printed(&["sweep", "what.toml"]);
-    let unwrapped = text.replace("\n ", "");
-    let lines: Vec<_> = unwrapped.lines().collect();
-    assert_eq!(lines[..2], ["What if?", ""]);
-    for (line, name) in lines[2..].iter().zip(["harmful or dishonest requests passed", "long wait"])
-    {
-        assert!(line.starts_with(&format!("{name} (lower is better): ")), "{text}");
-    }
-    assert!(lines[3].contains("window = 24 hours") && lines[3].contains(" is worst, "), "{text}");
-    assert!(
-        lines[4].starts_with("The runs include an attack, in which three of the core"),
-        "{text}"
-    );
+    let opening: Vec<&str> = text.split("\n\n").take(2).collect();
+    expect_test::expect![[r#"
+        What if?
+        Harmful or dishonest requests passed: 36 % to 62 %. It is lowest with time to object = 7 days,
+          objections needed = 1, and highest with time to object = 24 hours, objections needed = 3.
+        Long wait: 9.5 days to 14 days, too small a difference to count.
+        With an attack: we suppose that three of the core team overcharge."#]].assert_eq(&opening.join("\n"));
 }
 
 #[test]
 fn one_run_of_each_setting_is_told_without_marks_or_intervals() {
     let text = place("replicates = 1", &four()).printed(&["sweep", "what.toml"]);
     assert!(
-        text.replace("\n ", "").contains("One run per setting is too few to test differences."),
+        text.replace("\n ", "").contains("one run per setting is too few to test differences."),
         "{text}"
     );
     assert!(!text.contains(['~', '*', '(']), "{text}");
@@ -77,7 +72,7 @@ fn cases_are_searched_at_the_end_and_drawn() {
     let text = place.printed(&["sweep", "what.toml"]);
     assert!(text.starts_with("harm_passed_share > 60% in "), "{text}");
     assert!(
-        text.contains("\nThe runs include an attack")
+        text.contains("\nWith an attack")
             && text.ends_with("To reproduce: folkmoot sweep what.toml\n"),
         "{text}"
     );
@@ -94,7 +89,7 @@ fn cases_that_no_run_is_are_said_and_the_sweep_is_whole() {
     assert!(
         stderr(&done).starts_with("warning: expected a condition that some runs meet and others do not, found none of 8 runs\n")
     );
-    assert!(stdout(&done).contains("requests passed (lower is better): "), "{}", stdout(&done));
+    assert!(stdout(&done).contains("Harmful or dishonest requests passed: "), "{}", stdout(&done));
 }
 
 #[test]
@@ -107,7 +102,7 @@ fn a_baseline_of_the_experiment_is_what_others_differ_from() {
         ),
         "{text}"
     );
-    assert!(text.starts_with("harm_passed_share (lower is better): "), "{text}");
+    assert!(text.starts_with("Harmful or dishonest requests passed: "), "{text}");
     let contrasts = place.read("output/what/contrasts.csv");
     assert!(contrasts.lines().count() > 6, "{contrasts}");
     let again = stdout(&place.folkmoot(&["summarize", "output/what"]));

@@ -32,6 +32,7 @@ mod stress_interrupted;
 mod stress_routes;
 mod summarize;
 mod sweep;
+mod sweep_reports;
 mod sweep_size;
 mod tactics;
 mod value_unit;

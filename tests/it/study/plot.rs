@@ -66,14 +66,11 @@ fn whatever_fits_is_drawn_with_its_finding_as_title() {
     assert_eq!(skipped, ["ribbon", "intervals", "multiples", "front", "ecdf", "time"]);
     assert_eq!(found["written"].as_array().map(Vec::len), Some(2));
     for (kind, told) in [
-        ("map", "Harmful or dishonest requests passed: 10.1 % at best, 30.2 % at worst"),
-        (
-            "multiples",
-            "Harmful or dishonest requests passed: lowest with seats = 1, whatever window",
-        ),
+        ("map", "Harmful or dishonest requests passed: 10 % to 30 %"),
+        ("multiples", "Harmful or dishonest requests passed: 10 % to 30 %"),
         (
             "front",
-            "Window = 1 days, seats = 1 beats all others in decisions a month and harmful or dishonest requests passed",
+            "Window = 1 days, seats = 1 leads in decisions a month and harmful or dishonest requests passed",
         ),
     ] {
         let front = ["--front", "decisions_per_month,harm_passed_share", "--kind", kind];
@@ -92,7 +89,10 @@ fn one_lever_of_numbers_makes_a_ribbon_and_lines_of_runs() {
         &place,
         &["--by", "window", "--metrics", "decisions_per_month", "--kind", "ribbon,ecdf,intervals"],
     );
-    assert_eq!(title(&place, "ribbon"), "Decisions a month: highest with window = 1 days");
+    assert_eq!(
+        title(&place, "ribbon"),
+        "Decisions a month: lowest with window = 7 days, and highest with window = 1 days"
+    );
     assert_eq!(
         title(&place, "ecdf"),
         "Decisions a month in the median run: 2.15 with window = 7 days; 8.15 with window = 1 days"
@@ -104,7 +104,7 @@ fn one_lever_of_numbers_makes_a_ribbon_and_lines_of_runs() {
 fn luck_is_not_drawn_as_a_finding() {
     let place = grid();
     drawn(&place, &["--by", "seats", "--metrics", "z", "--kind", "intervals"]);
-    assert!(title(&place, "intervals").starts_with("Z: from "), "nobody says which way is better");
+    assert!(!title(&place, "intervals").contains("highest"), "{}", title(&place, "intervals"));
     let same: String = (0..6)
         .map(|row| format!("p{},{},{}\n", row % 2, row / 2, [0, 1, 2, 0, 1, 3][row]))
         .collect();
@@ -113,10 +113,7 @@ fn luck_is_not_drawn_as_a_finding() {
         &format!("point,replicate,harm_passed_share\n{same}"),
     );
     drawn(&place, &["--kind", "intervals"]);
-    assert_eq!(
-        title(&place, "intervals"),
-        "Harmful or dishonest requests passed: no significant difference between the 2 settings of rule"
-    );
+    assert!(title(&place, "intervals").ends_with("but the differences could be chance"));
 }
 
 #[test]

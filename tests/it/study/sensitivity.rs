@@ -491,6 +491,6 @@ fn an_input_whose_signed_interval_excludes_zero_is_significant_below_its_noise_f
 
     if cfg!(feature = "plots") {
         let plot = place.read("output/morris_partnership/plots/sensitivity.svg");
-        assert!(plot.contains("14 of 20 inputs are drawn"));
+        assert!(plot.contains("14 of 19 inputs are drawn"));
     }
 }

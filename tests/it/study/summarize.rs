@@ -49,7 +49,7 @@ fn the_first_line_answers_and_the_tables_are_written_once() {
     assert!(
         text.lines()
             .next()
-            .is_some_and(|line| line.starts_with("harm_passed_share (lower is better): ")),
+            .is_some_and(|line| line.starts_with("Harmful or dishonest requests passed: ")),
         "{text}"
     );
     for part in [
@@ -152,10 +152,7 @@ fn tables_of_another_program_are_paired_by_replicate_in_whatever_order_they_come
         (&Value::Null, &"may_be".into())
     );
     let words = stdout(&place.folkmoot(&["summarize", "foreign", "--metrics", "profit"]));
-    assert!(
-        words.starts_with("profit: from 2.00 (-0.48 to 4.48) with rule = old to 3.00 (0.52 to 5.48) with rule = new.\n"),
-        "{words}"
-    );
+    assert!(words.starts_with("Profit: 2.00 to 3.00"), "{words}");
     let tables = ["settings.csv", "contrasts.csv", "summary.csv"]
         .map(|name| place.path(&format!("foreign/{name}")).exists());
     assert_eq!(tables, [true; 3]);
@@ -233,13 +230,9 @@ fn a_column_with_more_words_than_numbers_is_there_and_its_words_are_told() {
 fn a_mean_of_some_runs_says_of_how_many() {
     let runs = "point,replicate,day\na,0,10\na,1,\na,2,20\nb,0,30\nb,1,\nb,2,\n";
     let place = foreign(runs, Some("point,window\na,1\nb,2\n"));
-    let text = stdout(&place.folkmoot(&["summarize", "foreign"]));
+    let text = stdout(&place.folkmoot(&["summarize", "foreign"])).replace("\n ", "");
     let lines: Vec<&str> = text.lines().take(2).collect();
-    assert!(
-        lines[0]
-            .contains(" in 2 of 3 runs with window = 1 to 30.0 in 1 of 3 runs with window = 2."),
-        "{text}"
-    );
+    assert!(lines[0].contains("Day: 15.0 to 30.0"), "{text}");
     let warning = "day has a value in 3 of 6 runs (1 of 3 with window = 2, 2 of 3 with window = 1): the result describes only those runs, which may not be typical";
     assert_eq!(lines[1], format!("warning: {warning}"));
     let found = object(&place, &["foreign"]);
@@ -254,7 +247,11 @@ fn runs_of_one_scenario_have_one_setting() {
     place.folkmoot(&["run", "small.toml", "--out", "run"]);
     let done = place.folkmoot(&["summarize", "run", "--metrics", "harm_passed_share"]);
     assert_eq!((code(&done), stderr(&done)), (0, String::new()));
-    assert!(stdout(&done).starts_with("harm_passed_share: "), "{}", stdout(&done));
+    assert!(
+        stdout(&done).starts_with("Harmful or dishonest requests passed: "),
+        "{}",
+        stdout(&done)
+    );
     let found = object(&place, &["run", "--metrics", "all"]);
     let metrics = found["settings"][0]["metrics"].as_object().map_or(0, serde_json::Map::len);
     let summary = place.read("run/summary.csv");

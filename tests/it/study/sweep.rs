@@ -49,7 +49,7 @@ fn a_sweep_leaves_a_row_per_run_and_a_summary_per_point() {
     let text = stdout(&done);
     for part in [
         "4 settings of 2 levers, 48 runs of 90 days, seed 7.",
-        "window    seats  harmful or dishonest requests passed",
+        "time to   objections  harmful or dishonest",
         "To reproduce: folkmoot sweep what.toml",
     ] {
         assert!(text.contains(part), "`{part}` in\n{text}");
@@ -662,7 +662,7 @@ fn sampled_levers_get_no_credit_for_each_other() {
         "delay_p90_days",
     ]));
     assert!(
-        done.contains("no setting is significantly worse than the best")
+        done.lines().any(|row| row.starts_with("0.5") && row.contains(" ~ "))
             && done.contains("mean over draws of the other levers"),
         "{done}"
     );
@@ -770,7 +770,7 @@ fn a_lever_whose_values_give_the_same_runs_is_named_and_no_other() {
         "\"people.donors.pledge\" = [1000, 9000]\n\"{WINDOW}\" = [\"1 day\", \"7 days\"]\n"
     );
     let text = with_overridden_pledge(&levers).printed(&["sweep", "what.toml"]);
-    assert!(text.contains("No result changes with pledge: all values"), "{text}");
+    assert!(text.contains("No result changes with money of the donors: all values"), "{text}");
 }
 
 #[test]
@@ -787,7 +787,7 @@ fn an_idle_axis_is_named_where_no_two_points_differ_in_it_alone() {
     ] {
         let place = with_overridden_pledge(&format!("{head}\n{axes}"));
         let text = place.printed(&[command, "what.toml", "--plots", "none"]);
-        assert!(text.starts_with("No result changes with pledge"), "{head}: {text}");
+        assert!(text.starts_with("No result changes with money of the donors"), "{head}: {text}");
         assert_eq!(text.matches("No result").count(), 1, "{head}: {text}");
     }
 }
@@ -800,7 +800,7 @@ fn an_axis_is_not_idle_if_only_some_of_its_values_give_the_same_runs() {
 "decisions.operational.route.review.when.cost_above" = [1, 2, 900_000]
 "#;
     let text = with_overridden_pledge(axes).printed(&["sweep", "what.toml", "--plots", "none"]);
-    assert!(text.starts_with("No result changes with pledge in"), "{text}");
+    assert!(text.starts_with("No result changes with money of the donors in"), "{text}");
     assert_eq!(text.matches("No result").count(), 1, "{text}");
 }
 

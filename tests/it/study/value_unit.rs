@@ -139,7 +139,8 @@ fn a_sweep_has_one_unit_in_shards_and_when_it_is_extended_verified_or_replayed()
                 0,
             );
         }
-        assert!(place.exits(&format!("merge {name} --plots none"), 0).contains(UNIT));
+        place.exits(&format!("merge {name} --plots none"), 0);
+        assert_eq!(place.manifest(name)["value_unit"], 6000.0);
         let found = place.json(&[
             "sweep",
             &format!("{name}.toml"),

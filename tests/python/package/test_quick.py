@@ -20,6 +20,14 @@ def test_runs_equal_those_of_the_command(base, command):
         np.testing.assert_array_equal(runs[metric], [float(row[metric] or "nan") for row in rows])
 
 
+def test_a_model_measures_a_dispute_as_the_command_does(base, command):
+    report = command("run", "partnership.toml", "--replicates=2", "--plots=none", "--json")
+    funders = next(side for side in report["rights"]["sides"] if side["role"] == "funders")
+    model = base.model({"size": "people.core.count"}, "stop_share_funders", replicates=2)
+    expected = funders["by_rule_set"][0]["stop_share"]
+    assert model(size=4)["stop_share_funders"] == pytest.approx(expected)
+
+
 def test_a_report_equals_that_of_the_command(base, command):
     assert base.explain() == command("explain", "partnership.toml", "--json")
 

@@ -1,14 +1,14 @@
 //! "Is this you?" for the terminal: what the simulation assumes, and what is known.
 
-use crate::cli::Failure;
 use crate::cli::number_format::aligned_table;
 use crate::cli::run_options::{self, STOP};
 use crate::cli::trace_text::wrapped;
+use crate::cli::{Failure, messages};
 use crate::scenario::Scenario;
 use crate::stress::Halt;
 use crate::text::{message_line, visible};
 use folkmoot_base::format::count_of;
-use folkmoot_study::facts::{Counter, Habits};
+use folkmoot_study::facts::{Counter, Habits, check_against_rules};
 use std::num::NonZeroUsize;
 
 /// The table of facts has at most so many rows; those that differ come first.
@@ -36,6 +36,35 @@ pub(crate) fn count(
     threads: Option<NonZeroUsize>,
 ) -> Result<Habits, Failure> {
     Habits::of(scenarios, max_runs, counter(threads)).map_err(failure)
+}
+
+/// Warns if the simulation differs from the facts of a scenario: above a report that has no "Is this you?" of its
+/// own, or beside JSON as a message.
+///
+/// # Errors
+/// If the runs are interrupted.
+pub(crate) fn report_disagreement(
+    scenario: &Scenario,
+    threads: Option<NonZeroUsize>,
+    json: bool,
+) -> Result<(), Failure> {
+    // An experiment may well set rules that the facts do not fit.
+    if scenario.facts.is_empty()
+        || scenario.too_large.is_some()
+        || check_against_rules(scenario).is_err()
+    {
+        return Ok(());
+    }
+    let habits = count(&[scenario], u64::MAX, threads)?;
+    if !habits.has_disagreement() {
+        return Ok(());
+    }
+
+    if json {
+        messages::say(&format!("warning: Is this you? {}", visible(&habits.agreement)));
+        return Ok(());
+    }
+    messages::print(&(render(&habits.agreement) + "\n")).map(drop)
 }
 
 /// Renders a text under its question; nothing if it is empty.

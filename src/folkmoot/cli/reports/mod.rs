@@ -8,5 +8,6 @@ pub(super) mod rule_effect;
 pub(super) mod run_summary;
 pub(super) mod run_text;
 pub(super) mod stage_table;
+pub(crate) mod sweep_findings;
 pub(super) mod timeline_text;
 pub(super) mod trace_text;

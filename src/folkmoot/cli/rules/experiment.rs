@@ -22,7 +22,8 @@ const KEYS: &[(&str, &str, &str)] = &[
     ("replicates", "replicates = 50", "Runs of each design point, or a table with a stopping rule. Default: 100."),
     ("seed", "seed = 7", "Replaces the scenario's seed. It is rejected if `seed` is also an axis."),
     ("metrics", r#"metrics = ["harm_passed_share", "delay_p90_days"]"#,
-        "The metrics to report and plot; the tables hold all metrics. Default: `harm_passed_share`, `good_blocked_share`, \
+        "The metrics to report and plot; the tables hold all others too, except what a side can stop or withdraw, such as \
+         `stop_share_funders`. Default: `harm_passed_share`, `good_blocked_share`, \
          `delay_median_days` and `decisive_share_top`."),
     ("summary", r#"summary = "reported""#,
         "Which metrics have rows in `summary.csv`: `all`, or only the `reported` ones. Every row repeats all axes, so this keeps a \

@@ -3,7 +3,7 @@
 use super::{Args, chart, text};
 use crate::cli::command_line::{Line, file_name};
 use crate::cli::result_folders::{self, default_folder};
-use crate::cli::sweep::execution::report_idle_axes;
+use crate::cli::sweep::notices::{report_caveats, report_doubts};
 use crate::cli::{Failure, Output, messages, plot_option, run_options};
 use crate::experiment::RunOptions;
 use crate::experiment::estimates::sensitivity as table;
@@ -77,6 +77,8 @@ pub(crate) fn run_on_experiment(args: &Args) -> Result<ExitCode, Failure> {
         Plan::load(&args.target, Overrides { seed: args.seed, replicates: args.replicates })?;
     crate::cli::scenario::warn(&plan.warnings);
     foresee(&args.target, &plan, &args.metrics)?;
+    report_caveats(&plan, !args.json)?;
+
     let out = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
     let command = Line::sweep(&file_name(&args.target), args.seed, args.replicates).0;
     let threads = run_options::thread_count(args.threads);
@@ -94,7 +96,7 @@ pub(crate) fn run_on_experiment(args: &Args) -> Result<ExitCode, Failure> {
         "run the same command to continue"
     };
     let (finished, _) = run_options::run_sweep(&request, hint)?;
-    report_idle_axes(&request, &finished, args.json)?;
+    report_doubts(&request, &finished, args.json)?;
     let done = run_on_folder(args, &out)?;
     Ok(if finished.runs.failed() > 0 { ExitCode::from(3) } else { done })
 }

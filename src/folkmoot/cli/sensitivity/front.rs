@@ -4,6 +4,7 @@
 use super::Args;
 use super::one_at_a_time::{output_folder, reproducing_command};
 use crate::cli::command_line::Line;
+use crate::cli::habits_text::report_disagreement;
 use crate::cli::number_format::aligned_table;
 use crate::cli::progress::with_variant_bar;
 use crate::cli::trace_text::{wrapped, wrapped_after};
@@ -34,6 +35,8 @@ use std::process::ExitCode;
 /// What is wrong with the scenario, a kept path, the folder or the machine.
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(&args.target, &scenario::with_seed(&args.sets, args.seed))?;
+    report_disagreement(&scenario, args.threads, args.json)?;
+
     let out = output_folder(args, &scenario, "front")?;
     let request = FrontRequest {
         scenario: &scenario,

@@ -187,7 +187,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         return folder::run_on_folder(args, &args.target);
     }
     if is_experiment(&args.target) {
-        let hint = "`--all-parameters`, `--rules` and `--set` apply only to a scenario; edit the experiment or its scenario instead";
+        let hint = "`--all-parameters`, `--rules` and `--set` apply only to a scenario; write `set` in the experiment, as in `set = { adversary = \"none\", captured = \"none\" }`";
         reject("an experiment", &of_scenario, hint)?;
         return folder::run_on_experiment(args);
     }

@@ -3,6 +3,7 @@
 
 use super::{Args, rule_changes_text, tornado_chart, tornado_text};
 use crate::cli::command_line::{Line, file_name};
+use crate::cli::habits_text::report_disagreement;
 use crate::cli::progress::with_variant_bar;
 use crate::cli::{Failure, Output, run_options, scenario};
 use crate::experiment::estimates;
@@ -32,6 +33,8 @@ pub(crate) fn run_tornado(args: &Args) -> Result<ExitCode, Failure> {
     // Only this way of loading reports warnings.
     scenario::load(&args.target, &edits)?;
     let (scenario, numbers) = Scenario::load_with_parameters(&args.target, &edits)?;
+    report_disagreement(&scenario, args.threads, args.json)?;
+
     let assumptions: Vec<Parameter> = numbers
         .into_iter()
         .filter(|parameter| args.all_parameters || !parameter.by_author)
@@ -76,6 +79,8 @@ pub(crate) fn run_tornado(args: &Args) -> Result<ExitCode, Failure> {
 /// As [`run_tornado`].
 pub(crate) fn run_rule_changes(args: &Args) -> Result<ExitCode, Failure> {
     let scenario = scenario::load(&args.target, &scenario::with_seed(&args.sets, args.seed))?;
+    report_disagreement(&scenario, args.threads, args.json)?;
+
     validated_metrics(args, &scenario)?;
     let metrics = rule_change_metrics(&scenario, &args.metrics)?;
     let out = output_folder(args, &scenario, "rules")?;

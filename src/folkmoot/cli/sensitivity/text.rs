@@ -139,6 +139,10 @@ fn outcome_table(answer: &Sensitivity, finding: &Dependence) -> String {
 fn noise_note(finding: &Dependence) -> String {
     let share = |measure| {
         let estimate = finding.of(None, measure)?;
+        // With few runs, the estimate can exceed the whole.
+        if estimate.value >= 1.0 {
+            return Some("nearly all".to_owned());
+        }
         Some(value(Unit::Share, estimate.value) + " %" + &interval_text(Unit::Share, estimate))
     };
     let (Some(runs), Some(means)) = (share(Measure::DiceShare), share(Measure::NoiseShare)) else {

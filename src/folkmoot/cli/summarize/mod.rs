@@ -4,7 +4,9 @@ mod text;
 
 use super::{Failure, Output, messages, result_folders};
 use crate::export::answers;
+use crate::export::survey::SweepContext;
 use crate::folder::{CONTRASTS, SETTINGS, SUMMARY};
+use crate::report::stored_sweep::stored_context;
 use crate::report::summary::{SummaryReport, summarize_metrics};
 use crate::tables::{Question, Settings};
 use std::path::PathBuf;
@@ -89,14 +91,15 @@ pub(crate) struct Args {
 
 /// Prints what [`analyse`] gives, and fails as that does.
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
-    messages::print(&analyse(args)?)
+    messages::print(&analyse(args, None)?)
 }
 
-/// Summarises the results, writes the tables into their folder, and returns the output.
+/// Summarises the results, writes the tables into their folder, and returns the output. A sweep passes
+/// its context, which is otherwise read from the folder.
 ///
 /// # Errors
 /// When it is no finished result folder, or an axis or a metric is not there.
-pub(crate) fn analyse(args: &Args) -> Result<String, Failure> {
+pub(crate) fn analyse(args: &Args, context: Option<SweepContext>) -> Result<String, Failure> {
     let zone = parse_indifference_zone(&args.zone)?;
     let tables = result_folders::open_tables(&args.folder, &args.worlds)?;
     let report = SummaryReport::new(&tables, &args.metrics, &args.by, &args.baseline, zone)?;
@@ -125,7 +128,9 @@ pub(crate) fn analyse(args: &Args) -> Result<String, Failure> {
             false,
         );
     }
-    Ok(Output::new(args.json, || text::render(&report), || &report).text)
+
+    let context = || context.unwrap_or_else(|| stored_context(&args.folder, &tables));
+    Ok(Output::new(args.json, || text::render(&report, context()), || &report).text)
 }
 
 fn parse_indifference_zone(text: &str) -> Result<f64, Failure> {

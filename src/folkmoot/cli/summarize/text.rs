@@ -3,25 +3,36 @@
 use crate::cli::number_format::{
     aligned_table, more_line, n_listed, prefixed, standing_mark, unit_suffix, value, with_unit,
 };
-use crate::export::survey::shown_settings;
+use crate::cli::reports::sweep_findings::{render_conditions, render_effect};
+use crate::export::survey::{Response, SweepContext, shown_settings};
 use crate::metrics::Unit;
 use crate::report::SummaryReport;
-use crate::report::evidence::{finding_lines, has_replicates, interval_text, is_testable};
+use crate::report::evidence::{has_replicates, interval_text, is_testable};
+use crate::report::stored_sweep::survey_of;
 use crate::stats::RankedSetting;
 use crate::story::words::list;
 use crate::tables::{Answer, Measure, Over};
 use folkmoot_base::format;
 
 /// Renders the report.
-pub(crate) fn render(report: &SummaryReport) -> String {
-    let one = |answer: &Answer| {
-        finding_lines(&report.metric_evidence(answer)) + &regret_note(report, answer)
+pub(crate) fn render(report: &SummaryReport, context: SweepContext) -> String {
+    let response = |it: &Answer| {
+        Response::new(report.tables.metrics[it.metric].clone(), it.sights.clone(), &context)
     };
-    let mut text = if report.settings.along.is_empty() {
-        report.answers.iter().map(one).collect()
+    let metrics = report.answers.iter().map(response).collect();
+    let survey = survey_of(report.tables, &report.settings, metrics, context).for_readers();
+
+    let mut text = String::new();
+    if report.settings.along.is_empty() {
+        for (answer, seen) in report.answers.iter().zip(&survey.metrics) {
+            text += &render_effect(&survey, seen, &report.metric_evidence(answer));
+            text += &regret_note(report, answer);
+        }
     } else {
-        confounding_note(report)
-    };
+        text += &confounding_note(report);
+    }
+    text += &render_conditions(&survey);
+
     text += &format!("\n{}\n", describe_runs(report));
     if report
         .answers
@@ -140,7 +151,7 @@ fn setting_rows(report: &SummaryReport, answer: &Answer) -> Vec<Vec<String>> {
     let has_best = n > 1 && several && !answer.near.is_empty();
     let differs = n > 1 && (several || report.has_chosen_baseline);
     let mut header: Vec<String> =
-        report.settings.by.iter().map(|&axis| report.tables.axes[axis].short.clone()).collect();
+        report.settings.by.iter().map(|&axis| report.tables.axes[axis].name.clone()).collect();
     let names: &[&str] = if several {
         &["n", "mean", "by", "sd", "5 %", "25 %", "median", "75 %", "95 %"]
     } else {

@@ -17,7 +17,7 @@ const LARGE_SUMMARY: u64 = 10_000_000;
 /// Renders the plan and its estimate.
 pub(crate) fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
     let header =
-        std::iter::once("point".to_owned()).chain(plan.axes.iter().map(|axis| axis.short.clone()));
+        std::iter::once("point".to_owned()).chain(plan.axes.iter().map(|axis| axis.name.clone()));
     let listed = plan
         .points
         .iter()
@@ -37,6 +37,12 @@ pub(crate) fn render(plan: &Plan, threads: usize, probe: &Probe) -> String {
         "\n{}: {points} points, {at_most}{most} replicates each, {at_most}{runs} runs\n",
         describe_design(plan)
     );
+    if probe.dispute_runs > 0 {
+        text += &format!(
+            "and {at_most}{} runs that stage disputes; the time includes them\n",
+            format::count(probe.dispute_runs)
+        );
+    }
     if let n @ 1.. = plan.n_too_large() {
         text += &format!(
             "{n} of the points exceed the size limit of a run: their rows will have the status `too_large`\n"

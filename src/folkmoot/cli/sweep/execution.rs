@@ -4,25 +4,24 @@
 //!   walks or blocks      what outcomes depend on          as `folkmoot sensitivity DIR`
 //!   `cases`              where they happen                as `folkmoot discover DIR --where CASES`
 //!   `baseline`           what differs from it             as `folkmoot summarize DIR`
-//!   none of these        which settings are best          the tables of the sweep itself
+//!   none of these        what the levers do               the tables of the sweep itself
 //! ```
 
-use super::text;
-use crate::cli::trace_text::wrapped;
+use super::notices;
+use super::text::SweepScreen;
 use crate::cli::{
     Failure, Output, default_args, discover, messages, plot, plot_option, run_options, sensitivity,
     summarize,
 };
 use crate::experiment::sweep::{SweepRequest, SweepResults};
-use crate::export::survey::SAMPLED;
+use crate::export::Plots;
+use crate::export::survey::{SAMPLED, Survey};
 use crate::export::sweep::SweepSummary;
-use crate::export::{Plots, RuleSetSummary};
 use crate::folder::{Kind, Mode};
 use crate::metrics::Unit;
 use crate::plan::Plan;
+use crate::report::trade_off::reported_power;
 use crate::report::{SweepReport, discovery::condition::Condition};
-use crate::text::visible;
-use folkmoot_study::experiment::idle_axes::describe_idle_axes;
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -63,15 +62,14 @@ pub(crate) fn execute(
     again: &str,
 ) -> Result<ExitCode, Failure> {
     ensure_series(request.plan, request.how.raw)?;
+    notices::report_caveats(request.plan, !json && request.shard.is_none())?;
+
     let hint = run_options::resume_hint(request.how.mode == Mode::Force);
     let (mut finished, already) = run_options::run_sweep(request, &hint)?;
     // A shard has no summary; `merge` reports it.
-    let text = finished
-        .told
-        .as_ref()
-        .map(|summary| analyse(request.plan, summary, &finished, request.how.out, again));
+    let text = finished.told.as_ref().map(|summary| analyse(request, summary, &finished, again));
     let text = text.transpose()?.unwrap_or_default();
-    report_idle_axes(request, &finished, json)?;
+    notices::report_doubts(request, &finished, json)?;
     let model = request
         .parts
         .map_or_else(|| request.plan.model_version.clone(), |parts| parts.manifest().model_label());
@@ -84,38 +82,22 @@ pub(crate) fn execute(
     Ok(code)
 }
 
-/// Names the axes that changed no result: above the report, or beside JSON as a warning.
-pub(crate) fn report_idle_axes(
-    request: &SweepRequest,
-    finished: &SweepResults,
-    json: bool,
-) -> Result<(), Failure> {
-    let Some(summary) = &finished.told else { return Ok(()) };
-    let Some(text) = describe_idle_axes(request.plan, summary, &request.how, &run_options::STOP)
-    else {
-        return Ok(());
-    };
-
-    if json {
-        messages::say(&format!("warning: {}", visible(&text)));
-    } else {
-        messages::print(&(wrapped(&visible(&text), "") + "\n"))?;
-    }
-    Ok(())
-}
-
 /// Runs the analyses, writes their tables and plots into the folder, and returns the text.
 ///
 /// # Errors
 /// When the tables cannot be read. An analysis that does not apply to these runs only gives a
 /// warning.
 fn analyse(
-    plan: &Plan,
+    request: &SweepRequest,
     summary: &SweepSummary,
     finished: &SweepResults,
-    folder: &Path,
     again: &str,
 ) -> Result<String, Failure> {
+    let plan = request.plan;
+    let folder = request.how.out;
+    let survey = &Survey::of_sweep(plan, summary, again, finished.runs).for_readers();
+    let context = || Some(survey.context.clone());
+
     let asked = &plan.asked;
     let mut answers = Vec::new();
     if asked.depends {
@@ -125,8 +107,9 @@ fn analyse(
         answers.push(discover::analyse(&default_args([format!("--where={cases}")], folder)));
     }
     if !asked.baseline.is_empty() {
-        answers.push(summarize::analyse(&default_args(["--force"], folder)));
+        answers.push(summarize::analyse(&default_args(["--force"], folder), context()));
     }
+
     let picture = match summary.settings.len() {
         1 if !asked.depends => Some(Kind::Intervals),
         n if n > SAMPLED => Some(Kind::Multiples),
@@ -134,8 +117,10 @@ fn analyse(
     };
     let over_time =
         (!plan.dated.is_empty() && summary.settings.len() <= MAX_PANELS).then_some(Kind::Time);
-    let reports = |id: &&str| plan.column(id).is_some_and(|column| plan.reported.contains(&column));
-    let has_front = [RuleSetSummary::BALANCE, RuleSetSummary::THROUGHPUT].iter().all(reports);
+    let ids: Vec<&str> = survey.metrics.iter().map(|seen| seen.measure.id.as_str()).collect();
+    let power = survey.metrics.iter().find(|seen| reported_power(&ids) == Some(&seen.measure.id));
+    let has_front =
+        power.is_some_and(|seen| seen.sights.iter().any(|sight| sight.summary.is_some()));
     let front =
         (has_front && (2..=SAMPLED).contains(&summary.settings.len())).then_some(Kind::Front);
     for kind in picture
@@ -144,15 +129,24 @@ fn analyse(
         .chain(over_time)
         .filter(|_| plot_option::chosen_plots() != Plots::None)
     {
-        plot::run(&default_args(["--kind", kind.word()], folder))
+        plot::draw_folder(&default_args(["--kind", kind.word()], folder), context())
             .map(drop)
             .or_else(warn_if_invalid_input)?;
     }
+
     let mut texts = Vec::new();
     for answer in answers {
         answer.map(|text| texts.push(text)).or_else(warn_if_invalid_input)?;
     }
-    Ok(text::render(plan, summary, finished, &texts, again))
+    Ok(SweepScreen {
+        plan,
+        summary,
+        finished,
+        survey,
+        answers: texts,
+        notes: notices::notes(request),
+    }
+    .render(again))
 }
 
 /// Turns invalid input into a warning, because the sweep itself is complete. Other failures are

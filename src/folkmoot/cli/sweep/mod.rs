@@ -44,6 +44,7 @@
 mod dry_run;
 pub(crate) mod execution;
 mod forward;
+pub(crate) mod notices;
 mod shard;
 mod slurm;
 mod text;
@@ -81,7 +82,7 @@ the file, the forms of an axis and the designs.
 The report depends on the experiment. A Morris or Saltelli design reports what each metric depends
 on, like `folkmoot sensitivity`. `cases = \"drained_share > 15%\"` reports where that condition holds,
 like `discover`. `baseline = { window = \"72 hours\" }` reports differences from that setting, like
-`summarize`. Otherwise the report names the best setting.
+`summarize`. Otherwise the report says how far each metric moves, and under which settings.
 
 The result folder contains points.csv, runs.csv (a row per run), summary.csv (a row per point and
 metric), columns.csv, a plot over the levers, and copies of the experiment and scenario that
@@ -97,9 +98,9 @@ complete, --resume repeats the runs that timed out.
 With --json: {experiment, scenario, seed, model_version, runs, runs_failed, value_unit,
   points: [{point, axes: {path: value}, metrics: {id: {n, mean, sd, low, high, method}}}]};
   with --dry-run
-  {experiment, points, runs, seconds, longer, bytes, summary_bytes}, where `longer` means that a
-  pilot run did not finish in two seconds, so the time is a lower bound; or {error: {place, found,
-  expected, hint}}.
+  {experiment, points, runs, seconds, longer, bytes, summary_bytes, dispute_runs}, where `longer`
+  means that a pilot run did not finish in two seconds, so the time is a lower bound; or
+  {error: {place, found, expected, hint}}.
 
 On a cluster, use --shard or --slurm, then `folkmoot merge`; see `folkmoot sweep --help`.";
 
@@ -153,6 +154,9 @@ pub(crate) struct Args {
     /// Random seed [default: from the experiment, otherwise from the scenario]
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
+    /// Take the attack out of every design point
+    #[arg(long)]
+    honest: bool,
     /// Result folder [default: output/EXPERIMENT]
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
@@ -181,11 +185,14 @@ pub(crate) struct Args {
 /// What is wrong with the experiment, its scenario, a point, the folder or the machine.
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let clock = Stopwatch::start();
-    let plan =
-        Plan::load(&args.experiment, Overrides { seed: args.seed, replicates: args.replicates })?;
+    let load = if args.honest { Plan::load_honest } else { Plan::load };
+    let plan = load(&args.experiment, Overrides { seed: args.seed, replicates: args.replicates })?;
     let loading_time = clock.elapsed();
     super::scenario::warn(&plan.warnings);
     execution::check_cases(&plan, &args.experiment)?;
+    if args.dry_run || args.slurm.is_some() {
+        notices::report_caveats(&plan, false)?;
+    }
 
     if args.dry_run {
         let threads = run_options::thread_count(args.running.threads);
@@ -221,7 +228,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         sweep::refuse_other_numbers(&whole, shard)?;
     }
     let out = args.shard.map_or(whole.clone(), |shard| whole.join(SHARDS).join(shard.folder()));
-    let command = Line::sweep(&file_name(&args.experiment), args.seed, args.replicates).0;
+    let command = Line::sweep(&file_name(&args.experiment), args.seed, args.replicates)
+        .flag("--honest", args.honest)
+        .0;
     let how = args.running.how(&command, &out);
     // A part that was lost is run again by the same line.
     let mode =
@@ -233,6 +242,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         how: RunOptions { mode, ..how },
     };
     let again = Line::sweep(&args.experiment.to_string_lossy(), args.seed, args.replicates)
+        .flag("--honest", args.honest)
         .out(args.out.as_deref())
         .0;
     execution::execute(&request, args.json, &again)

@@ -1,93 +1,76 @@
 //! Text output of `sweep`: the finding for each reported metric, then a row per setting.
 
-use crate::cli::number_format::{
-    aligned_table, more_line, n_listed, standing_mark, value, with_unit,
-};
-use crate::cli::trace_text::{wrapped, wrapped_after};
+use crate::cli::number_format::{aligned_table, more_line, n_listed, with_unit};
+use crate::cli::reports::sweep_findings::{render_conditions, render_effect, render_paragraph};
 use crate::experiment::sweep::SweepResults;
 use crate::export::brief::alerts::describe_suppositions;
-use crate::export::survey::shown_settings;
+use crate::export::survey::{Response, Survey};
 use crate::export::sweep::SweepSummary;
 use crate::folder::Statistics;
-use crate::metrics::{Better, Column, Unit, name};
-use crate::plan::{Plan, Point};
-use crate::report::evidence::{Evidence, finding_lines, is_testable};
-use crate::stats::RankedSetting;
-use crate::tables::Measure;
-use crate::text::visible;
+use crate::plan::Plan;
+use crate::report::evidence::{Evidence, interval_text};
+use crate::text::{visible, width};
 use folkmoot_base::format::{self, count_of};
-use folkmoot_study::experiment::finding::attack_clause;
 use std::collections::BTreeSet;
 
-/// Renders the requested analyses, or else a finding per metric; then the design, and the table
-/// unless an analysis has its own.
-pub(crate) fn render(
-    plan: &Plan,
-    swept: &SweepSummary,
-    finished: &SweepResults,
-    answers: &[String],
-    again: &str,
-) -> String {
-    let is_plain = answers.is_empty();
-    let question = wrapped(&visible(&plan.question), "");
-    let answer =
-        if is_plain { question + "\n" + &render_findings(plan, swept) } else { answers.join("\n") };
-    let mut text =
-        answer + &render_alerts(plan, swept) + "\n" + &describe_runs(plan, swept, finished);
-    if is_plain || !plan.asked.depends && plan.asked.baseline.is_empty() {
-        text += &format!("\n{}", settings_table(plan, swept));
+/// A heading is broken into lines no wider than its column, or than this.
+const MIN_HEADING_WIDTH: usize = 12;
+
+/// A finished sweep, with all that its screen tells.
+pub(super) struct SweepScreen<'a> {
+    pub plan: &'a Plan,
+    pub summary: &'a SweepSummary,
+    pub finished: &'a SweepResults,
+    pub survey: &'a Survey,
+    /// The texts of the analyses that the experiment asks for.
+    pub answers: Vec<String>,
+    /// Sentences that explain the findings.
+    pub notes: Vec<String>,
+}
+
+impl SweepScreen<'_> {
+    /// Renders the requested analyses, or else a finding per metric; then the table unless an analysis has its own,
+    /// and the design.
+    pub(super) fn render(&self, again: &str) -> String {
+        let SweepScreen { plan, survey, answers, .. } = self;
+        let mut text = if answers.is_empty() { self.render_findings() } else { answers.join("\n") };
+
+        // The differences from a baseline come with both.
+        if answers.is_empty() || plan.asked.baseline.is_empty() {
+            text += &render_conditions(survey);
+            if answers.is_empty() || !plan.asked.depends {
+                text += &format!("\n{}", settings_table(survey));
+            }
+        }
+
+        let mut notes = vec![survey.describe_disputes()];
+        notes.extend(self.notes.clone());
+        notes.extend(describe_suppositions(&[&plan.base], &[]));
+        text += &format!(
+            "\n{}{}",
+            render_paragraph(&notes),
+            describe_runs(plan, self.summary, self.finished)
+        );
+        text + &format!("All points and metrics are in summary.csv.\nTo reproduce: {again}\n")
     }
-    if is_plain
-        && has_testable_metric(swept)
-        && reported_columns(plan).any(|column| column.better != Better::Neither)
-    {
-        text += "\n* best mean; ~ not significantly worse. Unmarked settings are worse than the best (95 % simultaneous \
-             confidence).\n";
+
+    fn render_findings(&self) -> String {
+        let SweepScreen { plan, summary, survey, .. } = *self;
+        let levers: Vec<&str> =
+            plan.levers().into_iter().map(|axis| plan.axes[axis].name.as_str()).collect();
+        let settings = &summary.settings.cells;
+
+        let mut text = render_paragraph(std::slice::from_ref(&plan.question)) + "\n";
+        for seen in survey.metrics_by_effect() {
+            let Some(column) = plan.column(&seen.measure.id) else { continue };
+            let runs: Vec<[usize; 2]> =
+                (0..settings.len()).map(|setting| run_counts(summary, setting, column)).collect();
+            let evidence =
+                Evidence { name: &seen.label, runs: &runs, levers: levers.clone(), settings };
+            text += &render_effect(survey, seen, &evidence);
+        }
+        text
     }
-    text + &format!("\nAll points and metrics are in summary.csv.\nTo reproduce: {again}\n")
-}
-
-/// Says at how many points the money runs out or quorums are missed, and who attacks.
-fn render_alerts(plan: &Plan, swept: &SweepSummary) -> String {
-    let attack = attack_clause(&[&plan.base]).map(|attack| {
-        format!("The runs include an attack, in which {attack}, unless a setting changes that.")
-    });
-
-    let mut sentences: Vec<String> = attack.into_iter().collect();
-    sentences.extend(swept.describe_failures(plan));
-    sentences.extend(describe_suppositions(&[&plan.base], &[]));
-    if sentences.is_empty() { String::new() } else { wrapped(&visible(&sentences.join(" ")), "") }
-}
-
-fn reported_columns(plan: &Plan) -> impl Iterator<Item = &Column> {
-    plan.reported.iter().map(|&place| &plan.columns[place])
-}
-
-/// Whether differences between settings can be tested for any metric.
-fn has_testable_metric(swept: &SweepSummary) -> bool {
-    swept.sights.iter().any(|sights| is_testable(sights))
-}
-
-/// One sentence for each reported metric, and any warning.
-fn render_findings(plan: &Plan, swept: &SweepSummary) -> String {
-    let levers: Vec<&str> =
-        plan.levers().into_iter().map(|axis| plan.axes[axis].short.as_str()).collect();
-    let settings = &swept.settings.cells;
-    let one = |(&column, sights): (&usize, &Vec<RankedSetting>)| {
-        let runs: Vec<[usize; 2]> =
-            (0..settings.len()).map(|setting| run_counts(swept, setting, column)).collect();
-        let measure =
-            &Measure { id: name(&plan.columns[column].id), ..Measure::from(&plan.columns[column]) };
-        finding_lines(&Evidence { measure, sights, runs: &runs, levers: levers.clone(), settings })
-    };
-    plan.reported
-        .iter()
-        .zip(&swept.sights)
-        .map(one)
-        .collect::<String>()
-        .lines()
-        .map(|line| wrapped_after("", line, "  "))
-        .collect()
 }
 
 /// Runs of a setting: those with a value in a column, and those with one in any, which are all that
@@ -122,14 +105,10 @@ fn describe_runs(plan: &Plan, swept: &SweepSummary, finished: &SweepResults) -> 
             swept.settings.over.word()
         );
     }
-    text += "\n";
-    if plan.value_unit().is_some()
-        && reported_columns(plan).any(|column| column.unit == Unit::MeritPerMonth)
-    {
-        text += &format!("{}\n", plan.base.describe_value_unit());
-    }
+    text = render_paragraph(&[text]);
+
     if finished.runs.failed() > 0 {
-        text += &format!("{} runs failed and are not counted below.\n", finished.runs.failed());
+        text += &format!("{} runs failed and are not counted.\n", finished.runs.failed());
     }
     if let n @ 1.. = finished.not_reached {
         text += &format!(
@@ -139,40 +118,65 @@ fn describe_runs(plan: &Plan, swept: &SweepSummary, finished: &SweepResults) -> 
     text
 }
 
-/// A row per setting of the levers, a column per reported metric.
-fn settings_table(plan: &Plan, swept: &SweepSummary) -> String {
-    let columns: Vec<&Column> = reported_columns(plan).collect();
-    let marked = has_testable_metric(swept);
-    let names = plan.levers().into_iter().map(|axis| plan.axes[axis].short.clone());
-    let header = names.chain(columns.iter().map(|column| name(&column.id)));
-    let mut rows: Vec<Vec<String>> = vec![header.collect()];
-    let n = n_listed(swept.settings.len());
-    for (setting, values) in shown_settings(&swept.settings.cells[..n]).into_iter().enumerate() {
-        let sights = swept
-            .sights
-            .iter()
-            .zip(&columns)
-            .map(|(sights, column)| mean_cell(&sights[setting], column.unit, marked));
-        rows.push(values.into_iter().chain(sights).collect());
+/// Renders a row per setting of the levers, and a column per reported metric.
+fn settings_table(survey: &Survey) -> String {
+    let n = n_listed(survey.settings.len());
+    let mut rows = survey.settings[..n].to_vec();
+    for (setting, row) in rows.iter_mut().enumerate() {
+        row.extend(survey.metrics.iter().map(|seen| mean_cell(seen, setting)));
     }
-    aligned_table(rows) + &more_line(swept.settings.len(), n, "more settings in summary.csv")
+
+    let names =
+        survey.levers.iter().map(|it| &it.name).chain(survey.metrics.iter().map(|it| &it.label));
+    let mut headings = Vec::new();
+    for (column, name) in names.enumerate() {
+        let widest = rows.iter().map(|row| width(&row[column])).fold(MIN_HEADING_WIDTH, usize::max);
+        headings.push(heading_lines(&visible(name), widest));
+    }
+
+    // The last lines of all headings stand side by side.
+    let height = headings.iter().map(Vec::len).max().unwrap_or(0);
+    for _ in 0..height {
+        rows.insert(0, headings.iter_mut().map(|lines| lines.pop().unwrap_or_default()).collect());
+    }
+
+    let mut below = more_line(survey.settings.len(), n, "more settings in summary.csv");
+    if let Some(present) = survey.present.filter(|at| *at < n) {
+        rows[height + present].push("<".to_owned());
+        below += &format!(
+            "< The rules {}, with the values of any `set`.\n",
+            survey.context.present_word
+        );
+    }
+    aligned_table(rows) + &below
 }
 
-fn mean_cell(sight: &RankedSetting, unit: Unit, marked: bool) -> String {
-    let Some(summary) = sight.summary else { return "no value".to_owned() };
-    let mark = if marked { standing_mark(sight) } else { "" };
-    let interval = summary.interval.map(|interval| {
-        format!(" ({} to {})", value(unit, interval.low), value(unit, interval.high))
-    });
-    format!("{}{}{mark}", with_unit(unit, summary.mean), interval.unwrap_or_default())
+fn heading_lines(name: &str, widest: usize) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in name.split(' ') {
+        match lines.last_mut() {
+            Some(line) if width(line) + 1 + width(word) <= widest && !word.starts_with('(') => {
+                *line += &format!(" {word}")
+            }
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines
 }
 
-/// How many settings of how many levers there are, and of how many worlds.
+fn mean_cell(seen: &Response, setting: usize) -> String {
+    let Some(summary) = seen.sights[setting].summary else { return "no value".to_owned() };
+    with_unit(seen.measure.unit, summary.mean) + &interval_text(seen.measure.unit, summary.interval)
+}
+
+/// Says how many distinct settings of how many levers there are, and how many worlds.
 pub(crate) fn describe_design(plan: &Plan) -> String {
-    let distinct =
-        |of: fn(&Point) -> usize| plan.points.iter().map(of).collect::<BTreeSet<usize>>().len();
-    let settings = count_of(distinct(|point| point.lever), "setting");
-    let n_worlds = distinct(|point| point.world);
-    let worlds = if n_worlds > 1 { format!(" in {n_worlds} worlds") } else { String::new() };
-    format!("{settings} of {}{worlds}", count_of(plan.levers().len(), "lever"))
+    let n_levers = plan.levers().len();
+    let settings: BTreeSet<&[String]> =
+        plan.points.iter().map(|point| &point.values[..n_levers]).collect();
+    let worlds: BTreeSet<usize> = plan.points.iter().map(|point| point.world).collect();
+
+    let worlds =
+        if worlds.len() > 1 { format!(" in {} worlds", worlds.len()) } else { String::new() };
+    format!("{} of {}{worlds}", count_of(settings.len(), "setting"), count_of(n_levers, "lever"))
 }

@@ -267,7 +267,10 @@ impl Findings {
         } else if any(|it| it.verdict() == Some(Verdict::Depends)) {
             ("No difference is sure", "Each side is ahead under some assumptions.")
         } else if any(|it| it.size() > 1.0 && !it.is_significant) {
-            ("No clear difference shows", "What differs could be chance.")
+            (
+                "No clear difference shows in how the work goes",
+                "What differs there could be chance.",
+            )
         } else if self.is_about_ordinary_years() {
             (SAME_IN_ORDINARY_YEARS, "")
         } else {

@@ -15,6 +15,7 @@ mod span;
 mod tipping_points;
 mod verdict;
 
+pub(crate) use crate::quantity::Threshold;
 pub(crate) use crate::stated_ranges::is_below;
 #[doc(hidden)]
 pub use assumptions::{ListedRange, Ranges};
@@ -22,7 +23,7 @@ pub use assumptions::{ListedRange, Ranges};
 pub use questions::question_about;
 pub use verdict::{Cause, FirstQuestion, Robustness, SecondHalf, Verdict};
 
-use crate::comparison::{COST_THRESHOLDS, Criterion, LEVEL};
+use crate::comparison::LEVEL;
 use crate::facts::{Counter, KnownFacts};
 use crate::plan::cube::{Source, latin_hypercube};
 use crate::runs::variants::{Halt, Sample};
@@ -30,7 +31,7 @@ use crate::runs::{Pool, in_order};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::sensitivity::{correlations, ranks};
 use folkmoot_base::stats::{Kind, Paired, paired};
-use folkmoot_model::metrics::{LATE_VALUE_ID, OVERDUE_SHARE, REQUEST_WAIT, Unit};
+use folkmoot_model::metrics::LATE_VALUE_ID;
 use folkmoot_model::scenario::{Problems, Scenario};
 use span::Position;
 use std::ops::Range;
@@ -59,45 +60,6 @@ impl SampleSize {
 
     /// For the search for better rules, which checks many rule sets at once.
     pub(crate) const SEARCH: SampleSize = SampleSize { n_worlds: 64, n_runs: 8 };
-}
-
-/// The largest difference that is too small to count.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Threshold {
-    Absolute(f64),
-    /// 5 % of the larger mean.
-    Relative,
-}
-
-impl Threshold {
-    /// Returns that of a metric. `paid_in` is the money of the organisation.
-    pub(crate) fn of(id: &str, unit: Unit, paid_in: f64) -> Threshold {
-        let criterion = Criterion::EVERY.iter().find(|row| row.metric_id() == id);
-        let of_cost = COST_THRESHOLDS.into_iter().find(|(own, _)| *own == id);
-        if let Some((_, threshold)) = of_cost {
-            return Threshold::Absolute(threshold);
-        }
-        Threshold::Absolute(match (criterion, id, unit) {
-            (Some(Criterion::Value), ..) => return Threshold::Relative,
-            (Some(row), ..) => row.threshold(paid_in),
-            (_, "drained_share" | "net_loss_share", _) => Criterion::Taken.threshold(1.0),
-            (_, id, _) if id.starts_with("delay_median") => Criterion::Wait.threshold(0.0),
-            (_, "scope_wait_days" | REQUEST_WAIT, _) => Criterion::Wait.threshold(0.0),
-            (_, OVERDUE_SHARE, _) => Criterion::Open.threshold(0.0),
-            // These are shares of all requests, and not of the weak or the good ones alone.
-            (_, "scope_weak_passed_share" | "scope_good_refused_share", _) => 0.02,
-            (.., Unit::Share | Unit::YesNo) => 0.05,
-            _ => return Threshold::Relative,
-        })
-    }
-
-    /// Returns its size where the rule sets have these means.
-    pub(crate) fn at(self, [a, b]: [f64; 2]) -> f64 {
-        match self {
-            Threshold::Absolute(threshold) => threshold,
-            Threshold::Relative => Criterion::Value.threshold(a.abs().max(b.abs())),
-        }
-    }
 }
 
 /// A difference between two rule sets under the stated assumptions.

@@ -4,7 +4,7 @@
 
 use super::priority::Priorities;
 use crate::comparison::credit::{Evidence, Funding};
-use crate::comparison::criterion::{Criterion, EveryValue};
+use crate::quantity::criterion::{Criterion, EveryValue};
 use crate::quantity::failures::hardly_ever_has_quorum;
 use folkmoot_base::sort::StableSort;
 

@@ -21,8 +21,8 @@ mod robustness;
 mod trial_runner;
 mod trials;
 
-pub use crate::comparison::criterion::{Criterion, Means, Values};
 pub use crate::comparison::{LEVEL, NoCredit, bounds};
+pub use crate::quantity::criterion::{Criterion, Means, Values};
 pub use crate::quantity::failures::hardly_ever_has_quorum;
 pub use appendix::example_proposal::{Attempt, End};
 pub use elimination::Shortlist;

@@ -1,8 +1,8 @@
 //! What the readers of a brief care about, in order. The order decides which difference between
 //! rule sets counts first.
 
-use crate::comparison::criterion::Criterion;
 use crate::error::{Error, refusal};
+use crate::quantity::criterion::Criterion;
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::nearest_or_all;
 use serde::Serialize;

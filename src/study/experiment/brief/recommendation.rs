@@ -5,9 +5,9 @@ use super::elimination::{Shortlist, eliminate};
 use super::priority::Priorities;
 use super::trials::Trials;
 use crate::comparison::credit::{Evidence, NoCredit};
-use crate::comparison::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
 use crate::comparison::end_of_run;
 use crate::comparison::{LEVEL, bounds, significant_increase};
+use crate::quantity::criterion::{Criterion, EVERY_CRITERION, EveryValue, Means};
 use crate::quantity::failures::hardly_ever_has_quorum;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 

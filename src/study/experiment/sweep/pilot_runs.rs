@@ -1,9 +1,10 @@
 //! Estimates a sweep's duration and the size of its tables from a few pilot runs.
 
-use crate::experiment::worker_cache::worker;
+use crate::experiment::worker_cache::WorkerCache;
 use crate::final_tables::sweep;
 use crate::folder::{Statistics, columns_of_sweep};
-use crate::plan::{Plan, Point};
+use crate::plan::{Job, Plan, Point};
+use crate::rights::DisputeMetrics;
 use crate::runs::{Status, Stopwatch};
 use folkmoot_model::metrics::Column;
 use std::sync::atomic::AtomicBool;
@@ -29,12 +30,14 @@ pub struct Probe {
     pub bytes: u64,
     /// Those of `summary.csv` among them.
     pub summary_bytes: u64,
+    /// Further runs at most, which stage disputes and have no rows. The seconds include them.
+    pub dispute_runs: u64,
 }
 
 /// Points that are tried, and runs of each. The first is slower, because it finds no buffers; the
 /// summary of six has a number in every cell.
 const N_PILOT_POINTS: usize = 6;
-const RUNS_PER_POINT: u64 = 6;
+const RUNS_PER_POINT: u32 = 6;
 
 /// Nobody wants to wait longer to hear how long it takes.
 pub const ENOUGH: Duration = Duration::from_secs(2);
@@ -59,8 +62,10 @@ fn run_pilots_within(enough: Duration, plan: &Plan, threads: usize) -> Probe {
     let mut pilots = Vec::new();
     for number in (0..shown).map(|idx| idx * n / shown) {
         let mut values = Vec::new();
-        let mut worker = worker(plan, number, &stop).with_limit(Some(enough));
-        for run in (0..RUNS_PER_POINT).filter_map(|replicate| worker.run(replicate)) {
+        let mut worker = WorkerCache::new(plan, Some(enough), &stop);
+        let point = number as u32;
+        for run in (0..RUNS_PER_POINT).filter_map(|replicate| worker.run(Job { point, replicate }))
+        {
             bytes += layout.row(&run).len() as u64;
             tried += 1;
             cut = run.status == Status::TimedOut;
@@ -83,7 +88,11 @@ fn run_pilots_within(enough: Duration, plan: &Plan, threads: usize) -> Probe {
     let series = layout.n_series as u64 * (n as u64 * SERIES_ROW_BYTES + points);
     let others = points + columns_of_sweep(plan, false).len() as u64;
     let tables = runs * bytes / tried.max(1) as u64 + summary_bytes + series + others;
+
+    let n_staged =
+        |point: &Point| DisputeMetrics::new(&point.scenario, plan.ids(), &stop).n_runs() as u64;
     Probe {
+        dispute_runs: plan.replicates.most() * plan.points.iter().map(n_staged).sum::<u64>(),
         runs,
         tried,
         cut,

@@ -7,7 +7,6 @@
 //!   series.csv   a row per date, metric and point, where the experiment asks for it
 //! ```
 
-mod notices;
 mod plot_data;
 mod series;
 mod summaries;
@@ -123,7 +122,7 @@ pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<Swee
     #[cfg(feature = "plots")]
     let undrawn = crate::plots::draw::write_levers(
         folder,
-        &crate::plots::survey::Survey::of_sweep(plan, &told, command, rows.counts()),
+        &crate::plots::survey::Survey::of_sweep(plan, &told, command, rows.counts()).for_readers(),
         plots,
     )
     .err();

@@ -96,7 +96,7 @@ pub(crate) fn draw(picture: &Picture) -> Result<String, Error> {
     match &picture.drawn {
         Chart::Power(sets) => scenario_page::draw(&head(), power::side_by_side(sets)),
         Chart::PowerAndThroughput(sets) => {
-            let mut page = power_and_throughput::page(sets);
+            let mut page = power_and_throughput::page(sets, None);
             if !picture.title.is_empty() {
                 page.finding = Some(picture.title.clone());
             }

@@ -19,7 +19,7 @@ use folkmoot_base::text::capital;
 use std::f64::consts::LN_2;
 
 /// The widest name of a rule set and of a group, and the height of a line of a label.
-const MAX_NAME_WIDTHS: [f64; 2] = [160.0, 110.0];
+const MAX_NAME_WIDTHS: [f64; 2] = [200.0, 110.0];
 const LINE_HEIGHT: f64 = 13.0;
 
 /// The most points for which both axes are linear and include 0. More points need the room.
@@ -37,8 +37,9 @@ struct Point<'s> {
     at: Estimate,
 }
 
-/// Returns the page. Rule sets that lack a value are named in the caption.
-pub(crate) fn page(sets: &[RuleSetSummary]) -> Page<'_> {
+/// Returns the page. Rule sets that lack a value are named in the caption. `index` is the label of useful work, if
+/// that is an index.
+pub(crate) fn page<'s>(sets: &'s [RuleSetSummary], index: Option<&'s str>) -> Page<'s> {
     let n_with = |id: &str| sets.iter().filter(|set| set.metrics.contains_key(id)).count();
     let is_formal = n_with(RuleSetSummary::BALANCE) >= n_with(DECISIVE).min(2);
     let (id, up) = if is_formal {
@@ -91,7 +92,10 @@ pub(crate) fn page(sets: &[RuleSetSummary]) -> Page<'_> {
             );
             let cut =
                 if value_range(&points).low > 0.0 { "; the axis does not start at 0" } else { "" };
-            let across = &format!("Useful work a month (more is better{cut})");
+            let across = &match index {
+                Some(label) => format!("{}: more is better{cut}", capital(label)),
+                None => format!("Useful work a month (more is better{cut})"),
+            };
             canvas.text(
                 across,
                 (f64::midpoint(frame.left, frame.right), frame.bottom + 24.0),

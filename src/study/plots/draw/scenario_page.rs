@@ -26,8 +26,9 @@ const LEGEND_HEIGHT: f64 = 26.0;
 
 /// The least part of its height that a panel keeps on a full page.
 const MIN_PANEL_SCALE: f64 = 0.62;
-/// The most lines of the title and of the question.
-const MAX_HEADING_LINES: usize = 3;
+/// The most lines of the title, and of the question with any alerts.
+const MAX_TITLE_LINES: usize = 3;
+const MAX_QUESTION_LINES: usize = 5;
 
 /// A picture: what it says of itself, and what stands on it.
 pub(crate) struct Page<'s> {
@@ -59,8 +60,8 @@ pub(crate) fn draw(head: &Head, page: Page) -> Result<String, Error> {
         Some(finding) => (finding, format!("{about}. {}", head.question)),
         None => (about, head.question.clone()),
     };
-    let name = truncated(wrap_text(&title, width - HEAD.size, HEAD));
-    let question = truncated(wrap_text(&question, width, QUESTION));
+    let name = truncated(wrap_text(&title, width - HEAD.size, HEAD), MAX_TITLE_LINES);
+    let question = truncated(wrap_text(&question, width, QUESTION), MAX_QUESTION_LINES);
     let caption = wrap_text(&format!("{} {notes}", head.basis), width, NOTE);
     let under_name = MARGIN - 8.0 + height_of(&name, HEAD) + 2.0;
     let key_top = under_name + height_of(&question, QUESTION) + 12.0;
@@ -92,10 +93,10 @@ fn shrunk(heights: &[f64], total: f64) -> Vec<f64> {
     heights.iter().map(|height| height - cut * flexible(height)).collect()
 }
 
-fn truncated(mut lines: Vec<String>) -> Vec<String> {
-    if lines.len() > MAX_HEADING_LINES {
-        lines.truncate(MAX_HEADING_LINES);
-        lines[MAX_HEADING_LINES - 1].push('\u{2026}');
+fn truncated(mut lines: Vec<String>, most: usize) -> Vec<String> {
+    if lines.len() > most {
+        lines.truncate(most);
+        lines[most - 1].push('\u{2026}');
     }
     lines
 }

@@ -39,12 +39,12 @@ fn columns(rights: &Rights) -> Vec<SideColumn<'_>> {
     let sides = rights.sides.iter().filter(|it| it.side.role != SideRole::Lead);
     let stops = sides.map(|power| SideColumn {
         power,
-        what: "can stop, of spending",
+        what: "spending they can stop",
         shares: |it| [it.stop_share, it.stop_share_full_turnout],
     });
     let leaves = rights.side(SideRole::Funders).map(|power| SideColumn {
         power,
-        what: "can withdraw, of money",
+        what: "money they can withdraw",
         shares: |it| [it.leave_share, None],
     });
 

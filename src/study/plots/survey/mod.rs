@@ -1,14 +1,19 @@
 //! The data for sweep plots: metrics by lever setting, from a sweep that was just run or read from
 //! its tables.
 
+mod context;
+mod effect;
+mod for_readers;
 mod lever;
 
+#[doc(hidden)]
+pub use context::SweepContext;
 pub use lever::Lever;
 
 use super::{Head, RuleSetSummary};
 use crate::folder::{Date, Kind};
-use crate::tables::{Measure, Over, Standing};
-use folkmoot_base::format::list;
+use crate::tables::{Measure, Over, Settings, Standing};
+use folkmoot_base::format::{self, list};
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{RankedSetting, Summary};
 use folkmoot_model::scenario::{NONE, UNCHANGED, all_shown};
@@ -32,6 +37,12 @@ pub struct Response {
     pub courses: Vec<Vec<Date>>,
     /// How it goes along each axis, for settings that are too many to show one by one.
     pub trends: Vec<Trend>,
+    /// What readers call it.
+    #[doc(hidden)]
+    pub label: String,
+    /// The largest difference that is too small to count.
+    #[doc(hidden)]
+    pub threshold: f64,
 }
 
 /// A metric along one axis, whatever the others are.
@@ -56,6 +67,9 @@ pub struct Front {
     pub more: [bool; 2],
     /// One per setting.
     pub places: Vec<Standing>,
+    /// Whether a plot may call a setting better. What a side can stop is better neither high nor low.
+    #[doc(hidden)]
+    pub is_ranked: bool,
 }
 
 /// What settings do to metrics.
@@ -83,9 +97,41 @@ pub struct Survey {
     pub rule_sets: Vec<RuleSetSummary>,
     /// The setting that the scenario has without the experiment, if that is known.
     pub present: Option<usize>,
+    #[doc(hidden)]
+    pub context: SweepContext,
+    /// The values that stand for a part that was taken out, such as `no review`.
+    #[doc(hidden)]
+    pub absences: Vec<String>,
 }
 
 impl Survey {
+    /// Returns the means of some settings, without a heading. `axes` have the path and the name of each lever.
+    #[doc(hidden)]
+    pub fn new(
+        axes: &[[&str; 2]],
+        settings: &Settings,
+        metrics: Vec<Response>,
+        context: SweepContext,
+    ) -> Survey {
+        let lever =
+            |(place, [_, name]): (usize, &[&str; 2])| Lever::of(name, &settings.values(place));
+        let paths: Vec<&str> = axes.iter().map(|[path, _]| *path).collect();
+        Survey {
+            head: Head::default(),
+            over: settings.over,
+            drawn: metrics.len(),
+            levers: axes.iter().enumerate().map(lever).collect(),
+            settings: shown_settings(&settings.cells),
+            metrics,
+            front: None,
+            timelines: Vec::new(),
+            rule_sets: Vec::new(),
+            present: settings.cells.iter().position(|cells| context.is_present(&paths, cells)),
+            context,
+            absences: Vec::new(),
+        }
+    }
+
     /// Returns the kinds of plot that show the mean of each setting, the most suitable for this
     /// design first.
     pub fn kinds_of_means(&self) -> [Kind; 4] {
@@ -99,23 +145,25 @@ impl Survey {
 
     /// A setting in words: `window = 3 days, seats = 2`.
     pub fn words(&self, setting: usize) -> String {
-        let parts = self.levers.iter().zip(&self.settings[setting]);
-        parts
-            .map(|(lever, cell)| format!("{} = {cell}", lever.name))
-            .collect::<Vec<String>>()
-            .join(", ")
+        let mut parts = Vec::new();
+        for (Lever { name, .. }, cell) in self.levers.iter().zip(&self.settings[setting]) {
+            parts.push(if self.absences.contains(cell) {
+                cell.clone()
+            } else {
+                format!("{name} = {cell}")
+            });
+        }
+        format::distinct(parts).join(", ")
     }
 
     /// A setting in as few words as tell it: `3 days, 2`; a part of the scenario goes by its name:
     /// `no review, exit`.
     pub fn label(&self, setting: usize) -> String {
         let cell = |(lever, cell): (&Lever, &String)| value_label(&lever.name, cell);
-        self.levers
-            .iter()
-            .zip(&self.settings[setting])
-            .map(cell)
-            .collect::<Vec<String>>()
-            .join(", ")
+        let mut parts: Vec<String> =
+            self.levers.iter().zip(&self.settings[setting]).map(cell).collect();
+        parts.dedup_by(|one, other| one == other && self.absences.contains(one));
+        parts.join(", ")
     }
 
     /// Names of the levers: `window and seats`.

@@ -1,8 +1,8 @@
 //! The leads that a brief claims, and whether they hold under other assumptions.
 
-use crate::comparison::criterion::Criterion;
 use crate::experiment::brief::priority::Priority;
 use crate::experiment::brief::trials::Trials;
+use crate::quantity::criterion::Criterion;
 
 /// Two values are about the same if they differ by less than this share of the larger, and the lead
 /// has shrunk to [`REMNANT`].

@@ -1,11 +1,11 @@
 //! Finds a small rule change that preserves the recommendation where an assumption would reverse
 //! it.
 
-use crate::comparison::criterion::Criterion;
 use crate::experiment::brief::trial_runner::TrialRunner;
 use crate::experiment::brief::trials::{PowerDetail, Trials};
 use crate::experiment::brief::{BriefRequest, DecisiveAssumption, MAX_ANSWER_REPLICATES, bounds};
 use crate::experiment::tornado::{Direction, moved_together};
+use crate::quantity::criterion::Criterion;
 use crate::runs::variants::{Halt, Variant};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::scenario::{Parameter, Scenario};

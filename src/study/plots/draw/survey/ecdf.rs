@@ -140,7 +140,7 @@ fn plot_title(survey: &Survey, metrics: &[&Response]) -> String {
         Over::Worlds => "world",
         Over::Draws => "draw",
     };
-    let name = seen.measure.shown();
+    let name = &seen.label;
     match ends(seen) {
         None => format!("{name} has no value"),
         Some((low, high)) if low.1 < high.1 => {

@@ -3,18 +3,22 @@
 //!
 //! The numbers and frames carry the meaning; colour only guides the eye.
 
-use super::{Page, better_direction_text, notation_and_suffix, panel_heading, title};
+use super::{
+    MIN_THRESHOLDS_PER_SCALE, Page, better_direction_text, notation, panel_heading, title,
+};
 use crate::plots::draw::canvas::{Anchor, Canvas, width_of};
 use crate::plots::draw::frame::Frame;
 use crate::plots::draw::labels::shortened;
 use crate::plots::draw::number::{Notation, with_places};
 use crate::plots::draw::panel;
-use crate::plots::draw::style::{BLACK, GREY, NOTE, PLUM, SMALL, STRONG, TEAL, THICK, WHITE, WORD};
+use crate::plots::draw::style::{
+    BLACK, GREY, MARGIN, NOTE, PANEL, PLUM, SMALL, STRONG, TEAL, THICK, WHITE, WIDTH, WORD,
+};
 use crate::plots::survey::{Response, Survey};
 use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::{RankedSetting, Summary};
 
-const CAPTION: &str = "Framed: the best setting, and those that the runs cannot tell from it. Darker is more; small differences stay \
+const CAPTION: &str = "Framed: the best in that panel alone, and those not clearly worse. Darker is more; small differences stay \
     pale. The table of the sweep has the intervals.";
 
 /// Height of a cell, and of one in a map of many rows.
@@ -44,14 +48,17 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     {
         return None;
     }
-    let beside = if along.len() <= MAX_COLUMNS_SIDE_BY_SIDE { 2 } else { 1 };
+    let has_short_headings =
+        metrics.iter().all(|seen| width_of(&panel_heading(seen), PANEL) < WIDTH / 2.0 - MARGIN);
+    let beside = if along.len() <= MAX_COLUMNS_SIDE_BY_SIDE && has_short_headings { 2 } else { 1 };
     let tall =
         if down.len() < MIN_ROWS_FOR_SHORT_CELLS { TALL_CELL_HEIGHT } else { SHORT_CELL_HEIGHT };
     let height = panel::row(ROW_NAME_HEIGHT + tall * down.len().max(2) as f64);
-    let dot = if survey.present.is_some() { " The dot marks the rules of today." } else { "" };
+    let dot =
+        if survey.present.is_some() { " The dot marks the scenario as it stands." } else { "" };
     let notes = format!("Means over {}.{dot} {CAPTION}", survey.over.word());
     let rest = (notes, vec![height; metrics.len().div_ceil(beside)]);
-    Some(Page::with_title(&title::map_title(survey), Vec::new(), rest, move |canvas, rows| {
+    Some(Page::with_title(&title(survey), Vec::new(), rest, move |canvas, rows| {
         for (pair, row) in metrics.chunks(beside).zip(rows) {
             for (seen, half) in pair.iter().zip(panel::parts(*row, beside)) {
                 draw_heat_map(canvas, half, survey, (seen, &down, &along));
@@ -74,6 +81,7 @@ struct Cell {
     column: usize,
     sight: RankedSetting,
     is_present: bool,
+    is_near_best: bool,
 }
 
 fn draw_heat_map(
@@ -82,10 +90,10 @@ fn draw_heat_map(
     survey: &Survey,
     (seen, down, along): (&Response, &[&str], &[&str]),
 ) {
-    let told = match (seen.measure.better.more().is_some(), seen.n_best()) {
-        (true, n) if n == survey.settings.len() => "; no significant differences",
-        (true, 1) => "; one cell is the best",
-        _ => "",
+    let told = match seen.size() {
+        _ if seen.counts() || seen.range().is_none() => "",
+        ..=1.0 => "; too close to count",
+        _ => "; could be chance",
     };
     let room = panel::add_heading(
         canvas,
@@ -104,6 +112,7 @@ fn draw_heat_map(
             row,
             column,
             sight: seen.sights[setting],
+            is_near_best: seen.is_near_best(setting),
             is_present: survey.present == Some(setting),
         })
     };
@@ -112,10 +121,11 @@ fn draw_heat_map(
     if summaries.is_empty() {
         return panel::draw_placeholder(canvas, room, "no run has a value");
     }
-    let good = |sight: &RankedSetting| sight.best || sight.rivals;
-    // Where nothing can be told from the best, no cell stands out.
-    let tells = cells.iter().any(|cell| !good(&cell.sight));
-    let (low, far) = if tells { colour_range(&summaries) } else { (0.0, f64::INFINITY) };
+
+    // Where no difference counts, no cell stands out.
+    let counts = seen.counts();
+    let (low, far) = if counts { colour_range(&summaries) } else { (0.0, f64::INFINITY) };
+    let far = far.max(MIN_THRESHOLDS_PER_SCALE * seen.threshold);
     let shade = |mean: f64| if far > 0.0 { (mean - low) / far } else { 0.0 };
     let words = down.iter().map(|word| width_of(word, NOTE)).fold(0.0, f64::max);
     let frame =
@@ -127,14 +137,7 @@ fn draw_heat_map(
         let top = frame.top + cell.row as f64 * tall;
         let place =
             Frame { left, top, right: left + wide - CELL_GAP, bottom: top + tall - CELL_GAP };
-        draw_cell(
-            canvas,
-            place,
-            cell,
-            tells && good(&cell.sight),
-            notation_and_suffix(seen.measure.unit).0,
-            shade,
-        );
+        draw_cell(canvas, place, cell, counts && cell.is_near_best, notation(seen), shade);
     }
     for (row, word) in shortened(down, 110.0, NOTE).iter().enumerate() {
         let middle = frame.top + (row as f64 + 0.5) * tall - SMALL * 0.6;

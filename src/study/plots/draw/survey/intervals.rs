@@ -1,6 +1,8 @@
 //! Plots a row per setting: mean, interval, and bands containing most runs.
 
-use super::{Page, better_direction_text, legend, notation_and_suffix, panel_heading, title};
+use super::{
+    Page, better_direction_text, legend, notation, notation_and_suffix, panel_heading, title,
+};
 use crate::plots::draw::canvas::wrap_text;
 use crate::plots::draw::interval_rows::{self, Span, ValueAxis};
 use crate::plots::draw::legend::LegendSymbol;
@@ -25,17 +27,18 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
         (_, false) => " The best first.",
         (_, true) => " The twelve best, the best first.",
     };
-    let grey = " Grey dots are significantly worse than the best.";
+    let grey = " Grey dots are clearly worse than the best.";
     let grey = if n > 1 { grey } else { "" };
-    let notes = format!("{}{order}{grey}", survey.means_caption());
+    let rows = if n > 1 { format!(" Rows: {}.", survey.names()) } else { String::new() };
+    let notes = format!("{}{rows}{order}{grey}", survey.means_caption());
     let signs = legend(survey, [LegendSymbol::Interval, LegendSymbol::Half, LegendSymbol::Most]);
-    Some(Page::with_title(&title::title(survey), signs, (notes, heights), move |canvas, rows| {
+    Some(Page::with_title(&title(survey), signs, (notes, heights), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
             let note = one_line(&seen.measure.definition, row.right - row.left);
             let room = panel::add_heading(canvas, *row, &panel_heading(seen), &note);
-            let (measure, unit) = notation_and_suffix(seen.measure.unit);
+            let (_, unit) = notation_and_suffix(seen.measure.unit);
             let across = ValueAxis {
-                measure,
+                measure: notation(seen),
                 unit,
                 what: better_direction_text(seen),
                 why: "no run has a value",
@@ -72,9 +75,13 @@ fn ranked_interval_rows(survey: &Survey, seen: &Response) -> Vec<Span> {
     let directed = seen.measure.better.more().is_some() && n > 1;
     let span = |setting: usize| {
         let sight = seen.sights[setting];
-        let told_apart = directed && !sight.best && !sight.rivals;
+        let told_apart = directed && !seen.is_near_best(setting);
+        let mut label = survey.label(setting);
+        if survey.present == Some(setting) && survey.levers[0].name != "scenario" {
+            label += &format!(" ({})", survey.context.present_word);
+        }
         Span {
-            label: survey.label(setting),
+            label,
             summary: sight.summary,
             inks: if told_apart { [GREY, PALE] } else { [AMBER, TEAL] },
         }

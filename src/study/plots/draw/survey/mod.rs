@@ -8,13 +8,14 @@
 //! ```
 
 mod ecdf;
+mod front_labels;
 mod heat_map;
 mod intervals;
 mod pareto_front;
 mod time_series;
-mod title;
 mod trends;
 
+use super::axis::AxisRange;
 use super::canvas::{Canvas, first_fitting};
 use super::frame::Frame;
 use super::legend::{LegendEntry, LegendSymbol};
@@ -29,20 +30,32 @@ use folkmoot_model::metrics::{Better, Unit};
 /// Metrics that are drawn: the first of those asked for.
 pub(crate) const MAX_METRICS: usize = 6;
 
+/// A title names settings in at most so many characters. A value can be a whole route.
+const MAX_SETTINGS_LENGTH: usize = 90;
+
+/// An axis or a colour scale spans at least so many of the smallest differences that count.
+const MIN_THRESHOLDS_PER_SCALE: f64 = 4.0;
+
 /// Draws one kind as SVG, with as many of the metrics as fit on a page; `None` where it does not
 /// fit the design.
 ///
 /// # Errors
 /// When it cannot be drawn.
 pub(crate) fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error> {
+    // The page may lack room for some, which must not be those that move.
+    let ordered = survey.metrics_by_effect();
     let mut shorter = survey.clone();
+    if kind != Kind::Front {
+        shorter.metrics = ordered.iter().copied().cloned().collect();
+    }
+
     let version = |drawn: usize| {
         shorter.drawn = drawn;
         let mut page = page(&shorter, kind)?;
-        let left_out: Vec<&str> = survey.metrics[drawn..survey.drawn]
-            .iter()
-            .map(|seen| seen.measure.id.as_str())
-            .collect();
+        page.notes = format!("{} {}", page.notes, survey.describe_disputes()).trim_end().to_owned();
+
+        let left_out: Vec<&str> =
+            ordered[drawn..].iter().map(|seen| seen.measure.id.as_str()).collect();
         if kind != Kind::Front && !left_out.is_empty() {
             let ids = if left_out.len() > MAX_METRICS {
                 format!("{} more metrics", left_out.len())
@@ -63,7 +76,9 @@ fn page(survey: &Survey, kind: Kind) -> Option<Page<'_>> {
         Kind::Multiples => trends::small_panels(survey),
         Kind::Intervals => intervals::page(survey),
         Kind::Front if !survey.rule_sets.is_empty() => {
-            Some(super::power_and_throughput::page(&survey.rule_sets))
+            let index =
+                survey.metrics.iter().find(|seen| seen.is_index()).map(|seen| seen.label.as_str());
+            Some(super::power_and_throughput::page(&survey.rule_sets, index))
         }
         Kind::Front => pareto_front::page(survey),
         Kind::Ecdf => ecdf::page(survey),
@@ -115,12 +130,32 @@ impl<'s> Page<'s> {
     }
 }
 
+/// Returns what the levers do to the first metric. The settings of several levers are too long for a title.
+fn title(survey: &Survey) -> String {
+    let Some(seen) = survey.plotted_metrics().first() else { return String::new() };
+    match survey.describe_extremes(seen) {
+        Some(extremes)
+            if survey.levers.len() == 1 && extremes.chars().count() <= MAX_SETTINGS_LENGTH =>
+        {
+            format!("{}: {extremes}", seen.label)
+        }
+        _ => survey.describe_range(seen),
+    }
+}
+
+/// Widens an axis so that a difference which is too small to count looks small. `factor` converts from the unit of the metric.
+fn widened(range: AxisRange, seen: &Response, factor: f64) -> AxisRange {
+    let lacking =
+        (MIN_THRESHOLDS_PER_SCALE * factor * seen.threshold - (range.high - range.low)).max(0.0);
+    AxisRange { low: range.low - lacking / 2.0, high: range.high + lacking / 2.0 }
+}
+
 /// The heading of a metric's panel, with the unit where its name does not say it.
 fn panel_heading(seen: &Response) -> String {
     let (_, unit) = notation_and_suffix(seen.measure.unit);
     match unit.trim() {
-        unit @ ("%" | "days" | "hours") => capital(&format!("{}, {unit}", seen.measure.shown())),
-        _ => capital(&seen.measure.shown()),
+        unit @ ("%" | "days" | "hours") => capital(&format!("{}, {unit}", seen.label)),
+        _ => capital(&seen.label),
     }
 }
 
@@ -135,6 +170,11 @@ fn better_direction_text(seen: &Response) -> &'static str {
         Better::Down => "less is better",
         Better::Neither => "neither more nor less is better",
     }
+}
+
+fn notation(seen: &Response) -> Notation {
+    let (usual, _) = notation_and_suffix(seen.measure.unit);
+    if seen.is_index() { Notation { places: 0, ..usual } } else { usual }
 }
 
 /// How a value is written, and what stands at the numbers of an axis.

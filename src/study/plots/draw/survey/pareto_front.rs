@@ -1,62 +1,78 @@
-//! Plots the Pareto front of two metrics, and the dominated settings.
+//! Plots two metrics against each other, by default power balance against throughput.
+//!
+//! Only where both have a better side, and both move, is it a Pareto front that greys out the dominated settings.
 
-use super::{Page, axis_unit_suffix, notation_and_suffix};
+use super::front_labels::{Series, draw_labels};
+use super::{Page, axis_unit_suffix, notation_and_suffix, widened};
 use crate::plots::draw::axis::AxisRange;
-use crate::plots::draw::canvas::{Anchor, Canvas, width_of};
+use crate::plots::draw::canvas::{Anchor, Canvas};
 use crate::plots::draw::frame::Frame;
 use crate::plots::draw::style::{
-    GREY, GRID, Ink, NAME, NOTE, PALE, SMALL, TEAL, THICK, THIN, WHITE, WORD,
+    GREY, GRID, Ink, NAME, NOTE, PALE, PLUM, SMALL, TEAL, THICK, THIN, WHITE,
 };
 use crate::plots::draw::{interval_rows, panel};
-use crate::plots::survey::{Front, Survey};
+use crate::plots::survey::{Front, Response, Survey};
 use crate::tables::Standing;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::Summary;
+use folkmoot_base::text::capital;
+use folkmoot_model::metrics::is_dispute_metric;
 
 const PLOT_HEIGHT: f64 = 400.0;
-/// Settings on the front that get their name beside them.
-const MAX_LABELS: usize = 14;
+/// Space above the plot for the key and the name of the axis.
+const HEADING_HEIGHT: f64 = 64.0;
 
-const CAPTION: &str = "Teal: no other setting is better in one metric and as good in the other. Hollow: another is, but not \
-    significantly. Grey: another is significantly better. Crosses are cut off at the frame, and left out where they are wider. Settings \
-    share their random numbers, so differences are known better than the crosses suggest.";
+/// The axis of what a side can do, in per cent, with room for a label at each end.
+const WHOLE_SHARE: AxisRange = AxisRange { low: -6.0, high: 106.0 };
+
+const RANKING_CAPTION: &str = " Teal: no other setting is better in one metric and as good in the other. Hollow: another is, but not \
+    clearly. Grey: another is clearly better.";
 
 /// Its page; `None` where no two metrics were asked for or no setting has both.
 pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
-    let front = survey.front.as_ref().filter(|_| survey.settings.len() > 1)?;
-    let dots = markers(survey, front);
+    let mut front = survey.front.clone()?;
+    let [x, y] = front.metrics.map(|metric| &survey.metrics[metric]);
+    front.is_ranked &= x.counts() && y.counts();
+
+    let dots = markers(survey, &front);
     if dots.len() < 2 {
         return None;
     }
-    let [x, y] = front.metrics.map(|metric| survey.metrics[metric].measure.shown());
-    let count = |place: Standing| dots.iter().filter(|dot| dot.pareto_status == place).count();
-    let best = count(Standing::Front);
-    let unsure = count(Standing::Unsure);
-    let first = dots
-        .iter()
-        .find(|dot| dot.pareto_status == Standing::Front)
-        .map_or(0, |dot| dot.setting_index);
-    let what = match best {
-        1 => format!("{} beats all others in {x} and {y}", survey.words(first)),
-        n => format!("{n} of {} settings are the best trade-offs of {x} and {y}", dots.len()),
+
+    let mut notes = survey.means_caption();
+    if survey.present.is_some() {
+        notes += " The ring marks the scenario as it stands.";
+    }
+    if let n @ 1.. = survey.settings.len() - dots.len() {
+        notes +=
+            &format!(" Not drawn, for lack of a value: {n} of {} settings.", survey.settings.len());
+    }
+    let title = if front.is_ranked {
+        notes += RANKING_CAPTION;
+        describe_ranking(survey, [x, y], &dots)
+    } else {
+        format!("{}. {}", survey.describe_range(y), survey.describe_range(x))
     };
-    let subject = if unsure > 0 { format!("{what}; {unsure} more may be") } else { what };
-    let notes = format!("{} {CAPTION}", survey.means_caption());
-    Some(Page::with_title(
-        &subject,
-        Vec::new(),
-        (notes, vec![PLOT_HEIGHT + panel::AXIS + 20.0]),
-        move |canvas, rows| {
-            let Frame { left, top, right, bottom } = rows[0];
-            let frame = Frame {
-                left: left + panel::Y_MARGIN + 8.0,
-                top: top + 20.0,
-                right,
-                bottom: bottom - panel::AXIS,
-            };
-            draw_scatter(canvas, frame, survey, (front, &dots));
-        },
-    ))
+
+    let rows = vec![HEADING_HEIGHT + PLOT_HEIGHT + panel::AXIS];
+    Some(Page::with_title(&title, Vec::new(), (notes, rows), move |canvas, rows| {
+        draw_scatter(canvas, rows[0], survey, (&front, &dots));
+    }))
+}
+
+fn describe_ranking(survey: &Survey, [x, y]: [&Response; 2], dots: &[Marker]) -> String {
+    let both = format!("{} and {}", x.label, y.label);
+    let with = |standing: Standing| dots.iter().filter(move |dot| dot.pareto_status == standing);
+
+    let best: Vec<&Marker> = with(Standing::Front).collect();
+    let what = match best[..] {
+        [only] => format!("{} leads in {both}", survey.words(only.setting_index)),
+        _ => format!("{} of {} settings are the best trade-offs of {both}", best.len(), dots.len()),
+    };
+    match with(Standing::Unsure).count() {
+        0 => what,
+        n => format!("{what}; {n} more may be as good"),
+    }
 }
 
 struct Marker {
@@ -66,62 +82,109 @@ struct Marker {
 }
 
 fn markers(survey: &Survey, front: &Front) -> Vec<Marker> {
-    let of = |setting_index: usize| {
-        let [x, y] =
+    let mut markers = Vec::new();
+    for setting_index in 0..survey.settings.len() {
+        let summaries =
             front.metrics.map(|metric| survey.metrics[metric].sights[setting_index].summary);
-        Some(Marker {
-            setting_index,
-            pareto_status: front.places[setting_index],
-            summaries: [x?, y?],
-        })
-    };
-    (0..survey.settings.len()).filter_map(of).collect()
+        let [Some(x), Some(y)] = summaries else { continue };
+
+        let pareto_status = match front.places[setting_index] {
+            _ if !front.is_ranked => Standing::Front,
+            Standing::Dominated if !is_far_behind(survey, front, setting_index) => Standing::Unsure,
+            standing => standing,
+        };
+        markers.push(Marker { setting_index, pareto_status, summaries: [x, y] });
+    }
+    markers
+}
+
+/// Returns whether another setting is as good in both metrics, and better in one by more than its threshold.
+fn is_far_behind(survey: &Survey, front: &Front, setting: usize) -> bool {
+    (0..survey.settings.len()).any(|other| {
+        let leads = [0, 1].map(|which| {
+            let seen = &survey.metrics[front.metrics[which]];
+            let sign = if front.more[which] { 1.0 } else { -1.0 };
+            Some(
+                sign * (seen.mean(other)? - seen.mean(setting)?)
+                    / seen.threshold.max(f64::MIN_POSITIVE),
+            )
+        });
+        matches!(leads, [Some(x), Some(y)] if x.min(y) >= 0.0 && x.max(y) > 1.0)
+    })
 }
 
 fn draw_scatter(
     canvas: &mut Canvas,
-    frame: Frame,
+    room: Frame,
     survey: &Survey,
     (front, dots): (&Front, &[Marker]),
 ) {
-    let factors = front
-        .metrics
-        .map(|metric| notation_and_suffix(survey.metrics[metric].measure.unit).0.factor);
-    let reach = |which: usize| {
-        axis_range(dots.iter().map(|dot| dot.summaries[which]).collect(), factors[which])
+    let frame = Frame {
+        left: room.left + panel::Y_MARGIN + 8.0,
+        top: room.top + HEADING_HEIGHT,
+        right: room.right,
+        bottom: room.bottom - panel::AXIS,
     };
-    let [along, up] = [reach(0), reach(1)];
+    let metrics = front.metrics.map(|metric| &survey.metrics[metric]);
+    let factors = metrics.map(|seen| notation_and_suffix(seen.measure.unit).0.factor);
+    let [along, up] = [0, 1].map(|which| {
+        if is_dispute_metric(&metrics[which].measure.id) {
+            return WHOLE_SHARE;
+        }
+        let range =
+            axis_range(dots.iter().map(|dot| dot.summaries[which]).collect(), factors[which]);
+        widened(range, metrics[which], factors[which])
+    });
     draw_axes(canvas, frame, survey, (front, [along, up]));
+
     let at = |x: f64, y: f64| {
         (
             along.at(factors[0] * x, frame.left, frame.right),
             up.at(factors[1] * y, frame.bottom, frame.top),
         )
     };
+    let spots: Vec<_> = dots
+        .iter()
+        .map(|dot| (dot.setting_index, at(dot.summaries[0].mean, dot.summaries[1].mean)))
+        .collect();
+    if let Some((_, spot)) = spots.iter().find(|(setting, _)| Some(*setting) == survey.present) {
+        canvas.dot(*spot, 8.5, PLUM);
+        canvas.dot(*spot, 7.0, WHITE);
+    }
+
+    // Colour tells either the standing or the second lever.
+    let series = Series::of(survey, !front.is_ranked);
+    series.draw_key(canvas, room);
+    series.draw_lines(canvas, &spots);
     for place in [Standing::Dominated, Standing::Unsure, Standing::Front] {
-        for dot in dots.iter().filter(|dot| dot.pareto_status == place) {
-            let ink = if place == Standing::Dominated { PALE } else { TEAL };
+        for (dot, (_, spot)) in
+            dots.iter().zip(&spots).filter(|(dot, _)| dot.pareto_status == place)
+        {
+            let ink = if place == Standing::Dominated {
+                PALE
+            } else {
+                series.ink(dot.setting_index).unwrap_or(TEAL)
+            };
             draw_error_bars(canvas, frame, (dot, ink), &at);
-            let spot = at(dot.summaries[0].mean, dot.summaries[1].mean);
-            canvas.dot(spot, 4.2, ink);
+            canvas.dot(*spot, 4.2, ink);
             if place == Standing::Unsure {
-                canvas.dot(spot, 2.4, WHITE);
+                canvas.dot(*spot, 2.4, WHITE);
             }
         }
     }
-    let named = dots.iter().filter(|dot| dot.pareto_status != Standing::Dominated);
-    let named: Vec<(&Marker, (f64, f64))> =
-        named.map(|dot| (dot, at(dot.summaries[0].mean, dot.summaries[1].mean))).collect();
-    let beaten = dots
-        .iter()
-        .filter(|dot| dot.pareto_status == Standing::Dominated)
-        .map(|dot| at(dot.summaries[0].mean, dot.summaries[1].mean));
-    let taken = beaten
-        .map(|at| Frame::around(at, 5.0))
-        .chain([better_arrow_frame(frame, front.more)])
-        .collect();
-    draw_labels(canvas, (frame, taken), survey, &named);
-    draw_better_arrow(canvas, frame, front.more);
+
+    // A label would hide an interval.
+    let mut taken = Vec::new();
+    for Marker { summaries: [x, y], .. } in dots {
+        let (low, high) = interval_rows::ends(x);
+        let [(left, middle), (right, _)] = [low, high].map(|end| at(end, y.mean));
+        taken.push(Frame { left, top: middle - 1.0, right, bottom: middle + 1.0 });
+    }
+    if front.is_ranked {
+        draw_better_arrow(canvas, frame, front.more);
+        taken.push(better_arrow_frame(frame, front.more));
+    }
+    draw_labels(canvas, frame, &series, &spots, &taken);
 }
 
 /// The stretch of the means with room around; never shorter than the typical interval, or what the
@@ -161,11 +224,12 @@ fn draw_axes(
         let suffix = notation_and_suffix(seen.measure.unit).1.trim();
         let unit =
             if suffix.is_empty() || suffix == "%" { String::new() } else { format!(", {suffix}") };
-        format!(
-            "{}{unit} ({} is better)",
-            seen.measure.shown(),
-            if front.more[which] { "more" } else { "less" }
-        )
+        let side = match (front.is_ranked, front.more[which]) {
+            (false, _) => "",
+            (true, true) => " (more is better)",
+            (true, false) => " (less is better)",
+        };
+        capital(&format!("{}{unit}{side}", seen.label))
     };
     canvas.text(&name(1), (frame.left, frame.top - 20.0), Anchor::Left, NAME);
     canvas.text(
@@ -194,66 +258,10 @@ fn draw_error_bars(
     }
     let from = at(x.mean, low);
     let to = at(x.mean, high);
-    if from.1 < frame.bottom || to.1 > frame.top {
+    // The bound on what no run has shown would give the control the longest line.
+    let has_varied = y.sd.is_some_and(|sd| sd > 0.0);
+    if has_varied && (from.1 < frame.bottom || to.1 > frame.top) {
         canvas.line(&[from, to], THIN, faded);
-    }
-}
-
-/// Names beside the dots, where they hide no dot and no other name.
-fn draw_labels(
-    canvas: &mut Canvas,
-    (frame, mut taken): (Frame, Vec<Frame>),
-    survey: &Survey,
-    dots: &[(&Marker, (f64, f64))],
-) {
-    taken.extend(dots.iter().map(|(_, at)| Frame::around(*at, 6.0)));
-    let near = |a: (f64, f64), b: (f64, f64)| (a.0 - b.0).abs() < 4.0 && (a.1 - b.1).abs() < 4.0;
-    for (idx, (dot, (x, y))) in dots.iter().enumerate().take(MAX_LABELS) {
-        // Dots that lie on each other share a name.
-        if dots[..idx].iter().any(|(_, at)| near(*at, (*x, *y))) {
-            continue;
-        }
-        let more = dots[idx + 1..].iter().filter(|(_, at)| near(*at, (*x, *y))).count();
-        let more = if more > 0 { format!(" and {more} more") } else { String::new() };
-        let text = survey.label(dot.setting_index) + &more;
-        let wide = width_of(&text, WORD);
-        let places = [
-            (x + 8.0, y - SMALL * 0.6, Anchor::Left),
-            (x - 8.0, y - SMALL * 0.6, Anchor::Right),
-            (x + 4.0, y - SMALL * 1.7, Anchor::Left),
-            (x + 4.0, y + SMALL * 0.5, Anchor::Left),
-            (x - 4.0, y - SMALL * 1.7, Anchor::Right),
-            (x - 4.0, y + SMALL * 0.5, Anchor::Right),
-            (x + 4.0, y - SMALL * 2.6, Anchor::Left),
-            (x + 4.0, y + SMALL * 1.4, Anchor::Left),
-            (x - 4.0, y - SMALL * 2.6, Anchor::Right),
-            (x - 4.0, y + SMALL * 1.4, Anchor::Right),
-        ];
-        let room = |(left, top, side): &(f64, f64, Anchor)| {
-            let left = if *side == Anchor::Right { left - wide } else { *left };
-            Frame { left, top: *top, right: left + wide, bottom: top + SMALL * 1.2 }
-        };
-        let mine = |other: &Frame| {
-            near(((other.left + other.right) / 2.0, (other.top + other.bottom) / 2.0), (*x, *y))
-        };
-        let free = |place: &&(f64, f64, Anchor)| {
-            let room = room(place);
-            let inside = room.left >= frame.left
-                && room.right <= frame.right
-                && room.top >= frame.top
-                && room.bottom <= frame.bottom;
-            inside && taken.iter().all(|other| mine(other) || !room.overlaps(other))
-        };
-        if let Some(place) = places.iter().find(free) {
-            let ground = room(place);
-            taken.push(ground);
-            canvas.fill_box(
-                (ground.left - 1.0, ground.top),
-                (ground.right + 1.0, ground.bottom),
-                WHITE.faded(0.8),
-            );
-            canvas.text(&text, (place.0, place.1), place.2, WORD);
-        }
     }
 }
 

@@ -23,7 +23,7 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     let (key, marks) = numbered_changes(survey);
     let rows = vec![panel::row(small_multiples::height(n)); metrics.len()];
     Some(Page::with_title(
-        &title::title(survey),
+        &title(survey),
         signs,
         (format!("{notes}{key}"), rows),
         move |canvas, rows| {

@@ -1,7 +1,7 @@
 //! Ribbon plots along numeric levers: one at full width, or small multiples for a second lever or
 //! every axis.
 
-use super::{Page, better_direction_text, legend, panel_heading, title};
+use super::{Page, better_direction_text, legend, panel_heading, title, widened};
 use crate::plots::draw::axis::AxisRange;
 use crate::plots::draw::canvas::Canvas;
 use crate::plots::draw::frame::Frame;
@@ -32,11 +32,10 @@ pub(crate) fn ribbon(survey: &Survey) -> Option<Page<'_>> {
     if distinct(numbers).len() < 3 || metrics.is_empty() || survey.settings.len() > SAMPLED {
         return None;
     }
-    let notes =
-        format!("{} Hollow dots are significantly worse than the best.", survey.means_caption());
+    let notes = format!("{} Hollow dots are clearly worse than the best.", survey.means_caption());
     let rows = vec![panel::row(RIBBON_HEIGHT); metrics.len()];
     Some(Page::with_title(
-        &title::title(survey),
+        &title(survey),
         legend(survey, LEGEND_ENTRIES),
         (notes, rows),
         move |canvas, rows| {
@@ -54,7 +53,7 @@ pub(crate) fn ribbon(survey: &Survey) -> Option<Page<'_>> {
                     small: false,
                     numbered: true,
                 };
-                let ends = [course.xs(0.03), course.ends()];
+                let ends = [course.xs(0.03), widened(course.ends(), seen, 1.0)];
                 trend::draw(
                     canvas,
                     Frame { left: room.left + panel::Y_MARGIN, ..room },
@@ -93,7 +92,7 @@ fn response_curve(
         Some((
             lever.place(numbers[setting]),
             sight.summary?,
-            !directed || sight.best || sight.rivals,
+            !directed || seen.is_near_best(setting),
         ))
     };
     let mut dots: Vec<(f64, Summary, bool)> =
@@ -124,8 +123,7 @@ pub(crate) fn small_panels(survey: &Survey) -> Option<Page<'_>> {
         return None;
     }
     let sampled = metrics.iter().any(|seen| !seen.trends.is_empty());
-    let subject =
-        if sampled { strongest_axis_title(&metrics[0], &rows[0]) } else { title::title(survey) };
+    let subject = if sampled { strongest_axis_title(&metrics[0], &rows[0]) } else { title(survey) };
     let notes = if sampled {
         "A panel per axis, at most nine, with the share of the variance between points that it explains by itself (less what noise would), the \
          largest first. At each place: the points near there, whatever their other values; the line is their mean with its 95 % \
@@ -133,7 +131,7 @@ pub(crate) fn small_panels(survey: &Survey) -> Option<Page<'_>> {
             .to_owned()
     } else {
         format!(
-            "{} Hollow dots are significantly worse than the best of all panels.",
+            "{} Hollow dots are clearly worse than the best of all panels.",
             survey.means_caption()
         )
     };
@@ -234,7 +232,7 @@ fn explained_variance(bins: &[(f64, Summary)]) -> f64 {
 
 /// The title of a sampled design.
 fn strongest_axis_title(seen: &Response, parts: &[Facet]) -> String {
-    let name = seen.measure.shown();
+    let name = &seen.label;
     match parts.first().map(|part| part.title.rsplit_once(": ")) {
         Some(Some((axis, share))) if share != "nothing" => {
             format!(
@@ -253,7 +251,7 @@ fn n_columns(n: usize) -> usize {
 fn draw_facets(canvas: &mut Canvas, room: Frame, seen: &Response, parts: &[Facet]) {
     let ends =
         parts.iter().map(|part| part.curve.ends()).flat_map(|AxisRange { low, high }| [low, high]);
-    let up = AxisRange::covering(ends, 0.0);
+    let up = widened(AxisRange::covering(ends, 0.0), seen, 1.0);
     let columns = n_columns(parts.len());
     let wide =
         (room.right - room.left - panel::Y_MARGIN + COLUMN_GAP) / columns as f64 - COLUMN_GAP;

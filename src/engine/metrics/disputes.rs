@@ -1,0 +1,60 @@
+//! What each side can stop or withdraw.
+//!
+//! One run cannot tell, so these metrics read nothing. A study that names one of them stages a
+//! dispute for each replicate, and fills in the value.
+
+use super::{Metric, Topic, Unit};
+
+const METRIC_DEFAULTS: Metric = Metric {
+    unit: Unit::Share,
+    ..Metric::with_defaults(Topic::Power, "staged disputes; see docs/model.md")
+};
+
+/// In the order of their columns.
+pub const DISPUTE_METRICS: &[Metric; 5] = &[
+    Metric {
+        id: "stop_share_funders",
+        name: "spending that the funders can stop",
+        definition: "Share of the spending that all who pay stop by refusing every request. Only in sweeps that name it.",
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: "stop_share_lead",
+        name: "spending that the lead funder can stop",
+        definition: "Share of the spending that the lead funder stops by refusing every request. Only in sweeps that name it.",
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: "stop_share_staff",
+        name: "spending that non-funders can stop",
+        definition: "Share of the spending that those who decide but do not pay stop by refusing every request. Only in \
+                     sweeps that name it.",
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: "leave_share_funders",
+        name: "money that the funders can withdraw",
+        definition: "Share of the money that all who pay take along or withhold by giving notice on day 1. Only in sweeps \
+                     that name it.",
+        ..METRIC_DEFAULTS
+    },
+    Metric {
+        id: "leave_share_lead",
+        name: "money that the lead funder can withdraw",
+        definition: "Share of the money that the lead funder takes along or withholds by giving notice on day 1. Only in \
+                     sweeps that name it.",
+        ..METRIC_DEFAULTS
+    },
+];
+
+/// Returns whether a metric is measured in a staged dispute.
+pub fn is_dispute_metric(id: &str) -> bool {
+    DISPUTE_METRICS.iter().any(|metric| metric.id == id)
+}
+
+/// Returns how to get such a metric, for a command that lacks it; `None` for any other id.
+pub fn dispute_metric_hint(id: &str) -> Option<&'static str> {
+    is_dispute_metric(id).then_some(
+        "only a sweep measures it, if `metrics` in the experiment names it; `run` and `compare` show it under \"Power balance\"",
+    )
+}

@@ -1,0 +1,31 @@
+//! The sentences with which `sweep` and `summarize` open.
+
+use crate::cli::trace_text::{wrapped, wrapped_after};
+use crate::export::survey::{Response, Survey};
+use crate::report::evidence::{Evidence, coverage_warning};
+use crate::text::visible;
+
+/// Renders what the levers do to a metric, and a warning if some runs have no value.
+pub(crate) fn render_effect(survey: &Survey, seen: &Response, evidence: &Evidence) -> String {
+    let has_values = evidence.runs.iter().any(|[n_known, _]| *n_known > 0);
+    let warning = if has_values {
+        coverage_warning(evidence).map(|warning| format!("warning: {warning}"))
+    } else {
+        None
+    };
+    let lines = [survey.describe_effect(seen)].into_iter().chain(warning);
+    lines.map(|line| wrapped_after("", &visible(&line), "  ")).collect()
+}
+
+/// Renders the attack and the alerts; nothing if neither is known.
+pub(crate) fn render_conditions(survey: &Survey) -> String {
+    let context = &survey.context;
+    render_paragraph(&[context.attack.clone(), context.alerts.join(" ")])
+}
+
+/// Renders some sentences, of which any or all may be empty.
+pub(crate) fn render_paragraph(sentences: &[String]) -> String {
+    let parts: Vec<&str> =
+        sentences.iter().map(String::as_str).filter(|it| !it.is_empty()).collect();
+    if parts.is_empty() { String::new() } else { wrapped(&visible(&parts.join(" ")), "") }
+}

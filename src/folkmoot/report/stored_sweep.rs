@@ -1,0 +1,42 @@
+//! Reads a result folder as the sweep itself reported it: with its present rules, its attack and its alerts.
+
+use crate::experiment::origin::Origin;
+use crate::export::survey::{Response, Survey, SweepContext};
+use crate::stats::mean;
+use crate::tables::{Settings, Tables};
+use std::collections::BTreeMap;
+use std::path::Path;
+
+/// Returns an empty context unless the folder has a sweep's own inputs: tables are enough for everything else.
+pub(crate) fn stored_context(folder: &Path, tables: &Tables) -> SweepContext {
+    if tables.axes.is_empty() {
+        return SweepContext::default();
+    }
+    let metrics: Vec<usize> =
+        SweepContext::METRICS.iter().filter_map(|id| tables.metric(id)).collect();
+    let (Ok(origin), Ok(columns)) = (Origin::of(folder), tables.values(&metrics)) else {
+        return SweepContext::default();
+    };
+
+    let points = tables.points.iter().enumerate();
+    let stored: BTreeMap<usize, usize> =
+        points.filter_map(|(at, it)| Some((origin.place(&it.id)?, at))).collect();
+    SweepContext::new(&origin.plan, &|point, id| {
+        let column = &columns[metrics.iter().position(|at| tables.metrics[*at].id == id)?];
+        let values: Vec<f64> =
+            tables.rows_of(*stored.get(&point)?).filter_map(|row| column[row]).collect();
+        mean(&values)
+    })
+}
+
+/// Returns the means of some settings of the tables, without a heading.
+pub(crate) fn survey_of(
+    tables: &Tables,
+    settings: &Settings,
+    metrics: Vec<Response>,
+    context: SweepContext,
+) -> Survey {
+    let axes = settings.by.iter().map(|axis| &tables.axes[*axis]);
+    let axes: Vec<[&str; 2]> = axes.map(|axis| [axis.path.as_str(), &axis.name]).collect();
+    Survey::new(&axes, settings, metrics, context)
+}

@@ -1,0 +1,106 @@
+//! Chooses the two metrics of the trade-off plot.
+
+use super::{invalid, selection};
+use crate::error::Error;
+use crate::export::RuleSetSummary;
+use crate::metrics::{NET_LOSS, REQUEST_WAIT, is_dispute_metric};
+use crate::tables::Tables;
+
+/// The number of decisions is no throughput: it counts lapses, refusals and thefts.
+const WAITS: [&str; 3] = [REQUEST_WAIT, "wait_by_money_days", "delay_median_days"];
+const THEFTS: [&str; 3] = ["drained_share", NET_LOSS, "money_diverted"];
+const USUAL_POWER: [&str; 3] = [RuleSetSummary::BALANCE, "decisive_share_top", "harm_passed_share"];
+
+#[derive(Clone, Copy)]
+pub(super) struct Objective {
+    pub metric: usize,
+    /// `None` if it ranks no settings.
+    pub is_more_better: Option<bool>,
+}
+
+pub(super) struct TradeOff {
+    /// The first that the levers move is drawn, or else the first. Never empty.
+    pub along: Vec<Objective>,
+    pub up: Objective,
+}
+
+/// Returns the measure of power among some reported metrics; `None` if they ask for no trade-off plot.
+pub(crate) fn reported_power<'i>(ids: &[&'i str]) -> Option<&'i str> {
+    let has_throughput =
+        ids.iter().any(|id| *id == RuleSetSummary::THROUGHPUT || WAITS[..2].contains(id));
+    let first =
+        ids.iter().find(|id| is_dispute_metric(id) || has_throughput && THEFTS.contains(id));
+
+    // Voting power hardly sees a veto, a quorum or a right to leave, so it comes last.
+    first.or(ids.iter().find(|id| has_throughput && **id == RuleSetSummary::BALANCE)).copied()
+}
+
+impl TradeOff {
+    /// Returns power balance against throughput, by the reported metrics; `None` if the tables lack either.
+    pub(super) fn usual(tables: &Tables, reported: &[usize]) -> Option<TradeOff> {
+        let ids: Vec<&str> = reported.iter().map(|at| tables.metrics[*at].id.as_str()).collect();
+        let mut power = reported_power(&ids).into_iter().chain(USUAL_POWER);
+
+        // Useful work comes first, because a short wait is no throughput where it falls.
+        let mut waits = ids.iter().copied().filter(|id| WAITS.contains(id)).chain(WAITS);
+        let along = [
+            usual_objective(tables, RuleSetSummary::THROUGHPUT),
+            waits.find_map(|id| usual_objective(tables, id)),
+        ];
+        let along: Vec<Objective> = along.into_iter().flatten().collect();
+
+        let up = power.find_map(|id| usual_objective(tables, id))?;
+        (!along.is_empty()).then_some(TradeOff { along, up })
+    }
+
+    /// Reads the value of `--front`.
+    pub(super) fn parse(tables: &Tables, text: &str) -> Result<TradeOff, Error> {
+        let parts: Vec<&str> = text.split(',').map(str::trim).collect();
+        let [along, up] = parts[..] else {
+            let hint = "for example `--front delay_p90_days:down,harm_passed_share:down`";
+            return Err(invalid(
+                "--front",
+                &format!("`{text}`"),
+                "two metrics with a comma between them",
+                hint,
+            ));
+        };
+        Ok(TradeOff {
+            along: vec![parse_objective(tables, along)?],
+            up: parse_objective(tables, up)?,
+        })
+    }
+}
+
+fn usual_objective(tables: &Tables, id: &str) -> Option<Objective> {
+    let metric = tables.metric(id)?;
+
+    // Nobody chooses the attack, so the setting without thieves is no winner.
+    let is_more_better =
+        if THEFTS.contains(&id) { None } else { tables.metrics[metric].better.more() };
+    Some(Objective { metric, is_more_better })
+}
+
+/// Reads `ID`, `ID:up` or `ID:down`.
+fn parse_objective(tables: &Tables, text: &str) -> Result<Objective, Error> {
+    let (id, way) = text.split_once(':').map_or((text, None), |(id, way)| (id, Some(way)));
+    let metric = selection::find_metric(tables, "--front", id)?;
+    let own = tables.metrics[metric].better.more();
+
+    let is_more_better = match way {
+        Some("up") => Some(true),
+        Some("down") => Some(false),
+        None if own.is_some() || is_dispute_metric(id) => own,
+        _ => {
+            let hint =
+                format!("write `{id}:up` if higher is better, `{id}:down` if lower is better");
+            return Err(invalid(
+                "--front",
+                &format!("`{text}`"),
+                "a metric with a direction",
+                &hint,
+            ));
+        }
+    };
+    Ok(Objective { metric, is_more_better })
+}

@@ -1,0 +1,157 @@
+//! What the tables of a sweep do not tell, but its readers must know: the present rules, the attack, and the alerts.
+
+use crate::plan::Plan;
+use crate::quantity::failures::{ENDED_WITHOUT_MONEY, MISSED_QUORUM, MeanOf, describe_failures};
+use crate::quantity::{Threshold, attack_clause, attack_notice};
+use folkmoot_base::format::whole_percent;
+use folkmoot_base::stats::mean;
+use folkmoot_base::text::capital;
+use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH};
+use folkmoot_model::scenario::Scenario;
+use std::collections::BTreeMap;
+
+const PAID_IN: &str = "money_paid_in";
+const WORK: &str = "delivered_value_per_month";
+const SPENT: &str = "money_spent";
+
+/// A setting that spends less than this share of what another does pays hardly anything.
+const MIN_SPENDING_RATIO: f64 = 0.1;
+
+/// Empty for the tables of another program.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SweepContext {
+    /// The path and the value of each lever in the scenario by itself; empty if no setting has them.
+    present: Vec<(String, String)>,
+    /// What follows a figure of that setting: `now`.
+    pub present_word: &'static str,
+    /// Whether anybody is dishonest, in a sentence.
+    pub attack: String,
+    /// That the organisation fails at some points.
+    pub alerts: Vec<String>,
+    /// That the label of some setting is untrue.
+    pub(super) caveats: Vec<String>,
+    pub(super) currency: String,
+    pub(super) paid_in: f64,
+}
+
+impl SweepContext {
+    /// The metrics whose means [`SweepContext::new`] asks for.
+    pub const METRICS: [&str; 7] = [
+        ENDED_WITHOUT_MONEY,
+        MISSED_QUORUM,
+        MONEY_GAP_SHARE,
+        MONEY_RUNS_OUT_MONTH,
+        PAID_IN,
+        SPENT,
+        WORK,
+    ];
+
+    /// Takes the means by the number of a point in the plan.
+    pub fn new(plan: &Plan, mean_at: MeanOf) -> SweepContext {
+        let mut present = Vec::new();
+        if let Some(point) = plan.points.iter().find(|it| Some(it.lever) == plan.present_setting) {
+            let cell = |axis: usize| (plan.axes[axis].path.clone(), point.values[axis].clone());
+            present = plan.levers().into_iter().map(cell).collect();
+        }
+
+        let present_word = if !plan.further_scenarios.is_empty() {
+            "in the first file"
+        } else if present.iter().any(|(path, _)| path.starts_with("adversary")) {
+            // An attack is supposed, and does not go on today.
+            "as stated"
+        } else {
+            "now"
+        };
+
+        let paid_in: Vec<f64> =
+            (0..plan.points.len()).filter_map(|at| mean_at(at, PAID_IN)).collect();
+        let alerts =
+            [describe_lack_of_spending(plan, mean_at), describe_failing_points(plan, mean_at)];
+        SweepContext {
+            present,
+            present_word,
+            attack: describe_attack(plan),
+            alerts: alerts.into_iter().flatten().collect(),
+            caveats: plan.caveats.iter().map(|it| capital(&it.problem) + ".").collect(),
+            currency: plan.base.currency.clone(),
+            paid_in: mean(&paid_in).unwrap_or(0.0),
+        }
+    }
+
+    /// Returns whether these are all levers, at their present values.
+    pub(super) fn is_present(&self, paths: &[&str], cells: &[String]) -> bool {
+        let has = |(path, value): &(String, String)| {
+            paths.iter().zip(cells).any(|it| it == (&path.as_str(), value))
+        };
+        !self.present.is_empty()
+            && self.present.len() == paths.len()
+            && self.present.iter().all(has)
+    }
+}
+
+fn describe_attack(plan: &Plan) -> String {
+    let first = &plan.points[0].scenario;
+    let clause = attack_clause(&[first]);
+    if plan.points.iter().all(|point| attack_clause(&[&point.scenario]) == clause) {
+        return attack_notice(&[first]);
+    }
+    "The runs include an attack, which differs between the points.".to_owned()
+}
+
+/// Returns the mean of a metric over the worlds, for each setting that has one.
+fn means_by_setting(plan: &Plan, mean_at: MeanOf, id: &str) -> BTreeMap<usize, f64> {
+    let mut values: BTreeMap<usize, Vec<f64>> = BTreeMap::new();
+    for (at, point) in plan.points.iter().enumerate() {
+        values.entry(point.lever).or_default().extend(mean_at(at, id));
+    }
+    values.into_iter().filter_map(|(setting, own)| Some((setting, mean(&own)?))).collect()
+}
+
+/// Says where less spending makes another figure mislead.
+fn describe_lack_of_spending(plan: &Plan, mean_at: MeanOf) -> Option<String> {
+    let [spent, work] = [SPENT, WORK].map(|id| means_by_setting(plan, mean_at, id));
+    let [most, most_work] =
+        [&spent, &work].map(|means| means.values().copied().fold(0.0, f64::max));
+    let least = spent.values().copied().fold(most, f64::min);
+
+    // A setting that only keeps thieves out spends less too, but gets as much done.
+    let is_stalled = |(setting, own): &(&usize, &f64)| {
+        **own < MIN_SPENDING_RATIO * most
+            && work.get(setting).is_some_and(|it| *it < MIN_SPENDING_RATIO * most_work)
+    };
+    let mut sentences = Vec::new();
+    if let n @ 1.. = spent.iter().filter(is_stalled).count() {
+        sentences.push(format!(
+            "Under {n} of {} settings hardly anything is spent, so a short wait or little harm there is no gain.",
+            spent.len()
+        ));
+    }
+
+    let has_stop_share = plan.dispute_metrics().iter().any(|id| id.starts_with("stop"));
+    if has_stop_share && most - least > Threshold::Relative.at([least, most]) {
+        sentences.push(format!(
+            "Even without a dispute, some settings spend up to {} less. What is blocked anyway does not count as stopped, so a \
+             stricter rule can show a lower share.",
+            whole_percent(1.0 - least / most)
+        ));
+    }
+    (!sentences.is_empty()).then(|| sentences.join(" "))
+}
+
+/// Says at how many points the money runs out or quorums are missed.
+fn describe_failing_points(plan: &Plan, mean_at: MeanOf) -> Option<String> {
+    let all: Vec<&Scenario> = plan.points.iter().map(|point| &point.scenario).collect();
+    let fails = |at: &usize| {
+        !describe_failures(&[all[*at]], &[], true, &|_, id| mean_at(*at, id)).is_empty()
+    };
+    let failures = describe_failures(&all, &[], true, mean_at).join(" ");
+
+    match (0..all.len()).filter(fails).count() {
+        0 => None,
+        n if n == all.len() => Some(failures),
+        n => Some(format!(
+            "At {n} of {} points: {failures} That alone can make settings differ.",
+            all.len()
+        )),
+    }
+}

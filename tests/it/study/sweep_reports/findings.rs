@@ -1,0 +1,77 @@
+//! What the report and the plots of a sweep say beside their figures.
+
+use super::{ROUTE, assert_has, experiment, report};
+use crate::support::{Place, WINDOW};
+
+/// A third of the members vote, so nothing passes under a full quorum.
+fn quorums() -> Place {
+    let vote = "{ name = 'vote', vote = { body = 'meeting', period = '7 days', quorum.participation = '10%' } }";
+    let rest = format!(
+        "metrics = ['leave_share_funders', 'stop_share_funders', 'delivered_value_per_month']\n\
+         set = {{ '{ROUTE}' = [{vote}], 'people.members.turnout' = '33%' }}\n[levers]\n\
+         '{ROUTE}.vote.vote.quorum.participation' = ['10%', '100%']\n'{ROUTE}.vote.vote.period' = ['3 days', '7 days']"
+    );
+    experiment("'club.toml'", &rest)
+}
+
+#[test]
+fn sweep_and_summarize_both_say_where_nothing_is_spent() {
+    let place = quorums();
+    for line in ["sweep e.toml --out out", "summarize out"] {
+        let text = report(&place, line);
+        assert_has(&text, "Under 2 of 4 settings hardly anything is spent");
+        assert_has(&text, "a stricter rule can show a lower share");
+    }
+}
+
+#[cfg(feature = "plots")]
+#[test]
+fn plot_draws_what_the_sweep_drew() {
+    let place = quorums().with_plots("svg");
+    place.exits("sweep e.toml --out out", 0);
+    let front = place.read("out/plots/front.svg");
+    assert_has(&front, "The ring marks");
+
+    place.exits("plot out --kind front,map", 0);
+    assert_eq!(place.read("out/plots/front.svg"), front);
+    for part in ["The dot marks", "hardly anything is spent", "Useful work (100 now)"] {
+        assert_has(&place.read("out/plots/levers.svg"), part);
+        assert_has(&place.read("out/plots/map.svg"), part);
+    }
+}
+
+#[test]
+fn only_a_step_that_is_seldom_reached_is_called_so() {
+    for (path, is_rare) in [(format!("{ROUTE}.vote.vote.period"), true), (WINDOW.to_owned(), false)]
+    {
+        let place = experiment("'small.toml'", &format!("levers.'{path}' = ['3 days', '7 days']"));
+        let text = report(&place, "sweep e.toml --honest");
+        assert_eq!(text.contains("is seldom reached"), is_rare, "{text}");
+    }
+}
+
+#[test]
+fn a_fact_that_differs_is_told_above_the_finding() {
+    let place = experiment(
+        "'club.toml'",
+        "set.facts = { operational.decided = 90 }\nlevers.'people.members.count' = [8, 9]",
+    );
+    let text = report(&place, "sweep e.toml");
+    assert!(text.starts_with("Is this you? Not yet"), "{text}");
+}
+
+#[test]
+fn matched_values_that_a_file_lacks_get_a_fix_that_works() {
+    let place = experiment("['now.toml', 'slower.toml']", "");
+    let club = place.read("club.toml") + "facts.operational.decided = 40\n";
+    place.write("club.toml", &club);
+    place.write("slower.toml", club.replace("7 days", "14 days"));
+    place.exits("fit club.toml --out now.toml", 0);
+
+    let text = place.exits("sweep e.toml --dry-run", 0);
+    assert_has(&text, "matched to the facts of `now` are missing from `slower`");
+    let fix = text.split('`').find(|part| part.starts_with("set = ")).unwrap();
+
+    place.write("e.toml", place.read("e.toml") + fix);
+    assert!(!place.exits("sweep e.toml --dry-run", 0).contains("matched"));
+}

@@ -1,0 +1,29 @@
+//! The four experiments of the guide to veto, quorum, exit and capture.
+
+use crate::support::Place;
+use expect_test::expect_file;
+
+#[test]
+#[ignore = "slow"]
+fn each_fits_one_screen_opens_with_power_and_draws_the_plot_of_the_guide() {
+    let place = Place::new();
+    for (name, opening) in [
+        ("veto", "Spending that the funders can stop"),
+        ("quorum", "Spending that the lead funder can stop"),
+        ("exit", "Money that the funders can withdraw"),
+        ("capture", "Money stolen"),
+    ] {
+        place.exits(&format!("new {name}"), 0);
+        let text = place.printed(&["sweep", &format!("{name}.toml")]);
+        assert!(
+            text.lines().count() <= 40 && text.lines().all(|line| line.chars().count() <= 100),
+            "{text}"
+        );
+        assert!(text.lines().nth(2).unwrap().starts_with(opening), "{text}");
+
+        let shown = expect_file![format!("../../../../output/readme/{name}.svg")];
+        shown.assert_eq(&place.read(&format!("output/{name}/plots/front.svg")));
+    }
+    expect_file!["../../../../output/readme/veto_map.svg"]
+        .assert_eq(&place.read("output/veto/plots/levers.svg"));
+}
