@@ -183,7 +183,7 @@ pub(crate) fn plot_data_in(
         });
     }
 
-    let head = heading(tables, settings, command);
+    let head = heading(tables, settings, context.days, command);
     let drawn = metrics.len();
     Ok(Survey {
         head,
@@ -195,7 +195,8 @@ pub(crate) fn plot_data_in(
     })
 }
 
-fn heading(tables: &Tables, settings: &Settings, command: String) -> Head {
+fn heading(tables: &Tables, settings: &Settings, days: Option<f64>, command: String) -> Head {
+    let length = days.map_or_else(String::new, |days| format!(" of {days} days"));
     let worlds = if settings.n_worlds > 1 {
         format!(" in {} worlds", settings.n_worlds)
     } else {
@@ -213,7 +214,7 @@ fn heading(tables: &Tables, settings: &Settings, command: String) -> Head {
         if tables.failed > 0 { format!(", {} more failed", tables.failed) } else { String::new() };
     let beside = prefixed(", ", &settings.beside());
 
-    let basis = format!("{} runs{worlds}{beside}{failed}{seed}{model}.", tables.n_rows());
+    let basis = format!("{} runs{length}{worlds}{beside}{failed}{seed}{model}.", tables.n_rows());
     Head {
         name: tables.about.name.clone(),
         question: tables.about.question.clone(),

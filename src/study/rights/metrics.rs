@@ -2,16 +2,16 @@
 
 use super::accounts::Accounts;
 use super::staging::{stage, way_to_leave, ways_to_refuse};
-use super::{DisputeRunner, Side, SidePower, SideRole};
+use super::{Side, SideRole};
 use crate::command_line::Edit;
 use crate::runs::{Run, Status, Worker};
 use folkmoot_model::scenario::Scenario;
-use std::cell::OnceCell;
+use std::sync::OnceLock;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 #[derive(Clone, Copy)]
-enum Action {
+pub(super) enum Action {
     Refuse,
     Leave,
 }
@@ -30,7 +30,7 @@ struct DisputeMetric {
 struct StagedScenario {
     edit: Option<Edit>,
     /// `None` within if the edit makes it invalid.
-    scenario: OnceCell<Option<Scenario>>,
+    scenario: OnceLock<Option<Scenario>>,
 }
 
 /// Why a replicate gets no values.
@@ -48,7 +48,8 @@ pub struct DisputeMetrics<'s> {
     time_limit: Option<Duration>,
 }
 
-fn parse(id: &str) -> Option<(Action, SideRole)> {
+/// Returns who does what in the metric with this id.
+pub(super) fn parse(id: &str) -> Option<(Action, SideRole)> {
     Some(match id {
         "stop_share_funders" => (Action::Refuse, SideRole::Funders),
         "stop_share_lead" => (Action::Refuse, SideRole::Lead),
@@ -59,36 +60,9 @@ fn parse(id: &str) -> Option<(Action, SideRole)> {
     })
 }
 
-/// Says what the sides of these metrics can stop under a scenario if they always take part, where that adds five points.
-pub fn describe_full_turnout(
-    scenario: &Scenario,
-    ids: &[&str],
-    runner: &DisputeRunner,
-) -> Vec<String> {
-    let mut sides = Vec::new();
-    for id in ids {
-        if let Some((Action::Refuse, role)) = parse(id) {
-            sides.push(Side::new(&[scenario], role));
-        }
-    }
-    sides.retain(|side| side.has_deciding_seat(scenario));
-
-    // The sweep is complete without these runs.
-    let figures = runner.measure(scenario, &sides).unwrap_or_default();
-    let mut sentences = Vec::new();
-    for (side, figures) in sides.into_iter().zip(figures) {
-        let power = SidePower { side, by_rule_set: vec![figures] };
-        if let Some(more) = power.describe_full_turnout(0) {
-            sentences
-                .push(format!("Under the present rules, the {} can stop {more}.", power.side.name));
-        }
-    }
-    sentences
-}
-
 impl StagedScenario {
     fn new(edit: Option<Edit>) -> StagedScenario {
-        StagedScenario { edit, scenario: OnceCell::new() }
+        StagedScenario { edit, scenario: OnceLock::new() }
     }
 }
 

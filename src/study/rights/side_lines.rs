@@ -33,7 +33,7 @@ impl SideFigures {
 }
 
 /// Returns what a reader must know about the terms of exit of a rule set, beside the present ones.
-pub fn exit_caveats(present: &Scenario, other: &Scenario) -> Vec<&'static str> {
+pub(crate) fn exit_caveats(present: &Scenario, other: &Scenario) -> Vec<&'static str> {
     let [old, new] = [present, other].map(|set| &set.organisation.exit);
 
     let mut caveats = Vec::new();

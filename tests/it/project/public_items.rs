@@ -111,7 +111,7 @@ fn no_public_item_is_added_by_accident() {
         parser 1326
         engine 1328
         model 204
-        study 1979
+        study 1980
         records 209
         validate 59
         folkmoot 432

@@ -4,16 +4,15 @@ use crate::cli::reports::sweep_findings::render_paragraph;
 use crate::cli::run_options::STOP;
 use crate::cli::{Failure, habits_text, messages};
 use crate::experiment::sweep::{SweepRequest, SweepResults};
-use crate::plan::{Caveat, Plan, Point};
+use crate::plan::{Caveat, Plan};
 use crate::runs::MODEL_VERSION;
 use crate::text::visible;
-use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
 use folkmoot_study::experiment::idle_axes::describe_idle_axes;
 use folkmoot_study::experiment::sweep_notices::{
     describe_rare_steps, missing_sides, unshared_values,
 };
-use folkmoot_study::rights::{DisputeRunner, describe_full_turnout, exit_caveats};
+use folkmoot_study::rights::{DisputeRunner, describe_full_turnout};
 use std::num::NonZeroUsize;
 
 /// Warns of settings that do not mean what they say. That is known before the first run. A warning belongs in the
@@ -73,11 +72,5 @@ pub(super) fn notes(request: &SweepRequest) -> Vec<String> {
         };
         notes.extend(describe_full_turnout(&plan.base, &ids, &runner));
     }
-
-    for Point { scenario, .. } in &plan.points {
-        if scenario.organisation.exit != plan.base.organisation.exit {
-            notes.extend(exit_caveats(&plan.base, scenario).into_iter().map(str::to_owned));
-        }
-    }
-    distinct(notes)
+    notes
 }

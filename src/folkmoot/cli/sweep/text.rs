@@ -43,7 +43,7 @@ impl SweepScreen<'_> {
             }
         }
 
-        let mut notes = vec![survey.describe_disputes()];
+        let mut notes = vec![survey.describe_measures()];
         notes.extend(self.notes.clone());
         notes.extend(describe_suppositions(&[&plan.base], &[]));
         text += &format!(

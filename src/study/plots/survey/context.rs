@@ -2,16 +2,18 @@
 
 use crate::plan::Plan;
 use crate::quantity::failures::{ENDED_WITHOUT_MONEY, MISSED_QUORUM, MeanOf, describe_failures};
-use crate::quantity::{Threshold, attack_clause, attack_notice};
-use folkmoot_base::format::whole_percent;
+use crate::quantity::{Threshold, attack_clause, attack_notice, moves_money, quoted};
+use crate::rights::{describe_sides, do_only_funders_decide, exit_caveats};
+use folkmoot_base::format::{distinct, list, whole_percent};
 use folkmoot_base::stats::mean;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH};
+use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, Unit};
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
 
 const PAID_IN: &str = "money_paid_in";
 const WORK: &str = "delivered_value_per_month";
+const STOPS: [&str; 3] = ["stop_share_funders", "stop_share_lead", "stop_share_staff"];
 const SPENT: &str = "money_spent";
 
 /// A setting that spends less than this share of what another does pays hardly anything.
@@ -30,13 +32,17 @@ pub struct SweepContext {
     pub alerts: Vec<String>,
     /// That the label of some setting is untrue.
     pub(super) caveats: Vec<String>,
+    /// Who the sides are, and what the terms of exit leave out.
+    pub(super) notes: Vec<String>,
+    /// The length of a run.
+    pub days: Option<f64>,
     pub(super) currency: String,
     pub(super) paid_in: f64,
 }
 
 impl SweepContext {
     /// The metrics whose means [`SweepContext::new`] asks for.
-    pub const METRICS: [&str; 7] = [
+    pub const METRICS: [&str; 10] = [
         ENDED_WITHOUT_MONEY,
         MISSED_QUORUM,
         MONEY_GAP_SHARE,
@@ -44,6 +50,9 @@ impl SweepContext {
         PAID_IN,
         SPENT,
         WORK,
+        STOPS[0],
+        STOPS[1],
+        STOPS[2],
     ];
 
     /// Takes the means by the number of a point in the plan.
@@ -65,14 +74,19 @@ impl SweepContext {
 
         let paid_in: Vec<f64> =
             (0..plan.points.len()).filter_map(|at| mean_at(at, PAID_IN)).collect();
-        let alerts =
-            [describe_lack_of_spending(plan, mean_at), describe_failing_points(plan, mean_at)];
+        let alerts = [
+            describe_lack_of_opponents(plan),
+            describe_lack_of_spending(plan, mean_at),
+            describe_failing_points(plan, mean_at),
+        ];
         SweepContext {
             present,
             present_word,
             attack: describe_attack(plan),
             alerts: alerts.into_iter().flatten().collect(),
             caveats: plan.caveats.iter().map(|it| capital(&it.problem) + ".").collect(),
+            notes: notes(plan),
+            days: Some(plan.base.clock.days(plan.base.horizon)),
             currency: plan.base.currency.clone(),
             paid_in: mean(&paid_in).unwrap_or(0.0),
         }
@@ -89,13 +103,53 @@ impl SweepContext {
     }
 }
 
+fn notes(plan: &Plan) -> Vec<String> {
+    // Other files may have other groups.
+    let has_one_file = plan.further_scenarios.is_empty();
+    let mut notes =
+        if has_one_file { describe_sides(&plan.base, &plan.dispute_metrics()) } else { Vec::new() };
+
+    for scenario in plan.points.iter().map(|point| &point.scenario) {
+        if scenario.organisation.exit != plan.base.organisation.exit {
+            notes.extend(exit_caveats(&plan.base, scenario).into_iter().map(str::to_owned));
+        }
+    }
+    distinct(notes)
+}
+
 fn describe_attack(plan: &Plan) -> String {
     let first = &plan.points[0].scenario;
     let clause = attack_clause(&[first]);
-    if plan.points.iter().all(|point| attack_clause(&[&point.scenario]) == clause) {
-        return attack_notice(&[first]);
+    let mut text = if plan.points.iter().all(|point| attack_clause(&[&point.scenario]) == clause) {
+        attack_notice(&[first])
+    } else {
+        "The runs include an attack, which differs between the points.".to_owned()
+    };
+
+    // A rule on another kind of request does nothing against it.
+    let base = &plan.base;
+    let n_paying_kinds =
+        (0..base.kinds.len()).filter(|kind| moves_money(base, *kind) == Some(true)).count();
+    let kinds = distinct(plan.points.iter().flat_map(|point| attacked_kinds(&point.scenario)));
+    if n_paying_kinds > 1 && !kinds.is_empty() {
+        text += &format!(" It uses only requests of the kind {}.", list(&kinds));
     }
-    "The runs include an attack, which differs between the points.".to_owned()
+    text
+}
+
+fn attacked_kinds(scenario: &Scenario) -> impl Iterator<Item = String> {
+    let attacks = scenario.sources.iter().filter(|source| source.is_attack());
+    attacks.map(|source| quoted(&scenario.called(&scenario.kinds[source.kind.idx()].name)))
+}
+
+fn describe_lack_of_opponents(plan: &Plan) -> Option<String> {
+    plan.column("stop_share_funders")?;
+    let sentence = "All who decide also pay, so the funders are the whole of those bodies. What they can stop together says \
+                    nothing about power among them.";
+    plan.points
+        .iter()
+        .all(|point| do_only_funders_decide(&point.scenario))
+        .then(|| sentence.to_owned())
 }
 
 /// Returns the mean of a metric over the worlds, for each setting that has one.
@@ -127,8 +181,14 @@ fn describe_lack_of_spending(plan: &Plan, mean_at: MeanOf) -> Option<String> {
         ));
     }
 
-    let has_stop_share = plan.dispute_metrics().iter().any(|id| id.starts_with("stop"));
-    if has_stop_share && most - least > Threshold::Relative.at([least, most]) {
+    let does_stop_share_move = STOPS.iter().any(|id| {
+        let shares = means_by_setting(plan, mean_at, id);
+        let low = shares.values().copied().fold(1.0, f64::min);
+        shares
+            .values()
+            .any(|share| share - low > Threshold::of(id, Unit::Share, 0.0).at([low, *share]))
+    });
+    if does_stop_share_move && most - least > Threshold::Relative.at([least, most]) {
         sentences.push(format!(
             "Even without a dispute, some settings spend up to {} less. What is blocked anyway does not count as stopped, so a \
              stricter rule can show a lower share.",

@@ -4,7 +4,7 @@ use super::{Response, Survey, value_label};
 use crate::plots::RuleSetSummary;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Interval, Method, Summary};
-use folkmoot_model::metrics::{Unit, is_dispute_metric};
+use folkmoot_model::metrics::{REQUEST_WAIT, Unit, is_dispute_metric};
 use folkmoot_model::scenario::{NONE, UNCHANGED};
 
 /// The present rules are no base of an index if another setting gets so many times as much done.
@@ -85,8 +85,8 @@ impl Survey {
         all
     }
 
-    /// Says what the measures of a dispute among the metrics mean; empty if there are none.
-    pub fn describe_disputes(&self) -> String {
+    /// Says what the measures of a dispute and the wait mean, and what they leave out; may be empty.
+    pub fn describe_measures(&self) -> String {
         let ids =
             || self.metrics.iter().map(|seen| &seen.measure.id).filter(|id| is_dispute_metric(id));
 
@@ -102,6 +102,11 @@ impl Survey {
         }
         if !sentences.is_empty() {
             sentences.push("Nobody is dishonest in that dispute, and the other figures are from runs without it.");
+        }
+
+        sentences.extend(self.context.notes.iter().map(String::as_str));
+        if self.metrics[..self.drawn].iter().any(|seen| seen.measure.id == REQUEST_WAIT) {
+            sentences.push("The wait is a mean over all kinds of request, in which a larger amount counts for more.");
         }
         sentences.join(" ")
     }

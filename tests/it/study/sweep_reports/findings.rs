@@ -20,7 +20,7 @@ fn sweep_and_summarize_both_say_where_nothing_is_spent() {
     for line in ["sweep e.toml --out out", "summarize out"] {
         let text = report(&place, line);
         assert_has(&text, "Under 2 of 4 settings hardly anything is spent");
-        assert_has(&text, "a stricter rule can show a lower share");
+        assert_has(&text, "All who decide also pay");
     }
 }
 
@@ -74,4 +74,17 @@ fn matched_values_that_a_file_lacks_get_a_fix_that_works() {
 
     place.write("e.toml", place.read("e.toml") + fix);
     assert!(!place.exits("sweep e.toml --dry-run", 0).contains("matched"));
+}
+
+#[test]
+fn shares_of_different_sums_get_an_alert_and_their_side_is_named() {
+    let levers = format!(
+        "levers.'{ROUTE}.review' = ['none', 'unchanged']\nlevers.'proposals.repairs.size' = [500, 1000]"
+    );
+    let text = report(
+        &experiment("'club.toml'", &format!("metrics = ['stop_share_funders']\n{levers}")),
+        "sweep e.toml",
+    );
+    assert_has(&text, "a stricter rule can show a lower share");
+    assert_has(&text, "The funders are all who pay: the members.");
 }

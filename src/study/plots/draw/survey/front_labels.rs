@@ -7,7 +7,7 @@ use crate::plots::draw::point_labels;
 use crate::plots::draw::side_bars::fitted;
 use crate::plots::draw::style::{GREY, Ink, LINE_STYLES, NOTE, SMALL, THIN, WHITE, WORD};
 use crate::plots::survey::{Survey, value_label};
-use folkmoot_base::format::distinct;
+use folkmoot_base::format::{distinct, list};
 
 const MAX_LINES: usize = 5;
 const LINE_WIDTH: f64 = 1.3;
@@ -75,15 +75,19 @@ impl<'s> Series<'s> {
             names.push(match line {
                 Some(line) if on_line.all(|other| settings.contains(&other)) => {
                     format!(
-                        "all with {} = {}",
+                        "all with \u{2018}{} = {}\u{2019}",
                         self.survey.levers[self.lever].name, self.values[line]
                     )
+                }
+                // Commas part the values of one setting too.
+                None if settings.len() > 1 && self.survey.levers.len() > 1 => {
+                    format!("({})", self.label(setting))
                 }
                 _ => self.label(setting),
             });
         }
 
-        let text = distinct(names).join(" / ");
+        let text = list(&distinct(names));
         if settings.len() > 1 && width_of(&text, WORD) > MAX_LABEL_WIDTH {
             return format!("{} settings", settings.len());
         }

@@ -52,7 +52,7 @@ pub(crate) fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error>
     let version = |drawn: usize| {
         shorter.drawn = drawn;
         let mut page = page(&shorter, kind)?;
-        page.notes = format!("{} {}", page.notes, survey.describe_disputes()).trim_end().to_owned();
+        page.notes = format!("{} {}", page.notes, survey.describe_measures()).trim_end().to_owned();
 
         let left_out: Vec<&str> =
             ordered[drawn..].iter().map(|seen| seen.measure.id.as_str()).collect();

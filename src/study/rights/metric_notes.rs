@@ -1,0 +1,69 @@
+//! What a reader must know beside the measures of a dispute in a sweep.
+
+use super::metrics::{Action, parse};
+use super::sides::group_name;
+use super::{DisputeRunner, Side, SidePower, SideRole};
+use folkmoot_base::format::{count_of, distinct, list};
+use folkmoot_model::scenario::Scenario;
+
+const MAX_NAMED_GROUPS: usize = 4;
+
+/// Says what the sides of these metrics can stop under a scenario if they always take part, where that adds five points.
+pub fn describe_full_turnout(
+    scenario: &Scenario,
+    ids: &[&str],
+    runner: &DisputeRunner,
+) -> Vec<String> {
+    let mut sides = Vec::new();
+    for id in ids {
+        if let Some((Action::Refuse, role)) = parse(id) {
+            sides.push(Side::new(&[scenario], role));
+        }
+    }
+    sides.retain(|side| side.has_deciding_seat(scenario));
+
+    // The sweep is complete without these runs.
+    let figures = runner.measure(scenario, &sides).unwrap_or_default();
+    let mut sentences = Vec::new();
+    for (side, figures) in sides.into_iter().zip(figures) {
+        let power = SidePower { side, by_rule_set: vec![figures] };
+        if let Some(more) = power.describe_full_turnout(0) {
+            sentences
+                .push(format!("Under the present rules, the {} can stop {more}.", power.side.name));
+        }
+    }
+    sentences
+}
+
+/// Says who is on the sides of these metrics. Readers take "funders" for the large donors, even where every member pays.
+pub(crate) fn describe_sides(scenario: &Scenario, ids: &[&String]) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for role in distinct(ids.iter().filter_map(|id| Some(parse(id)?.1))) {
+        let side = Side::new(&[scenario], role);
+        let names: Vec<String> =
+            side.groups.iter().map(|key| format!("the {}", group_name(&[scenario], key))).collect();
+        let who = if names.len() > MAX_NAMED_GROUPS {
+            count_of(side.members, "member")
+        } else {
+            list(&names)
+        };
+
+        match role {
+            _ if names.is_empty() => {}
+            SideRole::Funders => sentences.push(format!("The funders are all who pay: {who}.")),
+            SideRole::Staff => sentences.push(format!("The non-funders who decide are {who}.")),
+            SideRole::Lead if side.name != "lead funder" => {
+                sentences.push(format!("The lead funder is {who}."))
+            }
+            SideRole::Lead | SideRole::Objectors => {}
+        }
+    }
+    sentences
+}
+
+/// Returns whether all who decide on spending, apart from the cells, also pay.
+pub(crate) fn do_only_funders_decide(scenario: &Scenario) -> bool {
+    let [funders, staff] =
+        [SideRole::Funders, SideRole::Staff].map(|role| Side::new(&[scenario], role));
+    funders.has_deciding_seat(scenario) && staff.groups.is_empty()
+}
