@@ -65,7 +65,7 @@ impl Plan {
         let texts = experiment.scenarios.iter().map(|file| file.text(&experiment.document));
         let texts: Vec<String> = texts.collect::<Result<_, _>>()?;
         let (mut scenarios, warnings) = load_scenarios(&experiment)?;
-        let copies = stored_inputs::portable_copies(&text, &texts, &scenarios, &experiment);
+        let copies = stored_inputs::portable_copies(&text, &texts, &scenarios, &experiment)?;
         let base = scenarios[0].clone();
         let mut plan = Plan {
             name: experiment.name.clone(),

@@ -5,7 +5,7 @@ use super::file::{Experiment, seed_as_toml};
 use super::replicates::Replicates;
 use super::section::Section;
 use crate::command_line::honest_edits;
-use folkmoot_model::scenario::{Scenario, portable};
+use folkmoot_model::scenario::{Problems, Scenario, portable};
 use toml_edit::{DocumentMut, Item, Value, value};
 
 /// The experiment's name in a result folder.
@@ -21,8 +21,13 @@ pub(crate) fn portable_copies(
     sources: &[String],
     scenarios: &[Scenario],
     experiment: &Experiment,
-) -> [String; 2] {
-    let mut document = text.parse::<DocumentMut>().expect("it was read before");
+) -> Result<[String; 2], Problems> {
+    // The first reader leaves a number as text until it is used, so it accepts more than this one.
+    let mut document = text.parse::<DocumentMut>().map_err(|error| {
+        let message = format!("expected valid TOML: {}", error.message());
+        experiment.document.problem(error.span(), message).hint("write a smaller number")
+    })?;
+
     let mut copies: Vec<String> =
         sources.iter().zip(scenarios).map(|(text, read)| portable(text, &read.resolved)).collect();
     let base = &scenarios[0];
@@ -60,7 +65,7 @@ pub(crate) fn portable_copies(
             document.insert(name, zipped_axes_table(section));
         }
     }
-    [document.to_string(), copies.swap_remove(0)]
+    Ok([document.to_string(), copies.swap_remove(0)])
 }
 
 /// Puts a value in the place of another and keeps the comments around it.

@@ -101,3 +101,9 @@ fn honest_is_refused_beside_an_axis_of_the_attack() {
     let place = experiment("'small.toml'", "levers.'adversary.insiders.seats' = [1, 2]");
     assert_has(&place.exits("sweep e.toml --honest", 2), "remove this axis, or omit `--honest`");
 }
+
+#[test]
+fn a_seed_beyond_the_integers_of_toml_is_refused() {
+    let place = experiment("'club.toml'", "seed = 9223372036854775808");
+    assert_has(&place.exits("sweep e.toml", 2), "write a smaller number");
+}
