@@ -17,9 +17,9 @@ pub const CHANGES: [(&str, Change); 8] = [
     ("a thousand times the money", |rules, _| scale(rules, &SUMS, 1_000.0)),
 ];
 
-/// The keys of sums of money in the seven shapes.
-const SUMS: [&str; 7] =
-    ["pledge", "amount", "size", "request", "cost_above", "cost_at_most", "day_rate"];
+/// The keys of sums of money in the shapes.
+const SUMS: [&str; 8] =
+    ["balance", "pledge", "amount", "size", "request", "cost_above", "cost_at_most", "day_rate"];
 
 const TINY_DECISIONS: &str = r#"
 people.clerk = { archetype = "core_team_member", count = 1, seats = ["desk"] }

@@ -68,7 +68,12 @@ impl Audit {
         let digits = |text: &str| text.replace([' ', '\u{a0}', '\n'], "");
         let page = digits(&self.place.read("found/stress.html"));
         let is_told = |row: &Value| {
-            let sum = two_digits(row["taken"].as_f64().expect("it is a sum")).to_string();
+            let sum = two_digits(row["taken"].as_f64().expect("it is a sum"));
+            let sum = if sum >= 10_000_000 {
+                format!("{}million", sum / 1_000_000)
+            } else {
+                sum.to_string()
+            };
             digits(screen).contains(&sum) && page.contains(&sum)
         };
 
