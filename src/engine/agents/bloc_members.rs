@@ -66,9 +66,12 @@ pub(crate) fn find_absentees(view: View, n_bodies: usize, absentees: &mut Vec<(B
         view.blocs().iter().any(|bloc| bloc.boycotts && bloc.groups.contains(&view.group(*party)))
     };
     absentees.clear();
-    for body in
-        (0..n_bodies).map(BodyId::at).filter(|body| view.business_of(*body).next().is_some())
-    {
+    for body in (0..n_bodies).map(BodyId::at) {
+        // A boycott lets business pile up, so it is weighed only on the day of a meeting.
+        if !view.is_meeting_due(body) || view.business_of(body).next().is_none() {
+            continue;
+        }
+
         let absent = view
             .members(body)
             .filter(boycotts)

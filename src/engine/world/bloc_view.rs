@@ -88,6 +88,10 @@ impl<'w> View<'w> {
         has_deadline(self.world.decisions.stage(slot))
     }
 
+    pub(crate) fn is_meeting_due(&self, body: BodyId) -> bool {
+        self.world.attention.is_meeting_due(&self.world.run, body)
+    }
+
     /// Returns the proposals that wait for a meeting of a body, each with its cost over the reference
     /// cost; 1 for one that costs nothing.
     pub(crate) fn business_of(&self, body: BodyId) -> impl Iterator<Item = (Slot, f64)> + use<'w> {

@@ -168,6 +168,13 @@ impl Attention {
         self.agendas.earliest_meeting <= run.now
     }
 
+    /// Returns whether a meeting of a body is due today. It may yet be cancelled.
+    pub(crate) fn is_meeting_due(&self, run: &Run, id: BodyId) -> bool {
+        let Agenda { special, reconvened, .. } = &self.agendas.bodies[id.idx()];
+        special.iter().chain(reconvened).any(|sitting| sitting.on <= run.now)
+            || regular_meeting(run, id).is_some()
+    }
+
     /// Returns the meeting that a body holds today, if any. Meetings that fall on the same day are
     /// held as one.
     pub(crate) fn convene(
