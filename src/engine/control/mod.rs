@@ -20,15 +20,24 @@ pub mod flows;
 pub(crate) mod formal_power;
 pub(crate) mod known_games;
 mod payable;
+mod payments;
 mod proposal_case;
 mod request;
 #[doc(hidden)]
 pub mod scope;
 mod stand_ins;
+mod totals;
+mod unopposed;
 mod vetoes;
 
 pub use crate::scenario::cost_band::CostBand;
 pub use vetoes::veto_holders;
+#[doc(hidden)]
+pub use {
+    payments::{Payers, Payment},
+    totals::Totals,
+    unopposed::Silence,
+};
 
 use crate::engine::Simulation;
 use crate::scenario::{Pays, Scenario, SpendingControl};

@@ -284,7 +284,7 @@ impl<'w> ProposalCase<'w> {
 
     /// Whether every proposal needs the approval of a body that has no members yet, and ends there
     /// without it.
-    fn awaits_members(&self, id: StageId) -> bool {
+    pub(super) fn awaits_members(&self, id: StageId) -> bool {
         let stage = &self.route[id.idx()];
         let is_needed = !stage.guard.only_escalated && stage.mechanism.asks() != Asks::Objection;
         let goes_on = matches!(stage.on_lapse, Next::Escalate(_) | Next::Continue);
@@ -294,7 +294,7 @@ impl<'w> ProposalCase<'w> {
     }
 
     /// The stages that it may enter with who takes part there, and their game.
-    fn compound_game(
+    pub(super) fn compound_game(
         &self,
         electors_play: bool,
     ) -> (Vec<(StageId, Participants)>, Result<Compound, &'static str>) {
@@ -446,12 +446,7 @@ impl<'w> ProposalCase<'w> {
     /// Of those who may ask: the first of each group who must stay out somewhere, and `None` for
     /// all who need not.
     fn proposer_set(&self, stages: &[(StageId, Participants)]) -> Vec<Option<PartyId>> {
-        let stays_out = |party: &PartyId| {
-            stages.iter().any(|(stage, participants)| {
-                self.route[stage.idx()].recuses_proposer && has_seat(participants, *party)
-                    || judges(participants, *party)
-            })
-        };
+        let stays_out = |party: &PartyId| self.stays_out(stages, *party);
         let members =
             self.world.seats().members(self.scenario.sources[self.proposal_source.idx()].body);
         let (mut recused, others): (Vec<PartyId>, Vec<PartyId>) = members.partition(stays_out);
@@ -461,6 +456,14 @@ impl<'w> ProposalCase<'w> {
             .into_iter()
             .chain(recused.into_iter().map(Some))
             .collect()
+    }
+
+    /// Returns whether a member who asks loses a vote, or may not judge.
+    pub(super) fn stays_out(&self, stages: &[(StageId, Participants)], party: PartyId) -> bool {
+        stages.iter().any(|(stage, participants)| {
+            self.route[stage.idx()].recuses_proposer && has_seat(participants, party)
+                || judges(participants, party)
+        })
     }
 
     /// The body that is asked in a stage.

@@ -31,7 +31,8 @@ pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
 }
 
 /// Names so many members of a group or a body of some size.
-fn members_in_words(people: &str, n_members: u32, size: u32) -> String {
+#[doc(hidden)]
+pub fn members_in_words(people: &str, n_members: u32, size: u32) -> String {
     match size {
         _ if n_members == 0 => format!("newcomers to the {people}"),
         1 => format!("the {people}"),

@@ -43,7 +43,7 @@ mod stage_tally;
 mod summary;
 pub mod words;
 
-pub use attack_plan::{describe_insiders, plan_in_words, ring_in_words};
+pub use attack_plan::{describe_insiders, members_in_words, plan_in_words, ring_in_words};
 pub use event_fields::{facts, name, outcome_word};
 pub use event_grouping::{EventGroup, Moment, party as party_of, proposal as proposal_of, strands};
 pub use names::Names;

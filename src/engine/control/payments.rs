@@ -1,0 +1,237 @@
+//! Who can have the adversary's request paid without anybody else: its asker, and enough of those
+//! who decide. The games are those of [`procedures`](super::procedures).
+
+use super::CostBand;
+use super::proposal_case::ProposalCase;
+use super::totals::Totals;
+use super::unopposed::{Silence, unopposed_ring};
+use crate::scenario::{Approvers, route_beyond};
+use crate::world::World;
+use folkmoot_base::format::distinct;
+use folkmoot_base::power::{Acts, Compound, Participants};
+use folkmoot_base::rules::{Route, route};
+use folkmoot_base::sort::StableSort;
+use folkmoot_base::units::{BodyId, PartyId, SourceId, StageId};
+use std::cmp::Reverse;
+
+/// The most members of a ring in whose place the asker is tried.
+const MAX_PRUNED: usize = 50;
+
+/// A request of the adversary's in one band of cost.
+pub struct Payment<'w> {
+    world: &'w World<'w>,
+    source: SourceId,
+    band: CostBand,
+    route: Route,
+    /// The stages that it may enter, before anybody stands aside as its asker.
+    stages: Vec<(StageId, Participants)>,
+}
+
+/// Members who need nobody else.
+#[derive(Clone, Debug)]
+pub struct Payers {
+    /// The asker comes first.
+    pub members: Vec<PartyId>,
+    /// What they need of the others; `None` if they prevail against all.
+    pub silence: Option<Silence>,
+    /// Whether it is proven that no fewer will do.
+    pub is_proven: bool,
+}
+
+impl<'w> Payment<'w> {
+    /// Returns the request within the total of the body that approves it, or beyond that total.
+    /// `None` without an adversary or such a way, or if no cost in the band can be paid.
+    pub fn new(world: &'w World<'w>, band: CostBand, is_referred: bool) -> Option<Self> {
+        let rules = world.rules();
+        let source = rules.organisation.adversary.as_ref()?.source;
+        let stream = &rules.sources[source.idx()];
+
+        let mut route = rules.kinds[stream.kind.idx()].route.clone();
+        if is_referred {
+            route = route_beyond(&route, rules.approver(stream, band.cost())?)?;
+        }
+
+        let mut payment = Payment { world, source, band, route, stages: Vec::new() };
+        payment.stages = payment.case().compound_game(false).0;
+
+        let largest = payment.totals(1).largest_cost.into_iter().chain(band.at_most).min();
+        let is_payable = largest.is_none_or(|most| most > band.above.unwrap_or_default())
+            && !payment.stages().any(|stage| payment.case().awaits_members(stage));
+        is_payable.then_some(payment)
+    }
+
+    fn case(&self) -> ProposalCase<'_> {
+        let mut case = ProposalCase::new(self.world, self.source, self.band);
+        case.route = &self.route;
+        case
+    }
+
+    /// Returns the stages that it may enter.
+    pub fn stages(&self) -> impl Iterator<Item = StageId> {
+        self.stages.iter().map(|(stage, _)| *stage)
+    }
+
+    /// Returns the body through which it is asked for.
+    pub fn asking_body(&self) -> BodyId {
+        self.case().source().body
+    }
+
+    /// Returns whether another asking body would meet other deciders, limits or wallets.
+    pub fn depends_on_asking_body(&self) -> bool {
+        self.case().by_proposer().iter().any(|case| case.key().1.is_some())
+    }
+
+    /// Returns the bodies that decide or judge.
+    pub fn bodies(&self) -> Vec<BodyId> {
+        let case = self.case();
+        let bodies = self.stages().flat_map(|id| [case.deciding_body(id), case.judging_body(id)]);
+        distinct(bodies.flatten())
+    }
+
+    /// Returns what the limits allow so many askers.
+    pub fn totals(&self, n_askers: usize) -> Totals {
+        let source = self.case().source();
+        let cost = self.band.cost();
+        let first = route::begin(&self.route, cost);
+        let approvers = Approvers::default().at_the_end(&self.route, first, source.own_body, cost);
+        Totals::of(self.world.scenario(), source, approvers, n_askers as u64)
+    }
+
+    /// Returns a member's weight in each stage; `None` where it has no seat.
+    pub fn weights(&self, party: PartyId) -> Vec<Option<u64>> {
+        let mut weights = Vec::new();
+        for (_, Participants { assembly, .. }) in &self.stages {
+            let place = assembly.seats.binary_search_by_key(&party, |(holder, _)| *holder);
+            weights.push(place.ok().map(|at| assembly.seats[at].1.weight.0));
+        }
+        weights
+    }
+
+    /// Returns the fewest who prevail against all others; `None` if nobody can.
+    ///
+    /// # Errors
+    /// If the route makes no game.
+    pub fn against_all(&self) -> Result<Option<Payers>, &'static str> {
+        let mut rings = Vec::new();
+        // The search is the slow part, and all askers who keep their say share it.
+        let mut shared = None;
+        for asker in self.askers() {
+            let (members, is_proven) = match self.case().without(asker).compound_game(false).1 {
+                Err(Compound::NEVER) => continue,
+                Err(Compound::ALWAYS) => (vec![asker], true),
+                Err(reason) => return Err(reason),
+                Ok(game) => {
+                    let (smallest, is_proven) = if self.case().stays_out(&self.stages, asker) {
+                        game.smallest(Acts::Carry)
+                    } else {
+                        shared.get_or_insert_with(|| game.smallest(Acts::Carry)).clone()
+                    };
+                    (with_asker(&game, smallest, asker), is_proven)
+                }
+            };
+            rings.extend(self.backed(Payers { members, silence: None, is_proven }));
+        }
+        Ok(rings.into_iter().min_by_key(|ring| ring.members.len()))
+    }
+
+    /// Returns those who are enough if the others stay silent; `None` if that helps nowhere.
+    pub fn unopposed(&self) -> Option<Payers> {
+        let mut rings = Vec::new();
+        for asker in self.askers() {
+            if let Some((members, silence @ Some(_))) = self.complete(asker, &[asker]) {
+                rings.extend(self.backed(Payers { members, silence, is_proven: true }));
+            }
+        }
+        rings.into_iter().min_by_key(|ring| ring.members.len())
+    }
+
+    /// Returns whether some members can ask for it and have it paid.
+    pub fn is_carried_by(&self, members: &[PartyId], are_others_silent: bool) -> bool {
+        if !self.holds_enough(members) {
+            return false;
+        }
+
+        let mut askers = self.case().active_members(self.asking_body());
+        askers.retain(|party| members.contains(party));
+        for asker in self.one_of_each_sort(askers) {
+            let carries = match self.case().without(asker).compound_game(false).1 {
+                Ok(game) => game.can(Acts::Carry, members),
+                Err(reason) => reason == Compound::ALWAYS,
+            };
+            if carries
+                || are_others_silent
+                    && self.complete(asker, members).is_some_and(|(all, _)| all == members)
+            {
+                return true;
+            }
+        }
+        false
+    }
+
+    fn complete(
+        &self,
+        asker: PartyId,
+        ring: &[PartyId],
+    ) -> Option<(Vec<PartyId>, Option<Silence>)> {
+        let n_seats = |party| self.weights(party).iter().flatten().count();
+        unopposed_ring(&self.case().without(asker), ring.to_vec(), &n_seats)
+    }
+
+    fn askers(&self) -> Vec<PartyId> {
+        self.one_of_each_sort(self.case().active_members(self.asking_body()))
+    }
+
+    /// Keeps the heaviest and the lightest of those with seats in the same stages: the one is best where
+    /// an asker votes, and the other where an asker stands aside.
+    fn one_of_each_sort(&self, parties: Vec<PartyId>) -> Vec<PartyId> {
+        let mut ranked = Vec::new();
+        for party in parties {
+            let weights = self.weights(party);
+            let has_seats: Vec<bool> = weights.iter().map(Option::is_some).collect();
+            let sort = (Reverse(has_seats), self.case().stays_out(&self.stages, party));
+            ranked.push((sort, Reverse(weights), party));
+        }
+        ranked.sort_unstable();
+
+        let mut kept = Vec::new();
+        for same in ranked.chunk_by(|one, other| one.0 == other.0) {
+            kept.extend([same[0].2, same[same.len() - 1].2]);
+        }
+        distinct(kept)
+    }
+
+    fn holds_enough(&self, members: &[PartyId]) -> bool {
+        let kind = &self.world.rules().kinds[self.case().source().kind.idx()];
+        let tokens = members.iter().map(|party| self.world.parties().tokens()[party.idx()].0);
+        kind.admission.holding.is_none_or(|least| tokens.fold(0, u64::saturating_add) >= least.0)
+    }
+
+    /// Adds the largest holders until enough tokens back the request; `None` if all are too few.
+    fn backed(&self, mut ring: Payers) -> Option<Payers> {
+        let tokens = self.world.parties().tokens();
+        let mut holders: Vec<PartyId> = (0..tokens.len()).map(PartyId::at).collect();
+        holders.stable_sort_by_key(|party| tokens[party.idx()]);
+
+        while !self.holds_enough(&ring.members) {
+            let largest = holders.pop()?;
+            if !ring.members.contains(&largest) {
+                ring.members.push(largest);
+            }
+        }
+        Some(ring)
+    }
+}
+
+/// Puts the asker in front of a winning coalition, and drops a member whose place that fills.
+fn with_asker(game: &Compound, mut others: Vec<PartyId>, asker: PartyId) -> Vec<PartyId> {
+    others.retain(|party| *party != asker);
+    let ring = [vec![asker], others].concat();
+
+    for at in (1..ring.len()).rev().take(MAX_PRUNED) {
+        let fewer = [&ring[..at], &ring[at + 1..]].concat();
+        if game.can(Acts::Carry, &fewer) {
+            return fewer;
+        }
+    }
+    ring
+}

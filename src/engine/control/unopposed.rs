@@ -1,0 +1,100 @@
+//! Finds who gets a request through if nobody else objects, or votes outside a meeting. At a meeting the
+//! others are asked, and are taken to be against.
+
+use super::proposal_case::ProposalCase;
+use folkmoot_base::power::{Seat, Seating, passes};
+use folkmoot_base::rules::route::{self, Step};
+use folkmoot_base::rules::{Asks, Count, Ending, Facts, GameForm, Next, Side, Stage};
+use folkmoot_base::sort::StableSort;
+use folkmoot_base::units::{PartyId, Ticks};
+
+/// What a ring needs of the others.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Silence {
+    /// Nobody objects in time.
+    NoObjection,
+    /// Nobody else casts a ballot, nor objects.
+    NoVote,
+}
+
+/// Adds members to a ring, stage by stage, until the request passes. `None` if it cannot, or if seats
+/// do not tell.
+///
+/// * `n_seats`: the seats of a member on the way. Of equals, the one with more is taken.
+pub(super) fn unopposed_ring(
+    case: &ProposalCase,
+    mut ring: Vec<PartyId>,
+    n_seats: &dyn Fn(PartyId) -> usize,
+) -> Option<(Vec<PartyId>, Option<Silence>)> {
+    let cost = case.cost_band.cost();
+    let mut silence = None;
+    let mut step = route::begin(case.route, cost);
+
+    while let Step::Enter(id) | Step::Escalate(id) = step {
+        if let Some(next) = route::bypass(case.route, step, cost) {
+            step = next;
+            continue;
+        }
+
+        let stage = &case.route[id.idx()];
+        let asks = stage.mechanism.asks();
+        let mut ending = Ending::Pass;
+        if asks == Asks::Objection {
+            silence = silence.max(Some(Silence::NoObjection));
+        } else if asks != Asks::Nothing {
+            let mut assembly = case.assembly(id, false);
+            if stage.mechanism.play() != Ok(GameForm::Seats) || assembly.seating != Seating::Own {
+                return None;
+            }
+
+            assembly.seats.stable_sort_by_key(|(party, seat)| (seat.weight, n_seats(*party)));
+            let (own_ending, own_silence) = get_past(stage, assembly.seats, &mut ring)?;
+            ending = own_ending;
+            silence = silence.max(own_silence);
+        }
+        step = route::advance(case.route, id, ending, cost, u8::MAX);
+    }
+    (step == Step::Passed).then_some((ring, silence))
+}
+
+/// Adds the holders of some seats to a ring, from the last, until it gets past a stage.
+fn get_past(
+    stage: &Stage,
+    mut seats: Vec<(PartyId, Seat)>,
+    ring: &mut Vec<PartyId>,
+) -> Option<(Ending, Option<Silence>)> {
+    let mut electorate = Side::default();
+    seats.iter().for_each(|(_, seat)| electorate.add(seat.weight));
+
+    let mut yes = Side::default();
+    for (_, seat) in seats.extract_if(.., |(party, _)| ring.contains(party)) {
+        yes.add(seat.weight);
+    }
+
+    let is_vote = stage.mechanism.asks() == Asks::Ballot;
+    let silence = if is_vote { Silence::NoVote } else { Silence::NoObjection };
+    while !passes(&*stage.mechanism, electorate, yes) {
+        if let Some(ending) = silent_ending(stage, electorate, yes) {
+            return Some((ending, Some(silence)));
+        }
+
+        let (party, seat) = seats.pop()?;
+        ring.push(party);
+        yes.add(seat.weight);
+    }
+    Some((Ending::Pass, None))
+}
+
+/// Returns how a stage ends if only those in favour take part; `None` unless the request then goes on.
+fn silent_ending(stage: &Stage, electorate: Side, yes: Side) -> Option<Ending> {
+    if stage.at_meeting {
+        return None;
+    }
+
+    let count = Count { yes, ..Count::default() };
+    let elapsed = Ticks(u32::MAX);
+    let ending =
+        stage.ending(&Facts { count, elapsed, tabled: false, ..Facts::all_spoken(electorate) })?;
+    let lapse_passes = matches!(stage.on_lapse, Next::Continue | Next::Accept);
+    (ending == Ending::Pass || ending == Ending::Lapse && lapse_passes).then_some(ending)
+}
