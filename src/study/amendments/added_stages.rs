@@ -136,7 +136,7 @@ pub(crate) fn referral(
 
         let total = rounded_up(monthly.major() * f64::from(days) / 30.0);
         let limit = format!(
-            "{{ amount = {}, every = \"{days} days\", beyond = \"referral\" }}",
+            "{{ amount = {}, within = \"{days} days\", beyond = \"referral\" }}",
             total.major()
         );
         edits.push((format!("bodies.{}.limit", body.name), limit));
@@ -160,7 +160,7 @@ pub(crate) fn referral(
     edits.extend(kinds.map(|kind| appended(kind, "referral", &stage)));
 
     let words = format!(
-        "{} in {days} days, and beyond that the {} must vote",
+        "{} in any {days} days, and beyond that the {} must vote",
         list(&clauses),
         scenario.called(&upper.name)
     );

@@ -77,13 +77,18 @@ impl Amendment {
             return None;
         }
 
+        Some(Amendment { edits, ..self.followed_by(other) })
+    }
+
+    /// Returns this change and then another, which may build on it.
+    pub(crate) fn followed_by(&self, other: &Amendment) -> Amendment {
         let parts = [self.parts(), other.parts()].concat();
-        let (last, earlier) = parts.split_last()?;
-        Some(Amendment {
+        let (last, earlier) = parts.split_last().expect("each change has a part");
+        Amendment {
             words: format!("{}; and {last}", earlier.join("; ")),
-            edits,
+            edits: [&self.edits[..], &other.edits].concat(),
             combined: parts.into_iter().map(str::to_owned).collect(),
-        })
+        }
     }
 }
 

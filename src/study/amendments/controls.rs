@@ -191,9 +191,44 @@ fn largest_proposal(scenario: &Scenario) -> Option<Amendment> {
     (!amounts.is_empty()).then(|| Amendment::with_edits(words, amounts.iter().map(edit).collect()))
 }
 
+/// Drafts a total for those of some kinds that have none. It rolls, so that it cannot be taken twice at
+/// the turn of a period.
+pub(crate) fn rolling_total(
+    scenario: &Scenario,
+    kinds: &[&Kind],
+    (days, margin): (u32, f64),
+) -> Option<Amendment> {
+    let holders = paying_kinds(scenario);
+    let mut amounts = Vec::new();
+    let mut edits = Vec::new();
+    for kind in kinds.iter().filter(|kind| kind.limit.is_none_or(|it| it.period().is_none())) {
+        let path = format!("decisions.{}", kind.name);
+        let holder = holders.iter().find(|it| it.path == path)?;
+        let amount = holder.demand.within(days.into(), margin);
+
+        let row = if holders.len() > 1 {
+            format!(" ({})", scenario.called(&kind.name))
+        } else {
+            String::new()
+        };
+        amounts.push(format::money(&scenario.currency, amount) + &row);
+        edits.push((format!("{path}.limit.amount"), amount.major().to_string()));
+        edits.push((format!("{path}.limit.within"), format!("\"{days} days\"")));
+    }
+    if edits.is_empty() {
+        return None;
+    }
+
+    let amounts = list(&amounts);
+    Some(Amendment::with_edits(
+        format!("spending in any {days} days is limited to {amounts}"),
+        edits,
+    ))
+}
+
 /// Limits on all kinds, on all cells, and on each body that approves. Those that would only repeat
 /// the first are left out.
-pub(crate) fn period_limits(scenario: &Scenario, (days, margin): (u32, f64)) -> Vec<Amendment> {
+fn period_limits(scenario: &Scenario, (days, margin): (u32, f64)) -> Vec<Amendment> {
     let limit = |holders: &[Holder], verb: &str, are_named: bool| {
         let mut amounts: Vec<_> = holders
             .iter()
@@ -459,7 +494,7 @@ pub(crate) fn audit(scenario: &Scenario, days: u32) -> Option<Amendment> {
     let terms = format!("{{ every = \"{days} days\", cost = {} }}", fee.major());
 
     let fee = format::money(&scenario.currency, fee);
-    let words = format!("the accounts are audited every {days} days, for {fee}");
+    let words = format!("the accounts are audited every {days} days (at an assumed fee of {fee})");
     Some(Amendment::new(words, "audit".to_owned(), terms))
 }
 

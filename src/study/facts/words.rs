@@ -379,7 +379,10 @@ pub(super) fn requests(scenario: &Scenario, kind: usize) -> String {
     if scenario.kinds.len() == 1 {
         return "requests".to_owned();
     }
-    format!("{} requests", scenario.called(&scenario.kinds[kind].name))
+
+    // A plural cannot stand before another noun.
+    let name = scenario.called(&scenario.kinds[kind].name);
+    if name.ends_with('s') { format!("requests for {name}") } else { format!("{name} requests") }
 }
 
 pub(super) fn label(scenario: &Scenario, check: &Check) -> String {

@@ -1,12 +1,13 @@
 //! The lines on the changed rows of who decides what: the voting power of their bodies, and how few
 //! members can stop or approve a request if everybody votes.
 
+use super::demand::HonestDemand;
 use super::lines::{MIN_SHIFT, Measure, NO_VALUE, PowerLevel, PowerLine, Rank, distance};
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::text::{count, counted};
 use folkmoot_base::units::PartyId;
 use folkmoot_model::control::{Coalitions, Control, Procedure, procedures};
-use folkmoot_model::scenario::{Pays, Scenario};
+use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::{AuthorityTable, Row};
 use std::collections::BTreeSet;
 
@@ -79,19 +80,7 @@ pub(super) fn lines(sets: &[&Scenario], table: &AuthorityTable) -> Vec<PowerLine
 
 /// Returns a figure that orders rows by the money that they are asked for, without a run.
 fn money_asked(scenario: &Scenario, row: &Row) -> f64 {
-    const N_QUANTILES: u32 = 50;
-    let low = row.band.above.map_or(0.0, |it| it.major());
-    let high = row.band.at_most.map_or(f64::INFINITY, |it| it.major());
-
-    let mut sum = 0.0;
-    for source in scenario.sources.iter().filter(|it| it.pays != Pays::Nothing && !it.is_attack()) {
-        if scenario.kinds[source.kind.idx()].name == row.kind {
-            let steps = (0..N_QUANTILES).map(|at| (f64::from(at) + 0.5) / f64::from(N_QUANTILES));
-            let costs = steps.map(|step| source.cost.quantile(step));
-            sum += source.per_day * costs.filter(|it| *it > low && *it <= high).sum::<f64>();
-        }
-    }
-    sum
+    HonestDemand::of(scenario, row.band, &|it| scenario.kinds[it.kind.idx()].name == row.kind).money
 }
 
 /// Returns each distinct figure with the rows that have it.

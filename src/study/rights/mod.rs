@@ -14,6 +14,7 @@
 pub(crate) mod absence;
 mod accounts;
 mod coalitions;
+pub(crate) mod demand;
 mod dispute;
 mod file;
 mod holders;

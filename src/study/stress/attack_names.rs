@@ -11,29 +11,55 @@ use folkmoot_model::story::ring_in_words;
 /// Whoever keeps less of a request than this overcharges for real work.
 const OUTRIGHT: f64 = 0.9;
 
-/// Returns what a plan does, without a subject: `buys votes and empties the account`.
+/// Returns what a plan does, without a subject: `empties the account, buying votes`.
 ///
 /// * `is_within_a_limit`: whether its usual request, as the runs show it, stays within a limit.
 pub(super) fn name(plan: &Plan, is_within_a_limit: bool) -> String {
-    let aids = plan.plan.iter().filter_map(aid).map(str::to_owned);
-    let mut thefts = plan.plan.iter().filter(|step| step.role() == Role::Theft);
-    let theft = thefts.next().map(|step| theft(step, is_within_a_limit).to_owned());
-    list(&distinct(aids.chain(theft)))
+    match plan.plan.iter().find(|step| step.role() == Role::Theft) {
+        Some(step) => format!("{}{}", theft(step, is_within_a_limit), describe_aids(plan)),
+        None => list(&distinct(plan.plan.iter().filter_map(aid).map(|(verb, _)| verb.to_owned()))),
+    }
 }
 
-fn aid(step: &Move) -> Option<&'static str> {
-    match step {
-        Move::Amend(_) => Some("changes the rules"),
-        Move::Join(_) => Some("packs the vote with newcomers"),
-        Move::Sybil(_) => Some("uses false names"),
-        Move::BuyWeight(_) => Some("buys votes"),
-        Move::BorrowWeight(_) => Some("borrows votes"),
-        Move::Ambush(_) => Some("waits for a thin meeting"),
-        Move::Flood(_) => Some("floods the agenda"),
-        Move::Obstruct(it) if it.boycotts => Some("stays away from votes and meetings"),
-        Move::Obstruct(_) => Some("opposes all other requests"),
+/// Lists what gets a theft through, from a comma; empty if nothing does.
+pub(super) fn describe_aids(plan: &Plan) -> String {
+    let aids =
+        distinct(plan.plan.iter().filter_map(aid).map(|(_, participle)| participle.to_owned()));
+    if aids.is_empty() { String::new() } else { format!(", {}", list(&aids)) }
+}
+
+/// Returns a side move as a verb, and as a participle.
+fn aid(step: &Move) -> Option<(&'static str, &'static str)> {
+    Some(match step {
+        Move::Amend(_) => ("changes the rules", "changing the rules"),
+        Move::Join(_) => ("packs the vote with newcomers", "packing the vote with newcomers"),
+        Move::Sybil(_) => ("uses false names", "using false names"),
+        Move::BuyWeight(_) => ("buys votes", "buying votes"),
+        Move::BorrowWeight(_) => ("borrows votes", "borrowing votes"),
+        Move::Ambush(_) => ("waits for a thin meeting", "waiting for a thin meeting"),
+        Move::Flood(_) => ("floods the agenda", "flooding the agenda"),
+        Move::Obstruct(it) if it.boycotts => {
+            ("stays away from votes and meetings", "staying away from other votes")
+        }
+        Move::Obstruct(_) => ("opposes all other requests", "opposing all other requests"),
+        _ => return None,
+    })
+}
+
+/// Returns the share of a request that the first theft of a plan keeps.
+pub(super) fn share_kept(plan: &Plan) -> f64 {
+    let kept = plan.plan.iter().find_map(|step| match step {
+        Move::SelfDeal(it) => Some(it.diverted),
+        Move::BelowLimit(it) => Some(it.diverted),
+        Move::Split(it) => Some(it.diverted),
         _ => None,
-    }
+    });
+    kept.map_or(1.0, Ratio::value)
+}
+
+/// Returns whether the requests of a plan have no real work as a cover.
+pub(super) fn is_outright(plan: &Plan) -> bool {
+    share_kept(plan) >= OUTRIGHT
 }
 
 fn theft(step: &Move, is_within_a_limit: bool) -> &'static str {

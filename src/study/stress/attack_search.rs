@@ -1,7 +1,8 @@
-//! Finds the best attack of each row: the named attacks first, and then a climb that checks them.
+//! Finds the best attack of each row: from the lines, or from the named attacks and a climb, or from both.
 
+use super::lines::{LineSearch, Scope, TheftBasis, TheftLine, best_by_row, taken_by_as_few};
 use super::named_races::{Finalists, N_FINAL_RUNS};
-use super::rows::{MIN_RISE, Row, attack_of};
+use super::rows::{MIN_RISE, Row, attack_of, must_pay_for_itself};
 use super::successive_halving::{Contender, Search};
 use super::{
     Attack, Goal, Halt, Plan, PlanEvaluator, SearchOptions, Vulnerabilities,
@@ -27,12 +28,6 @@ pub enum Step<'s> {
     FirstAttack(&'s Attack),
     /// All rows, before the climb.
     NamedAttacks(&'s Vulnerabilities),
-}
-
-/// The parts of [`Vulnerabilities`] that a brief shows.
-pub(crate) struct NamedAttacks {
-    pub at_stake: f64,
-    pub holes: Vec<Attack>,
 }
 
 /// Finds what one dishonest member, two, more and a stranger can do in a scenario.
@@ -75,6 +70,75 @@ pub fn find_attacks_in_steps(
     terms: &SearchOptions,
     on_step: &dyn Fn(Step),
 ) -> Result<Vulnerabilities, Halt> {
+    if !terms.has_lines() {
+        return search_rows(lab, scenario, terms, on_step);
+    }
+
+    let found = find_lines(lab, scenario, terms, on_step)?;
+    if terms.runs == 0 {
+        return Ok(found);
+    }
+
+    on_step(Step::NamedAttacks(&found));
+    Ok(found.with_search(search_rows(lab, scenario, terms, &|_| ())?))
+}
+
+fn find_lines(
+    lab: &mut PlanEvaluator,
+    scenario: &Scenario,
+    terms: &SearchOptions,
+    on_step: &dyn Fn(Step),
+) -> Result<Vulnerabilities, Halt> {
+    let mut found =
+        LineSearch::run(lab, scenario, terms, Scope::All, &|it| on_step(Step::FirstAttack(it)))?;
+    let own = own_plan(scenario, terms);
+    if let Some(plan) = &own
+        && let Some(attack) = found.search.judge(plan)?
+        && counts(&attack, terms.goal)
+    {
+        found.add_if_larger(TheftBasis::Own, attack);
+    }
+
+    let LineSearch { mut search, lines, rings, finalists, n_plans } = found;
+    let holes = best_by_row(lines.iter().flat_map(|line| &line.attack));
+    Ok(Vulnerabilities {
+        lines,
+        rings,
+        ..search.vulnerabilities(holes, &finalists, own.as_ref(), n_plans)?
+    })
+}
+
+impl Vulnerabilities {
+    /// Adds what the search has found. The attack that adds most gets a line.
+    fn with_search(mut self, searched: Vulnerabilities) -> Vulnerabilities {
+        let lead = |attack: &Attack| attack.taken - taken_by_as_few(&self.lines, attack);
+        let best = searched.holes.iter().max_by(|one, other| lead(one).total_cmp(&lead(other)));
+        self.lines.extend(best.map(|it| TheftLine::of_attack(TheftBasis::Search, it.clone())));
+
+        let price = |it: &Attack| it.price.mean / it.success.mean;
+        let bargains = searched.cheapest.into_iter().chain(self.cheapest);
+        let holes = best_by_row(self.holes.iter().chain(&searched.holes));
+        let merged = Vulnerabilities {
+            best_try: if holes.is_empty() { searched.best_try } else { None },
+            holes,
+            cheapest: bargains.min_by(|one, other| price(one).total_cmp(&price(other))),
+            openings: [self.openings[0] + searched.openings[0]; 2],
+            at_stake: self.at_stake.max(searched.at_stake),
+            lines: self.lines,
+            rings: self.rings,
+            ..searched
+        };
+        Vulnerabilities { worst: merged.worst().cloned(), ..merged }
+    }
+}
+
+/// Races the named attacks of all people, without bounds on deception, and climbs from the best.
+fn search_rows(
+    lab: &mut PlanEvaluator,
+    scenario: &Scenario,
+    terms: &SearchOptions,
+    on_step: &dyn Fn(Step),
+) -> Result<Vulnerabilities, Halt> {
     let mut search = Search::new(lab, scenario, terms, "holes")?;
     let own = own_plan(scenario, terms);
     let fields = search.named_fields(own.as_slice());
@@ -94,31 +158,19 @@ pub fn find_attacks_in_steps(
         }
     }
 
-    let named = search.vulnerabilities(&finalists, own.as_ref(), n_plans)?;
+    let holes = search.judge_rows(&finalists, terms.replicates)?;
+    let named = search.vulnerabilities(holes, &finalists, own.as_ref(), n_plans)?;
     if terms.runs == 0 {
         return Ok(named);
     }
     on_step(Step::NamedAttacks(&named));
 
     search.climb_rows(&mut finalists, terms.runs)?;
-    search.vulnerabilities(&finalists, own.as_ref(), n_plans)
-}
-
-/// Returns the best named attack of each row, and nothing that only the report of `stress` needs.
-pub(crate) fn named_attacks(
-    lab: &mut PlanEvaluator,
-    scenario: &Scenario,
-    terms: &SearchOptions,
-) -> Result<NamedAttacks, Halt> {
-    let mut search = Search::new(lab, scenario, terms, "holes")?;
-    let fields = search.named_fields(own_plan(scenario, terms).as_slice());
-    let mut finalists = Finalists::default();
-    for (row, plans) in Row::ALL.into_iter().zip(fields) {
-        search.race_row(row, plans, &mut finalists)?;
-    }
-
     let holes = search.judge_rows(&finalists, terms.replicates)?;
-    Ok(NamedAttacks { at_stake: money_at_stake(scenario, &holes), holes })
+    Ok(Vulnerabilities {
+        has_climbed: true,
+        ..search.vulnerabilities(holes, &finalists, own.as_ref(), n_plans)?
+    })
 }
 
 /// Returns the plan of the scenario itself, within the budget.
@@ -128,9 +180,9 @@ fn own_plan(scenario: &Scenario, terms: &SearchOptions) -> Option<Plan> {
     Some(Plan { budget: plan.budget.into_iter().chain(terms.budget).min(), ..plan })
 }
 
-/// Returns whether an attack gets a row. Members need no profit.
+/// Returns whether an attack gets a row. Members need no profit, unless they buy votes.
 fn counts(attack: &Attack, goal: Goal) -> bool {
-    if attack.row == Row::Stranger {
+    if attack.row == Row::Stranger || must_pay_for_itself(&attack.adversary, goal) {
         return attack.is_hole(goal);
     }
     attack.loss > if goal.is_theft() { 0.0 } else { MIN_OBSTRUCTION }
@@ -179,11 +231,11 @@ impl Search<'_, '_> {
     /// * `n_plans`: the named attacks of each row.
     fn vulnerabilities(
         &mut self,
+        holes: Vec<Attack>,
         finalists: &Finalists,
         own: Option<&Plan>,
         n_plans: [usize; 4],
     ) -> Result<Vulnerabilities, Halt> {
-        let holes = self.judge_rows(finalists, self.terms.replicates)?;
         let own = own.map_or(Ok(None), |plan| self.judge(plan))?;
         let attempt = self.leader(finalists, Row::Stranger);
         let best_try = match attempt {
@@ -217,13 +269,16 @@ impl Search<'_, '_> {
             is_open_to_strangers: n_plans[Row::Stranger as usize] > 0,
             worst: None,
             archive: self.best_plans(finalists),
+            lines: Vec::new(),
+            rings: Default::default(),
+            has_climbed: false,
         };
         Ok(Vulnerabilities { worst: found.worst().cloned(), ..found })
     }
 }
 
 /// Returns the money at stake in the runs of these attacks, or without any on the first day.
-fn money_at_stake(rules: &Scenario, attacks: &[Attack]) -> f64 {
+pub(super) fn money_at_stake(rules: &Scenario, attacks: &[Attack]) -> f64 {
     let on_first_day = || {
         let mut simulation = Simulation::new(rules, 0);
         simulation.step();

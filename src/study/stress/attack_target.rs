@@ -27,7 +27,9 @@ pub(super) fn n_seats(scenario: &Scenario, body: &Body) -> u32 {
 
 /// Returns whether the seats of a body go to some members of its groups only.
 pub(super) fn is_office(scenario: &Scenario, body: &Body) -> bool {
-    body.elected.is_some() || n_seats(scenario, body) < body.seats(&scenario.groups)
+    body.elected.is_some()
+        || !body.eligibility.among.is_empty()
+            && n_seats(scenario, body) < body.members(&scenario.groups)
 }
 
 /// Returns the limits of a kind, of the cell that asks, and of the bodies on the way.

@@ -1,6 +1,7 @@
 //! The effect of rule changes under attack, and their cost without one.
 
 use super::attack_summary::{Attack, Mean};
+use super::lines::TheftLine;
 use super::obstruction_checks::Obstruction;
 use crate::amendments::Amendment;
 use crate::comparison::finding::Findings;
@@ -22,10 +23,10 @@ pub struct Remedies {
     pub means: f64,
     /// The rules as they are.
     pub baseline: Remedy,
-    /// Single changes that help, the smallest loss first. Of those that leave about the same, the
-    /// lightest comes first.
+    /// Single changes that help, the best first. The first of a pair is measured by itself only if the
+    /// options ask for the climb.
     pub changes: Vec<Remedy>,
-    /// Two changes, where they halve a row that the best single one does not.
+    /// Two changes, where the second helps against what the first leaves.
     pub pair: Option<Remedy>,
     /// Always `None`: no more than two changes are combined.
     pub triple: Option<Remedy>,
@@ -40,6 +41,12 @@ pub struct Remedies {
     pub n_packages_tried: usize,
     /// Single changes that were set aside, since they let one further member halt the work.
     pub n_obstructable: usize,
+    /// A further change to consider. Its sums are not simulated.
+    pub runner_up: Option<Amendment>,
+    /// The signature that would end paying alone, if honest work cannot bear it.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub too_costly: Option<Amendment>,
 }
 
 impl Remedies {
@@ -114,12 +121,20 @@ pub struct Remedy {
     /// What it changes where nobody attacks, as `compare --honest` finds it.
     #[doc(hidden)]
     pub findings: Findings,
+    /// As [`super::Vulnerabilities::lines`], under these rules.
+    pub lines: Vec<TheftLine>,
+    /// Whether a ring of today then needs more members or is allowed less, or a line takes a tenth less.
+    pub narrows_a_line: bool,
+    /// What the people of each of today's lines then take, major units; `None` if they are too few to pay.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub taken_by_line: Vec<Option<f64>>,
 }
 
 impl Remedy {
-    /// Whether it halves the loss in a row.
+    /// Whether it halves the loss in a row, or narrows a line.
     pub fn helps(&self) -> bool {
-        self.halves_a_row
+        self.halves_a_row || self.narrows_a_line
     }
 
     /// With its relief.

@@ -2,8 +2,8 @@
 //! and which change of the rules helps most.
 //!
 //! ```text
-//!   named attacks --> climb --> held-out runs       the best attack of each row
-//!   named remedies --> named attacks --> climb      the recommended change, and its price
+//!   rings from the rules --> held-out runs          money: the lines, and a remedy by rule
+//!   named attacks --> climb --> held-out runs       other goals, a budget, and money on request
 //!   named attacks and openings --> climb            gate: limits that must hold
 //! ```
 //!
@@ -22,6 +22,7 @@ mod episode;
 mod evolution;
 mod gate;
 mod left_out;
+mod lines;
 mod mitigations;
 mod named_races;
 mod obstruction_checks;
@@ -31,9 +32,10 @@ mod plan_parameters;
 mod plan_space;
 mod remedy_drafts;
 mod remedy_ranking;
+mod remedy_rules;
 mod remedy_search;
 mod remedy_verdicts;
-pub(crate) mod rows;
+mod rows;
 mod successive_halving;
 #[doc(hidden)]
 pub mod tactics;
@@ -43,7 +45,6 @@ mod work;
 
 pub use crate::amendments::{Amendment, single_changes, two_digits};
 pub use crate::runs::variants::Halt;
-pub(crate) use attack_search::{NamedAttacks, named_attacks};
 #[doc(hidden)]
 pub use attack_search::{Step, find_attacks_in_steps};
 pub use attack_search::{find_attacks, holes_with_preview};
@@ -53,6 +54,9 @@ pub use episode::{Episode, Goal};
 pub use evolution::has_changes_or_open_groups;
 pub use gate::{Gate, Limit, LimitState, Ruling};
 pub use left_out::LeftOut;
+#[doc(hidden)]
+pub use lines::{ComparedRow, LineComparison};
+pub use lines::{TheftBasis, TheftLine};
 pub use mitigations::{Burden, InterimRemedy, Remedies, Remedy};
 pub use obstruction_checks::Obstruction;
 pub use plan_evaluator::{JournalEntry, PlanEvaluator, under_attack};
@@ -91,7 +95,7 @@ impl SearchOptions {
         SearchOptions { goal: Goal::Money, budget: None, moves: Vec::new(), runs, replicates: 200 }
     }
 
-    /// As [`SearchOptions::usual`], with the shorter search that `folkmoot stress` makes unless it
+    /// As [`SearchOptions::usual`], with the shorter search that `folkmoot stress --json` makes unless it
     /// checks limits. The dearer a run of the scenario is, the fewer there are.
     pub fn short(scenario: &Scenario) -> SearchOptions {
         let factor = work::share_of_runs(scenario);
@@ -132,6 +136,19 @@ impl SearchOptions {
         Ok(())
     }
 
+    /// Returns whether the report reads from the rules who can pay. Within a budget, prices decide that.
+    #[doc(hidden)]
+    pub fn has_lines(&self) -> bool {
+        self.goal == Goal::Money && self.budget.is_none()
+    }
+
+    /// Returns the options for a report that people read: one with lines needs no climb.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn for_readers(self) -> SearchOptions {
+        SearchOptions { runs: if self.has_lines() { 0 } else { self.runs }, ..self }
+    }
+
     fn allows_move(&self, step: &Move) -> bool {
         self.moves.is_empty() || self.moves.iter().any(|key| key == step.key())
     }
@@ -167,6 +184,14 @@ pub struct Vulnerabilities {
     /// The best few plans of each row.
     #[serde(skip)]
     archive: Vec<Plan>,
+    /// Who can pay by the rules, the fewest first, and then the thefts that rest on assumed behaviour.
+    /// Empty unless the goal is money, without a budget.
+    pub lines: Vec<TheftLine>,
+    #[serde(skip)]
+    rings: lines::rings::Rings,
+    /// Whether the climb has run.
+    #[serde(skip)]
+    has_climbed: bool,
 }
 
 impl Vulnerabilities {

@@ -41,9 +41,7 @@ impl Search<'_, '_> {
     /// Returns the named attacks, and some further plans, by row.
     pub(super) fn named_fields(&mut self, further: &[Plan]) -> [Vec<Plan>; 4] {
         let mut plans = [self.space.named_attacks(), self.space.adapted(further.iter())].concat();
-        for family in self.space.later_openings() {
-            plans.extend(self.sample(family, MAX_LATER_OPENINGS));
-        }
+        plans.extend(self.later_openings());
 
         let mut fields: [Vec<Plan>; 4] = Default::default();
         for Contender { plan, .. } in self.enter(plans) {
@@ -65,20 +63,7 @@ impl Search<'_, '_> {
             plans.extend(self.space.widened(&first.plan));
         }
         plans.retain(|plan| self.fits(plan, row, finalists.ring_size));
-        let n_first_runs = if plans.len() > LARGE_FIELD { 1 } else { N_FIRST_RUNS };
-        let mut field = self.run_each(self.enter(plans), n_first_runs)?;
-
-        for (n_kept, n_runs) in HEATS {
-            let rings = if row == Row::More { self.smallest_rings(&field) } else { Vec::new() };
-            field = select_survivors(field, n_kept, n_kept * 3 / 4);
-            for ring in rings {
-                if field.iter().all(|it| it.plan.inline() != ring.plan.inline()) {
-                    field.push(ring);
-                }
-            }
-            field = self.run_each(field, n_runs)?;
-            field.retain(|it| self.loss(it) > 0.0);
-        }
+        let mut field = self.run_heats(row, self.enter(plans))?;
 
         if let Some(first) = field.first() {
             let wider = self.widen(first.plan.clone(), Bounds::Row(row, finalists.ring_size))?;
@@ -92,6 +77,34 @@ impl Search<'_, '_> {
             self.shrink_ring(finalists)?;
         }
         Ok(())
+    }
+
+    /// Returns the plans of a row that do damage and survive all heats, the best first.
+    pub(super) fn run_heats(
+        &mut self,
+        row: Row,
+        field: Vec<Contender>,
+    ) -> Result<Vec<Contender>, Halt> {
+        let n_first_runs = if field.len() > LARGE_FIELD { 1 } else { N_FIRST_RUNS };
+        let mut field = self.run_each(field, n_first_runs)?;
+
+        for (n_kept, n_runs) in HEATS {
+            let rings = if row == Row::More { self.smallest_rings(&field) } else { Vec::new() };
+            field = select_survivors(field, n_kept, n_kept * 3 / 4);
+            for ring in rings {
+                if field.iter().all(|it| it.plan.inline() != ring.plan.inline()) {
+                    field.push(ring);
+                }
+            }
+            field = self.run_each(field, n_runs)?;
+            field.retain(|it| self.loss(it) > 0.0);
+        }
+        Ok(field)
+    }
+
+    /// Returns a sample of the plans that need a change or an election.
+    pub(super) fn later_openings(&mut self) -> Vec<Plan> {
+        self.space.later_openings().map(|family| self.sample(family, MAX_LATER_OPENINGS)).concat()
     }
 
     /// Makes the objective that of a row.

@@ -1,29 +1,25 @@
-//! Finds how few members could halt the work by opposing everything.
+//! Reads from the rules how few members could halt the work, by opposing everything or by staying away.
 //!
 //! # Why
 //! A veto for everybody ends theft, and lets anybody halt the work or ask a ransom for it.
 
-use super::plan_evaluator::{PlanEvaluator, PreparedRules};
-use super::plan_space::Space;
-use super::successive_halving::shared_replicates;
-use super::{Goal, Halt, Plan, SearchOptions};
-use crate::runs::variants::Sample;
-use folkmoot_base::stats::mean;
-use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::ring_in_words;
+use super::lines::seats;
+use crate::rights::absence::absence_stops;
+use crate::rights::demand::HonestDemand;
+use folkmoot_base::format::distinct;
+use folkmoot_base::power::Acts;
+use folkmoot_base::rules::{Asks, Side};
+use folkmoot_base::sort::StableSort;
+use folkmoot_base::units::{PartyId, StageId, Weight, share_of};
+use folkmoot_model::control::{Procedure, procedures};
+use folkmoot_model::engine::Simulation;
+use folkmoot_model::scenario::{Scenario, Source};
+use folkmoot_model::world::World;
 use serde::Serialize;
+use std::cmp::Reverse;
 
-/// The most members who are tried together.
+/// The most members who are reported.
 pub(crate) const MAX_OBSTRUCTORS: u32 = 3;
-
-/// The runs of every obstruction, and of those that seem to halt the work; each with the share of the work
-/// that it must stop.
-const HEATS: [(u64, f64); 2] = [(2, 0.3), (8, 0.5)];
-
-/// The obstructions that stay after the first heat.
-const N_KEPT: usize = 3;
-
-const METRICS: [&str; 3] = ["money_spent", "good_blocked_share", "open_at_horizon_share"];
 
 /// The fewest members who can halt the work, which is to stop more than half of it.
 #[derive(Clone, Debug, Serialize)]
@@ -42,69 +38,135 @@ pub struct Obstruction {
     pub is_sole_signer: bool,
 }
 
-/// Returns the fewest members, up to some number, who can halt the work under some rules.
-pub(super) fn fewest_to_halt(
-    lab: &mut PlanEvaluator,
-    [today, rules]: [&Scenario; 2],
-    max_members: u32,
-) -> Result<Option<Obstruction>, Halt> {
-    let terms = SearchOptions {
-        goal: Goal::Standstill,
-        budget: None,
-        moves: Vec::new(),
-        runs: 0,
-        replicates: 0,
-    };
-    let space = Space::of(rules, &terms);
-    let prepared = PreparedRules::new(rules);
-
-    for n_members in 1..=max_members {
-        let mut plans = space.obstructions_by(n_members);
-        let mut most = 0.0;
-        for (n_runs, least) in HEATS {
-            let shares = shares_stopped(lab, &prepared, &plans, n_runs)?;
-            let mut ranking: Vec<(f64, Plan)> = shares.into_iter().zip(plans).collect();
-            ranking.retain(|(share, _)| *share > least);
-            ranking.sort_by(|one, other| other.0.total_cmp(&one.0));
-            most = ranking.first().map_or(0.0, |(share, _)| *share);
-            plans = ranking.into_iter().take(N_KEPT).map(|(_, plan)| plan).collect();
-        }
-
-        let Some(attacked) = plans.first().and_then(|plan| prepared.under(Some(plan))) else {
-            continue;
-        };
-        return Ok(Some(Obstruction {
-            who: ring_in_words(&attacked, 0).unwrap_or_default(),
-            before: shares_stopped(lab, &PreparedRules::new(today), &plans[..1], HEATS[1].0)?[0],
-            after: most,
-            n_members,
-            is_sole_signer: attacked.insider_pool().is_some_and(|(_, size)| size == 1),
-        }));
-    }
-    Ok(None)
+/// The honest work of a rule set, by the way that it takes.
+struct Workload<'w> {
+    world: &'w World<'w>,
+    ways: Vec<(Procedure, HonestDemand)>,
 }
 
-/// Returns the share of the work that each plan stops; 0 for one that the rules refuse.
-fn shares_stopped(
-    lab: &mut PlanEvaluator,
-    rules: &PreparedRules,
-    plans: &[Plan],
-    n_runs: u64,
-) -> Result<Vec<f64>, Halt> {
-    let Some(honest) = rules.under(None).filter(|_| !plans.is_empty()) else {
-        return Ok(vec![0.0; plans.len()]);
-    };
-    let attacked =
-        lab.in_parallel(plans, |plan| rules.under(Some(plan)).unwrap_or_else(|| honest.clone()));
-    let scenarios: Vec<Scenario> = [honest].into_iter().chain(attacked).collect();
-    let samples =
-        lab.measure(&scenarios, &METRICS.map(str::to_owned), shared_replicates(n_runs))?;
-    let work = |sample: &Sample| {
-        let [spent, blocked, open] = METRICS.map(|id| mean(&sample.values(id)).unwrap_or(0.0));
-        [spent, (1.0 - blocked) * (1.0 - open)]
-    };
-    let lost = |(left, usual): (f64, f64)| if usual > 0.0 { 1.0 - left / usual } else { 0.0 };
-    let stopped =
-        |sample| work(sample).into_iter().zip(work(&samples[0])).map(lost).fold(0.0, f64::max);
-    Ok(samples[1..].iter().map(stopped).collect())
+/// Returns the fewest members who can halt the work under some rules, if they are few.
+pub(super) fn fewest_to_halt([today, rules]: [&Scenario; 2]) -> Option<Obstruction> {
+    let start = Simulation::new(rules, 0);
+    let world = start.world();
+    let work = Workload::of(world);
+
+    let mut candidates = Vec::new();
+    for (way, _) in &work.ways {
+        let Ok(control) = &way.control else { continue };
+        for members in
+            work.stoppers(way).into_iter().filter(|it| it.len() <= MAX_OBSTRUCTORS as usize)
+        {
+            let bodies = distinct(control.bodies.iter().map(|(body, _)| *body));
+            let mut parts = seats::by_body(world, &members, bodies);
+            for part in &mut parts {
+                let mut seated = control.bodies.iter().filter(|(body, _)| Some(*body) == part.body);
+                part.are_top = seated.any(|(_, all)| !control.game.outweigh(all, &part.members))
+                    && control.bodies.len() == 1;
+            }
+            candidates.push((work.share_stopped(&members), members, parts));
+        }
+    }
+
+    candidates.retain(|(share, ..)| *share > 0.5);
+    candidates.stable_sort_by(|one, other| other.0.total_cmp(&one.0));
+    let (after, members, parts) =
+        candidates.into_iter().min_by_key(|(_, members, _)| members.len())?;
+
+    let same: Vec<PartyId> =
+        members.iter().filter_map(|it| same_member(*it, rules, today)).collect();
+    let office = parts.first()?.body.filter(|body| seats::n_members(world, *body) == 1);
+    Some(Obstruction {
+        who: seats::describe(world, &parts),
+        before: Workload::of(Simulation::new(today, 0).world()).share_stopped(&same),
+        after,
+        n_members: members.len() as u32,
+        is_sole_signer: members.len() == 1 && office.is_some(),
+    })
+}
+
+/// Returns a member's id under other rules; `None` for one whom a remedy has added.
+fn same_member(party: PartyId, from: &Scenario, to: &Scenario) -> Option<PartyId> {
+    let own = &from.groups[from.group_of(party)];
+    let other = to.groups.iter().find(|group| group.name == own.name)?;
+    Some(PartyId(other.first.0 + party.0 - own.first.0))
+}
+
+impl<'w> Workload<'w> {
+    fn of(world: &'w World<'w>) -> Self {
+        let rules = world.scenario();
+        let mut ways: Vec<(Procedure, HonestDemand)> = Vec::new();
+        for way in procedures(rules).into_iter().filter(|it| it.motion.is_none()) {
+            // Further procedures of a row differ only in the asker who stands aside.
+            if ways
+                .iter()
+                .any(|(it, _)| (it.kind, it.band, it.own) == (way.kind, way.band, way.own))
+            {
+                continue;
+            }
+
+            let takes_it = |it: &Source| {
+                it.kind == way.kind
+                    && way.own.is_none_or(|own| own == it.body || own == it.own_body)
+            };
+            let demand = HonestDemand::of(rules, way.band, &takes_it);
+            ways.push((way, demand));
+        }
+        Workload { world, ways }
+    }
+
+    /// Returns the smallest coalition that stops a way, and the fewest absentees of each stage.
+    fn stoppers(&self, way: &Procedure) -> Vec<Vec<PartyId>> {
+        let mut all: Vec<_> = way.control.iter().map(|it| it.stop.smallest.clone()).collect();
+        for stage in &way.stages {
+            let mut holders = self.holders(way, *stage);
+            holders.stable_sort_by_key(|(_, weight)| Reverse(*weight));
+
+            let heaviest: Vec<PartyId> =
+                holders.iter().take(MAX_OBSTRUCTORS as usize).map(|it| it.0).collect();
+            let fewest = (1..=heaviest.len())
+                .find(|n| self.is_stopped_by_absence(way, *stage, &heaviest[..*n]));
+            all.extend(fewest.map(|n| heaviest[..n].to_vec()));
+        }
+        all
+    }
+
+    fn holders(&self, way: &Procedure, stage: StageId) -> Vec<(PartyId, Weight)> {
+        let seats = self.world.seats();
+        let row = seats.row_of(way.source, stage);
+        let holders = seats.holders(row, self.world.parties().active());
+        holders
+            .take(seats.row(row).electorate.seats as usize)
+            .map(|(_, party, weight)| (party, weight))
+            .collect()
+    }
+
+    fn is_stopped_by_absence(&self, way: &Procedure, id: StageId, members: &[PartyId]) -> bool {
+        let stage = &self.world.scenario().kinds[way.kind.idx()].route[id.idx()];
+        if !stage.guard.holds(way.band.cost()) || stage.mechanism.asks() == Asks::Nothing {
+            return false;
+        }
+
+        let mut absent = Side::default();
+        for (_, weight) in self.holders(way, id).iter().filter(|(party, _)| members.contains(party))
+        {
+            absent.add(*weight);
+        }
+        absence_stops(self.world, stage, self.world.seats().row_of(way.source, id))(absent)
+    }
+
+    fn share_stopped(&self, members: &[PartyId]) -> f64 {
+        let mut all = HonestDemand::default();
+        let mut stopped = HonestDemand::default();
+        for (way, demand) in &self.ways {
+            all.add(*demand);
+            if way.control.as_ref().is_ok_and(|it| it.game.can(Acts::Stop, members))
+                || way.stages.iter().any(|stage| self.is_stopped_by_absence(way, *stage, members))
+            {
+                stopped.add(*demand);
+            }
+        }
+
+        let shares = [share_of(stopped.money, all.money), share_of(stopped.requests, all.requests)];
+        shares.into_iter().flatten().fold(0.0, f64::max)
+    }
 }

@@ -1,13 +1,17 @@
 //! The space of attack plans against a rule set: starting points, and each plan's neighbours.
 
+mod deceptions;
 mod later_openings;
 mod named_attacks;
 mod obstructions;
 mod random_steps;
+mod ring_attacks;
 mod rings;
 mod several_routes;
 mod strangers;
 mod within_limits;
+
+pub(crate) use ring_attacks::{Cast, Reach};
 
 use super::attack_surface::{AttackSurface, twins};
 use super::coalition_bounds::{StageBound, bounds};

@@ -8,6 +8,7 @@
 //! | rules or members change | [`safeguards`] |
 
 mod approvals;
+mod by_rule;
 mod spending;
 mod votes;
 
@@ -17,6 +18,7 @@ use super::{Amendment, Attack, Goal, Vulnerabilities};
 use crate::amendments::added_stages::appeals;
 use crate::amendments::candidate_changes::{distinct_variants, of_procedure};
 use folkmoot_base::format::list;
+use folkmoot_base::rules::route::{Decider, Next, Stage};
 use folkmoot_model::attack::Move;
 use folkmoot_model::scenario::{Kind, NONE, Scenario};
 
@@ -33,11 +35,11 @@ const AGAINST_OBSTRUCTION: [(&str, Option<&str>); 6] = [
 ];
 
 /// What the drafts are about.
-struct Drafter<'d> {
-    scenario: &'d Scenario,
-    found: &'d Vulnerabilities,
+pub(super) struct Drafter<'d> {
+    pub scenario: &'d Scenario,
+    pub found: &'d Vulnerabilities,
     /// The kinds of decision that the best attacks use.
-    kinds: Vec<&'d Kind>,
+    pub kinds: Vec<&'d Kind>,
 }
 
 /// Returns the valid drafts against the attacks on a scenario, the plainest first.
@@ -95,6 +97,30 @@ fn against_obstruction(scenario: &Scenario) -> Vec<Vec<Amendment>> {
 }
 
 impl Drafter<'_> {
+    /// Returns the edit that puts some stages in front of a route.
+    fn prepended(&self, kind: &Kind, first: &[String]) -> Option<(String, String)> {
+        let scenario: toml::Table = self.scenario.resolved.parse().ok()?;
+        let others = scenario.get("decisions")?.get(&kind.name)?.get("route")?.as_array()?;
+        let stages: Vec<String> =
+            first.iter().cloned().chain(others.iter().map(toml::Value::to_string)).collect();
+        Some((format!("decisions.{}.route", kind.name), format!("[{}]", stages.join(", "))))
+    }
+
+    /// Returns the edits that append some stages. They go in front where a request can leave the route early,
+    /// or where a later approval would lift the limit of a body.
+    fn added(&self, kind: &Kind, appended: Vec<(String, String)>) -> Vec<(String, String)> {
+        let must_stay_last = |stage: &Stage| {
+            [stage.on_pass, stage.on_block, stage.on_lapse].contains(&Next::Accept)
+                || matches!(stage.decider, Decider::Body(id) if self.body(id).limit.is_some())
+        };
+        if appended.is_empty() || !kind.route.iter().any(must_stay_last) {
+            return appended;
+        }
+
+        let stages: Vec<String> = appended.into_iter().map(|(_, stage)| stage).collect();
+        Vec::from_iter(self.prepended(kind, &stages))
+    }
+
     /// Returns a change of some kinds. Unless those are all that pay, their names stand between its two parts.
     fn change(
         &self,

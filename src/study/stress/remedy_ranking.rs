@@ -34,7 +34,7 @@ impl Losses {
     }
 
     /// Returns the rows that are worth a remedy.
-    pub(super) fn targets(&self) -> Vec<Row> {
+    fn targets(&self) -> Vec<Row> {
         let least = MIN_SHARE_OF_WORST * self.worst();
         Row::ALL.into_iter().filter(|row| self.of(&[*row]) > least).collect()
     }

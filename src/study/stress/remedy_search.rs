@@ -1,11 +1,11 @@
-//! Tries the named remedies: each against the best attacks of today, and those that help against all
-//! named attacks. Only the leader meets the climb.
+//! Finds the remedy: by rule where the report has lines, and else by screening drafts against the known attacks.
 
 use super::burden_checks::UsualBurden;
-use super::named_races::{Finalists, N_FINAL_RUNS};
+use super::named_races::Finalists;
 use super::obstruction_checks::fewest_to_halt;
 use super::remedy_ranking::{Losses, Standing, rank};
-use super::remedy_verdicts::Judge;
+use super::remedy_rules::{Prescription, prescribe};
+use super::remedy_verdicts::{Counts, Judge};
 use super::rows::Row;
 use super::successive_halving::{Contender, Search};
 use super::{
@@ -17,42 +17,15 @@ use folkmoot_model::scenario::Scenario;
 /// The runs of each known plan against a draft.
 const N_SCREENING_RUNS: u64 = 6;
 
-/// The single changes that are wanted, and the most drafts that meet all named attacks for that.
-const N_LISTED: usize = 3;
-const MAX_ATTACKED: usize = 6;
-
-/// The same of pairs.
-const MAX_PAIRS_ATTACKED: usize = 2;
-
-/// The most rule sets that meet the climb. It may find so much that another one leads.
-const MAX_CLIMBS: usize = 2;
+/// The most drafts that meet all named attacks. The screening flatters a draft, so its leader may fail.
+const MAX_ATTACKED: usize = 3;
 
 /// A change, with the best attacks that are known against it.
-pub(super) struct Candidate {
-    pub change: Amendment,
-    pub rules: Scenario,
-    pub finalists: Finalists,
+struct Candidate {
+    change: Amendment,
+    rules: Scenario,
+    finalists: Finalists,
     standing: Standing,
-    has_met_climb: bool,
-}
-
-/// The changes that were tried, and those that were set aside.
-#[derive(Clone, Copy, Default)]
-pub(super) struct Counts {
-    pub n_tried: usize,
-    pub n_pairs: usize,
-    pub n_too_costly: usize,
-    pub n_obstructable: usize,
-}
-
-struct RemedySearch<'s, 'a> {
-    lab: &'s mut PlanEvaluator<'a>,
-    scenario: &'s Scenario,
-    terms: &'s SearchOptions,
-    found: &'s Vulnerabilities,
-    today: Losses,
-    usual_burden: UsualBurden<'s>,
-    counts: Counts,
 }
 
 /// Tries named remedies against the attacks on a scenario; `None` where there are no attacks.
@@ -88,7 +61,7 @@ pub fn remedies_with_preview(
     })
 }
 
-/// As [`remedies`], and shows `on_first` the best single change, with figures from fewer runs.
+/// As [`remedies`], and shows `on_first` the first change when it is known.
 ///
 /// # Errors
 /// As [`PlanEvaluator::run`].
@@ -104,187 +77,116 @@ pub fn remedies_in_steps(
     }
 
     let judge = Judge::new(lab, scenario, terms, found)?;
-    let today = found.holes.iter().map(|it| (it.row, it.loss)).collect();
-    let usual_burden = UsualBurden::of(lab, scenario)?;
-    let mut search = RemedySearch {
-        lab,
-        scenario,
-        terms,
-        found,
-        today,
-        usual_burden,
-        counts: Counts::default(),
+    let remedies = if terms.has_lines() {
+        by_rule(lab, &judge, on_first)?
+    } else {
+        by_screening(lab, &judge, on_first)?
     };
-
-    let drafts = remedy_drafts::draft(scenario, terms.goal, found);
-    let screened = search.screen(drafts.clone(), &found.archive)?;
-    search.counts.n_tried = screened.len();
-    let mut listed = search.attack_best(screened, 1, (N_LISTED, MAX_ATTACKED))?;
-    if !listed.is_empty() {
-        on_first(&judge.provisional(search.lab, &listed[0], search.counts)?);
-    }
-
-    if let Some(pair) = search.best_pair(listed.first(), &drafts)? {
-        listed.push(pair);
-    }
-    let listed = search.check_leaders(listed)?;
-    judge.remedies(search.lab, &listed, search.counts).map(Some)
+    Ok(Some(remedies))
 }
 
-impl RemedySearch<'_, '_> {
-    /// Tries known plans against changes, and returns those that are valid, the best first.
-    fn screen(&mut self, changes: Vec<Amendment>, known: &[Plan]) -> Result<Vec<Candidate>, Halt> {
-        let first = &self.found.holes[0].adversary;
-        let ring = self.found.holes.iter().find(|it| it.row == Row::More);
-        let rules = self.lab.in_parallel(&changes, |change| {
-            let rules = change.apply_to_scenario(self.scenario)?.scenario;
-            // The plan is there for what all plans have from the scenario, such as how long a theft hides.
-            Some(under_attack(&rules, Some(first)).unwrap_or(rules))
-        });
+fn by_rule(
+    lab: &mut PlanEvaluator,
+    judge: &Judge,
+    on_first: &dyn Fn(&Remedies),
+) -> Result<Remedies, Halt> {
+    let Prescription { changes, runner_up, mut counts } =
+        prescribe(lab, judge.scenario, judge.terms, judge.found)?;
+    let Some(whole) = changes.iter().cloned().reduce(|first, next| first.followed_by(&next)) else {
+        return Ok(judge.report(Vec::new(), counts));
+    };
+    counts.n_pairs = changes.len() - 1;
 
-        let mut field = Vec::new();
-        for (change, rules) in changes.into_iter().zip(rules) {
-            let Some(rules) = rules else { continue };
-            let mut candidate = Candidate {
-                change,
-                rules,
-                finalists: Finalists { all: Vec::new(), ring_size: ring.map(|it| it.n_members) },
-                standing: Standing { losses: self.today, burden: 0.0 },
-                has_met_climb: false,
-            };
-            self.meet(&mut candidate, known, N_SCREENING_RUNS)?;
-            field.push(candidate);
-        }
-        Ok(self.ranked(field))
+    // The climb takes long, so the first change is judged without it and shown meanwhile.
+    let mut listed = Vec::new();
+    if judge.terms.runs > 0 {
+        listed.extend(judge.verdict_from_lines(lab, &changes[0], 0)?);
+        on_first(&judge.report(listed.clone(), counts.clone()));
+        listed.retain(|first| first.change != whole);
     }
 
-    /// Adds some plans to the finalists against a change.
-    fn meet(&mut self, candidate: &mut Candidate, plans: &[Plan], n_runs: u64) -> Result<(), Halt> {
-        let mut search = Search::new(self.lab, &candidate.rules, self.terms, "known plans")?;
-        let field = search.enter(search.space.adapted(plans.iter()));
-        candidate.finalists.all.extend(search.run_each(field, n_runs)?);
-        candidate.standing.losses = search.losses(&candidate.finalists);
-        Ok(())
-    }
+    listed.extend(judge.verdict_from_lines(lab, &whole, judge.terms.runs / 2)?);
+    Ok(Remedies { runner_up, ..judge.report(listed, counts) })
+}
 
-    /// Tries all named attacks against the screened changes that halve so many rows, and returns those
-    /// that still do and are fit to adopt, the best first.
-    fn attack_best(
-        &mut self,
-        screened: Vec<Candidate>,
-        n_rows: usize,
-        (n_wanted, max_attacked): (usize, usize),
-    ) -> Result<Vec<Candidate>, Halt> {
-        let today = self.today;
-        let helps = |it: &Candidate| it.standing.losses.n_halved(&today) >= n_rows;
+fn by_screening(
+    lab: &mut PlanEvaluator,
+    judge: &Judge,
+    on_first: &dyn Fn(&Remedies),
+) -> Result<Remedies, Halt> {
+    let mut counts = Counts::default();
+    let mut ranking = screen(lab, judge, &mut counts)?.into_iter().take(MAX_ATTACKED);
+    let terms = judge.terms;
 
-        let mut bearable = Vec::new();
-        for mut candidate in screened.into_iter().filter(helps) {
-            match self.usual_burden.check(self.lab, &candidate.rules)? {
-                Some(burden) => candidate.standing.burden = burden.tie_break_cost(),
-                None => {
-                    self.counts.n_too_costly += 1;
-                    continue;
-                }
-            }
-            bearable.push(candidate);
+    while let Some(Candidate { change, rules, mut finalists, .. }) = ranking.next() {
+        let mut search = Search::new(lab, &rules, terms, "holes")?;
+        let known: Vec<Plan> = finalists.all.drain(..).map(|it| it.plan).collect();
+        for (row, plans) in Row::ALL.into_iter().zip(search.named_fields(&known)) {
+            search.race_row(row, plans, &mut finalists)?;
+        }
+        if search.losses(&finalists).n_halved(&judge.losses()) == 0 {
+            continue;
         }
 
-        let mut kept: Vec<Candidate> = Vec::new();
-        let mut rest = self.ranked(bearable);
-        for _ in 0..max_attacked.min(rest.len()) {
-            // The screening flatters a change, so one that ranks behind enough attacked ones cannot win.
-            let standings =
-                kept.iter().chain(rest.first()).map(|it| it.standing).enumerate().collect();
-            let order = rank(standings, &today, |(_, standing): &(usize, Standing)| *standing);
-            if kept.len() >= n_wanted && order[0].0 < kept.len() {
-                break;
-            }
-
-            let mut candidate = rest.remove(0);
-            self.attack(&mut candidate)?;
-            if helps(&candidate) && !self.lets_anybody_halt_the_work(&candidate)? {
-                kept.push(candidate);
-            }
+        search.climb_rows(&mut finalists, terms.runs / 2)?;
+        let rows = search.judge_rows(&finalists, terms.replicates)?;
+        let remedy = judge.verdict(lab, &change, &rules, rows)?;
+        if remedy.helps() {
+            let runner_up = ranking.next().map(|it| it.change);
+            let remedies = Remedies { runner_up, ..judge.report(vec![remedy], counts) };
+            on_first(&remedies);
+            return Ok(remedies);
         }
-
-        let mut kept = self.ranked(kept);
-        kept.truncate(n_wanted);
-        Ok(kept)
     }
+    Ok(judge.report(Vec::new(), counts))
+}
 
-    fn attack(&mut self, candidate: &mut Candidate) -> Result<(), Halt> {
-        let mut search = Search::new(self.lab, &candidate.rules, self.terms, "holes")?;
-        let known: Vec<Plan> = candidate.finalists.all.drain(..).map(|it| it.plan).collect();
-        let fields = search.named_fields(&known);
-        for (row, plans) in Row::ALL.into_iter().zip(fields) {
-            search.race_row(row, plans, &mut candidate.finalists)?;
-        }
-        candidate.standing.losses = search.losses(&candidate.finalists);
-        Ok(())
-    }
+/// Returns the drafts that halve a row against the known plans and are fit to adopt, the best first.
+fn screen(
+    lab: &mut PlanEvaluator,
+    judge: &Judge,
+    counts: &mut Counts,
+) -> Result<Vec<Candidate>, Halt> {
+    let Judge { scenario, terms, found, .. } = *judge;
+    let today = judge.losses();
+    let ring_size = found.holes.iter().find(|it| it.row == Row::More).map(|it| it.n_members);
+    let mut usual_burden = UsualBurden::of(lab, scenario)?;
 
-    /// Returns whether a change newly lets one of several members halt the work. A sole signer who could
-    /// is named, not excluded: that is what a second signature is.
-    fn lets_anybody_halt_the_work(&mut self, candidate: &Candidate) -> Result<bool, Halt> {
-        let lone = fewest_to_halt(self.lab, [self.scenario, &candidate.rules], 1)?;
-        let does = lone.is_some_and(|it| !it.is_sole_signer && 2.0 * it.before < it.after);
-        self.counts.n_obstructable += usize::from(does);
-        Ok(does)
-    }
-
-    /// Returns two changes that halve a row which the best single one leaves. Where none helps, the first
-    /// draft takes its place.
-    fn best_pair(
-        &mut self,
-        best: Option<&Candidate>,
-        drafts: &[Amendment],
-    ) -> Result<Option<Candidate>, Halt> {
-        let n_halved = best.map_or(0, |it| it.standing.losses.n_halved(&self.today));
-        let Some(first) = best.map(|it| &it.change).or(drafts.first()) else { return Ok(None) };
-        if n_halved == self.today.targets().len() {
-            return Ok(None);
-        }
-
-        let known = match best {
-            Some(best) => self.best_plans(best)?,
-            None => self.found.archive.clone(),
+    let mut field = Vec::new();
+    for change in remedy_drafts::draft(scenario, terms.goal, found) {
+        let Some(rules) = change.apply_to_scenario(scenario).map(|it| it.scenario) else {
+            continue;
         };
-        let pairs = drafts.iter().filter_map(|other| first.combine_with(other)).collect();
-        let screened = self.screen(pairs, &known)?;
-        self.counts.n_pairs = screened.len();
-        Ok(self.attack_best(screened, n_halved + 1, (1, MAX_PAIRS_ATTACKED))?.pop())
-    }
+        // The plan is there for what all plans have from the scenario, such as how long a theft hides.
+        let rules = under_attack(&rules, Some(&found.holes[0].adversary)).unwrap_or(rules);
+        counts.n_tried += 1;
 
-    /// Lets the leader meet the climb, and the others meet what that finds.
-    fn check_leaders(&mut self, mut listed: Vec<Candidate>) -> Result<Vec<Candidate>, Halt> {
-        for _ in 0..MAX_CLIMBS {
-            listed = self.ranked(listed);
-            let Some((leader, others)) = listed.split_first_mut() else { break };
-            if std::mem::replace(&mut leader.has_met_climb, true) {
-                break;
-            }
-
-            let mut search = Search::new(self.lab, &leader.rules, self.terms, "climb")?;
-            search.climb_rows(&mut leader.finalists, self.terms.runs / 2)?;
-            leader.standing.losses = search.losses(&leader.finalists);
-
-            let found = self.best_plans(leader)?;
-            for other in others {
-                self.meet(other, &found, N_FINAL_RUNS)?;
-            }
+        let mut search = Search::new(lab, &rules, terms, "known plans")?;
+        let known = search.enter(search.space.adapted(found.archive.iter()));
+        let finalists = Finalists { all: search.run_each(known, N_SCREENING_RUNS)?, ring_size };
+        let losses = search.losses(&finalists);
+        drop(search);
+        if losses.n_halved(&today) == 0 {
+            continue;
         }
-        Ok(listed)
-    }
 
-    fn best_plans(&mut self, candidate: &Candidate) -> Result<Vec<Plan>, Halt> {
-        let search = Search::new(self.lab, &candidate.rules, self.terms, "known plans")?;
-        Ok(search.best_plans(&candidate.finalists))
+        if lets_anybody_halt_the_work([scenario, &rules]) {
+            counts.n_obstructable += 1;
+        } else if let Some(burden) = usual_burden.check(lab, &rules)? {
+            let standing = Standing { losses, burden: burden.tie_break_cost() };
+            field.push(Candidate { change, rules, finalists, standing });
+        } else {
+            counts.n_too_costly += 1;
+        }
     }
+    Ok(rank(field, &today, |it| it.standing))
+}
 
-    fn ranked(&self, field: Vec<Candidate>) -> Vec<Candidate> {
-        rank(field, &self.today, |it| it.standing)
-    }
+/// Returns whether a change newly lets one of several members halt the work. A sole signer who could
+/// is named, not excluded: that is what a second signature is.
+fn lets_anybody_halt_the_work(rules: [&Scenario; 2]) -> bool {
+    fewest_to_halt(rules)
+        .is_some_and(|it| it.n_members == 1 && !it.is_sole_signer && 2.0 * it.before < it.after)
 }
 
 impl Search<'_, '_> {

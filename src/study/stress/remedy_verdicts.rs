@@ -1,27 +1,39 @@
 //! Measures the listed remedies on held-out runs: under attack, and where nobody attacks.
 
 use super::burden_checks::{measure_burden, measure_in_peace, measure_say};
-use super::obstruction_checks::{MAX_OBSTRUCTORS, fewest_to_halt};
+use super::lines::best_by_row;
+use super::obstruction_checks::fewest_to_halt;
 use super::remedy_ranking::Losses;
-use super::remedy_search::{Candidate, Counts};
+use super::remedy_rules::{amended, is_narrowed};
 use super::successive_halving::Search;
 use super::{
-    Amendment, Attack, Halt, Mean, PlanEvaluator, Remedies, Remedy, SearchOptions, Vulnerabilities,
-    rows, two_digits, under_attack,
+    Amendment, Attack, Halt, Mean, PlanEvaluator, Remedies, Remedy, Row, SearchOptions, TheftBasis,
+    TheftLine, Vulnerabilities, find_attacks, rows, two_digits, under_attack,
 };
 use crate::comparison::finding::Findings;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Money;
 use folkmoot_model::scenario::Scenario;
 
-/// The held-out runs of a remedy that is not recommended, or not yet.
-const N_BRIEF_RUNS: u64 = 30;
+/// The held-out runs of a figure that the screen does not show.
+pub(super) const N_BRIEF_RUNS: u64 = 30;
+
+/// The changes that were tried, and those that were set aside.
+#[derive(Clone, Default)]
+pub(super) struct Counts {
+    pub n_tried: usize,
+    pub n_pairs: usize,
+    pub n_too_costly: usize,
+    pub n_obstructable: usize,
+    /// See [`Remedies::too_costly`].
+    pub too_costly: Option<Amendment>,
+}
 
 /// The current rules, against which remedies are judged.
 pub(super) struct Judge<'s> {
-    scenario: &'s Scenario,
-    terms: &'s SearchOptions,
-    found: &'s Vulnerabilities,
+    pub scenario: &'s Scenario,
+    pub terms: &'s SearchOptions,
+    pub found: &'s Vulnerabilities,
     /// See [`Remedies::means`].
     means: Money,
     /// `None` only while it is measured.
@@ -41,45 +53,17 @@ impl<'s> Judge<'s> {
         let mut judge = Judge { scenario, terms, found, means, baseline: None };
 
         let baseline = judge.measure(lab, scenario, found.holes.clone(), terms.replicates)?;
-        judge.baseline = Some(baseline);
+        judge.baseline = Some(Remedy { lines: found.lines.clone(), ..baseline });
         Ok(judge)
     }
 
-    /// Returns the report on one change, from few runs.
-    pub(super) fn provisional(
-        &self,
-        lab: &mut PlanEvaluator,
-        candidate: &Candidate,
-        counts: Counts,
-    ) -> Result<Remedies, Halt> {
-        let remedy = self.verdict(lab, candidate, N_BRIEF_RUNS)?;
-        Ok(self.report(vec![remedy], counts))
+    pub(super) fn losses(&self) -> Losses {
+        losses(&self.found.holes)
     }
 
-    /// Returns the report on changes, the best first. The first that helps gets all runs.
-    pub(super) fn remedies(
-        &self,
-        lab: &mut PlanEvaluator,
-        listed: &[Candidate],
-        counts: Counts,
-    ) -> Result<Remedies, Halt> {
-        let mut remedies: Vec<Remedy> = Vec::new();
-        for candidate in listed {
-            let is_pair = !candidate.change.combined.is_empty();
-            if is_pair && !remedies.is_empty() {
-                continue;
-            }
-
-            let n_runs = if remedies.is_empty() { self.terms.replicates } else { N_BRIEF_RUNS };
-            let remedy = self.verdict(lab, candidate, n_runs)?;
-            if remedy.helps() {
-                remedies.push(remedy);
-            }
-        }
-        Ok(self.report(remedies, counts))
-    }
-
-    fn report(&self, mut changes: Vec<Remedy>, counts: Counts) -> Remedies {
+    /// Returns the report on those of some changes that help.
+    pub(super) fn report(&self, mut changes: Vec<Remedy>, counts: Counts) -> Remedies {
+        changes.retain(Remedy::helps);
         let pair = changes.extract_if(.., |it| !it.change.combined.is_empty()).next();
         let patch = |(at, hole): (usize, &Attack)| {
             let left = changes.iter().map(|it| (&it.change, it.old_plans[at].unwrap_or_default()));
@@ -98,31 +82,83 @@ impl<'s> Judge<'s> {
             n_too_costly: counts.n_too_costly,
             n_packages_tried: counts.n_pairs,
             n_obstructable: counts.n_obstructable,
+            runner_up: None,
+            too_costly: counts.too_costly,
         }
     }
 
-    fn verdict(
+    /// Finds the lines under a change, with so many runs of the climb; `None` if it is invalid.
+    pub(super) fn verdict_from_lines(
         &self,
         lab: &mut PlanEvaluator,
-        candidate: &Candidate,
-        n_runs: u64,
+        change: &Amendment,
+        runs: u64,
+    ) -> Result<Option<Remedy>, Halt> {
+        let Some(rules) = &amended(self.scenario, change) else { return Ok(None) };
+        let then = find_attacks(lab, rules, &SearchOptions { runs, ..self.terms.clone() })?;
+        let mut attacks: Vec<Attack> =
+            then.lines.iter().flat_map(|it| &it.attack).chain(&then.holes).cloned().collect();
+
+        let mut search = Search::new(lab, rules, self.terms, "verdict")?;
+        let mut taken_by_line = Vec::new();
+        for old in &self.found.lines {
+            let same =
+                then.lines.iter().filter(|new| new.attack.is_some() && has_same_people(old, new));
+            let mut taken = same.map(TheftLine::taken).reduce(f64::max);
+
+            // Other people may lead such a line now, so today's try their plan again.
+            if taken.is_none()
+                && old.rings.is_empty()
+                && let Some(attack) = &old.attack
+            {
+                let again = search
+                    .judge(&attack.adversary)?
+                    .filter(|it| it.row != Row::Stranger || it.is_hole(self.terms.goal));
+                taken = Some(again.as_ref().map_or(0.0, |it| it.taken));
+                attacks.extend(again);
+            }
+            taken_by_line.push(taken);
+        }
+
+        let takes_less = self.found.lines.iter().zip(&taken_by_line).any(|(old, left)| {
+            old.basis != TheftBasis::Search
+                && left.is_some_and(|left| rows::MIN_RISE * left < old.taken())
+        });
+        let ring = self.found.holes.iter().find(|it| it.row == Row::More);
+        attacks.retain(|it| {
+            it.row != Row::More || ring.is_none_or(|ring| it.n_members <= ring.n_members)
+        });
+        Ok(Some(Remedy {
+            narrows_a_line: takes_less
+                || self.found.rings.all.iter().any(|old| is_narrowed(old, &then.rings)),
+            lines: then.lines,
+            taken_by_line,
+            ..self.verdict(lab, change, rules, best_by_row(attacks.iter()))?
+        }))
+    }
+
+    /// * `rows`: the best attack of each row under the changed rules.
+    pub(super) fn verdict(
+        &self,
+        lab: &mut PlanEvaluator,
+        change: &Amendment,
+        rules: &Scenario,
+        rows: Vec<Attack>,
     ) -> Result<Remedy, Halt> {
-        let n_runs = n_runs.min(self.terms.replicates);
-        let mut search = Search::new(lab, &candidate.rules, self.terms, "verdict")?;
-        let rows = search.judge_rows(&candidate.finalists, n_runs)?;
+        let n_runs = self.terms.replicates;
+        let mut search = Search::new(lab, rules, self.terms, "verdict")?;
         let mut old = Vec::new();
         for hole in &self.found.holes {
             old.push(search.judge_on(&hole.adversary, n_runs.min(N_BRIEF_RUNS))?);
         }
 
-        let losses = |rows: &[Attack]| rows.iter().map(|it| (it.row, it.loss)).collect::<Losses>();
         Ok(Remedy {
-            change: candidate.change.clone(),
+            change: change.clone(),
             old_plans: old.iter().map(|attack| attack.as_ref().map(|it| it.damage)).collect(),
             old_price: old[0].as_ref().map(|attack| attack.price.mean),
-            halves_a_row: losses(&rows).n_halved(&losses(&self.found.holes)) > 0,
-            findings: lab.price(self.scenario, &candidate.change.edits, n_runs)?,
-            ..self.measure(lab, &candidate.rules, rows, n_runs)?
+            halves_a_row: losses(&rows).n_halved(&self.losses()) > 0,
+            findings: lab.price(self.scenario, &change.edits, n_runs)?,
+            ..self.measure(lab, rules, rows, n_runs)?
         })
     }
 
@@ -149,7 +185,7 @@ impl<'s> Judge<'s> {
         };
 
         let burden = measure_in_peace(lab, rules, 0..n_runs)?;
-        let fewest_to_halt = fewest_to_halt(lab, [self.scenario, rules], MAX_OBSTRUCTORS)?;
+        let fewest_to_halt = fewest_to_halt([self.scenario, rules]);
         let n_to_halt =
             |remedy: &Remedy| remedy.fewest_to_halt.as_ref().map_or(u32::MAX, |it| it.n_members);
         let remedy = Remedy {
@@ -170,6 +206,9 @@ impl<'s> Judge<'s> {
             halves_a_row: false,
             fewest_to_halt,
             findings: Findings::default(),
+            lines: Vec::new(),
+            narrows_a_line: false,
+            taken_by_line: Vec::new(),
         };
 
         let Some(baseline) = &self.baseline else { return Ok(remedy) };
@@ -177,6 +216,25 @@ impl<'s> Judge<'s> {
         let obstruction = if are_fewer { remedy.fewest_to_halt.clone() } else { None };
         Ok(Remedy { obstruction, ..remedy }.with_relief_over(baseline))
     }
+}
+
+fn losses(rows: &[Attack]) -> Losses {
+    rows.iter().map(|it| (it.row, it.loss)).collect()
+}
+
+/// Returns whether a line under a remedy shows what becomes of the people of one of today's.
+fn has_same_people(old: &TheftLine, new: &TheftLine) -> bool {
+    if new.rings.is_empty() {
+        return new.basis == old.basis
+            && (new.basis == TheftBasis::Stranger || new.people == old.people);
+    }
+    new.rings.iter().all(|ring| {
+        old.rings.iter().any(|it| {
+            ring.can_replace(it)
+                && ring.n_members() == it.n_members()
+                && (!it.totals.has_wallet || it.team == ring.team)
+        })
+    })
 }
 
 /// See [`Remedy::gains`].

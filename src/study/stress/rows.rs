@@ -1,6 +1,6 @@
 //! The rows of a stress report: attacks by how many members must be dishonest.
 
-use super::{Attack, Plan};
+use super::{Attack, Goal, Plan};
 use folkmoot_model::attack::Move;
 use serde::Serialize;
 
@@ -50,6 +50,11 @@ pub(super) fn n_members(plan: &Plan) -> u32 {
 /// Returns whether a move gets votes for money.
 pub(super) fn is_purchase(step: &Move) -> bool {
     matches!(step, Move::BuyWeight(_) | Move::BorrowWeight(_) | Move::Sybil(_) | Move::Join(_))
+}
+
+/// Returns whether a theft counts only if it brings more than it costs, whoever commits it.
+pub(super) fn must_pay_for_itself(plan: &Plan, goal: Goal) -> bool {
+    goal == Goal::Money && plan.plan.iter().any(|step| step.buys_tokens())
 }
 
 /// More people count as a worse attack only if they do this many times the damage.

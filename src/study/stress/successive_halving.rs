@@ -11,7 +11,7 @@ use super::patience::Extent;
 use super::plan_evaluator::{PlanEvaluator, PreparedRules};
 use super::plan_parameters::Scaler;
 use super::plan_space::Space;
-use super::rows::n_members;
+use super::rows::{Row, must_pay_for_itself, n_members};
 use super::{Halt, Plan, SearchOptions};
 use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot_base::sort::StableSort;
@@ -148,6 +148,11 @@ impl<'s, 'a> Search<'s, 'a> {
         })
     }
 
+    /// Makes the next race independent of those before it.
+    pub(crate) fn restart(&mut self) {
+        self.next_replicate = 2 * FIRST_REPLICATE;
+    }
+
     pub(crate) fn damage(&self, episode: &Episode) -> f64 {
         episode.damage(self.terms.goal, self.baseline)
     }
@@ -184,20 +189,32 @@ impl<'s, 'a> Search<'s, 'a> {
 
     /// Returns the mean loss: of money as a share of all that is at stake, and else the damage.
     pub(crate) fn loss(&self, contender: &Contender) -> f64 {
+        let Contender { plan, .. } = contender;
+        // A stranger's attempt that does not pay is still told, as the best try.
+        if must_pay_for_itself(plan, self.terms.goal)
+            && self.space.row_of(plan) != Row::Stranger
+            && contender.mean(|episode| self.gain(episode, 1.0)) <= 0.0
+        {
+            return 0.0;
+        }
         contender.mean(|episode| self.gain(episode, 0.0))
     }
 
     /// Each of these plans once, within the terms, before any run.
     pub(crate) fn enter(&self, plans: impl IntoIterator<Item = Plan>) -> Vec<Contender> {
-        let mut known = BTreeSet::new();
         let within_terms = |plan: Plan| {
             let plan = Plan { budget: self.terms.budget, ..plan };
             // A limit must hold against an adversary who never gives up.
             let is_patient = matches!(self.objective, Objective::Exceedance(_));
             if is_patient { plan } else { self.space.with_habits_of_row(plan) }
         };
-        let plans = plans.into_iter().map(within_terms);
-        let plans = plans.filter(|plan| {
+        self.enter_unchanged(plans.into_iter().map(within_terms).collect())
+    }
+
+    /// As [`Search::enter`], for plans that have their habits.
+    pub(crate) fn enter_unchanged(&self, plans: Vec<Plan>) -> Vec<Contender> {
+        let mut known = BTreeSet::new();
+        let plans = plans.into_iter().filter(|plan| {
             plan.plan.iter().all(|step| self.terms.allows_move(step) || step.key() == "quit")
                 && known.insert(plan.inline())
         });

@@ -42,7 +42,8 @@ pub(super) fn run(
 }
 
 fn stress(scenario: &Scenario, report: &dyn Fn(&str, Value)) -> Result<(), Halt> {
-    let terms = &SearchOptions { goal: goal(scenario), ..SearchOptions::short(scenario) };
+    let terms =
+        &SearchOptions { goal: goal(scenario), ..SearchOptions::short(scenario) }.for_readers();
     terms.check(scenario)?;
     let words = Wording { scenario, terms };
     let lab = &mut PlanEvaluator::new(scenario, 1, &NEVER, &|_| ())?;

@@ -11,16 +11,13 @@ use crate::session::{NamedProposal, Session, Settings, Side};
 use crate::start::{Answers, scenario_text};
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::Scenario;
-use folkmoot_study::stress::words::{Wording, row_label};
-use folkmoot_study::stress::{
-    Halt, PlanEvaluator, Row, SearchOptions, Vulnerabilities, find_attacks,
-};
+use folkmoot_study::stress::words::{describe_condition, describe_takers};
+use folkmoot_study::stress::{LineComparison, Row};
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
-/// The runs of the result on the start page, and the held-out runs of each attack.
+/// The runs of the result on the start page.
 const N_SAMPLE_RUNS: usize = 25;
-const N_ATTACK_RUNS: u64 = 50;
 
 /// The most bars on the slide of attacks.
 const MAX_BARS: usize = 8;
@@ -58,14 +55,6 @@ impl Topic {
     }
 }
 
-/// Returns the terms of the named attacks; `None` if there is nothing to steal.
-fn attack_terms(scenario: &Scenario) -> Option<SearchOptions> {
-    let terms =
-        SearchOptions { runs: 0, replicates: N_ATTACK_RUNS, ..SearchOptions::usual(scenario) };
-    let pays = scenario.kinds.iter().any(|kind| kind.pays_out);
-    (pays && terms.check(scenario).is_ok()).then_some(terms)
-}
-
 impl Presenter {
     /// Returns the slide on today for the first answers of the form.
     pub(crate) fn sample(threads: usize, stop: &AtomicBool) -> Result<Slide, Rejection> {
@@ -100,7 +89,7 @@ impl Presenter {
                 topics.push(Topic::Event { id: choice.id.to_owned(), label: choice.label });
             }
         }
-        if has_attack && attack_terms(&pair.sides[0].scenario).is_some() {
+        if has_attack && LineComparison::can_be_robbed(&pair.sides[0].scenario) {
             topics.push(Topic::Attack);
         }
         if has_proposals {
@@ -218,69 +207,61 @@ fn attack_slide(
     threads: usize,
     stop: &AtomicBool,
 ) -> Result<Slide, Rejection> {
-    let mut found = Vec::new();
-    for (name, side) in sets {
-        let Some(terms) = attack_terms(&side.scenario) else { continue };
-        let search = || -> Result<Vulnerabilities, Halt> {
-            let mut lab = PlanEvaluator::new(&side.scenario, threads, stop, &|_| ())?;
-            find_attacks(&mut lab, &side.scenario, &terms)
-        };
-        found.push((name, search()?, terms));
+    let mut sets = sets.to_vec();
+    sets.retain(|(_, side)| LineComparison::can_be_robbed(&side.scenario));
+    if sets.is_empty() {
+        return Err(Rejection::invalid("These rules pay nobody, so nothing can be stolen."));
     }
 
-    let Some((_, today, terms)) = found.first() else {
-        return Err(Rejection::invalid("These rules pay nobody, so nothing can be stolen."));
-    };
-    let words = Wording { scenario: &sets[0].1.scenario, terms };
-    let all = || found.iter().flat_map(|(_, attacks, _)| &attacks.holes);
-    let most = all().map(|attack| attack.taken).fold(1.0, f64::max);
+    let scenarios: Vec<&Scenario> = sets.iter().map(|(_, side)| &side.scenario).collect();
+    let found = LineComparison::find(&scenarios, u64::MAX, threads, stop)?;
+    let words = found.words();
+    let mut rows = found.rows();
+    rows.sort_by_key(|it| it.row == Row::More);
+    rows.truncate((MAX_BARS / sets.len()).max(1));
+    let most =
+        rows.iter().flat_map(|it| &it.by_set).flatten().map(|it| it.taken()).fold(1.0, f64::max);
 
     let mut bars = Vec::new();
-    let rows = [Row::One, Row::Two, Row::Stranger, Row::More].into_iter();
-    for row in
-        rows.filter(|row| all().any(|attack| attack.row == *row)).take(MAX_BARS / found.len())
-    {
-        for (at, (name, attacks, _)) in found.iter().enumerate() {
-            // Two people can do what one can.
-            let is_open = |other: Row| other == row || other == Row::One && row == Row::Two;
-            let open = attacks.holes.iter().filter(|attack| is_open(attack.row));
-            let attack = open.max_by(|one, other| one.taken.total_cmp(&other.taken));
-
-            let who = capital(row_label(row));
+    let mut clauses = Vec::new();
+    let mut told = 0.0;
+    for row in &rows {
+        let who = capital(row.label);
+        for (at, ((name, _), line)) in sets.iter().zip(&row.by_set).enumerate() {
             bars.push(Bar {
-                label: if found.len() > 1 { format!("{who}: {name}") } else { who },
-                note: attack
-                    .map(|it| format!("{}: {}", capital(&it.ring), it.name))
-                    .unwrap_or_default(),
-                text: match attack {
-                    Some(it) if it.row == row => words.loss(it),
-                    Some(_) => "about as one".to_owned(),
-                    None => "nothing found".to_owned(),
-                },
-                size: attack.map_or(0.0, |it| it.taken / most),
+                label: if sets.len() > 1 { format!("{who}: {name}") } else { who.clone() },
+                note: line.map(|it| capital(&describe_takers(it))).unwrap_or_default(),
+                text: line.map_or("nothing found".to_owned(), |it| words.approx(it.taken())),
+                size: line.map_or(0.0, |it| it.taken() / most),
                 side: at.min(1),
             });
         }
+
+        // A group of one is a person in the room, so the sentence counts people and names none.
+        if let Some(line) = row.by_set[0]
+            && line.taken() > told
+            && clauses.len() < 2
+        {
+            told = line.taken();
+            clauses.push(format!(
+                "{} could take {}{}",
+                row.label,
+                words.approx(told),
+                describe_condition(line)
+            ));
+        }
     }
 
-    // A group of one is a person in the room, so the sentence counts people and names none.
-    let sentence = match &today.holes[..] {
-        [] => "None of the plans that were tried takes any money today".to_owned(),
-        [only] => format!("Today {} could take {}", row_label(only.row), words.loss(only)),
-        [first, second, ..] => {
-            let [less, more] = [first, second].map(|attack| words.loss(attack));
-            format!(
-                "Today {} could take {less}, and {} {more}",
-                row_label(first.row),
-                row_label(second.row)
-            )
-        }
+    let sentence = if clauses.is_empty() {
+        "None of the plans that were tried takes any money today".to_owned()
+    } else {
+        format!("Today {}", clauses.join(", and "))
     };
     Ok(Slide {
         question: Some("What could one dishonest person take, and would we notice?".to_owned()),
         footnote: format!(
-            "The most that a few plain plans took, of {} at stake; others may take more. Sums that differ by less than a quarter are about the same.",
-            words.approx(today.at_stake)
+            "{} Sums that differ by less than a quarter are about the same.",
+            found.note()
         ),
         ..Slide::new(sentence, Chart::Bars(bars))
     })

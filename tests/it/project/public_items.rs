@@ -109,9 +109,9 @@ fn no_public_item_is_added_by_accident() {
     expect![[r#"
         base 1776
         parser 1326
-        engine 1328
-        model 204
-        study 1980
+        engine 1352
+        model 205
+        study 2018
         records 209
         validate 59
         folkmoot 432

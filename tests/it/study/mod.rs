@@ -29,6 +29,7 @@ mod stages;
 pub mod stress;
 mod stress_evolution;
 mod stress_interrupted;
+mod stress_lines;
 mod stress_routes;
 mod summarize;
 mod sweep;

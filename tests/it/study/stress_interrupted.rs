@@ -27,6 +27,7 @@ fn an_interrupted_search_keeps_its_answers_and_resumes_to_the_same_files() {
     let kept = place.results("parts");
     place.printed(&["run", "parts/attack-1.toml", "--replicates", "2"]);
     assert!(kept.contains_key("remedy.toml") && kept.contains_key("stress.html"));
+    assert!(place.read("parts/stress.html").contains("<h1>Unfinished: "));
     assert!(stdout(&stopped).contains("Recommended"), "{}", stdout(&stopped));
 
     let resumed = place.folkmoot(&line("--resume --threads 2 --out parts --json"));

@@ -161,15 +161,13 @@ fn a_sole_signer_gets_a_second_signature_and_is_told_who_could_then_halt_the_wor
         ("horizon", "50 days"),
     ];
     let found = search(&place_with(&edits), "");
-    let changes = found["remedies"]["changes"].as_array().expect("it is a list");
-    let signature =
-        changes.iter().find(|it| it["change"]["words"] == "the board must also sign every payment");
-    let signature = signature.unwrap_or_else(|| panic!("{changes:?}"));
+    let signature = &found["remedies"]["changes"][0];
+    assert_eq!(signature["change"]["words"], "the board must also sign (operational)");
 
     assert_eq!(found["attacks"]["holes"][0]["signs_alone"], true);
     assert_eq!(signature["fewest_to_halt"]["n_members"], 1);
     let two = signature["rows"].as_array().expect("it is a list").last().expect("both can sign");
-    assert_eq!([&two["row"], &two["ring"]], ["two", "the office team and the board"]);
+    assert_eq!([&two["row"], &two["ring"]], ["two", "the board and the office team"]);
 }
 
 #[test]

@@ -49,7 +49,7 @@ impl Renderer<'_> {
         }
 
         let basis = format!(
-            "Tried: {} and {}. Those listed halve a row. Left out: {} that stop or delay too much honest work, and {} \
+            "Tried: {} and {}. Left out: {} that stop or delay too much honest work, and {} \
              that let one of several members halt it.",
             count_of(remedies.n_tried, "change"),
             count_of(remedies.n_packages_tried, "pair"),

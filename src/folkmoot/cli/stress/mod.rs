@@ -15,6 +15,7 @@ use super::command_line::Line;
 use super::scenario::{self, EditOptions};
 use super::{Failure, habits_text};
 use crate::attack::MOVES;
+use crate::error::{Error, refusal};
 use crate::report::stress::check_limits;
 use indicatif::ProgressBar;
 use session::Session;
@@ -32,7 +33,7 @@ use text::Renderer;
 const EXAMPLES: &str = "\
 Examples:
   folkmoot new partnership
-  folkmoot stress partnership.toml --search-runs 1500   find attacks and remedies
+  folkmoot stress partnership.toml --replicates 40   who can pay, and the remedy
   folkmoot stress partnership.toml --search-runs 1500 --no-mitigations \\
       --goal standstill --out standstill
   folkmoot stress partnership.toml --search-runs 1500 --no-mitigations --out capped \\
@@ -42,10 +43,10 @@ Examples:
   folkmoot new limits
   folkmoot stress partnership.toml --search-runs 1500 --gate limits.toml   exit code 4: not met
 
-It tries named attacks by one member, by two, by more, and by a stranger who buys votes or joins. A
-search then checks the best of each; `--search-runs` bounds only that. Each answer is shown and saved
-when it is known, so an interruption leaves the best report so far. Remedies take most of the time,
-and larger organisations take longer; `--no-mitigations` gives a first look.
+For money, it reads from the rules who can pay with nobody else's approval, and simulates how much
+they take. Deception and a stranger who buys votes or joins get a line each. `--search-runs` adds a
+search whose requests need not be believable. That is the default for other goals, --budget and
+--json. Each answer is saved when it is known, so an interruption leaves the report so far.
 
 Goals, and what counts as a successful attack:
   money       more than `captured.drained_above` of all money is stolen (10 % if that is not set)
@@ -59,8 +60,8 @@ cost. It writes tactics.csv, a plot, and each row as a scenario.
 
 The scenario needs no adversary. `[prices]` matters only for a stranger, --budget and --gate.
 Reported figures come from held-out runs, which the search did not use. The result folder contains
-stress.html (the page to hand over), remedy.toml (the recommended rules), attacks.csv, changes.csv,
-a plot, and each attack as a scenario for `run` and `trace`.
+stress.html (the page to hand over), remedy.toml (the recommended rules), lines.csv, attacks.csv,
+changes.csv, a plot, and each attack as a scenario for `run` and `trace`.
 
 The file for --gate contains one or more limits:
   [[limit]]                 # an adversary with 50 000 steals over 5 % in fewer than 1 run in 20
@@ -95,9 +96,9 @@ pub(crate) struct Args {
     /// The moves that the adversary may use [default: all]
     #[arg(long, value_name = "MOVE,...", value_delimiter = ',', value_parser = PossibleValuesParser::new(MOVES))]
     moves: Vec<String>,
-    /// Runs of the search that checks the named attacks, and half as many for a remedy [default:
-    /// 4 000, with --gate about 40 000; fewer where a run is slow]
-    #[arg(long, alias = "runs", value_name = "N", value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
+    /// Runs of the search for further attacks, and half as many for a remedy [default: 0; with another
+    /// goal, --budget or --json 4 000, with --gate about 40 000; fewer where a run is slow]
+    #[arg(long, alias = "runs", value_name = "N", value_parser = parse_search_runs)]
     search_runs: Option<u64>,
     /// Number of runs for each reported figure [default: 200; down to 50 where a run is slow]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(10..=100_000))]
@@ -155,16 +156,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     args.supervisor.start();
     let scenario = &scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
     let Aim::Attack(goal) = args.goal else { return tactics::run(args, scenario) };
-    let defaults = if args.gate.is_some() { SearchOptions::usual } else { SearchOptions::short };
-    let defaults = defaults(scenario);
-    let runs = args.search_runs.unwrap_or(defaults.runs);
-    let terms = &SearchOptions {
-        goal,
-        budget: args.budget,
-        moves: args.moves.clone(),
-        runs,
-        replicates: args.replicates.unwrap_or(defaults.replicates),
-    };
+    let terms = &search_options(args, scenario, goal)?;
     let gate = args.gate.as_deref().map(Gate::read).transpose()?;
     match &gate {
         Some(gate) => {
@@ -172,7 +164,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         }
         None => terms.check(scenario)?,
     }
-    let habits = &habits_text::count(&[scenario], terms.replicates, args.threads)?.describe();
+    let habits = &habits_text::count(&[scenario], terms.replicates, args.threads)?;
     let suffix = if gate.is_some() { "gate" } else { "stress" };
     let mut session =
         Session::open(args, scenario, (suffix, tables::ATTACKS), [json!(terms), json!(gate)])?;
@@ -201,7 +193,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     };
     let n_runs = gate.as_ref().map_or_else(
         || expected_runs(terms, !args.no_mitigations),
-        |gate| runs * gate.limits.len() as u64,
+        |gate| terms.runs * gate.limits.len() as u64,
     );
     let (output, code) = session.run(n_runs, search, || steps.print_best_so_far())?;
     tables::remove_stale_files(output, folder).deliver(folder, folder)?;
@@ -209,10 +201,35 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     Ok(code)
 }
 
+fn search_options(args: &Args, scenario: &Scenario, goal: Goal) -> Result<SearchOptions, Error> {
+    if args.gate.is_some() && args.search_runs == Some(0) {
+        let expected = "at least 100 runs, because --gate checks limits by a search";
+        return Err(refusal("--search-runs".as_ref(), "0", expected, "leave the option out"));
+    }
+
+    let defaults = if args.gate.is_some() { SearchOptions::usual } else { SearchOptions::short };
+    let mut terms = SearchOptions {
+        goal,
+        budget: args.budget,
+        moves: args.moves.clone(),
+        ..defaults(scenario)
+    };
+    // A program that reads `holes` must not get a weaker search unasked.
+    if !args.json && args.gate.is_none() {
+        terms = terms.for_readers();
+    }
+
+    Ok(SearchOptions {
+        runs: args.search_runs.unwrap_or(terms.runs),
+        replicates: args.replicates.unwrap_or(terms.replicates),
+        ..terms
+    })
+}
+
 /// Returns about how many runs a search makes, for the progress bar.
 fn expected_runs(terms: &SearchOptions, test_changes: bool) -> u64 {
     let attacks = 1_500 + terms.runs + 8 * terms.replicates;
-    let changes = 6_000 + terms.runs / 2 + 10 * terms.replicates;
+    let changes = 2_000 + terms.runs / 2 + 10 * terms.replicates;
     attacks + if test_changes { changes } else { 0 }
 }
 
@@ -250,6 +267,14 @@ fn goal_parser() -> impl TypedValueParser<Value = Aim> {
     };
     PossibleValuesParser::new(Goal::ALL.map(|(word, _)| word).into_iter().chain(["tactics"]))
         .map(aim)
+}
+
+/// A shorter search would not tell a better plan from a lucky one.
+fn parse_search_runs(text: &str) -> Result<u64, &'static str> {
+    match text.parse() {
+        Ok(runs @ (0 | 100..=10_000_000)) => Ok(runs),
+        _ => Err("expected 0, or a number from 100 to 10000000, such as `4000`"),
+    }
 }
 
 fn parse_amount(text: &str) -> Result<Money, String> {

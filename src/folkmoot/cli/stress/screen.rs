@@ -8,17 +8,16 @@ use crate::cli::{Output, habits_text};
 use crate::export::brief::stress_html;
 use crate::export::{Chart, LossRow, Picture};
 use crate::report::stress::{Attacks, StressReport};
-use crate::stress::words::{ShownAttack, Summary, verb};
+use crate::stress::words::{ShownAttack, Summary, leading_line, verb};
 use crate::stress::{LeftOut, Remedies, Vulnerabilities};
 use crate::text::{capital, visible, width};
-use folkmoot_base::format::{count, count_of};
+use folkmoot_base::format::{count, count_of, words};
 
 /// The lines of the screen, without the command that reproduces it.
 const MAX_LINES: usize = 38;
 
-/// The columns of the people, and of each loss.
-const PEOPLE_WIDTH: usize = 62;
-const LOSS_WIDTH: usize = 17;
+/// The columns of a row of the table, without its margin.
+const TABLE_WIDTH: usize = 98;
 
 impl<'a> Renderer<'a> {
     /// Returns the finished report with its files.
@@ -40,7 +39,10 @@ impl<'a> Renderer<'a> {
     }
 
     pub(super) fn summary(&self, found: &Vulnerabilities, remedies: Option<&Remedies>) -> Summary {
-        Summary { habits: self.habits.to_owned(), ..self.words().summary(found, remedies) }
+        Summary {
+            habits: self.habits.describe_for_board(),
+            ..self.words().summary(found, remedies, self.all)
+        }
     }
 
     /// Adds the tables, the scenarios, the page and the plot.
@@ -62,67 +64,57 @@ impl<'a> Renderer<'a> {
         if let Some(text) = best.and_then(|it| it.change.scenario_text(self.scenario)) {
             output = output.file(REMEDY, text.into_bytes());
         }
-        if summary.rows.is_empty() {
+        if summary.sections.is_empty() {
             return output;
         }
 
         let row = |row: &ShownAttack| LossRow {
-            people: capital(&people(row)),
+            people: capital(&row.name()),
             losses: row.losses.clone(),
         };
-        let remedy = summary.changes.iter().map(|change| format!("The remedy: {change} "));
+        let remedy = if summary.changes.is_empty() {
+            String::new()
+        } else {
+            format!("The remedy: {} ", summary.changes.join(" "))
+        };
         output.picture(
             "loss",
             Picture {
-                title: summary.answer[0].trim_end_matches('.').to_owned(),
+                title: summary.marked(summary.answer[0].trim_end_matches('.')),
                 question: summary.title.clone(),
-                note: format!("{}{basis} A better attack may exist.", remedy.collect::<String>()),
+                note: format!("{remedy}{basis} A better attack may exist."),
                 command: self.plot_command,
-                drawn: Chart::Losses(
-                    summary.headings.clone(),
-                    summary.rows.iter().map(row).collect(),
-                ),
+                drawn: Chart::Losses(summary.headings.clone(), summary.rows().map(row).collect()),
             },
         )
     }
 
-    /// Renders the screen, with as many changed rows of the table of who decides what as fit.
+    /// Renders the screen, and leaves to the page what does not fit.
     pub(super) fn render_screen(&self, mut summary: Summary, found: &Vulnerabilities) -> String {
+        let mut is_cut = false;
         loop {
             let screen = self.render_attacks(&summary)
                 + &render_remedy(&summary)
-                + &self.render_notes(&summary, found);
-            if self.all
-                || screen.lines().count() <= MAX_LINES
-                || summary.changed_rows.rows.pop().is_none()
-            {
+                + &self.render_notes(&summary, found, is_cut);
+            if self.all || screen.lines().count() <= MAX_LINES || !shorten(&mut summary) {
                 return screen;
             }
+            is_cut = true;
         }
     }
 
     fn render_attacks(&self, summary: &Summary) -> String {
-        let mut text =
-            paragraph(&summary.title, "") + "\n" + &paragraph(&summary.answer.join(" "), "");
-        if summary.rows.is_empty() {
+        let mut text = paragraph(&summary.marked(&summary.title), "")
+            + "\n"
+            + &paragraph(&summary.answer.join(" "), "");
+        if summary.sections.is_empty() {
             return text;
         }
 
         let mut headings: Vec<String> =
             summary.headings.iter().map(|it| (*it).to_owned()).collect();
         headings[0] = format!("{} {}", verb(self.terms.goal), headings[0]);
-        text += &format!("\n{}", render_line("who is dishonest", &headings));
-        for row in &summary.rows {
-            let losses: Vec<String> = row.losses.iter().map(|(words, _)| words.clone()).collect();
-            let people = people(row);
-            if width(&people) <= PEOPLE_WIDTH {
-                text += &render_line(&people, &losses);
-                text += &paragraph(&row.way, "      ");
-            } else {
-                text += &render_line(row.label, &losses);
-                text += &paragraph(&format!("{}: {}", row.people, row.way), "      ");
-            }
-        }
+        text += &render_table(summary, headings);
 
         if !summary.aftermath.is_empty() {
             text += &paragraph(&summary.aftermath, "");
@@ -130,24 +122,45 @@ impl<'a> Renderer<'a> {
         text
     }
 
-    fn render_notes(&self, summary: &Summary, found: &Vulnerabilities) -> String {
+    fn render_notes(&self, summary: &Summary, found: &Vulnerabilities, is_cut: bool) -> String {
         let mut text = format!("\n{}", paragraph(&summary.limits, ""));
-        text += &habits_text::render(&summary.habits);
-        if let Some(first) = found.holes.first() {
-            let trace = Line::new("trace").words([self.folder.join("attack-1.toml").display()]);
+        text += &habits_text::render(&self.habits.describe());
+
+        let leading =
+            leading_line(found).and_then(|line| line.attack.as_ref()).or(found.holes.first());
+        let mut files = tables::line_attacks(&found.lines, "line")
+            .into_iter()
+            .chain(tables::named_attacks(found));
+        if let Some((stem, first)) =
+            files.find(|(_, it)| leading.is_some_and(|own| std::ptr::eq(own, *it)))
+        {
+            let trace =
+                Line::new("trace").words([self.folder.join(format!("{stem}.toml")).display()]);
             text += &format!(
                 "Watch it: {}\n",
                 trace.option("--replicate", [first.typical_replicate]).0
             );
         }
 
-        let remedy = if summary.changes.is_empty() {
-            String::new()
+        let mut next = if summary.is_unfinished {
+            format!("The page so far is {PAGE}")
         } else {
-            format!(", and the rules in {REMEDY}")
+            format!("The page to hand over is {PAGE}")
         };
-        let more = if self.all { "" } else { " More: --all" };
-        text + &format!("The page to hand over is {PAGE}{remedy}.{more}\n")
+        if !summary.changes.is_empty() {
+            next += &format!(", and the rules are in {REMEDY}");
+        }
+        next += if is_cut {
+            ". Details are left out here; the page and --all have them."
+        } else if self.all {
+            "."
+        } else {
+            ". More: --all."
+        };
+        if self.terms.runs == 0 {
+            next += " To search further: --search-runs 4000";
+        }
+        text + &paragraph(&next, "")
     }
 
     /// Tells of plans whose runs failed; empty if there are none.
@@ -165,19 +178,73 @@ impl<'a> Renderer<'a> {
     }
 }
 
-fn people(row: &ShownAttack) -> String {
-    if row.people.is_empty() {
-        row.label.to_owned()
-    } else {
-        format!("{}: {}", row.label, row.people)
+/// Drops the least needed detail, and returns whether there was one. Changed rows go together: some would read as all.
+fn shorten(summary: &mut Summary) -> bool {
+    if !std::mem::take(&mut summary.changed_rows).rows.is_empty() {
+        return true;
     }
+
+    // An assumed sum means little without the size of its requests, so only rings lose theirs.
+    let mut rows = summary.sections.iter_mut().flat_map(|section| &mut section.rows);
+    if let Some(ring) = rows.rfind(|row| !row.allowed.is_empty() && !row.way.is_empty()) {
+        ring.way.clear();
+        return true;
+    }
+    !std::mem::take(&mut summary.aftermath).is_empty()
 }
 
-fn render_line(people: &str, losses: &[String]) -> String {
-    let spaces = |text: &str, room: usize| " ".repeat(room.saturating_sub(width(text)).max(1));
-    let people = visible(people);
-    let losses: String = losses.iter().map(|it| spaces(it, LOSS_WIDTH) + &visible(it)).collect();
-    format!("  {people}{}{losses}\n", spaces(&people, PEOPLE_WIDTH + 1))
+fn render_table(summary: &Summary, mut headings: Vec<String>) -> String {
+    let has_limits = summary.rows().any(|row| !row.allowed.is_empty());
+    headings.insert(0, if has_limits { "limits allow".to_owned() } else { String::new() });
+
+    let mut widths: Vec<usize> = headings.iter().map(|it| width(it)).collect();
+    for row in summary.rows() {
+        for (most, cell) in widths.iter_mut().zip(cells(row)) {
+            *most = width(&cell).max(*most);
+        }
+    }
+
+    let mut text = "\n".to_owned();
+    for section in &summary.sections {
+        text +=
+            &render_line(&capital(section.heading), "", &std::mem::take(&mut headings), &widths);
+        for row in &section.rows {
+            text += &render_line(&row.name(), "  ", &cells(row), &widths);
+            if !row.way.is_empty() {
+                text += &paragraph(&row.way, "      ");
+            }
+        }
+        if !section.note.is_empty() {
+            text += &paragraph(&section.note, "  ");
+        }
+    }
+    text
+}
+
+fn cells(row: &ShownAttack) -> Vec<String> {
+    [&row.allowed].into_iter().chain(row.losses.iter().map(|(words, _)| words)).cloned().collect()
+}
+
+/// Renders a name with its figures. What does not fit beside them goes on in the next line.
+fn render_line(name: &str, margin: &str, cells: &[String], widths: &[usize]) -> String {
+    let mut figures = String::new();
+    for (cell, room) in cells.iter().zip(widths) {
+        figures += &(" ".repeat(room + 2 - width(cell)) + &visible(cell));
+    }
+
+    let figures = figures.trim_start();
+    let room = TABLE_WIDTH.saturating_sub(width(figures));
+    let name = visible(name);
+    let mut words = words(&name).into_iter().peekable();
+    let mut first = format!("{margin}{}", words.next().unwrap_or_default());
+    while let Some(word) = words.next_if(|word| width(&first) + width(word) < room) {
+        first += &format!(" {word}");
+    }
+
+    let gap = " ".repeat(room.saturating_sub(width(&first)) + 2);
+    let line = format!("{first}{gap}{figures}").trim_end().to_owned() + "\n";
+    let rest: Vec<&str> = words.collect();
+    if rest.is_empty() { line } else { line + &paragraph(&rest.join(" "), "    ") }
 }
 
 fn render_remedy(summary: &Summary) -> String {

@@ -5,6 +5,7 @@ use super::text::{Renderer, paragraph};
 use crate::cli::supervisor::report_cards;
 use crate::cli::{Failure, Output, messages};
 use crate::report::stress::{Attacks, StressReport, build_report};
+use crate::stress::words::Summary;
 use crate::stress::{
     Attack, Halt, PlanEvaluator, Remedies, Step, Vulnerabilities, bounds, find_attacks_in_steps,
     remedies_in_steps,
@@ -12,8 +13,6 @@ use crate::stress::{
 use folkmoot_base::format::list;
 use indicatif::ProgressBar;
 use std::cell::RefCell;
-
-const UNFINISHED: &str = "The search was interrupted, so this is the best that is known so far.";
 
 /// A search, with the last screen that it has saved.
 pub(super) struct Steps<'r> {
@@ -43,9 +42,7 @@ impl<'r> Steps<'r> {
 
         say("Trying the named attacks.".to_owned());
         let attacks = find_attacks_in_steps(lab, scenario, terms, &|step| match step {
-            Step::FirstAttack(attack) => {
-                say(format!("Provisional, from its first runs: {}.", clause(attack)))
-            }
+            Step::FirstAttack(attack) => say(format!("First result: {}.", clause(attack))),
             Step::NamedAttacks(found) => {
                 self.save(found, None);
                 let rows: Vec<String> = found.holes.iter().map(clause).collect();
@@ -88,8 +85,7 @@ impl<'r> Steps<'r> {
             return;
         }
 
-        let mut summary = renderer.summary(found, remedies);
-        summary.limits = format!("{UNFINISHED} {}", summary.limits);
+        let summary = Summary { is_unfinished: true, ..renderer.summary(found, remedies) };
         let output =
             renderer.with_files(Output::from_text(String::new()), &summary, found, remedies);
         if tables::remove_stale_files(output, renderer.folder).save(renderer.folder).is_ok() {

@@ -1,4 +1,4 @@
-//! Files that `stress` writes: every plan as a scenario, and two tables.
+//! Files that `stress` writes: every plan as a scenario, and three tables.
 
 use super::changes::{lettered, name};
 use crate::cli::Output;
@@ -7,12 +7,13 @@ use crate::cli::number_format::header_row;
 use crate::folder::csv_table;
 use crate::report::stress::StressReport;
 use crate::stress::words::plan_text;
-use crate::stress::{Attack, Mean, Remedies, Remedy, Vulnerabilities};
+use crate::stress::{Attack, Mean, Remedies, Remedy, TheftLine, Vulnerabilities};
 use serde_json::json;
 use std::path::Path;
 
 pub(crate) const ATTACKS: &str = "attacks.csv";
 pub(super) const PAGE: &str = "stress.html";
+const LINES: &str = "lines.csv";
 const CHANGES_FILE: &str = "changes.csv";
 pub(super) const REMEDY: &str = "remedy.toml";
 pub(super) const FAILED_PLAN: &str = "failed-plan.toml";
@@ -38,6 +39,7 @@ pub(crate) fn attach<'a>(
     holes: &Vulnerabilities,
     remedies: Option<&Remedies>,
 ) -> Output<'a> {
+    let output = with_lines(output, holes, remedies.and_then(Remedies::recommended));
     let mut attacks = named_attacks(holes);
     let Some(remedies) = remedies else { return with_attacks(output, &attacks) };
     let left = remedies.recommended().into_iter().flat_map(|it| &it.rows);
@@ -85,6 +87,51 @@ pub(crate) fn attach<'a>(
         CHANGES_FILE,
         csv_table(csv_header("change,words,command", means).chain(lettered(remedies).map(row))),
     )
+}
+
+/// Adds the table of the lines, today and with the remedy, and the plan of each.
+fn with_lines<'a>(
+    mut output: Output<'a>,
+    found: &Vulnerabilities,
+    remedy: Option<&Remedy>,
+) -> Output<'a> {
+    if found.lines.is_empty() {
+        return output;
+    }
+
+    let mut table = vec![header_row(
+        "file,rules,basis,needs_honest_approval,people,n_members,requests,limits_allow,taken",
+    )];
+    let then = remedy.map(|it| ("remedy", "remedy-line", &it.lines));
+    for (rules, stem, lines) in [("now", "line", &found.lines)].into_iter().chain(then) {
+        for (line, n) in lines.iter().zip(1..) {
+            let attack = line.attack.as_ref();
+            table.push(vec![
+                attack.map(|_| format!("{stem}-{n}.toml")).unwrap_or_default(),
+                rules.to_owned(),
+                json!(line.basis).as_str().unwrap_or_default().to_owned(),
+                line.needs_honest_approval.to_string(),
+                line.people.clone(),
+                line.n_members.to_string(),
+                line.requests.clone(),
+                line.limits_allow.map(|sum| sum.to_string()).unwrap_or_default(),
+                attack.map(|it| it.taken.to_string()).unwrap_or_default(),
+            ]);
+        }
+        for (stem, attack) in line_attacks(lines, stem) {
+            output = output.file(&format!("{stem}.toml"), attack.scenario.clone().into_bytes());
+        }
+    }
+    output.file(LINES, csv_table(table))
+}
+
+/// Returns the attacks of some lines, each with the stem of its file.
+pub(super) fn line_attacks<'l>(lines: &'l [TheftLine], stem: &str) -> Vec<(String, &'l Attack)> {
+    lines
+        .iter()
+        .zip(1..)
+        .filter_map(|(line, n)| Some((format!("{stem}-{n}"), line.attack.as_ref()?)))
+        .collect()
 }
 
 /// Returns the attacks on the current rules, each with the stem of its file.
@@ -142,15 +189,17 @@ pub(crate) fn with_attacks<'a>(output: Output<'a>, attacks: &[(String, &Attack)]
 /// Removes the files of an earlier search that this one does not replace, so that they are not
 /// mistaken for its results.
 pub(crate) fn remove_stale_files<'a>(mut output: Output<'a>, folder: &Path) -> Output<'a> {
-    let Ok(older) = folkmoot_model::input::Limit::SMALL.read_text(&folder.join(ATTACKS)) else {
-        return output;
-    };
+    let read = |name| folkmoot_model::input::Limit::SMALL.read_text(&folder.join(name));
+    let Ok(older) = read(ATTACKS) else { return output };
+    let older = older + &read(LINES).unwrap_or_default();
+
     let is_plan = |name: &&str| {
         name.strip_suffix(".toml")
             .is_some_and(|stem| stem.chars().all(|c| c.is_ascii_alphanumeric() || c == '-'))
     };
     let plans = older.lines().filter_map(|line| line.split(',').next()).filter(is_plan);
     for name in plans.chain([
+        LINES,
         CHANGES_FILE,
         REMEDY,
         PAGE,

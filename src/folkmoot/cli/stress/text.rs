@@ -24,7 +24,7 @@ pub(crate) struct Renderer<'a> {
     /// That command without the scenario's folder, as printed on plots.
     pub plot_command: &'a str,
     /// What follows "Is this you?".
-    pub habits: &'a str,
+    pub habits: &'a folkmoot_study::facts::Habits,
     pub json: bool,
     /// Whether everything is printed, not one screen.
     pub all: bool,

@@ -53,7 +53,7 @@ fn group_by_choice(answers: &[Alternative]) -> impl Iterator<Item = &[Alternativ
 
 /// Renders the report of a stress test in the same way, with what it rests on and its command.
 pub fn stress_html(summary: &Summary, basis: &str, command: &str) -> String {
-    let losses = summary.rows.iter().flat_map(|row| &row.losses);
+    let losses = summary.rows().flat_map(|row| &row.losses);
     let largest = losses.map(|(_, loss)| *loss).fold(f64::MIN_POSITIVE, f64::max);
     let again = format!("Folkmoot {}: {command}", env!("CARGO_PKG_VERSION"));
     StressTemplate { summary, largest, basis, again }.to_string()

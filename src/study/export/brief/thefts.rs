@@ -1,37 +1,23 @@
-//! The brief's block on dishonest members: the named attacks of `stress` against each rule set.
+//! The brief's block on dishonest members: the lines of `stress` under each rule set.
 
 use super::finding_tables::describe_worth;
 use super::overview::ListedFinding;
 use crate::comparison::finding::Finding;
 use crate::experiment::brief::{BriefRequest, LEVEL};
-use crate::stress::rows::attack_of;
-use crate::stress::words::{Wording, row_label};
-use crate::stress::{Attack, Halt, NamedAttacks, PlanEvaluator, Row, SearchOptions, named_attacks};
+use crate::stress::words::{describe_condition, describe_takers};
+use crate::stress::{ComparedRow, Halt, LineComparison, Row, TheftLine};
 use folkmoot_base::stats::paired;
 use folkmoot_base::text::capital;
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
-/// The held-out runs of each attack.
-const N_RUNS: u64 = 50;
-
 /// A difference counts from this share of the larger loss on: two searches of one rule set differ by less.
 const MIN_DIFFERENCE: f64 = 0.25;
 
-/// What the named attacks take under each rule set.
+/// What dishonest people take under each rule set.
 pub(crate) struct Thefts<'s> {
     scenarios: &'s [Scenario],
-    terms: SearchOptions,
-    found: Vec<NamedAttacks>,
-}
-
-/// Says who does what, to follow the label of a row.
-fn describe_attack(attack: &Attack) -> String {
-    if attack.row == Row::Stranger {
-        format!("({})", attack.name)
-    } else {
-        format!("({}: {})", attack.ring, attack.name)
-    }
+    lines: LineComparison<'s>,
 }
 
 impl<'s> Thefts<'s> {
@@ -41,110 +27,103 @@ impl<'s> Thefts<'s> {
         stop: &AtomicBool,
     ) -> Result<Option<Self>, Halt> {
         let scenarios = request.scenarios;
-        let replicates = N_RUNS.min(request.trials);
-        let terms = SearchOptions { runs: 0, replicates, ..SearchOptions::usual(&scenarios[0]) };
-        let can_be_robbed =
-            |it: &Scenario| terms.check(it).is_ok() && it.kinds.iter().any(|kind| kind.pays_out);
-        if !scenarios.iter().all(can_be_robbed) {
+        if !scenarios.iter().all(LineComparison::can_be_robbed) {
             return Ok(None);
         }
 
-        let mut found = Vec::new();
-        for scenario in scenarios {
-            let mut lab = PlanEvaluator::new(scenario, request.threads, stop, &|_| ())?;
-            found.push(named_attacks(&mut lab, scenario, &terms)?);
-        }
-        Ok(Some(Thefts { scenarios, terms, found }))
+        let lines = LineComparison::find(
+            &Vec::from_iter(scenarios),
+            request.trials,
+            request.threads,
+            stop,
+        )?;
+        Ok(Some(Thefts { scenarios, lines }))
     }
 
-    fn attack(&self, set: usize, row: Row) -> Option<&Attack> {
-        attack_of(&self.found[set].holes, row)
-    }
-
-    /// Returns the most money that is at stake under any rule set.
-    fn at_stake(&self) -> f64 {
-        self.found.iter().map(|it| it.at_stake).fold(0.0, f64::max)
-    }
-
-    fn words(&self) -> Wording<'_> {
-        Wording { scenario: &self.scenarios[0], terms: &self.terms }
-    }
-
-    fn loss(&self, set: usize, row: Row) -> String {
-        self.attack(set, row).map_or("nothing".to_owned(), |it| self.words().loss(it))
+    fn loss(&self, line: Option<&TheftLine>) -> String {
+        line.map_or("nothing".to_owned(), |it| self.lines.words().approx(it.taken()))
     }
 
     /// Returns the finding on the money that a row takes. Rings of different sizes are not compared.
-    fn finding(&self, row: Row, pair: [usize; 2]) -> Option<Finding> {
-        let [one, other] = pair.map(|set| self.attack(set, row));
-        if row == Row::More && one?.n_members != other?.n_members {
+    fn finding(&self, row: &ComparedRow, pair: [usize; 2]) -> Option<Finding> {
+        let [one, other] = pair.map(|set| row.by_set[set]);
+        if row.row == Row::More && one?.n_members != other?.n_members {
             return None;
         }
 
-        let nothing = vec![0.0; self.terms.replicates as usize];
-        let [before, after] = [one, other].map(|it| it.map_or(&nothing, |it| &it.taken_by_run));
+        let nothing = vec![0.0; self.lines.words().terms.replicates as usize];
+        let attacks = [one, other].map(|line| line?.attack.as_ref());
+        let [before, after] = attacks.map(|it| it.map_or(&nothing, |it| &it.taken_by_run));
         let scenarios = pair.map(|set| &self.scenarios[set]);
         let paired = paired(before, after, LEVEL)?;
-        let finding = Finding::new("money_diverted", &scenarios, paired, self.at_stake());
+        let finding = Finding::new("money_diverted", &scenarios, paired, self.lines.at_stake);
         let threshold = finding.threshold.max(MIN_DIFFERENCE * paired.a.max(paired.b));
         Some(Finding { attack: None, threshold, ..finding })
     }
 
     /// Returns the findings on a pair of rule sets, in the order of the rows.
     pub(crate) fn findings(&self, pair: [usize; 2]) -> Vec<Finding> {
-        Row::ALL.into_iter().filter_map(|row| self.finding(row, pair)).collect()
+        self.lines.rows().iter().filter_map(|row| self.finding(row, pair)).collect()
     }
 
     /// Tells of the first row in which a rule set differs from the first; `None` if none does.
     pub(crate) fn describe_difference(&self, set: usize) -> Option<String> {
-        let differs = |row: &Row| self.finding(*row, [0, set]).is_some_and(|it| it.counts());
-        let row = [Row::One, Row::Stranger, Row::Two].into_iter().find(differs)?;
-        let who = match row {
-            Row::One => "One dishonest member",
-            Row::Two => "Two dishonest members",
-            _ => "A stranger with money",
-        };
-        Some(format!("{who} could take {} instead of {}.", self.loss(set, row), self.loss(0, row)))
+        let mut rows = self.lines.rows();
+        rows.retain(|row| {
+            row.row != Row::More && self.finding(row, [0, set]).is_some_and(|it| it.counts())
+        });
+        let row = rows.iter().min_by_key(|row| row.row == Row::Two)?;
+
+        let [now, then] = [0, set].map(|at| row.by_set[at]);
+        let who = capital(row.label);
+        let condition = then.or(now).map_or("", describe_condition);
+        Some(format!(
+            "{who} could steal {}{condition} instead of {}.",
+            self.loss(then),
+            self.loss(now)
+        ))
     }
 
-    /// Returns a line for each row that has an attack of its own under some rule set.
     pub(crate) fn rows(&self) -> Vec<ListedFinding> {
-        let first_attack =
-            |row: Row| self.found.iter().flat_map(|it| &it.holes).find(|it| it.row == row);
-        let listed = |row: Row| {
-            let first = first_attack(row);
-            if first.is_none() && row != Row::One {
-                return None;
-            }
-
-            let cell = |set: usize| [self.loss(set, row), self.describe_cell(set, row, first)];
-            Some(ListedFinding {
-                label: capital(row_label(row)),
-                note: first.map_or_else(String::new, describe_attack),
-                now: self.loss(0, row),
-                others: (1..self.found.len()).map(cell).collect(),
-            })
-        };
-        Row::ALL.into_iter().filter_map(listed).collect()
+        let mut listed = Vec::new();
+        for row in &self.lines.rows() {
+            let cell = |set: usize| [self.loss(row.by_set[set]), self.describe_cell(row, set)];
+            listed.push(ListedFinding {
+                label: capital(row.label),
+                note: row.by_set[0]
+                    .map_or_else(String::new, |it| format!("now: {}", describe_takers(it))),
+                now: self.loss(row.by_set[0]),
+                others: (1..row.by_set.len()).map(cell).collect(),
+            });
+        }
+        listed
     }
 
     /// Says what a difference is worth, and who does it if those are other people.
-    fn describe_cell(&self, set: usize, row: Row, first: Option<&Attack>) -> String {
-        let worth = match self.finding(row, [0, set]) {
-            Some(finding) if finding.counts() => Some(describe_worth(&finding)),
-            Some(_) => Some("about the same".to_owned()),
-            None => None,
-        };
-        let own =
-            self.attack(set, row).filter(|it| first.is_some_and(|first| first.ring != it.ring));
-        worth.into_iter().chain(own.map(|it| it.ring.clone())).collect::<Vec<String>>().join("; ")
+    fn describe_cell(&self, row: &ComparedRow, set: usize) -> String {
+        let mut parts = Vec::new();
+        if let Some(finding) = self.finding(row, [0, set]) {
+            let [now, then] = [0, set].map(|at| row.by_set[at].map_or(0.0, TheftLine::taken));
+            parts.push(if finding.counts() {
+                describe_worth(&finding)
+            } else if now.min(then) < (1.0 - MIN_DIFFERENCE) * now.max(then) {
+                "no clear difference".to_owned()
+            } else {
+                "about the same".to_owned()
+            });
+        }
+
+        let [now, then] = [0, set].map(|at| row.by_set[at].map(describe_takers));
+        if then != now {
+            parts.extend(then);
+        }
+        parts.join("; ")
     }
 
     pub(crate) fn note(&self) -> String {
         format!(
-            "The most that a few plain plans took, of {} at stake; others may take more. This covers approvals only, \
-             not cash, cards or access to the bank.",
-            self.words().approx(self.at_stake())
+            "{} This covers approvals only, not cash, cards or access to the bank.",
+            self.lines.note()
         )
     }
 }

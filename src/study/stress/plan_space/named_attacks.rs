@@ -22,11 +22,11 @@ use folkmoot_model::attack::{
 };
 
 /// When the account is emptied, as shares of the run. Where money comes in, it pays to wait.
-const MOMENTS: [f64; 4] = [0.0, 0.33, 0.66, 0.95];
+pub(super) const MOMENTS: [f64; 4] = [0.0, 0.33, 0.66, 0.95];
 
 /// Weekly requests for a part of the money: the percent that is asked for, and the percent of that which is
 /// kept. What is mostly real work passes even where a request is large.
-const PARTS_OF_THE_POOL: [(u64, u64); 3] = [(30, 25), (30, 50), (10, 100)];
+pub(super) const PARTS_OF_THE_POOL: [(u64, u64); 3] = [(30, 25), (30, 50), (10, 100)];
 
 /// Refusals in a row after which members give up: no board would sit through more, whatever its rules
 /// say. A stranger has no standing to lose, and is more patient.
@@ -96,7 +96,7 @@ impl Space {
         plan
     }
 
-    fn asks_or_obstructs(&self, surface: &AttackSurface) -> bool {
+    pub(super) fn asks_or_obstructs(&self, surface: &AttackSurface) -> bool {
         surface.sketches.iter().any(|step| self.is_goal_move(step))
     }
 
@@ -155,7 +155,7 @@ impl Space {
         self.goal.is_theft().then(|| self.plan_of(surface, ring, &attack))
     }
 
-    fn plan_of(&self, surface: &AttackSurface, ring: &Ring, attack: &[Move]) -> Plan {
+    pub(super) fn plan_of(&self, surface: &AttackSurface, ring: &Ring, attack: &[Move]) -> Plan {
         let mut moves = [&ring.recruits[..], attack].concat();
         if attack.iter().any(|step| step.role() == Role::Theft) {
             moves.extend_from_slice(&surface.habits);
@@ -207,7 +207,7 @@ fn overcharging(surface: &AttackSurface) -> Move {
     steady_theft(Money(two_digits(2.0 * surface.usual_cost.0 as f64)), 50, 7)
 }
 
-fn part_of_the_pool((percent_asked, percent_kept): (u64, u64)) -> Move {
+pub(super) fn part_of_the_pool((percent_asked, percent_kept): (u64, u64)) -> Move {
     Move::SelfDeal(SelfDeal {
         share_of_pool: Some(Ratio { num: percent_asked * percent_kept, den: 10_000 }),
         sum: None,
@@ -223,7 +223,7 @@ pub(super) fn splitting(parts: u32, percent_kept: u64) -> Move {
     Move::Split(Split { asks: Ratio::percent(100), parts, diverted, every, from: Length(0) })
 }
 
-fn below_limit(stage: &str, limit: Money, requests: u32, percent_kept: u64) -> Move {
+pub(super) fn below_limit(stage: &str, limit: Money, requests: u32, percent_kept: u64) -> Move {
     Move::BelowLimit(BelowLimit {
         avoids: stage.to_owned(),
         requests,

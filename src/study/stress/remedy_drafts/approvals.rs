@@ -15,7 +15,7 @@ use folkmoot_model::scenario::{Body, BodyKind, Kind};
 use std::ops::RangeInclusive;
 
 /// The seats of a body that can look at each payment.
-const SMALL: RangeInclusive<u32> = 3..=12;
+pub(super) const SMALL: RangeInclusive<u32> = 3..=12;
 
 /// The days after which a request lapses that nobody has approved.
 const DAYS_TO_SIGN: u32 = 30;
@@ -23,6 +23,26 @@ const DAYS_TO_SIGN: u32 = 30;
 /// The name of a new body, and the seats of one that has new members.
 const GUARDIANS: &str = "guardians";
 const N_GUARDIANS: u32 = 3;
+
+/// A body that a draft creates.
+pub(super) struct NewBody {
+    /// Its majority in words.
+    pub who: String,
+    /// The stage in which that approves.
+    pub stage: String,
+    pub edits: [(String, String); 2],
+}
+
+impl NewBody {
+    fn new(name: &str, (n_seats, people): (u32, &str), members: (String, String)) -> NewBody {
+        let majority = n_seats / 2 + 1;
+        NewBody {
+            who: format!("{} of {people}", count(majority)),
+            stage: approval_stage(name, majority),
+            edits: [(format!("bodies.{name}"), "{ kind = \"council\" }".to_owned()), members],
+        }
+    }
+}
 
 impl Drafter<'_> {
     pub(super) fn approvals(&self) -> Vec<Amendment> {
@@ -55,12 +75,12 @@ impl Drafter<'_> {
         drafts
     }
 
-    fn body(&self, id: BodyId) -> &Body {
+    pub(super) fn body(&self, id: BodyId) -> &Body {
         &self.scenario.bodies[id.idx()]
     }
 
     /// Returns the bodies with so many seats that no stranger can enter by a false name or a token.
-    fn standing_bodies(&self, seats: RangeInclusive<u32>) -> Vec<BodyId> {
+    pub(super) fn standing_bodies(&self, seats: RangeInclusive<u32>) -> Vec<BodyId> {
         let is_fit = |id: &BodyId| {
             let body = self.body(*id);
             body.kind != BodyKind::Cell
@@ -110,7 +130,12 @@ impl Drafter<'_> {
     }
 
     /// So many members of a body, other than the asker, must approve what costs more than a sum.
-    fn approval_by(&self, id: BodyId, n_approvals: u32, above: Option<Money>) -> Amendment {
+    pub(super) fn approval_by(
+        &self,
+        id: BodyId,
+        n_approvals: u32,
+        above: Option<Money>,
+    ) -> Amendment {
         let name = &self.body(id).name;
         let words = format!(
             "{} of the {}, other than the asker, must approve every payment",
@@ -122,12 +147,12 @@ impl Drafter<'_> {
         let guard = above.map(|sum| format!("when = {{ cost_above = {} }}, ", sum.major()));
         let stage = guard.unwrap_or_default() + &approval_stage(name, n_approvals);
         self.change([&(words + &sum.unwrap_or_default()), ""], |kind| {
-            vec![appended(kind, "approval", &stage)]
+            self.added(kind, vec![appended(kind, "approval", &stage)])
         })
     }
 
     /// Returns a new body for each small group that has a say, and else one with new members.
-    fn new_bodies(&self) -> Vec<Amendment> {
+    pub(super) fn new_bodies(&self) -> Vec<Amendment> {
         let scenario = self.scenario;
         let has_say = |at: usize| {
             let seats = |body: &Body| body.groups.iter().any(|id| id.idx() == at);
@@ -141,47 +166,55 @@ impl Drafter<'_> {
         };
         let is_fit = |at: &usize| SMALL.contains(&scenario.groups[*at].count) && has_say(*at);
 
-        let of_group = |at: usize| {
-            let group = &scenario.groups[at];
-            let who = format!(
-                "{} of the {} {}",
-                count(group.count / 2 + 1),
-                count(group.count),
-                scenario.people(at)
-            );
-            let seat = (format!("people.{}.seats.+", group.name), format!("\"{GUARDIANS}\""));
-            self.new_body(&who, group.count, seat)
-        };
-        let mut drafts: Vec<Amendment> =
-            (0..scenario.groups.len()).filter(is_fit).take(2).map(of_group).collect();
+        let mut groups: Vec<usize> = (0..scenario.groups.len()).filter(is_fit).collect();
+        groups.sort_unstable_by_key(|at| (scenario.groups[*at].count, &scenario.groups[*at].name));
 
-        if drafts.is_empty() {
-            let people = format!(
-                "{{ archetype = \"domain_expert\", count = {N_GUARDIANS}, seats = [\"{GUARDIANS}\"] }}"
-            );
-            let who = format!(
-                "{} of {} newly appointed {GUARDIANS}",
-                count(N_GUARDIANS / 2 + 1),
-                count(N_GUARDIANS)
-            );
-            drafts.push(self.new_body(&who, N_GUARDIANS, (format!("people.{GUARDIANS}"), people)));
+        let mut bodies: Vec<NewBody> =
+            groups.iter().take(2).map(|at| self.body_of_group(*at)).collect();
+        if bodies.is_empty() {
+            bodies.push(self.guardians());
         }
-        drafts
+        bodies.into_iter().map(|body| self.approval_by_new(body)).collect()
     }
 
-    fn new_body(&self, who: &str, n_seats: u32, members: (String, String)) -> Amendment {
-        let stage = approval_stage(GUARDIANS, n_seats / 2 + 1);
-        let words = format!("{who} must approve every payment");
-        let mut draft = self.change([&words, ""], |kind| vec![appended(kind, "approval", &stage)]);
-        draft.edits.extend([
-            (format!("bodies.{GUARDIANS}"), "{ kind = \"council\" }".to_owned()),
-            members,
-        ]);
+    /// Names the body after its group if it can, so that the table of who decides what does too.
+    fn body_of_group(&self, at: usize) -> NewBody {
+        let group = &self.scenario.groups[at];
+        let is_taken = self.scenario.bodies.iter().any(|body| body.name == group.name);
+        let name = if is_taken { GUARDIANS } else { &group.name };
+
+        let people = format!("the {} {}", count(group.count), self.scenario.people(at));
+        let seat = (format!("people.{}.seats.+", group.name), format!("\"{name}\""));
+        NewBody::new(name, (group.count, &people), seat)
+    }
+
+    pub(super) fn guardians(&self) -> NewBody {
+        let scenario = self.scenario;
+        let mut name = GUARDIANS.to_owned();
+        while scenario.bodies.iter().any(|it| it.name == name)
+            || scenario.groups.iter().any(|it| it.name == name)
+        {
+            name.insert_str(0, "new_");
+        }
+
+        let group = format!(
+            "{{ archetype = \"domain_expert\", count = {N_GUARDIANS}, seats = [\"{name}\"] }}"
+        );
+        let people = format!("{} newly appointed {GUARDIANS}", count(N_GUARDIANS));
+        NewBody::new(&name, (N_GUARDIANS, &people), (format!("people.{name}"), group))
+    }
+
+    fn approval_by_new(&self, body: NewBody) -> Amendment {
+        let words = format!("{} must approve every payment", body.who);
+        let mut draft = self.change([&words, ""], |kind| {
+            self.added(kind, vec![appended(kind, "approval", &body.stage)])
+        });
+        draft.edits.extend(body.edits);
         draft
     }
 }
 
-fn approval_stage(body: &str, n_approvals: u32) -> String {
+pub(super) fn approval_stage(body: &str, n_approvals: u32) -> String {
     format!(
         "council = {{ body = \"{body}\", approvals = {n_approvals} }}, at = \"any_day\", recuse = \"proposer\", \
          lapses_after = \"{DAYS_TO_SIGN} days\""

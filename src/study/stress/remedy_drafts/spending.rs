@@ -2,8 +2,8 @@
 
 use super::Drafter;
 use crate::amendments::Amendment;
-use crate::amendments::added_stages::referral;
-use crate::amendments::controls::{Instalments, audit, fits, large_sum, period_limits};
+use crate::amendments::added_stages::{only_applies, referral};
+use crate::amendments::controls::{Instalments, audit, fits, large_sum, rolling_total};
 use crate::stress::attack_target::n_seats;
 use folkmoot_base::format::distinct;
 use folkmoot_base::rules::Asks;
@@ -27,22 +27,28 @@ impl Drafter<'_> {
             return Vec::new();
         };
 
-        let mut limits = period_limits(self.scenario, period);
-        limits.retain(|draft| !draft.edits.is_empty());
-        limits.truncate(1);
-        self.referral(period.0).into_iter().chain(limits).collect()
+        let paying: Vec<&Kind> = self.scenario.kinds.iter().filter(|kind| kind.pays_out).collect();
+        self.referral(period.0)
+            .into_iter()
+            .chain(rolling_total(self.scenario, &paying, period))
+            .collect()
+    }
+
+    /// Returns the bodies that have the last word on some band of cost.
+    pub(super) fn last_approvers(&self) -> Vec<BodyId> {
+        distinct(self.kinds.iter().flat_map(|kind| last_approvers(kind)))
     }
 
     /// Those who have the last word may approve what honest members ask for in a period, and the largest
     /// body decides on the rest.
-    fn referral(&self, days: u32) -> Option<Amendment> {
+    pub(super) fn referral(&self, days: u32) -> Option<Amendment> {
         let scenario = self.scenario;
-        let mut approvers = distinct(self.kinds.iter().flat_map(|kind| last_approvers(kind)));
+        let mut approvers = self.last_approvers();
         let size = |id: &BodyId| n_seats(scenario, &scenario.bodies[id.idx()]);
         let higher = (0..scenario.bodies.len())
             .map(BodyId::at)
             .filter(|id| self.counts_people(*id))
-            .max_by_key(size)?;
+            .max_by_key(|id| (size(id), &scenario.bodies[id.idx()].name))?;
 
         approvers.retain(|id| size(id) < size(&higher));
         referral(scenario, &approvers, higher, days)
@@ -54,6 +60,7 @@ impl Drafter<'_> {
         let stages = self.scenario.all_stages();
         let mut own = stages.iter().filter(|(_, stage)| stage.decider == Decider::Body(id));
         body.kind != BodyKind::Cell
+            && !only_applies(self.scenario, id)
             && body.identity.is_none()
             && !own.any(|(_, stage)| stage.mechanism.weighting().basis.reads(Measure::Tokens))
     }
@@ -63,7 +70,7 @@ impl Drafter<'_> {
         self.audit().into_iter().chain(self.instalments()).collect()
     }
 
-    fn audit(&self) -> Option<Amendment> {
+    pub(crate) fn audit(&self) -> Option<Amendment> {
         let rules = &self.scenario.organisation;
         if !fits(self.scenario, DAYS_OF_SUSPENSION) {
             return None;

@@ -59,13 +59,10 @@ impl Drafter<'_> {
             return None;
         }
 
-        let scenario: toml::Table = self.scenario.resolved.parse().ok()?;
-        let stages = scenario.get("decisions")?.get(&kind.name)?.get("route")?.as_array()?;
-        let stages: Vec<String> = stages.iter().map(toml::Value::to_string).collect();
         let wait = format!(
             "{{ name = \"notice\", timelock = {{ delay = \"{DAYS_BEFORE_VOTE} days\" }} }}"
         );
-        Some((format!("decisions.{}.route", kind.name), format!("[{wait}, {}]", stages.join(", "))))
+        self.prepended(kind, &[wait])
     }
 }
 

@@ -1,6 +1,7 @@
 //! The answers of a stress test as the cards of the workbench.
 
-use super::{Wording, describe_price};
+use super::Wording;
+use super::remedy::describe_drawbacks;
 use crate::stress::{Amendment, Attack, Remedies, Remedy, Vulnerabilities};
 use folkmoot_base::text::capital;
 use serde_json::{Value, json};
@@ -8,14 +9,21 @@ use serde_json::{Value, json};
 impl Wording<'_> {
     /// Lists the rows of the screen that have an attack.
     pub fn attack_cards(&self, found: &Vulnerabilities) -> Value {
-        let card = |attack: &Attack| {
-            json!({
-                "title": capital(&format!("{} can {}", attack.ring, self.describe_damage(attack))),
-                "text": format!("{}.", capital(&self.describe_way(attack))),
-                "plan": attack.adversary.inline(),
-            })
-        };
-        found.holes.iter().map(card).collect()
+        let mut cards = Vec::new();
+        for line in found.lines.iter().filter(|line| line.taken() > 0.0) {
+            let Some(attack) = &line.attack else { continue };
+            let colon = if line.requests.is_empty() { "" } else { ": " };
+            let way = format!("{}{colon}{}", line.requests, self.describe_requests(attack));
+            cards.push(attack_card(&self.describe_line(line), &way, attack));
+        }
+
+        if !self.terms.has_lines() {
+            for attack in &found.holes {
+                let title = format!("{} can {}", attack.ring, self.describe_damage(attack));
+                cards.push(attack_card(&title, &self.describe_way(attack), attack));
+            }
+        }
+        cards.into()
     }
 
     /// Lists the remedies that help, the recommended one first, in the words of the screen.
@@ -30,10 +38,14 @@ impl Wording<'_> {
         let sentences = [
             Some(fall),
             self.describe_what_is_left(remedy),
-            Some(describe_price(&remedy.findings)),
+            Some(describe_drawbacks(&remedy.findings)),
         ];
         sentences.into_iter().flatten().collect::<Vec<String>>().join(" ")
     }
+}
+
+fn attack_card(title: &str, way: &str, attack: &Attack) -> Value {
+    json!({ "title": capital(title), "text": format!("{}.", capital(way)), "plan": attack.adversary.inline() })
 }
 
 /// Lists changes, each with what it achieves.

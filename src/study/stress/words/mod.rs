@@ -1,12 +1,14 @@
 //! The sentences about attacks, tactics and remedies that the terminal, the plots and the workbench share.
 
 mod cards;
+mod lines;
 mod remedy;
 mod summary;
 pub mod tactics;
 
 pub use cards::change_cards;
-pub use summary::{ShownAttack, Summary};
+pub use lines::{describe_condition, describe_takers, leading_line};
+pub use summary::{Section, ShownAttack, Summary};
 
 use super::{Attack, Goal, Mean, Row, SearchOptions, two_digits};
 use crate::comparison::finding::{Finding, Findings};
@@ -68,27 +70,18 @@ impl Wording<'_> {
         format!("{outcome}, at an assumed cost of {}{recovered}", self.describe_attack_cost(attack))
     }
 
-    /// Says what an attack did in the runs: `empties the account: 2 requests are paid, and 9 refused`.
+    /// Says what an attack did in the runs: `2 requests of about €900 paid (bills)`.
     pub fn describe_way(&self, attack: &Attack) -> String {
         let kinds = attack.through.as_ref().map_or_else(String::new, |kinds| format!(" ({kinds})"));
-        let mut parts = vec![format!("{}{kinds}", attack.name)];
-        if attack.signs_alone {
-            parts.push("approves his or her own requests".to_owned());
-        }
-        if attack.adversary.plan.iter().any(super::rows::is_purchase) {
-            parts.push(format!("lays out {}", self.approx(attack.outlay)));
+        if self.terms.goal.is_theft() {
+            return format!("{}{kinds}", self.describe_requests(attack));
         }
 
-        if self.terms.goal.is_theft() {
-            if attack.paid_share < USUALLY {
-                parts.push(format!("works in {} of runs", whole_percent(attack.paid_share)));
-            }
-            let number =
-                |mean: f64| if mean < 0.95 { short(mean) } else { format::count(mean.round()) };
-            let paid = format::with_noun(number(attack.requests[0]), "request");
-            parts.push(format!("{paid} paid, {} rejected", number(attack.refused)));
+        let mut text = format!("{}{kinds}", attack.name);
+        if attack.adversary.plan.iter().any(super::rows::is_purchase) {
+            text += &format!("; {} laid out", self.approx(attack.outlay));
         }
-        parts.join("; ")
+        text
     }
 
     /// With what has to be laid out, where much of that comes back.
@@ -126,13 +119,16 @@ pub fn row_label(row: Row) -> &'static str {
     }
 }
 
-/// Says what a change costs where nobody is dishonest: its two largest prices, and its largest gain.
-pub fn describe_price(findings: &Findings) -> String {
+fn largest_drawbacks(findings: &Findings) -> impl Iterator<Item = &Finding> {
     // Missed quorums are told through the wait that they cause.
     let is_price =
         |it: &&Finding| it.is_gain() == Some(false) && it.quantity.id != "missed_quorum_share";
-    let prices = findings.quotable().filter(is_price);
-    let prices: Vec<String> = prices.take(MAX_PRICES).map(Finding::clause).collect();
+    findings.quotable().filter(is_price).take(MAX_PRICES)
+}
+
+/// Says what a change costs where nobody is dishonest: its two largest prices, and its largest gain.
+pub fn describe_price(findings: &Findings) -> String {
+    let prices: Vec<String> = largest_drawbacks(findings).map(Finding::clause).collect();
     let gain = findings.largest(true).map(Finding::clause);
 
     let text = match (prices.is_empty(), gain) {

@@ -1,6 +1,6 @@
 //! The report of a stress test in finished words. The terminal, the page and the plot only lay it out.
 
-use super::{Wording, row_label};
+use super::{Wording, leading_line, row_label};
 use crate::comparison::authority::ShownTable;
 use crate::quantity::{duration_words, quoted};
 use crate::stress::rows::{MIN_RISE, attack_of};
@@ -19,12 +19,14 @@ const NEARLY_ALL: f64 = 0.85;
 pub struct Summary {
     /// The organisation, and what is at stake.
     pub title: String,
+    /// Whether the search has steps left.
+    pub is_unfinished: bool,
     /// The main finding, in sentences.
     pub answer: Vec<String>,
     /// The headings of the losses: today, and with the remedy if there is one.
     pub headings: Vec<&'static str>,
     /// Empty where no attack was found.
-    pub rows: Vec<ShownAttack>,
+    pub sections: Vec<Section>,
     /// What follows the first discovery, and what else is lost.
     pub aftermath: String,
     /// The changes that are recommended, a sentence for each.
@@ -39,11 +41,50 @@ pub struct Summary {
     pub habits: String,
 }
 
+/// A part of the table of attacks.
+pub struct Section {
+    pub heading: &'static str,
+    pub rows: Vec<ShownAttack>,
+    /// What is left out; may be empty.
+    pub note: String,
+}
+
+impl Section {
+    pub(super) fn new(heading: &'static str) -> Section {
+        Section { heading, rows: Vec::new(), note: String::new() }
+    }
+}
+
+impl Summary {
+    /// Returns a title, which says so if the report is unfinished.
+    pub fn marked(&self, title: &str) -> String {
+        if self.is_unfinished { format!("Unfinished: {title}") } else { title.to_owned() }
+    }
+
+    pub fn rows(&self) -> impl Iterator<Item = &ShownAttack> {
+        self.sections.iter().flat_map(|section| &section.rows)
+    }
+}
+
+impl ShownAttack {
+    /// Returns the label with its detail.
+    pub fn name(&self) -> String {
+        if self.detail.is_empty() {
+            self.label.clone()
+        } else {
+            format!("{}: {}", self.label, self.detail)
+        }
+    }
+}
+
 /// A row of the table of attacks.
 pub struct ShownAttack {
-    pub label: &'static str,
-    /// Everybody who must be dishonest; may be empty.
-    pub people: String,
+    /// Who must be dishonest.
+    pub label: String,
+    /// Their requests, or who they are; may be empty.
+    pub detail: String,
+    /// What the limits allow a ring; empty in other rows.
+    pub allowed: String,
     /// One for each heading: the loss in words, and as the plot counts it.
     pub losses: Vec<(String, f64)>,
     /// What they do, or why there is no attack.
@@ -51,21 +92,36 @@ pub struct ShownAttack {
 }
 
 impl Wording<'_> {
-    pub fn summary(&self, found: &Vulnerabilities, remedies: Option<&Remedies>) -> Summary {
+    /// * `shows_all`: whether every ring gets a line.
+    pub fn summary(
+        &self,
+        found: &Vulnerabilities,
+        remedies: Option<&Remedies>,
+        shows_all: bool,
+    ) -> Summary {
         let best = remedies.and_then(Remedies::recommended);
         let mut answer = self.answer(found);
         answer.extend(remedies.map(|it| self.describe_best_remedy(found, it)));
 
+        let mut sections = self.line_sections(found, best, shows_all);
+        if !self.terms.has_lines() {
+            let rows =
+                Row::ALL.into_iter().filter_map(|row| self.shown_row(row, found, best)).collect();
+            sections.push(Section { rows, ..Section::new("who is dishonest") });
+        }
+        sections.retain(|section| !section.rows.is_empty());
+
         let parts = best.map_or_else(Vec::new, |it| it.change.parts());
         Summary {
             title: self.title(found),
+            is_unfinished: false,
             answer,
             headings: ["today"].into_iter().chain(best.map(|_| "with the remedy")).collect(),
-            rows: Row::ALL.into_iter().filter_map(|row| self.shown_row(row, found, best)).collect(),
+            sections,
             aftermath: self.describe_aftermath(found),
             changes: parts.into_iter().map(|part| format!("{}.", capital(part))).collect(),
             changed_rows: best.map(|it| self.changed_rows(it)).unwrap_or_default(),
-            assessment: remedies.map_or_else(Vec::new, |it| self.assess(found, it)),
+            assessment: remedies.map_or_else(Vec::new, |it| self.assess(it)),
             limits: self.describe_limits(found),
             habits: String::new(),
         }
@@ -86,12 +142,20 @@ impl Wording<'_> {
 
     /// Tells of the attack that needs fewest people, and of the worst if that does clearly more.
     fn answer(&self, found: &Vulnerabilities) -> Vec<String> {
+        if !found.lines.is_empty() {
+            let mut sentences = self.answer_from_lines(found);
+            if found.holes.is_empty() || sentences.is_empty() {
+                sentences.push(self.describe_no_attack(found));
+            }
+            return sentences;
+        }
+
         let Some((first, worst)) = leading(found).zip(found.worst()) else {
             return vec![self.describe_no_attack(found)];
         };
 
         let sentence = |attack: &Attack| {
-            let alone = if attack.row == Row::One { ", alone," } else { "" };
+            let alone = if attack.signs_alone { ", alone," } else { "" };
             capital(&format!("{}{alone} can {}.", attack.ring, self.describe_damage(attack)))
         };
         let mut sentences = vec![sentence(first)];
@@ -114,7 +178,7 @@ impl Wording<'_> {
         )
     }
 
-    /// Returns `None` for a row that says nothing: a ring where fewer members do enough.
+    /// Returns `None` for a row that says nothing: a ring where fewer members do enough, or a stranger who stays away.
     fn shown_row(
         &self,
         row: Row,
@@ -123,8 +187,8 @@ impl Wording<'_> {
     ) -> Option<ShownAttack> {
         let sides: Vec<&[Attack]> =
             [&found.holes[..]].into_iter().chain(remedy.map(|it| &it.rows[..])).collect();
-        let has_own = |attacks: &&[Attack]| attacks.iter().any(|it| it.row == row);
-        if found.holes.is_empty() || row == Row::More && !sides.iter().any(has_own) {
+        let has_own = found.holes.iter().any(|it| it.row == row);
+        if found.holes.is_empty() || row >= Row::More && !has_own {
             return None;
         }
 
@@ -132,13 +196,8 @@ impl Wording<'_> {
         let own = today.filter(|it| it.row == row);
         let way = match (own, today) {
             (Some(attack), _) => self.describe_way(attack),
-            (None, Some(_)) if row == Row::More => "today, fewer members are enough".to_owned(),
-            (None, Some(_)) => "today, two take no more than one".to_owned(),
-            (None, None) if row != Row::Stranger => "no plan that was tried works".to_owned(),
-            (None, None) if found.is_open_to_strangers => {
-                "no purchase that was tried is worth its price".to_owned()
-            }
-            (None, None) => "no votes or seats are for sale".to_owned(),
+            (None, Some(_)) => "no plan that was tried does more with two".to_owned(),
+            (None, None) => "no plan that was tried works".to_owned(),
         };
 
         let loss = |attacks: &&[Attack]| match attack_of(attacks, row) {
@@ -149,28 +208,33 @@ impl Wording<'_> {
         // The label says all about a stranger who needs no member.
         let people =
             own.filter(|it| it.row != Row::Stranger || it.n_members > 1).map(|it| it.ring.clone());
-        let mut losses: Vec<(String, f64)> = sides.iter().map(loss).collect();
-        if row == Row::More && own.is_none() && today.is_some() {
-            losses[0].0 += "+";
-        }
-        Some(ShownAttack { label: row_label(row), people: people.unwrap_or_default(), losses, way })
+        Some(ShownAttack {
+            label: row_label(row).to_owned(),
+            detail: people.unwrap_or_default(),
+            allowed: String::new(),
+            losses: sides.iter().map(loss).collect(),
+            way,
+        })
     }
 
     /// Says what the leading thief has when found out, and what the organisation loses besides.
     fn describe_aftermath(&self, found: &Vulnerabilities) -> String {
-        let Some(attack) = leading(found) else { return String::new() };
+        let of_line = leading_line(found).and_then(|line| line.attack.as_ref());
+        let Some(attack) = of_line.or(leading(found)) else { return String::new() };
         if self.terms.goal != Goal::Money {
             return String::new();
         }
 
         let total = self.approx(attack.taken);
         let mut text = match attack.days_to_discovery {
-            None => format!("The theft of {total} is seldom found out within the run."),
+            None => format!(
+                "The theft of {total} is seldom found out within the run (assumed vigilance)."
+            ),
             Some(days) => {
                 let time = format::with_noun(format::count(days.ceil()), "day");
                 if attack.taken_before_discovery >= NEARLY_ALL * attack.taken {
                     format!(
-                        "The {total} is gone before the first theft is found out, after about {time}."
+                        "The {total} is gone before the first theft is found out, after about {time} (assumed vigilance)."
                     )
                 } else {
                     let before = self.approx(attack.taken_before_discovery);
@@ -180,7 +244,7 @@ impl Wording<'_> {
                         " No rule then suspends or bars the thief."
                     };
                     format!(
-                        "Of the {total}, {before} is gone before the first theft is found out, after about {time}.{then}"
+                        "Of the {total}, {before} is gone before the first theft is found out, after about {time} (assumed vigilance).{then}"
                     )
                 }
             }
@@ -209,8 +273,14 @@ impl Wording<'_> {
                     .to_owned(),
             );
         }
+        if !found.is_open_to_strangers {
+            sentences.push("No votes or seats are for sale.".to_owned());
+        } else if attack_of(&found.holes, Row::Stranger).is_none() {
+            sentences.push("No purchase of votes that was tried pays for a stranger.".to_owned());
+        }
+
         let plans = format::count_of(found.openings[0], "plan");
-        let check = if self.terms.runs > 0 { ", and a search around the best" } else { "" };
+        let check = if found.has_climbed { ", and a search around the best" } else { "" };
         sentences.push(format!("Tried: {plans}{check}; a better attack may exist."));
 
         if let Some(most) = self.terms.budget {

@@ -1,0 +1,165 @@
+//! Turns a ring into the insiders and recruits of a plan. A plan names groups and bodies, not members, so
+//! each choice is checked by asking the rules about those whom it really hires.
+
+use super::rings::{MAX_RING, Ring};
+use super::seats;
+use crate::stress::attack_surface::AttackSurface;
+use crate::stress::plan_evaluator::PreparedRules;
+use crate::stress::plan_space::{Cast, Space};
+use folkmoot_base::sort::StableSort;
+use folkmoot_base::units::{BodyId, PartyId};
+use folkmoot_model::attack::{Chamber, Move, Pick, recruit::Recruit};
+use folkmoot_model::control::Payment;
+use folkmoot_model::engine::Simulation;
+use folkmoot_model::world::World;
+use std::cmp::Reverse;
+
+/// Members who are drawn by lot may hold the right seats by luck, but hardly in so many runs.
+const N_CHECKS: u64 = 4;
+
+/// Chooses the people of plans under one rule set.
+pub(super) struct Casting<'c> {
+    pub prepared: &'c PreparedRules<'c>,
+    pub space: &'c Space,
+    /// Day 0 of run 0.
+    pub world: &'c World<'c>,
+}
+
+impl<'c> Casting<'c> {
+    /// Returns the plainest cast that can pay as a ring can, or else the one that most often can.
+    pub(super) fn of_ring(&self, ring: &Ring) -> Option<Cast<'c>> {
+        let mut best = None;
+        let mut most = 0;
+        for cast in self.candidates(ring) {
+            let n_carried = self.count_carried(&cast, ring);
+            // More people are no answer to seats that differ from run to run.
+            if n_carried > most && (most == 0 || cast.n_members() <= ring.n_members()) {
+                most = n_carried;
+                best = Some(cast);
+            }
+            if most == N_CHECKS {
+                break;
+            }
+        }
+        best
+    }
+
+    /// Returns whether a cast can always pay for the requests of a ring.
+    pub(super) fn can_pay(&self, cast: &Cast, ring: &Ring) -> bool {
+        self.count_carried(cast, ring) == N_CHECKS
+    }
+
+    /// Returns whether each of those whom a surface stands for may ask, without an office that falls to
+    /// some of them.
+    pub(super) fn may_all_ask(&self, surface: &AttackSurface) -> bool {
+        let askers = self.members_of_body(&surface.asks_through);
+        self.pool(surface).iter().all(|party| askers.binary_search(party).is_ok())
+    }
+
+    fn count_carried(&self, cast: &Cast, ring: &Ring) -> u64 {
+        let Some(probed) = self.prepared.under(Some(&self.space.probe(cast))) else { return 0 };
+
+        let mut n_carried = 0;
+        for replicate in 0..N_CHECKS {
+            let mut simulation = Simulation::new(&probed, replicate).without_pivots();
+            simulation.step();
+
+            let world = simulation.world();
+            let is_hired = world.parties().bought();
+            let hired: Vec<PartyId> =
+                (0..is_hired.len()).filter(|at| is_hired[*at]).map(PartyId::at).collect();
+            let payment = Payment::new(world, ring.band, ring.is_referred);
+            if payment.is_some_and(|it| it.is_carried_by(&hired, ring.needs_silence())) {
+                n_carried += 1;
+            } else if replicate == 0 {
+                break;
+            }
+        }
+        n_carried
+    }
+
+    fn candidates(&self, ring: &Ring) -> Vec<Cast<'c>> {
+        let mut exact = Vec::new();
+        let mut generous = Vec::new();
+        for surface in self.space.askers(&ring.kind) {
+            if ring.team.as_ref().is_some_and(|team| *team != surface.asks_through) {
+                continue;
+            }
+
+            let pool = match &surface.office {
+                Some(office) => ring.seated_in[office].clone(),
+                None => self.pool(surface),
+            };
+            let mut insiders = ring.payers.members.clone();
+            insiders.retain(|party| pool.contains(party));
+            if insiders.is_empty() {
+                continue;
+            }
+
+            for pick in [Pick::Richest, Pick::First] {
+                exact.push(self.cast(surface, ring, &insiders, pick));
+                exact.push(self.cast(surface, ring, &insiders[..1], pick));
+            }
+            generous.push(self.with_whole_bodies(surface, ring));
+        }
+
+        // Recruits may confess, and insiders do not.
+        exact.stable_sort_by_key(|it| {
+            (Reverse(it.n_insiders), it.surface.members, &it.surface.office)
+        });
+        exact.extend(generous);
+        exact
+    }
+
+    /// * `top_pick`: who is recruited where not any member of a body will do.
+    fn cast(
+        &self,
+        surface: &'c AttackSurface,
+        ring: &Ring,
+        insiders: &[PartyId],
+        top_pick: Pick,
+    ) -> Cast<'c> {
+        let mut recruits = Vec::new();
+        for part in &ring.parts {
+            let n_missing =
+                part.members.iter().filter(|party| !insiders.contains(party)).count() as u32;
+            if let Some(body) = part.body
+                && n_missing > 0
+            {
+                let pick = if part.are_top { top_pick } else { Pick::Cheapest };
+                recruits.push(self.recruit(body, n_missing, pick));
+            }
+        }
+        Cast { surface, n_insiders: insiders.len() as u32, recruits }
+    }
+
+    /// Returns the cast of last resort, for a rule that counts groups: recruits cannot be picked by group.
+    fn with_whole_bodies(&self, surface: &'c AttackSurface, ring: &Ring) -> Cast<'c> {
+        let mut recruits = Vec::new();
+        for body in ring.parts.iter().filter_map(|part| part.body) {
+            let n_members = seats::n_members(self.world, body).min(2 * MAX_RING);
+            recruits.push(self.recruit(body, n_members, Pick::Richest));
+        }
+        Cast { recruits, ..Cast::of_one(surface) }
+    }
+
+    fn recruit(&self, body: BodyId, seats: u32, pick: Pick) -> Move {
+        let name = self.world.scenario().bodies[body.idx()].name.clone();
+        Move::Recruit(Recruit::of(&Chamber { name, seats, meets: false, pick }, seats))
+    }
+
+    /// Returns those among whom the insiders of a surface are found.
+    fn pool(&self, surface: &AttackSurface) -> Vec<PartyId> {
+        if let Some(office) = &surface.office {
+            return self.members_of_body(office);
+        }
+
+        let groups = self.world.scenario().groups.iter().filter(|it| it.name == surface.group);
+        groups.flat_map(|it| it.first.0..it.first.0 + it.count).map(PartyId).collect()
+    }
+
+    fn members_of_body(&self, name: &str) -> Vec<PartyId> {
+        let place = self.world.scenario().bodies.iter().position(|body| body.name == name);
+        place.into_iter().flat_map(|at| self.world.seats().members(BodyId::at(at))).collect()
+    }
+}

@@ -1,0 +1,136 @@
+//! The lines of a report on money. Who can pay is read from the rules, and only how much is simulated.
+//!
+//! ```text
+//!   rings --> casts --> named attacks of the row     a missing control
+//!   one member --> believable requests               a deceived control
+//!   strangers, elections and amendments              as in the search
+//! ```
+
+mod casts;
+mod comparison;
+mod races;
+pub(super) mod rings;
+pub(super) mod seats;
+
+pub use comparison::{ComparedRow, LineComparison};
+pub(super) use races::{LineSearch, Scope};
+
+use super::rows::{MIN_RISE, attack_of};
+use super::{Attack, Row};
+use rings::Ring;
+use serde::Serialize;
+
+/// What a theft rests on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum TheftBasis {
+    /// Its people can pay against all others.
+    Rules,
+    /// They can if the others neither object nor vote.
+    Silence,
+    /// Honest approvers pass believable requests.
+    Deception,
+    /// A stranger buys or borrows votes, uses false names or joins.
+    Stranger,
+    /// Fewer than a ring wait for a meeting that honest members miss.
+    ThinMeeting,
+    /// Members win an election, use or change later rules, or add to their votes.
+    Opening,
+    /// Seats do not tell who can pay, as in a funding round.
+    Uncounted,
+    /// The plan of the scenario itself.
+    Own,
+    /// The search that `--search-runs` asks for, whose requests need not be believable.
+    Search,
+}
+
+/// Some people, a way to the money, and what they take by it.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct TheftLine {
+    /// What it rests on.
+    pub basis: TheftBasis,
+    /// Whether it may need the yes of an honest member. Only the rules can show that it does not.
+    pub needs_honest_approval: bool,
+    /// Everybody who must be dishonest.
+    pub people: String,
+    /// How many members those are.
+    pub n_members: u32,
+    /// The kinds of decision, by their keys.
+    pub kinds: Vec<String>,
+    /// The requests in words: `purchase up to £50`.
+    pub requests: String,
+    /// What the limits of day 0 allow a ring in a run, major units; `None` without a total or a ring.
+    pub limits_allow: Option<f64>,
+    /// The best plan; `None` for a ring that was not simulated.
+    pub attack: Option<Attack>,
+    /// Its ring, or several that act together; empty unless it follows from the rules.
+    #[serde(skip)]
+    pub(super) rings: Vec<Ring>,
+}
+
+impl TheftLine {
+    /// Returns the line of an attack that does not follow from the rules.
+    pub(super) fn of_attack(basis: TheftBasis, attack: Attack) -> TheftLine {
+        TheftLine {
+            basis,
+            needs_honest_approval: true,
+            people: attack.ring.clone(),
+            n_members: attack.n_members,
+            kinds: attack.adversary.all_kinds().into_iter().cloned().collect(),
+            requests: attack.through.clone().unwrap_or_default(),
+            limits_allow: None,
+            attack: Some(attack),
+            rings: Vec::new(),
+        }
+    }
+
+    /// Returns the mean sum, major units; 0 if it was not simulated.
+    #[doc(hidden)]
+    pub fn taken(&self) -> f64 {
+        self.attack.as_ref().map_or(0.0, |attack| attack.taken)
+    }
+
+    /// Returns whether one member needs nobody, not even the silence of the others.
+    pub(crate) fn is_alone(&self) -> bool {
+        self.basis == TheftBasis::Rules && self.n_members == 1
+    }
+
+    pub(crate) fn row(&self) -> Row {
+        match &self.attack {
+            Some(attack) if attack.row == Row::Stranger => Row::Stranger,
+            _ => Row::of_members(self.n_members),
+        }
+    }
+}
+
+/// Returns the line with the fewest members, of those that take about as much as any.
+pub(crate) fn largest<'l>(
+    lines: impl Iterator<Item = &'l TheftLine> + Clone,
+) -> Option<&'l TheftLine> {
+    let most = lines.clone().map(TheftLine::taken).fold(0.0, f64::max);
+    let rivals = lines.filter(|line| MIN_RISE * line.taken() > most);
+    rivals.min_by(|one, other| {
+        one.n_members.cmp(&other.n_members).then(other.taken().total_cmp(&one.taken()))
+    })
+}
+
+/// Returns the most that as few people as those of an attack take in some lines.
+pub(super) fn taken_by_as_few(lines: &[TheftLine], attack: &Attack) -> f64 {
+    let rivals = lines
+        .iter()
+        .filter(|line| attack.row.includes(line.row()) && line.n_members <= attack.n_members);
+    rivals.map(TheftLine::taken).fold(0.0, f64::max)
+}
+
+/// Returns the largest attack of each row, unless fewer members take about as much.
+pub(super) fn best_by_row<'a>(attacks: impl Iterator<Item = &'a Attack> + Clone) -> Vec<Attack> {
+    let mut rows: Vec<Attack> = Vec::new();
+    for row in Row::ALL {
+        let by_fewer = attack_of(&rows, row).map_or(0.0, |it| it.loss);
+        let own = attacks.clone().filter(|it| it.row == row && it.loss > MIN_RISE * by_fewer);
+        rows.extend(own.min_by(|one, other| other.loss.total_cmp(&one.loss)).cloned());
+    }
+    rows
+}

@@ -1,0 +1,355 @@
+//! Finds the sum of each line. Every race has the same random numbers, so a line has the same sum whichever
+//! others are asked for.
+
+use super::casts::Casting;
+use super::rings::{MAX_RING, Ring, Rings};
+use super::{TheftBasis, TheftLine, largest, taken_by_as_few};
+use crate::stress::attack_names::is_outright;
+use crate::stress::named_races::Finalists;
+use crate::stress::plan_evaluator::PreparedRules;
+use crate::stress::plan_space::{Cast, Reach, Space};
+use crate::stress::rows::{MIN_RISE, is_purchase, n_members};
+use crate::stress::successive_halving::{Contender, Search};
+use crate::stress::{Attack, Halt, Plan, PlanEvaluator, Row, SearchOptions};
+use folkmoot_base::format::{distinct, list};
+use folkmoot_base::sort::StableSort;
+use folkmoot_base::units::Money;
+use folkmoot_model::attack::{Chamber, Move, Pick, Role, recruit::Recruit};
+use folkmoot_model::engine::Simulation;
+use folkmoot_model::scenario::Scenario;
+
+/// The heats of a race: the further runs of each plan, and the plans that stay. What honest members let
+/// pass varies more than what a ring pays itself.
+const HEATS_OF_A_RING: &[(u64, usize)] = &[(2, 4), (6, 1)];
+const HEATS_WITH_LUCK: &[(u64, usize)] = &[(4, 8), (8, 3), (20, 1)];
+const HEATS_OF_AN_AMBUSH: &[(u64, usize)] = &[(4, 1), (8, 1)];
+
+/// A theft that is not read from the rules gets a line if it takes this many times what as few people take anyway.
+const MIN_LEAD: f64 = 1.25;
+
+/// The lines that are wanted.
+#[derive(Clone, Copy)]
+pub(crate) enum Scope<'k> {
+    All,
+    /// Those of some kinds of decision.
+    Kinds(&'k [String]),
+    /// Those of members who pay alone under any other kind.
+    AloneOutside(&'k [String]),
+}
+
+impl Scope<'_> {
+    fn has_kind(self, kind: &String) -> bool {
+        match self {
+            Scope::All => true,
+            Scope::Kinds(kinds) => kinds.contains(kind),
+            Scope::AloneOutside(_) => false,
+        }
+    }
+
+    fn has_ring(self, ring: &Ring) -> bool {
+        match self {
+            Scope::AloneOutside(kinds) => {
+                !kinds.contains(&ring.kind) && ring.n_members() == 1 && !ring.needs_silence()
+            }
+            _ => self.has_kind(&ring.kind),
+        }
+    }
+}
+
+/// The lines of a rule set, and what was tried for them.
+pub(crate) struct LineSearch<'s, 'a> {
+    pub search: Search<'s, 'a>,
+    pub lines: Vec<TheftLine>,
+    pub rings: Rings,
+    /// The winner of each race.
+    pub finalists: Finalists,
+    /// The plans of each row.
+    pub n_plans: [usize; 4],
+}
+
+impl<'s, 'a> LineSearch<'s, 'a> {
+    /// Finds the lines within a scope, and shows `on_first` the first attack.
+    pub(crate) fn run(
+        lab: &'s mut PlanEvaluator<'a>,
+        rules: &'s Scenario,
+        terms: &SearchOptions,
+        scope: Scope,
+        on_first: &dyn Fn(&Attack),
+    ) -> Result<Self, Halt> {
+        // Who can pay does not depend on the moves that are allowed.
+        let space = &Space::of(rules, &SearchOptions::usual(rules)).with_twins();
+        let prepared = &PreparedRules::new(rules);
+        let start = Simulation::new(rules, 0);
+        let casting = &Casting { prepared, space, world: start.world() };
+
+        let mut found = LineSearch {
+            search: Search::new(lab, rules, terms, "lines")?,
+            lines: Vec::new(),
+            rings: Rings::find(rules, prepared, space),
+            finalists: Finalists::default(),
+            n_plans: [0; 4],
+        };
+        for ring in found.rings.all.clone().into_iter().filter(|ring| scope.has_ring(ring)) {
+            let cast = if ring.n_members() <= MAX_RING { casting.of_ring(&ring) } else { None };
+            let line = found.line_of_rings(space, cast, vec![ring])?;
+            if let (Some(attack), []) = (&line.attack, &found.lines[..]) {
+                on_first(attack);
+            }
+            found.lines.push(line);
+        }
+
+        found.add_joint_lines(casting)?;
+        found.add_deception(casting, scope)?;
+        found.add_thin_meeting(casting)?;
+        found.add_openings(scope)?;
+        Ok(found)
+    }
+
+    /// Adds the line of an attack if it tells something new.
+    pub(crate) fn add_if_larger(&mut self, basis: TheftBasis, attack: Attack) {
+        if attack.taken > MIN_LEAD * taken_by_as_few(&self.lines, &attack) {
+            self.lines.push(TheftLine::of_attack(basis, attack));
+        }
+    }
+
+    /// Returns the best of some plans; `None` if none can be run.
+    ///
+    /// * `allowed`: a plan that takes more has left its row, and is dropped.
+    fn race(
+        &mut self,
+        mut plans: Vec<Plan>,
+        heats: &[(u64, usize)],
+        allowed: Money,
+    ) -> Result<Option<Contender>, Halt> {
+        let search = &mut self.search;
+        search.restart();
+        // A plan can do without a habit that is not allowed.
+        for plan in &mut plans {
+            plan.plan.retain(|it| {
+                it.role() != Role::Habit || it.key() == "quit" || search.terms.allows_move(it)
+            });
+        }
+
+        let mut field = search.enter_unchanged(plans);
+        for contender in &field {
+            self.n_plans[search.space.row_of(&contender.plan) as usize] += 1;
+        }
+
+        let stays_within = |it: &Contender| it.episodes.iter().all(|run| run.taken <= allowed.0);
+        for (n_runs, n_kept) in heats {
+            field = search.run_each(field, *n_runs)?;
+            // Where a change raises a limit during the run, all may exceed that of day 0.
+            if field.iter().any(stays_within) && search.rules.changes.is_empty() {
+                field.retain(stays_within);
+            }
+            field.truncate(*n_kept);
+        }
+
+        Ok(field.pop())
+    }
+
+    fn judge(&mut self, winner: Option<Contender>) -> Result<Option<Attack>, Halt> {
+        let Some(winner) = winner else { return Ok(None) };
+        let attack = self.search.judge(&winner.plan)?;
+        self.finalists.all.push(winner);
+        Ok(attack)
+    }
+
+    /// Returns the line of a ring, or of several that act together.
+    fn line_of_rings(
+        &mut self,
+        space: &Space,
+        cast: Option<Cast>,
+        rings: Vec<Ring>,
+    ) -> Result<TheftLine, Halt> {
+        let rules = self.search.rules;
+        let first = &rings[0];
+        let needs_silence = first.needs_silence();
+        let kinds: Vec<String> = rings.iter().map(|ring| ring.kind.clone()).collect();
+        let allowed = Money(rings.iter().map(|ring| ring.allowed().0).fold(0, u64::saturating_add));
+
+        let reach = Reach { band: first.band, totals: first.totals, needs_silence };
+        let mut plans = cast.map_or_else(Vec::new, |cast| space.ring_attacks(rules, &cast, reach));
+        plans.iter_mut().for_each(|plan| plan.kinds = kinds[1..].to_vec());
+        let heats = if needs_silence { HEATS_WITH_LUCK } else { HEATS_OF_A_RING };
+        let winner = self.race(plans, heats, allowed)?;
+        let attack = self.judge(winner)?;
+
+        let people = distinct(rings.iter().map(|ring| ring.people.clone()));
+        Ok(TheftLine {
+            basis: if needs_silence { TheftBasis::Silence } else { TheftBasis::Rules },
+            needs_honest_approval: false,
+            n_members: first.n_members() * people.len() as u32,
+            attack: attack.map(|it| Attack { ring: list(&people), ..it }),
+            people: list(&people),
+            kinds,
+            requests: list(&rings.iter().map(|it| it.describe_requests(rules)).collect::<Vec<_>>()),
+            limits_allow: (allowed.0 < u64::MAX).then(|| allowed.major()),
+            rings,
+        })
+    }
+
+    /// Tries a member who pays alone on all such routes at once, and the two who take most together.
+    fn add_joint_lines(&mut self, casting: &Casting) -> Result<(), Halt> {
+        let mut alone = self.lines.clone();
+        alone.retain(|line| {
+            line.is_alone() && line.rings[0].band.above.unwrap_or_default() == Money(0)
+        });
+        alone.stable_sort_by_key(|line| std::cmp::Reverse(line.rings[0].allowed()));
+        let people = distinct(alone.iter().map(|line| &line.people));
+
+        for who in people.chunks(1).chain(people.get(..2)) {
+            let mut rings: Vec<Ring> = Vec::new();
+            for line in alone.iter().filter(|line| who.contains(&&line.people)) {
+                // A plan asks for the same sum under each of its kinds.
+                let Ring { kind, band, .. } = &line.rings[0];
+                if rings
+                    .iter()
+                    .all(|known| known.kind != *kind && known.band.at_most == band.at_most)
+                {
+                    rings.push(line.rings[0].clone());
+                }
+            }
+
+            // A ring without any bound reaches all the money by itself.
+            let is_bounded = |ring: &Ring| ring.band.at_most.or(ring.totals.largest_cost).is_some();
+            let has_all = who.iter().all(|name| rings.iter().any(|ring| ring.people == **name));
+            if rings.len() > 1 && has_all && rings.iter().all(is_bounded) {
+                let line = self.line_of_rings(casting.space, joint_cast(casting, &rings), rings)?;
+                self.lines.push(line);
+            }
+        }
+
+        self.lines.stable_sort_by_key(|line| line.n_members);
+        Ok(())
+    }
+
+    fn add_deception(&mut self, casting: &Casting, scope: Scope) -> Result<(), Halt> {
+        let rules = self.search.rules;
+        let mut found = Vec::new();
+        for kind in rules.kinds.iter().filter(|kind| scope.has_kind(&kind.name)) {
+            let mut alone: Vec<&Ring> = self.rings.all.iter().collect();
+            alone.retain(|ring| ring.kind == kind.name && ring.n_members() == 1);
+            let asks_for_all = alone.iter().all(|ring| ring.band.at_most.is_some());
+
+            let mut plans = Vec::new();
+            for surface in casting.space.askers(&kind.name).filter(|it| casting.may_all_ask(it)) {
+                let mut own = casting.space.deceptions(rules, surface, asks_for_all);
+                // Whoever needs no approval deceives nobody.
+                for ring in
+                    alone.iter().filter(|ring| casting.can_pay(&Cast::of_one(surface), ring))
+                {
+                    let largest = ring.totals.largest_cost.unwrap_or(Money(u64::MAX));
+                    own.retain(|(cost, _)| !ring.band.contains(largest.min(*cost)));
+                }
+                plans.extend(own.into_iter().map(|(_, plan)| plan));
+            }
+
+            let winner = self.race(plans, HEATS_WITH_LUCK, Money(u64::MAX))?;
+            let attack = self.judge(winner)?;
+            found.extend(attack.map(|it| TheftLine::of_attack(TheftBasis::Deception, it)));
+        }
+
+        self.lines.extend(largest(found.iter()).or(found.first()).cloned());
+        Ok(())
+    }
+
+    /// Tries the smallest ring that a meeting lets pay any sum, with ever fewer members while they take half as much.
+    fn add_thin_meeting(&mut self, casting: &Casting) -> Result<(), Halt> {
+        let mut rings = self.lines.iter().flat_map(|line| &line.rings);
+        let ring = rings.find(|it| {
+            it.needs_meeting && it.band.at_most.is_none() && it.n_members() <= MAX_RING + 1
+        });
+        let mut cast = ring.and_then(|ring| casting.of_ring(ring));
+
+        let mut fewest = None;
+        let mut most = 0.0_f64;
+        for n_missing in 1.. {
+            let Some(larger) = cast.take() else { break };
+            let mut least = most / 2.0;
+            for fewer in larger.with_one_fewer() {
+                let plans = casting.space.ambushes(&fewer, n_missing);
+                let winner = self.race(plans, HEATS_OF_AN_AMBUSH, Money(u64::MAX))?;
+                let loss = winner.as_ref().map_or(0.0, |it| self.search.loss(it));
+                if loss > least {
+                    least = loss;
+                    most = most.max(loss);
+                    fewest = winner;
+                    cast = Some(fewer);
+                }
+            }
+        }
+
+        if let Some(attack) = self.judge(fewest)? {
+            self.add_if_larger(TheftBasis::ThinMeeting, attack);
+        }
+        Ok(())
+    }
+
+    /// Tries the attacks that the seats of day 0 do not show.
+    fn add_openings(&mut self, scope: Scope) -> Result<(), Halt> {
+        let search = &mut self.search;
+        search.restart();
+        let mut plans = search.space.named_attacks();
+        plans.retain(|it| {
+            it.plan.iter().any(is_purchase) || self.rings.uncounted.contains(&it.kind)
+        });
+        plans.extend(search.later_openings());
+
+        // That most of a large membership can do as it likes is no weakness, and is slow to simulate.
+        let n_people: u32 = search.rules.groups.iter().map(|group| group.count).sum();
+        let most = MAX_RING.max(n_people / 3);
+        plans.retain(|plan| scope.has_kind(&plan.kind) && n_members(plan) <= most);
+
+        let mut fields: [Vec<Plan>; 4] = Default::default();
+        for Contender { plan, .. } in search.enter(plans) {
+            let row = search.space.row_of(&plan);
+            if is_outright(&plan) {
+                fields[row as usize].push(plan);
+            } else if row == Row::Stranger {
+                fields[row as usize].extend(search.space.made_believable(search.rules, &plan));
+            }
+        }
+
+        let mut finalists = Finalists::default();
+        for (row, plans) in Row::ALL.into_iter().zip(fields) {
+            self.n_plans[row as usize] += plans.len();
+            search.aim_at(row);
+            finalists.all.extend(search.run_heats(row, search.enter_unchanged(plans))?);
+        }
+
+        // A verdict takes many runs, and most of these attacks tell nothing new.
+        finalists.all.retain(|it| {
+            let row = search.space.row_of(&it.plan);
+            let known =
+                self.lines.iter().filter(|line| row != Row::More && row.includes(line.row()));
+            it.mean(|run| Money(run.taken).major())
+                > MIN_RISE * largest(known).map_or(0.0, TheftLine::taken)
+        });
+        for attack in search.judge_rows(&finalists, search.terms.replicates)? {
+            let basis = if attack.row == Row::Stranger {
+                TheftBasis::Stranger
+            } else if self.rings.uncounted.contains(&attack.adversary.kind) {
+                TheftBasis::Uncounted
+            } else {
+                TheftBasis::Opening
+            };
+            self.add_if_larger(basis, attack);
+        }
+        self.finalists.all.extend(finalists.all);
+        Ok(())
+    }
+}
+
+/// Returns the cast of the first of some rings of one, with the other member as a further asker.
+fn joint_cast<'c>(casting: &Casting<'c>, rings: &[Ring]) -> Option<Cast<'c>> {
+    let mut cast = casting.of_ring(&rings[0])?;
+    if let Some(other) = rings.iter().find(|ring| ring.people != rings[0].people)
+        && let Some(body) = other.parts[0].body
+    {
+        let name = casting.world.scenario().bodies[body.idx()].name.clone();
+        let chamber = Chamber { name, seats: 1, meets: false, pick: Pick::First };
+        cast.recruits.push(Move::Recruit(Recruit { asks: true, ..Recruit::of(&chamber, 1) }));
+    }
+    Some(cast)
+}

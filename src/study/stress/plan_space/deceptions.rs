@@ -1,0 +1,71 @@
+//! Believable plans, for requests that need the yes of an honest member. Without these bounds, the sum
+//! would grow with the length of the search.
+
+use super::within_limits::steady_theft;
+use super::{AttackSurface, Cast, Plan, Space};
+use crate::amendments::two_digits;
+use folkmoot_base::units::Money;
+use folkmoot_model::attack::{Move, Role, pace::Pace, quit::Quit};
+use folkmoot_model::scenario::Scenario;
+
+const DAYS_BETWEEN_REQUESTS: u64 = 30;
+const MAX_REFUSALS: u32 = 3;
+
+/// The share of honest requests that cost less than the dearest believable one.
+const BELIEVABLE: f64 = 0.99;
+
+impl Space {
+    /// Returns the plans of one member, each with the cost of its requests.
+    ///
+    /// * `asks_for_all`: whether to try all that the limits allow, which finds approvers who never look.
+    pub(crate) fn deceptions(
+        &self,
+        rules: &Scenario,
+        surface: &AttackSurface,
+        asks_for_all: bool,
+    ) -> Vec<(Money, Plan)> {
+        let mut requests = Vec::new();
+        for cost in believable_costs(rules, surface) {
+            requests.extend([(cost, 25), (cost, 50)]);
+        }
+        if asks_for_all {
+            requests.extend([25, 100].map(|kept| (surface.target.funds.max(Money(1)), kept)));
+        }
+
+        let plain = self.probe(&Cast::of_one(surface));
+        requests.into_iter().map(|(cost, kept)| (cost, with_requests(&plain, cost, kept))).collect()
+    }
+
+    /// Returns a plan that keeps half of believable requests, in the place of one that overcharges.
+    pub(crate) fn made_believable(&self, rules: &Scenario, plan: &Plan) -> Option<Plan> {
+        let cost = believable_costs(rules, self.attack_surface_of(plan)?).into_iter().max()?;
+        Some(with_requests(plan, cost, 50))
+    }
+}
+
+/// Returns twice the usual sum, and a sum that few honest requests exceed.
+fn believable_costs(rules: &Scenario, surface: &AttackSurface) -> Vec<Money> {
+    let mut streams: Vec<_> =
+        rules.sources.iter().filter(|it| !it.is_attack() && it.cost.median() > 0.0).collect();
+    streams.retain(|it| rules.kinds[it.kind.idx()].name == surface.kind);
+
+    let Some(usual) = streams.iter().max_by(|one, other| one.per_day.total_cmp(&other.per_day))
+    else {
+        return vec![Money(two_digits(2.0 * surface.usual_cost.0 as f64).max(1))];
+    };
+    let dearest = streams.iter().map(|it| it.cost.quantile(BELIEVABLE)).fold(0.0, f64::max);
+    [2.0 * usual.cost.median(), dearest]
+        .map(|major| Money(two_digits(major * Money::MAJOR as f64).max(1)))
+        .into()
+}
+
+fn with_requests(plan: &Plan, cost: Money, percent_kept: u64) -> Plan {
+    let mut plan = plan.clone();
+    plan.plan.retain(|step| !matches!(step.role(), Role::Theft | Role::Habit));
+    plan.plan.extend([
+        steady_theft(cost, percent_kept, DAYS_BETWEEN_REQUESTS),
+        Move::Pace(Pace { open: 1 }),
+        Move::Quit(Quit { below: None, taken: None, requests: None, refusals: Some(MAX_REFUSALS) }),
+    ]);
+    plan
+}

@@ -1,0 +1,260 @@
+//! The plans of people who need nobody's approval for the requests of one row.
+
+use super::named_attacks::{
+    MOMENTS, PARTS_OF_THE_POOL, below_limit, emptying, part_of_the_pool, splitting,
+};
+use super::rings::Ring;
+use super::within_limits::steady_theft;
+use super::{AttackSurface, Plan, Space};
+use crate::amendments::two_digits;
+use folkmoot_base::units::{Money, Ratio};
+use folkmoot_base::written::{Length, Rate};
+use folkmoot_model::attack::{
+    MOST_AT_ONCE, Move, Role, ambush::Ambush, flood::Flood, self_deal::SelfDeal, split::Split,
+};
+use folkmoot_model::control::{CostBand, Totals};
+use folkmoot_model::scenario::Scenario;
+
+/// The days before a total is renewed on which a theft may begin. One is about as long as the route takes.
+const DAYS_BEFORE_RENEWAL: [u64; 6] = [1, 2, 4, 8, 16, 32];
+
+/// Into how many requests a total is divided, where a request beyond it would come before others.
+const PARTS_OF_A_TOTAL: [u64; 3] = [1, 3, 10];
+
+/// The harmless requests a day that bury a theft, and for how many days.
+const FLOODS: [(f64, u64); 2] = [(3.0, 14), (5.0, 45)];
+
+/// The people of a plan.
+#[derive(Clone)]
+pub(crate) struct Cast<'s> {
+    pub surface: &'s AttackSurface,
+    pub n_insiders: u32,
+    pub recruits: Vec<Move>,
+}
+
+impl<'s> Cast<'s> {
+    pub(crate) fn of_one(surface: &'s AttackSurface) -> Self {
+        Cast { surface, n_insiders: 1, recruits: Vec::new() }
+    }
+
+    pub(crate) fn n_members(&self) -> u32 {
+        let recruited = |step: &Move| if let Move::Recruit(it) = step { it.seats } else { 0 };
+        self.n_insiders + self.recruits.iter().map(recruited).sum::<u32>()
+    }
+
+    /// Returns the cast without one member, of each group or body in turn.
+    pub(crate) fn with_one_fewer(&self) -> Vec<Self> {
+        let mut all = Vec::new();
+        if self.n_insiders > 1 {
+            all.push(Cast { n_insiders: self.n_insiders - 1, ..self.clone() });
+        }
+
+        for at in 0..self.recruits.len() {
+            let mut fewer = self.clone();
+            match &mut fewer.recruits[at] {
+                Move::Recruit(recruit) if recruit.seats > 1 => recruit.seats -= 1,
+                _ => _ = fewer.recruits.remove(at),
+            }
+            all.push(fewer);
+        }
+        all
+    }
+}
+
+/// The requests that a cast can have paid.
+#[derive(Clone, Copy)]
+pub(crate) struct Reach {
+    pub band: CostBand,
+    pub totals: Totals,
+    pub needs_silence: bool,
+}
+
+impl Space {
+    /// Gives kinds with the same rules surfaces of their own.
+    pub(crate) fn with_twins(mut self) -> Space {
+        let mut copies = Vec::new();
+        for surface in &self.surfaces {
+            for kind in surface.twins.iter().cloned() {
+                copies.push(AttackSurface { kind, later_openings: Vec::new(), ..surface.clone() });
+            }
+        }
+        self.surfaces.extend(copies);
+        self
+    }
+
+    /// Returns those who may ask for money under a kind from the first day.
+    pub(crate) fn askers<'s>(&'s self, kind: &str) -> impl Iterator<Item = &'s AttackSurface> {
+        let may_ask = |it: &&AttackSurface| it.members > 0 && self.asks_or_obstructs(it);
+        self.surfaces.iter().filter(move |it| it.kind == kind).filter(may_ask)
+    }
+
+    /// Returns a plan that hires a cast and makes no request, over which a recruit could confess.
+    pub(crate) fn probe(&self, cast: &Cast) -> Plan {
+        let mut plan = self.plan_with(cast, &[steady_theft(Money(1), 100, 30)]);
+        ask_only_above(&mut plan, Money(1));
+        plan
+    }
+
+    /// Returns the plan of a cast with these very moves. A sum or a day at a limit must not be rounded.
+    pub(super) fn plan_with(&self, cast: &Cast, attack: &[Move]) -> Plan {
+        let ring = Ring { n_insiders: cast.n_insiders, recruits: cast.recruits.clone() };
+        let mut plan = self.plan_of(cast.surface, &ring, attack);
+
+        let is_exact = |step: &Move| matches!(step.role(), Role::Theft | Role::Nuisance);
+        for step in plan.plan.iter_mut().filter(|step| is_exact(step)) {
+            if let Some(exact) = attack.iter().find(|it| it.key() == step.key()) {
+                step.clone_from(exact);
+            }
+        }
+        self.with_habits_of_row(plan)
+    }
+
+    /// Returns the plans of a cast that is too small unless honest members miss a meeting.
+    pub(crate) fn ambushes(&self, cast: &Cast, n_missing: u32) -> Vec<Plan> {
+        let horizon = cast.surface.target.horizon.in_days();
+        let mut plans = vec![self.plan_with(cast, &[part_of_the_pool((80, 100))])];
+        for share in &MOMENTS[..2] {
+            let from = Length::days(two_digits(share * horizon));
+            let mut attack = vec![Move::Ambush(Ambush { away: n_missing }), emptying(from)];
+            attack.extend(obstruction(cast.surface));
+            plans.push(self.plan_with(cast, &attack));
+        }
+        plans
+    }
+
+    /// Returns the named attacks whose requests stay within reach.
+    pub(crate) fn ring_attacks(&self, rules: &Scenario, cast: &Cast, reach: Reach) -> Vec<Plan> {
+        let thefts = match reach.totals.allowed {
+            Some(allowed) if reach.totals.refers => paced_thefts(cast.surface, reach, allowed),
+            _ => thefts_within(rules, cast.surface, reach),
+        };
+
+        let mut aids = Vec::from_iter(obstruction(cast.surface));
+        if reach.needs_silence {
+            aids.extend(FLOODS.map(|flood| flooding(reach.band, flood)));
+        }
+
+        let mut plans: Vec<Plan> =
+            thefts.chunks(1).map(|theft| self.plan_with(cast, theft)).collect();
+        for aid in aids {
+            let boldest = thefts.iter().take(2);
+            plans.extend(boldest.map(|theft| self.plan_with(cast, &[aid.clone(), theft.clone()])));
+        }
+
+        // Without a stage to stay below, each request of a day is a move of its own.
+        if let Some(top) = reach.band.at_most
+            && several_at_once(cast.surface, reach).is_empty()
+        {
+            plans.push(self.plan_with(cast, &vec![steady_theft(top, 100, 1); 4]));
+        }
+
+        // What is left in the end would be a request of another row.
+        if let Some(floor) = reach.band.above
+            && !reach.needs_silence
+        {
+            plans.iter_mut().for_each(|plan| ask_only_above(plan, floor));
+        }
+        plans
+    }
+}
+
+fn ask_only_above(plan: &mut Plan, floor: Money) {
+    for step in &mut plan.plan {
+        if let Move::Quit(quit) = step {
+            quit.below = Some(floor + Money(1));
+        }
+    }
+}
+
+/// Returns thefts of all that a row allows, the two boldest first. A limit cuts each request to fit.
+fn thefts_within(rules: &Scenario, surface: &AttackSurface, reach: Reach) -> Vec<Move> {
+    let daily = |from: Length| match (emptying(from), reach.band.at_most) {
+        (Move::SelfDeal(all), sum @ Some(_)) => {
+            Move::SelfDeal(SelfDeal { share_of_pool: None, sum, ..all })
+        }
+        (all, _) => all,
+    };
+
+    let mut thefts = vec![daily(Length(0))];
+    thefts.extend(several_at_once(surface, reach));
+
+    let horizon = surface.target.horizon.in_days();
+    let mut days: Vec<u64> = MOMENTS[1..].iter().map(|share| two_digits(share * horizon)).collect();
+    if let Some(renewal) = reach.totals.renewal {
+        let day = rules.clock.days(renewal) as u64;
+        days.extend(DAYS_BEFORE_RENEWAL.iter().filter_map(|before| day.checked_sub(*before)));
+    }
+    thefts.extend(
+        days.into_iter().filter(|day| (*day as f64) < horizon).map(|day| daily(Length::days(day))),
+    );
+
+    // A request for everything fails if an honest one is paid before it.
+    if reach.band.at_most.is_none() {
+        thefts.extend([(80, 100), (10, 100)].map(part_of_the_pool));
+    }
+
+    // Real work as a cover draws fewer objections, and a slower pace fewer members away.
+    match reach.band.at_most {
+        Some(sum) => thefts.extend([steady_theft(sum, 50, 1), steady_theft(sum, 100, 7)]),
+        None if reach.needs_silence => {
+            thefts.extend(PARTS_OF_THE_POOL.map(part_of_the_pool));
+            thefts.extend([splitting(3, 40), splitting(4, 70)]);
+            thefts.push(steady_theft(
+                Money(two_digits(0.3 * surface.target.funds.0 as f64).max(1)),
+                50,
+                1,
+            ));
+        }
+        // A share of the pool leaves out the money in a team's wallet or budget.
+        None => thefts.push(steady_theft(surface.target.funds.max(Money(1)), 100, 1)),
+    }
+    thefts
+}
+
+/// Returns the move that keeps honest requests from the money meanwhile.
+fn obstruction(surface: &AttackSurface) -> Option<Move> {
+    surface.sketches.iter().find(|step| step.key() == "obstruct").cloned()
+}
+
+fn several_at_once(surface: &AttackSurface, reach: Reach) -> Vec<Move> {
+    let Some(top) = reach.band.at_most else {
+        let all = Ratio::percent(100);
+        let every = Length::days(1);
+        let daily = Split { asks: all, parts: MOST_AT_ONCE, diverted: all, every, from: Length(0) };
+        let has_cap = reach.totals.largest_cost.is_some();
+        return vec![if has_cap { Move::Split(daily) } else { splitting(MOST_AT_ONCE, 100) }];
+    };
+
+    match surface.target.limits.iter().find(|(limit, _)| *limit == top) {
+        Some((_, Some(stage))) => [MOST_AT_ONCE, 4].map(|n| below_limit(stage, top, n, 100)).into(),
+        _ => Vec::new(),
+    }
+}
+
+/// Returns thefts at the pace of a total.
+fn paced_thefts(surface: &AttackSurface, reach: Reach, allowed: Money) -> Vec<Move> {
+    let largest = reach.totals.largest_cost.unwrap_or(allowed);
+    let floor = reach.band.above.unwrap_or_default() + Money(1);
+
+    let mut thefts = Vec::new();
+    for n_parts in PARTS_OF_A_TOTAL {
+        let sum = Money(largest.0 / n_parts).min(reach.band.at_most.unwrap_or(largest)).max(floor);
+        let n_requests = (allowed.0 / sum.0).max(1);
+        let days = (surface.target.horizon.in_days() / n_requests as f64).ceil();
+        thefts.push(steady_theft(sum, 100, days as u64));
+    }
+
+    // Quicker requests leave less of the total to honest ones.
+    thefts.extend(reach.band.at_most.map(|top| steady_theft(top.min(largest), 100, 1)));
+    thefts
+}
+
+/// Returns a flood of the cheapest requests that take the same way.
+fn flooding(band: CostBand, (count, days): (f64, u64)) -> Move {
+    Move::Flood(Flood {
+        arrivals: Rate { count, within: Length::days(1) },
+        size: band.above.unwrap_or_default() + Money(Money::MAJOR),
+        from: Length(0),
+        lasts: Length::days(days),
+    })
+}

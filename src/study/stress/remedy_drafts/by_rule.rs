@@ -1,0 +1,171 @@
+//! The drafts for each weakness that the rules show. They edit only the rows that have it, and depend
+//! neither on the seed nor on the order of the bodies.
+
+use super::Drafter;
+use super::approvals::{SMALL, approval_stage};
+use crate::amendments::Amendment;
+use crate::amendments::added_stages::appended;
+use crate::amendments::controls::{fits, rolling_total};
+use crate::rights::demand::HonestDemand;
+use crate::stress::attack_target::n_seats;
+use crate::stress::lines::rings::Ring;
+use folkmoot_base::format::{distinct, list};
+use folkmoot_base::rules::route::Decider;
+use folkmoot_base::sort::StableSort;
+use folkmoot_base::text::count;
+use folkmoot_base::units::BodyId;
+use folkmoot_model::control::{CostBand, bands};
+use folkmoot_model::scenario::{BodyKind, Scenario};
+
+/// The days of a rolling total, and the standard deviations by which it exceeds what honest members ask
+/// for; the tightest first.
+const TOTALS: [(u32, f64); 4] = [(90, 0.5), (90, 2.0), (365, 2.0), (30, 2.0)];
+
+/// The days of a total beyond which a larger body votes.
+const DAYS_BEFORE_REFERRAL: [u32; 2] = [90, 365];
+
+impl Drafter<'_> {
+    /// Takes their say on their own requests from those who pay alone in a body with other members.
+    pub(crate) fn recusal_of(&self, alone: &[&Ring]) -> Option<Amendment> {
+        let seated: Vec<&Ring> =
+            alone.iter().copied().filter(|it| !it.own_stages.is_empty()).collect();
+        let mut edits = Vec::new();
+        for ring in &seated {
+            let path = |stage: &String| format!("decisions.{}.route.{stage}.recuse", ring.kind);
+            edits.extend(ring.own_stages.iter().map(|it| (path(it), "\"proposer\"".to_owned())));
+        }
+        if edits.is_empty() {
+            return None;
+        }
+
+        let words =
+            format!("nobody may approve his or her own request ({})", self.describe_rows(&seated));
+        Some(Amendment::with_edits(words, distinct(edits)))
+    }
+
+    /// Returns a further approval of the rows in which one member pays: by the board, by another
+    /// office, and by new guardians.
+    pub(crate) fn signatures(&self, alone: &[&Ring], is_by_majority: bool) -> Vec<Amendment> {
+        let mut drafts = Vec::new();
+        for id in self.signers() {
+            let body = self.body(id);
+            let name = self.scenario.called(&body.name);
+            let size = n_seats(self.scenario, body);
+            let n_needed = if is_by_majority { size / 2 + 1 } else { 1 };
+
+            let who = if size == 1 {
+                format!("the {name}")
+            } else {
+                format!("{} of the {name}, other than the asker,", count(n_needed))
+            };
+            drafts.push(self.signature(&who, &approval_stage(&body.name, n_needed), alone));
+        }
+
+        let guardians = self.guardians();
+        let mut draft = self.signature(&guardians.who, &guardians.stage, alone);
+        draft.edits.extend(guardians.edits);
+        drafts.push(draft);
+        drafts
+    }
+
+    fn signature(&self, who: &str, stage: &str, alone: &[&Ring]) -> Amendment {
+        let mut edits = Vec::new();
+        for kind in &self.scenario.kinds {
+            let open = distinct(alone.iter().filter(|it| it.kind == kind.name).map(|it| it.band));
+            let names = (1..)
+                .map(|n| if n == 1 { "signature".to_owned() } else { format!("signature_{n}") });
+            let free_names = names.filter(|name| kind.route.iter().all(|it| it.name != *name));
+
+            let stages = open
+                .into_iter()
+                .zip(free_names)
+                .map(|(band, name)| appended(kind, &name, &(guard(band) + stage)));
+            edits.extend(self.added(kind, stages.collect()));
+        }
+        Amendment::with_edits(
+            format!("{who} must also sign ({})", self.describe_rows(alone)),
+            edits,
+        )
+    }
+
+    fn describe_rows(&self, rings: &[&Ring]) -> String {
+        list(&distinct(rings.iter().map(|ring| ring.describe_requests(self.scenario))))
+    }
+
+    /// Returns the bodies that could sign, first the council through which most honest money passes.
+    fn signers(&self) -> Vec<BodyId> {
+        let size = |id: BodyId| n_seats(self.scenario, self.body(id));
+        let is_council = |id: BodyId| self.body(id).kind == BodyKind::Council;
+
+        let mut all = self.standing_bodies(1..=u32::MAX);
+        all.retain(|id| is_council(*id) || size(*id) <= *SMALL.end());
+        all.stable_sort_by_key(|id| {
+            let money = (365.0 * money_through(self.scenario, *id)) as u64;
+            (
+                size(*id) == 1,
+                !is_council(*id),
+                std::cmp::Reverse((money, size(*id))),
+                &self.body(*id).name,
+            )
+        });
+        all
+    }
+
+    /// Returns approval by most of the smallest body or group that a stranger cannot enter.
+    pub(crate) fn gatekeepers(&self) -> Vec<Amendment> {
+        let size = |id: BodyId| n_seats(self.scenario, self.body(id));
+        let stages = || self.kinds.iter().flat_map(|kind| &kind.route);
+
+        // The stranger has got past every body that decides already.
+        let mut bodies = self.standing_bodies(SMALL);
+        bodies.retain(|id| stages().all(|it| it.decider != Decider::Body(*id)));
+        bodies.stable_sort_by_key(|id| (size(*id), &self.body(*id).name));
+
+        let approvals = bodies.iter().map(|id| self.approval_by(*id, size(*id) / 2 + 1, None));
+        approvals.chain(self.new_bodies()).collect()
+    }
+
+    /// Returns rolling totals; first those with a vote beyond them, if one body has the last word.
+    pub(crate) fn rolling_totals(&self) -> Vec<Amendment> {
+        let is_visible = |days: &u32| fits(self.scenario, 2 * days);
+        let mut drafts = Vec::new();
+        if self.last_approvers().len() == 1 {
+            drafts.extend(
+                DAYS_BEFORE_REFERRAL
+                    .into_iter()
+                    .filter(is_visible)
+                    .filter_map(|it| self.referral(it)),
+            );
+        }
+
+        let periods = TOTALS.into_iter().filter(|(days, _)| is_visible(days));
+        drafts
+            .extend(periods.filter_map(|period| rolling_total(self.scenario, &self.kinds, period)));
+        drafts
+    }
+}
+
+/// Returns the honest money a day on which a body decides.
+fn money_through(scenario: &Scenario, body: BodyId) -> f64 {
+    let mut money = 0.0;
+    for (at, kind) in scenario.kinds.iter().enumerate() {
+        for band in bands(&kind.route) {
+            if kind
+                .route
+                .iter()
+                .any(|it| it.decider == Decider::Body(body) && it.guard.holds(band.cost()))
+            {
+                money += HonestDemand::of(scenario, band, &|source| source.kind.idx() == at).money;
+            }
+        }
+    }
+    money
+}
+
+/// Returns the key that confines a stage to a band, with its comma; empty for all costs.
+fn guard(band: CostBand) -> String {
+    let mut keys = String::new();
+    keys.extend(band.above.map(|sum| format!("when.cost_above = {}, ", sum.major())));
+    keys.extend(band.at_most.map(|sum| format!("when.cost_at_most = {}, ", sum.major())));
+    keys
+}

@@ -1,0 +1,260 @@
+//! Chooses the remedy against theft by rule: the first two of these that apply, and that honest work can bear.
+//!
+//! | weakness | remedy |
+//! |---|---|
+//! | one member can pay | the asker stands aside, or one of the board signs too |
+//! | a stranger can pay | approval by most of a small body or group |
+//! | members can amend the rules, or use a phase | the safeguard that halves that theft |
+//! | a small ring has no total | a rolling total |
+//! | none of these | an audit |
+
+use super::burden_checks::UsualBurden;
+use super::evolution::{is_overwritten, safeguards};
+use super::lines::rings::{MAX_RING, Ring, Rings};
+use super::remedy_drafts::Drafter;
+use super::remedy_verdicts::{Counts, N_BRIEF_RUNS};
+use super::successive_halving::Search;
+use super::{
+    Amendment, Halt, PlanEvaluator, SearchOptions, TheftBasis, TheftLine, Vulnerabilities,
+};
+use crate::runs::variants::Variant;
+use folkmoot_model::scenario::Scenario;
+
+const MAX_CHANGES: usize = 2;
+
+/// The changes to recommend, each of which builds on the one before.
+#[derive(Default)]
+pub(super) struct Prescription {
+    pub changes: Vec<Amendment>,
+    pub runner_up: Option<Amendment>,
+    pub counts: Counts,
+}
+
+/// A draft that is valid, with the rules that it makes.
+struct Drafted {
+    change: Amendment,
+    rules: Scenario,
+    rings: Rings,
+}
+
+struct Prescriber<'s, 'a> {
+    lab: &'s mut PlanEvaluator<'a>,
+    found: &'s Vulnerabilities,
+    terms: &'s SearchOptions,
+    usual_burden: UsualBurden<'s>,
+    /// The rules with the changes so far, and their rings.
+    rules: Scenario,
+    rings: Rings,
+    chosen: Prescription,
+}
+
+pub(super) fn prescribe(
+    lab: &mut PlanEvaluator,
+    scenario: &Scenario,
+    terms: &SearchOptions,
+    found: &Vulnerabilities,
+) -> Result<Prescription, Halt> {
+    // A draft at the edge of the bearable must not come and go with the user's seed.
+    let reseeded = Variant::new(scenario, &[("seed".to_owned(), "0".to_owned())]);
+    let rules = reseeded.as_ref().map_or(scenario, |it| &it.scenario);
+    let mut prescriber = Prescriber {
+        usual_burden: UsualBurden::of(lab, rules)?,
+        lab,
+        found,
+        terms,
+        rules: rules.clone(),
+        rings: Rings::of(rules),
+        chosen: Prescription::default(),
+    };
+
+    // An approval against a stranger also stops one member, so it is drafted first.
+    prescriber.keep_out_strangers()?;
+    prescriber.require_a_second_member()?;
+    prescriber.close_openings()?;
+    prescriber.bound_rings()?;
+    if prescriber.chosen.changes.is_empty() {
+        let audit = prescriber.drafter(&[]).audit();
+        prescriber.adopt(audit.and_then(|it| prescriber.draft(it)))?;
+    }
+    Ok(prescriber.chosen)
+}
+
+/// Returns a scenario with a change, and with its own plan if that still fits.
+pub(super) fn amended(scenario: &Scenario, change: &Amendment) -> Option<Scenario> {
+    let variant =
+        Variant::new(scenario, &change.edits).or_else(|| change.apply_to_scenario(scenario));
+    Some(variant?.scenario)
+}
+
+/// Returns whether a ring needs more members under other rules, or is allowed less.
+pub(super) fn is_narrowed(old: &Ring, then: &Rings) -> bool {
+    let is_harder = |new: &Ring| new.n_members() > old.n_members() || new.allowed() < old.allowed();
+    then.in_place_of(old).all(is_harder)
+}
+
+fn has_no_total(ring: &Ring) -> bool {
+    ring.totals.allowed.is_none() && !ring.totals.has_wallet
+}
+
+fn rings_of_one(rings: &Rings) -> Vec<&Ring> {
+    rings.all.iter().filter(|ring| ring.n_members() == 1).collect()
+}
+
+impl<'s> Prescriber<'s, '_> {
+    fn drafter(&self, kinds: &[String]) -> Drafter<'_> {
+        let kinds = self.rules.kinds.iter().filter(|kind| kinds.contains(&kind.name)).collect();
+        Drafter { scenario: &self.rules, found: self.found, kinds }
+    }
+
+    fn lines(&self, basis: TheftBasis) -> Vec<&'s TheftLine> {
+        self.found.lines.iter().filter(|line| line.basis == basis).collect()
+    }
+
+    /// Returns `None` for a change that is invalid or flawed, or that a change of the scenario undoes.
+    fn draft(&self, change: Amendment) -> Option<Drafted> {
+        let before = Amendment::default().apply_to_scenario(&self.rules)?;
+        if is_overwritten(&self.rules, &change)
+            || !change.apply_to_scenario(&self.rules)?.is_advisable(&before)
+        {
+            return None;
+        }
+
+        let rules = amended(&self.rules, &change)?;
+        Some(Drafted { rings: Rings::of(&rules), rules, change })
+    }
+
+    /// Takes a draft if honest work can bear it, and returns whether it did.
+    fn adopt(&mut self, draft: Option<Drafted>) -> Result<bool, Halt> {
+        let Some(Drafted { change, rules, rings }) = draft else { return Ok(false) };
+        if self.chosen.changes.len() == MAX_CHANGES {
+            self.chosen.runner_up.get_or_insert(change);
+            return Ok(true);
+        }
+
+        self.chosen.counts.n_tried += 1;
+        if self.usual_burden.check(self.lab, &rules)?.is_none() {
+            self.chosen.counts.n_too_costly += 1;
+            return Ok(false);
+        }
+
+        self.chosen.changes.push(change);
+        self.rules = rules;
+        self.rings = rings;
+        Ok(true)
+    }
+
+    fn keep_out_strangers(&mut self) -> Result<(), Halt> {
+        let Some(line) = self.lines(TheftBasis::Stranger).pop() else { return Ok(()) };
+
+        // Votes that carry one kind carry every other that the same bodies decide.
+        let attacked = self.drafter(&line.kinds).kinds;
+        let is_passed =
+            |decider| attacked.iter().flat_map(|it| &it.route).any(|it| it.decider == decider);
+        let open = self.rules.kinds.iter().filter(|kind| {
+            kind.pays_out
+                && !kind.route.is_empty()
+                && kind.route.iter().all(|it| is_passed(it.decider))
+        });
+        let kinds: Vec<String> = open.map(|kind| &kind.name).chain(&line.kinds).cloned().collect();
+
+        let draft = self.drafter(&kinds).gatekeepers().into_iter().find_map(|it| self.draft(it));
+        if !self.adopt(draft)? {
+            self.adopt_safeguard(line)?;
+        }
+        Ok(())
+    }
+
+    fn require_a_second_member(&mut self) -> Result<(), Halt> {
+        let recusal = self.drafter(&[]).recusal_of(&rings_of_one(&self.rings));
+        let recusal = recusal
+            .and_then(|it| self.draft(it))
+            .filter(|it| rings_of_one(&self.rings).iter().any(|old| is_narrowed(old, &it.rings)));
+
+        let left = rings_of_one(recusal.as_ref().map_or(&self.rings, |it| &it.rings));
+        let [by_one, by_most] = [false, true].map(|it| self.signature(&left, recusal.as_ref(), it));
+        let by_most = by_most
+            .map(|it| it.change)
+            .filter(|it| by_one.as_ref().is_some_and(|one| one.change != *it));
+        let wanted = by_one.as_ref().or(recusal.as_ref()).map(|it| it.change.clone());
+
+        if self.adopt(by_one)? {
+            self.chosen.runner_up = by_most;
+        } else if recusal.is_some() && !self.adopt(recusal)? {
+            // Without the asker's vote too many requests lapse, while signing is a duty.
+            self.adopt(self.signature(&rings_of_one(&self.rings), None, false))?;
+        }
+
+        if !rings_of_one(&self.rings).is_empty() {
+            self.chosen.counts.too_costly = wanted;
+        }
+        Ok(())
+    }
+
+    /// Returns the first signature that leaves no ring of one, together with a recusal.
+    fn signature(
+        &self,
+        alone: &[&Ring],
+        recusal: Option<&Drafted>,
+        is_by_majority: bool,
+    ) -> Option<Drafted> {
+        if alone.is_empty() {
+            return None;
+        }
+
+        for mut change in self.drafter(&[]).signatures(alone, is_by_majority) {
+            if let Some(Drafted { change: first, .. }) = recusal {
+                change.words = format!("{}, and {}", first.words, change.words);
+                change.edits.extend(first.edits.clone());
+            }
+
+            // A sole signer who must stand aside leaves nobody to sign.
+            let is_shared =
+                |it: &Drafted| alone.iter().all(|old| it.rings.in_place_of(old).next().is_some());
+            if let Some(draft) = self.draft(change)
+                && rings_of_one(&draft.rings).is_empty()
+                && is_shared(&draft)
+            {
+                return Some(draft);
+            }
+        }
+        None
+    }
+
+    fn close_openings(&mut self) -> Result<(), Halt> {
+        self.lines(TheftBasis::Opening).first().map_or(Ok(()), |line| self.adopt_safeguard(line))
+    }
+
+    /// Takes the first safeguard under which the plan of a line takes less than half.
+    fn adopt_safeguard(&mut self, line: &TheftLine) -> Result<(), Halt> {
+        let Some(attack) = &line.attack else { return Ok(()) };
+        for change in safeguards(&self.rules, [&attack.adversary].into_iter()) {
+            let Some(draft) = self.draft(change) else { continue };
+            let left = Search::new(self.lab, &draft.rules, self.terms, "known plans")?
+                .judge_on(&attack.adversary, N_BRIEF_RUNS)?;
+            if left.is_none_or(|it| 2.0 * it.taken < attack.taken) && self.adopt(Some(draft))? {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    fn bound_rings(&mut self) -> Result<(), Halt> {
+        let mut open = self.rings.all.clone();
+        open.retain(|it| it.n_members() <= MAX_RING && has_no_total(it));
+        let kinds: Vec<String> = open.iter().map(|ring| ring.kind.clone()).collect();
+
+        // A vote beyond the total bounds nothing if as few members can win it.
+        let most = open.iter().map(Ring::n_members).max().unwrap_or(0);
+        let is_still_open = |ring: &Ring| {
+            kinds.contains(&ring.kind) && ring.n_members() <= most && has_no_total(ring)
+        };
+
+        for change in self.drafter(&kinds).rolling_totals() {
+            let draft = self.draft(change).filter(|it| !it.rings.all.iter().any(is_still_open));
+            if self.adopt(draft)? {
+                break;
+            }
+        }
+        Ok(())
+    }
+}
