@@ -36,7 +36,7 @@ fn no_value_leaves_what_is_stated_of_it() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn no_set_of_assumptions_is_said_to_agree_while_a_fact_differs() {
     for (passed, agrees) in [("", true), ("passed = '5%'", false)] {
         let place = place_with(YEARLY, &format!("[facts.grant]\ndecided = 40\n{passed}"));

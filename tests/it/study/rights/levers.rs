@@ -90,7 +90,7 @@ fn a_club_that_decides_for_itself_has_no_dispute_but_its_members_can_leave() {
 
 /// The expected shares come from an independent script around `trace`.
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_family_of_the_partnership_has_the_shares_that_its_traces_give() {
     for (text, expected) in [
         (PARTNERSHIP, &[0.99, 0.40, 0.97, 0.0, 0.68][..]),

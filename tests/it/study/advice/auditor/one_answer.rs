@@ -169,7 +169,7 @@ fn they_agree_that_audit_fees_are_no_theft() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn every_answer_sets_large_audit_fees_against_a_shorter_wait() {
     let place = Place::new();
     place.write("now.toml", charity_without_audit());
@@ -199,7 +199,7 @@ fn they_agree_on_a_standstill_under_attack() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn they_agree_that_an_attack_empties_the_treasury() {
     assert_agreement_on_the_flagship(&["--replicates", "40", "--quick"]);
 }
@@ -216,7 +216,7 @@ fn they_agree_on_a_difference_that_could_be_chance() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn they_agree_on_an_attack_that_also_obstructs() {
     assert_agreement_on(
         include_str!("../../../../../scenarios/parts/borrowed_votes.toml"),
@@ -231,7 +231,7 @@ fn they_agree_in_their_verdicts() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_meeting_view_has_the_levels_of_compare() {
     for shape in &SHAPES[..2] {
         let audit = Audit::new(shape, |_, _| ());
