@@ -156,6 +156,10 @@ impl Attack {
         is_alone(&self.adversary)
     }
 
+    pub(super) fn uses_false_names(&self) -> bool {
+        self.adversary.plan.iter().any(|step| matches!(step, Move::Sybil(_)))
+    }
+
     /// Returns the budget that covers every run, rounded up to two digits.
     pub fn budget(&self) -> Money {
         Money(two_digits_up(self.largest_outlay.0))

@@ -153,10 +153,13 @@ impl AttackSurface {
 
     /// Returns one surface for each office whose members decide on this kind, or have a right
     /// or a wallet to propose it with.
+    ///
+    /// * `is_office`: whether a body counts as one.
     pub(crate) fn of_offices(
         world: &World,
         terms: &SearchOptions,
         kind: &Kind,
+        is_office: fn(&Scenario, &Body) -> bool,
     ) -> Vec<AttackSurface> {
         let scenario = world.scenario();
         let surface = |(at, body): (usize, &Body)| {

@@ -14,6 +14,7 @@ mod within_limits;
 pub(crate) use ring_attacks::{Cast, Reach};
 
 use super::attack_surface::{AttackSurface, twins};
+use super::attack_target::is_office;
 use super::coalition_bounds::{StageBound, bounds};
 use super::evolution::{add_election_openings, add_openings};
 use super::plan_parameters::Scaler;
@@ -62,7 +63,7 @@ impl Space {
                     (0..scenario.groups.len())
                         .flat_map(|group| AttackSurface::all(world, scenario, terms, kind, group)),
                 );
-                surfaces.extend(AttackSurface::of_offices(world, terms, kind));
+                surfaces.extend(AttackSurface::of_offices(world, terms, kind, is_office));
             }
         }
         add_openings(world, terms, &mut surfaces);

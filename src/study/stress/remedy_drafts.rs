@@ -14,12 +14,11 @@ mod votes;
 
 use super::evolution::{is_overwritten, safeguards};
 use super::rows::Row;
-use super::{Amendment, Attack, Goal, Vulnerabilities};
+use super::{Amendment, Goal, Vulnerabilities};
 use crate::amendments::added_stages::appeals;
 use crate::amendments::candidate_changes::{distinct_variants, of_procedure};
 use folkmoot_base::format::list;
 use folkmoot_base::rules::route::{Decider, Next, Stage};
-use folkmoot_model::attack::Move;
 use folkmoot_model::scenario::{Kind, NONE, Scenario};
 
 const MAX_DRAFTS: usize = 12;
@@ -59,9 +58,7 @@ pub(super) fn draft(scenario: &Scenario, goal: Goal, found: &Vulnerabilities) ->
     } else {
         families.extend(against_obstruction(before));
     }
-    let uses_names =
-        |it: &Attack| it.adversary.plan.iter().any(|step| matches!(step, Move::Sybil(_)));
-    if found.holes.iter().any(|it| it.row == Row::Stranger || uses_names(it)) {
+    if found.holes.iter().any(|it| it.row == Row::Stranger || it.uses_false_names()) {
         families.push(drafter.votes());
     }
 

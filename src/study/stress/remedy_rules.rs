@@ -4,7 +4,7 @@
 //! |---|---|
 //! | one member can pay | the asker stands aside, or one of the board signs too |
 //! | a stranger can pay | approval by most of a small body or group |
-//! | members can amend the rules, or use a phase | the safeguard that halves that theft |
+//! | members can amend the rules, use a phase or false names | the safeguard that halves that theft |
 //! | a small ring has no total | a rolling total |
 //! | none of these | an audit |
 
@@ -17,6 +17,7 @@ use super::successive_halving::Search;
 use super::{
     Amendment, Halt, PlanEvaluator, SearchOptions, TheftBasis, TheftLine, Vulnerabilities,
 };
+use crate::amendments::identity_checks;
 use crate::runs::variants::Variant;
 use folkmoot_model::scenario::Scenario;
 
@@ -227,7 +228,12 @@ impl<'s> Prescriber<'s, '_> {
     /// Takes the first safeguard under which the plan of a line takes less than half.
     fn adopt_safeguard(&mut self, line: &TheftLine) -> Result<(), Halt> {
         let Some(attack) = &line.attack else { return Ok(()) };
-        for change in safeguards(&self.rules, [&attack.adversary].into_iter()) {
+        let mut drafts = safeguards(&self.rules, [&attack.adversary].into_iter());
+        if attack.uses_false_names() {
+            drafts.extend(identity_checks::draft(&self.rules));
+        }
+
+        for change in drafts {
             let Some(draft) = self.draft(change) else { continue };
             let left = Search::new(self.lab, &draft.rules, self.terms, "known plans")?
                 .judge_on(&attack.adversary, N_BRIEF_RUNS)?;

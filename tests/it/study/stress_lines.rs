@@ -70,7 +70,14 @@ fn a_ring_has_its_asker_and_takes_what_is_there() {
     let recused = ("decisions.projects.route.board.recuse", "proposer");
     let outsider =
         [("decisions.projects.brought_by", "['garden']"), ("proposals.projects.body", "garden")];
-    let cases: [(&[(&str, &str)], &str); 4] = [
+    let cases: [(&[(&str, &str)], &str); 5] = [
+        (
+            &[
+                ("people.gardeners.seats", "['garden', 'board']"),
+                ("decisions.projects.route.board.council.approvals", "8"),
+            ],
+            "all eight of the board",
+        ),
         (&[], "three of the board"),
         (&[recused], "four of the board"),
         (&outsider, "one of the garden and three of the board"),

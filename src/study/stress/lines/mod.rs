@@ -124,13 +124,14 @@ pub(super) fn taken_by_as_few(lines: &[TheftLine], attack: &Attack) -> f64 {
     rivals.map(TheftLine::taken).fold(0.0, f64::max)
 }
 
-/// Returns the largest attack of each row, unless fewer members take about as much.
+/// Returns the largest attack of each row, unless fewer members take about as much. A stranger goes by the profit.
 pub(super) fn best_by_row<'a>(attacks: impl Iterator<Item = &'a Attack> + Clone) -> Vec<Attack> {
     let mut rows: Vec<Attack> = Vec::new();
     for row in Row::ALL {
         let by_fewer = attack_of(&rows, row).map_or(0.0, |it| it.loss);
         let own = attacks.clone().filter(|it| it.row == row && it.loss > MIN_RISE * by_fewer);
-        rows.extend(own.min_by(|one, other| other.loss.total_cmp(&one.loss)).cloned());
+        let worth = |it: &Attack| if row == Row::Stranger { it.gain.mean } else { it.loss };
+        rows.extend(own.min_by(|one, other| worth(other).total_cmp(&worth(one))).cloned());
     }
     rows
 }

@@ -77,7 +77,7 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         on_first: &dyn Fn(&Attack),
     ) -> Result<Self, Halt> {
         // Who can pay does not depend on the moves that are allowed.
-        let space = &Space::of(rules, &SearchOptions::usual(rules)).with_twins();
+        let space = &Space::of_rings(rules);
         let prepared = &PreparedRules::new(rules);
         let start = Simulation::new(rules, 0);
         let casting = &Casting { prepared, space, world: start.world() };

@@ -1,7 +1,6 @@
 //! Reads from the rules of day 0 who can pay with nobody else, in each paying row of who decides what.
 
 use super::seats::{self, SeatHolders};
-use crate::stress::SearchOptions;
 use crate::stress::plan_evaluator::PreparedRules;
 use crate::stress::plan_space::{Cast, Space};
 use folkmoot_base::format::distinct;
@@ -53,7 +52,7 @@ pub(crate) struct Rings {
 
 impl Rings {
     pub(crate) fn of(rules: &Scenario) -> Rings {
-        let space = Space::of(rules, &SearchOptions::usual(rules)).with_twins();
+        let space = Space::of_rings(rules);
         Rings::find(rules, &PreparedRules::new(rules), &space)
     }
 

@@ -7,13 +7,16 @@ use super::rings::Ring;
 use super::within_limits::steady_theft;
 use super::{AttackSurface, Plan, Space};
 use crate::amendments::two_digits;
+use crate::stress::SearchOptions;
+use crate::stress::attack_target::is_office;
 use folkmoot_base::units::{Money, Ratio};
 use folkmoot_base::written::{Length, Rate};
 use folkmoot_model::attack::{
     MOST_AT_ONCE, Move, Role, ambush::Ambush, flood::Flood, self_deal::SelfDeal, split::Split,
 };
 use folkmoot_model::control::{CostBand, Totals};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_model::engine::Simulation;
+use folkmoot_model::scenario::{Body, BodyKind, Scenario};
 
 /// The days before a total is renewed on which a theft may begin. One is about as long as the route takes.
 const DAYS_BEFORE_RENEWAL: [u64; 6] = [1, 2, 4, 8, 16, 32];
@@ -70,16 +73,32 @@ pub(crate) struct Reach {
 }
 
 impl Space {
-    /// Gives kinds with the same rules surfaces of their own.
-    pub(crate) fn with_twins(mut self) -> Space {
-        let mut copies = Vec::new();
-        for surface in &self.surfaces {
+    /// Returns the space with all moves, in which kinds with the same rules have surfaces of their own.
+    pub(crate) fn of_rings(rules: &Scenario) -> Space {
+        let terms = &SearchOptions::usual(rules);
+        let mut space = Space::of(rules, terms);
+
+        let mut more = Vec::new();
+        for surface in &space.surfaces {
             for kind in surface.twins.iter().cloned() {
-                copies.push(AttackSurface { kind, later_openings: Vec::new(), ..surface.clone() });
+                more.push(AttackSurface { kind, later_openings: Vec::new(), ..surface.clone() });
             }
         }
-        self.surfaces.extend(copies);
-        self
+
+        // A ring in a board of several groups would otherwise need recruits, and fall apart if one confesses.
+        let is_mixed = |rules: &Scenario, body: &Body| {
+            body.kind == BodyKind::Council
+                && body.groups.len() > 1
+                && body.drawn.is_none()
+                && !is_office(rules, body)
+        };
+        let start = Simulation::new(rules, 0);
+        for kind in &rules.kinds {
+            more.extend(AttackSurface::of_offices(start.world(), terms, kind, is_mixed));
+        }
+
+        space.surfaces.extend(more);
+        space
     }
 
     /// Returns those who may ask for money under a kind from the first day.

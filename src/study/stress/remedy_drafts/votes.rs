@@ -2,9 +2,9 @@
 
 use super::Drafter;
 use crate::amendments::{Amendment, identity_checks};
+use crate::stress::Attack;
 use folkmoot_base::rules::route::Stage;
 use folkmoot_base::rules::weight::Measure;
-use folkmoot_model::attack::Move;
 use folkmoot_model::scenario::{Kind, knobs};
 
 const DAYS_BEFORE_VOTE: u32 = 7;
@@ -16,8 +16,7 @@ const DOUBLED: [(&str, &str); 2] =
 impl Drafter<'_> {
     pub(super) fn votes(&self) -> Vec<Amendment> {
         let mut drafts = Vec::new();
-        let mut moves = self.found.holes.iter().flat_map(|it| &it.adversary.plan);
-        if moves.any(|step| matches!(step, Move::Sybil(_))) {
+        if self.found.holes.iter().any(Attack::uses_false_names) {
             drafts = identity_checks::draft(self.scenario);
         }
 

@@ -209,7 +209,7 @@ impl Wording<'_> {
         text
     }
 
-    /// Says what a remedy does to those who pay alone, or else to a stranger or the ring that loses most.
+    /// Says what a remedy does to those who pay alone, or else to a stranger or the worst ring that it hinders.
     pub(super) fn describe_gain(&self, found: &Vulnerabilities, remedy: &Remedy) -> String {
         let has_one = |lines: &[TheftLine]| lines.iter().any(TheftLine::is_alone);
         if has_one(&found.lines) && !has_one(&remedy.lines) {
@@ -220,12 +220,8 @@ impl Wording<'_> {
             line.basis != TheftBasis::Search && line.taken() > MIN_RISE * left.unwrap_or(0.0)
         };
         let fallen = found.lines.iter().zip(&remedy.taken_by_line).filter(falls);
-        let chosen = fallen.max_by_key(|(line, left)| {
-            (
-                line.basis == TheftBasis::Stranger,
-                !line.rings.is_empty(),
-                (line.taken() - left.unwrap_or(0.0)) as u64,
-            )
+        let chosen = fallen.max_by_key(|(line, _)| {
+            (line.basis == TheftBasis::Stranger, !line.rings.is_empty(), line.taken() as u64)
         });
 
         match chosen {
@@ -256,6 +252,9 @@ pub fn describe_condition(line: &TheftLine) -> &'static str {
         TheftBasis::Silence => line.rings[0].describe_condition(),
         TheftBasis::Deception => " by deceiving the approvers (assumed)",
         TheftBasis::ThinMeeting => " at a thin meeting (assumed)",
+        TheftBasis::Opening if line.attack.iter().any(Attack::uses_false_names) => {
+            " under false names (assumed)"
+        }
         TheftBasis::Opening => " once seats, votes or rules change (assumed)",
         TheftBasis::Uncounted | TheftBasis::Own | TheftBasis::Search => {
             " if the others behave as assumed"

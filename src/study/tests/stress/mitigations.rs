@@ -1,9 +1,10 @@
 //! The default search for remedies is short, and what it reports survives a longer attack.
 
-use crate::{lab, seeds};
+use crate::{lab, mean, seeds};
+use folkmoot_base::units::Ratio;
 use folkmoot_model::attack::Move;
 use folkmoot_model::scenario::Scenario;
-use folkmoot_study::stress::{Attack, Row, SearchOptions, find_attacks, remedies};
+use folkmoot_study::stress::{Attack, Goal, Row, SearchOptions, TheftLine, find_attacks, remedies};
 
 const SHIPPED_SEED: u64 = 7;
 const MAX_RUNS: u64 = 30_000;
@@ -14,24 +15,28 @@ const MAX_UNDERSTATEMENT: f64 = 0.05;
 /// The size of the search with which the recommended rules are attacked again.
 const CHECK_RUNS: u64 = 12_000;
 
-/// The largest ring of the partnership.
-const MAX_MEMBERS: u32 = 7;
-
-/// Returns the most that up to so many members take, as a share of the money.
-fn loss<'a>(attacks: impl Iterator<Item = &'a Attack>, n_members: u32) -> f64 {
-    let own = attacks.filter(|it| it.row != Row::Stranger && it.n_members <= n_members);
+/// Returns the most that up to so many members take in some lines, as a share of the money.
+fn loss(lines: &[TheftLine], n_members: u32) -> f64 {
+    let own = lines.iter().filter(|it| it.n_members <= n_members).flat_map(|it| &it.attack);
     own.map(|it| it.share_of_stake.mean).fold(0.0, f64::max)
 }
 
-/// Returns whether a plan keeps nearly all of each request. It then offers nothing that an honest member
-/// would approve.
-fn needs_no_approval(attack: &&Attack) -> bool {
-    attack.adversary.plan.iter().all(|step| match step {
-        Move::SelfDeal(it) => it.diverted.value() >= 0.9,
-        Move::BelowLimit(it) => it.diverted.value() >= 0.9,
-        Move::Split(it) => it.diverted.value() >= 0.9,
-        _ => true,
-    })
+/// Returns what a plan takes if it keeps the whole of each request. It then offers nothing that an honest
+/// member would approve.
+fn loss_without_cover(rules: &Scenario, attack: &Attack) -> f64 {
+    let mut plan = attack.adversary.clone();
+    for step in &mut plan.plan {
+        match step {
+            Move::SelfDeal(it) => it.diverted = Ratio::percent(100),
+            Move::BelowLimit(it) => it.diverted = Ratio::percent(100),
+            Move::Split(it) => it.diverted = Ratio::percent(100),
+            _ => {}
+        }
+    }
+
+    let runs =
+        lab(rules).run(rules, Goal::Money, &[Some(&plan)], 0..200).expect("it ends").concat();
+    mean(&runs.iter().map(|run| run.of_funds(run.taken)).collect::<Vec<_>>()).mean
 }
 
 #[test]
@@ -54,9 +59,11 @@ fn mitigations_are_found_in_few_runs_and_survive_a_longer_attack() {
             Scenario::parse("changed", &best.change.scenario_text(&scenario).unwrap()).unwrap();
         let checked =
             find_attacks(lab, &rules, &SearchOptions { runs: CHECK_RUNS, ..terms }).unwrap();
-        for n_members in [1, 2, MAX_MEMBERS] {
-            let reported = loss(best.lines.iter().flat_map(|line| &line.attack), n_members);
-            let checked = loss(checked.holes.iter().filter(needs_no_approval), n_members);
+        assert!(checked.holes.iter().any(|it| it.row == Row::More), "no ring is compared");
+        for attack in &checked.holes {
+            let n_members = attack.n_members;
+            let reported = loss(&best.lines, n_members);
+            let checked = loss_without_cover(&rules, attack);
             println!(
                 "seed {seed}, {n_members}: {reported:.3}, checked {checked:.3}: {}",
                 best.change.words
