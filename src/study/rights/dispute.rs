@@ -11,10 +11,12 @@ use folkmoot_base::stats::mean;
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
-/// So many replicates give a share to a few points. Large organisations are slow, and vary less.
+/// So many replicates give a share to a few points. Large organisations and long runs are slow, and vary less.
 const N_REPLICATES: u64 = 20;
 const N_REPLICATES_IF_LARGE: u64 = 5;
 const MAX_MEMBERS_IF_SMALL: u32 = 1_000;
+const N_REPLICATES_IF_LONG: u64 = 3;
+const MAX_DAYS_IF_SHORT: f64 = 3_660.0;
 
 /// Full turnout is reported if it adds this share of the spending.
 const MIN_GAIN_OF_TURNOUT: f64 = 0.05;
@@ -49,8 +51,13 @@ impl DisputeRunner<'_> {
         }
 
         let n_members: u32 = scenario.groups.iter().map(|group| group.count).sum();
-        let enough =
-            if n_members > MAX_MEMBERS_IF_SMALL { N_REPLICATES_IF_LARGE } else { N_REPLICATES };
+        let enough = if scenario.clock.days(scenario.horizon) > MAX_DAYS_IF_SHORT {
+            N_REPLICATES_IF_LONG
+        } else if n_members > MAX_MEMBERS_IF_SMALL {
+            N_REPLICATES_IF_LARGE
+        } else {
+            N_REPLICATES
+        };
         let n_replicates = enough.min(self.max_replicates);
         let mut dispute = Dispute {
             scenario,
