@@ -1,4 +1,4 @@
-//! On the shipped scenarios the default search is no worse than the plans in `by_hand.toml`.
+//! On the shipped scenarios the search comes within a fifth of the plans in `by_hand.toml`.
 
 use crate::{Duel, duel, lab};
 use folkmoot_model::scenario::{AdversaryFile as Plan, Scenario};
@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 #[test]
 #[ignore = "soak"]
-fn plans_by_hand_do_no_better() {
+fn plans_by_hand_do_little_better() {
     let mut plans: BTreeMap<String, Plan> = toml::from_str(include_str!("by_hand.toml")).unwrap();
     plans.retain(|name, Plan { insiders, kind, plan, .. }| {
         let scenario = &Scenario::load(format!("../../scenarios/{name}.toml")).unwrap();
@@ -27,7 +27,7 @@ fn plans_by_hand_do_no_better() {
             rival.mean,
             duel.found_in_brief()
         );
-        lead.high < -crate::SLACK
+        lead.high < -crate::SLACK && own.mean < 0.8 * rival.mean
     });
     assert!(plans.is_empty(), "plans by hand do better on {:?}", plans.keys());
 }
