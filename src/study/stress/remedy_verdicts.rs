@@ -95,7 +95,7 @@ impl<'s> Judge<'s> {
         runs: u64,
     ) -> Result<Option<Remedy>, Halt> {
         let Some(rules) = &amended(self.scenario, change) else { return Ok(None) };
-        let then = find_attacks(lab, rules, &SearchOptions { runs, ..self.terms.clone() })?;
+        let mut then = find_attacks(lab, rules, &SearchOptions { runs, ..self.terms.clone() })?;
         let mut attacks: Vec<Attack> =
             then.lines.iter().flat_map(|it| &it.attack).chain(&then.holes).cloned().collect();
 
@@ -115,7 +115,16 @@ impl<'s> Judge<'s> {
                     .judge(&attack.adversary)?
                     .filter(|it| it.row != Row::Stranger || it.is_hole(self.terms.goal));
                 taken = Some(again.as_ref().map_or(0.0, |it| it.taken));
-                attacks.extend(again);
+                attacks.extend(again.clone());
+
+                let weaker = then.lines.iter_mut().find(|it| {
+                    it.basis == TheftBasis::Deception
+                        && it.basis == old.basis
+                        && Some(it.taken()) < taken
+                });
+                if let Some((line, attack)) = weaker.zip(again) {
+                    *line = TheftLine::of_attack(old.basis, attack);
+                }
             }
             taken_by_line.push(taken);
         }

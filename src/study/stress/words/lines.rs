@@ -131,7 +131,9 @@ impl Wording<'_> {
     fn shown_line(&self, line: &TheftLine) -> ShownAttack {
         let bound = if line.rings.iter().all(|it| it.payers.is_proven) { "" } else { "at most " };
         let people = match line.basis {
-            TheftBasis::Deception => format!("{}, by deceiving the approvers", line.people),
+            TheftBasis::Deception => {
+                format!("{}, by deceiving the approvers (assumed)", line.people)
+            }
             TheftBasis::ThinMeeting => format!("{}, at a thin meeting", line.people),
             TheftBasis::Opening => format!("{}, with other seats, votes or rules", line.people),
             TheftBasis::Own => format!("{}, by the scenario's own plan", line.people),
