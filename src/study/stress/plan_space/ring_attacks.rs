@@ -128,7 +128,7 @@ impl Space {
         self.with_habits_of_row(plan)
     }
 
-    /// Returns the plans of a cast that is too small unless honest members miss a meeting.
+    /// Returns a plan that asks weekly, and then those that wait for a meeting that so many honest members miss.
     pub(crate) fn ambushes(&self, cast: &Cast, n_missing: u32) -> Vec<Plan> {
         let horizon = cast.surface.target.horizon.in_days();
         let mut plans = vec![self.plan_with(cast, &[part_of_the_pool((80, 100))])];
@@ -158,6 +158,22 @@ impl Space {
         for aid in aids {
             let boldest = thefts.iter().take(2);
             plans.extend(boldest.map(|theft| self.plan_with(cast, &[aid.clone(), theft.clone()])));
+        }
+
+        // Each request is a chance for a recruit to confess, so some plans make few.
+        if !cast.recruits.is_empty() && reach.band.at_most.is_none() && !reach.totals.refers {
+            let mut patient = self.ambushes(cast, 0);
+            patient.truncate(if cast.surface.target.chambers.iter().any(|it| it.meets) {
+                patient.len()
+            } else {
+                1
+            });
+            for step in patient.iter_mut().flat_map(|plan| &mut plan.plan) {
+                if let Move::Pace(pace) = step {
+                    pace.open = 1;
+                }
+            }
+            plans.extend(patient);
         }
 
         // Without a stage to stay below, each request of a day is a move of its own.

@@ -218,8 +218,15 @@ impl Wording<'_> {
             return "nobody can pay alone".to_owned();
         }
 
+        // A fall in a minor line must not stand for the whole.
+        let worst = largest(found.lines.iter().filter(|it| !it.rings.is_empty()))
+            .map_or(0.0, TheftLine::taken);
         let falls = |(line, left): &(&TheftLine, &Option<f64>)| {
-            line.basis != TheftBasis::Search && line.taken() > MIN_RISE * left.unwrap_or(0.0)
+            line.basis != TheftBasis::Search
+                && (line.basis == TheftBasis::Stranger
+                    || left.is_none()
+                    || 4.0 * line.taken() > worst)
+                && line.taken() > MIN_RISE * left.unwrap_or(0.0)
         };
         let fallen = found.lines.iter().zip(&remedy.taken_by_line).filter(falls);
         let chosen = fallen.max_by_key(|(line, _)| {
@@ -235,7 +242,8 @@ impl Wording<'_> {
             ),
             Some((line, None)) => format!("{} can no longer pay without others", line.people),
             None => {
-                "the rules are tighter, but the plans that were tried take about as much".to_owned()
+                "the rules are tighter, but the largest theft that was tried stays about the same"
+                    .to_owned()
             }
         }
     }
