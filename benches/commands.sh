@@ -27,7 +27,6 @@ row run million.toml --replicates 1
 row compare funder_approval.toml partnership.toml
 row compare funder_approval.toml partnership.toml --no-verdicts
 row brief partnership.toml funder_control.toml
-row stress partnership.toml --no-mitigations --out attacks
 row stress partnership.toml
 row sensitivity partnership.toml
 row sensitivity partnership.toml --rules --front

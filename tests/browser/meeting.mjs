@@ -380,7 +380,7 @@ task('jobs: suggestions become amendments, and the present rules get a brief', r
 task('jobs: a stress test runs to its end, with an attack to watch and a change to try', PARTNERSHIP.replace('"2 years"', '"90 days"'), async (bench, page) => {
   await bench.click('Stress test')
   await finishJob(page)
-  assert.doesNotMatch(await text(page, 'dialog'), /Provisional, from|folkmoot trace/)
+  assert.doesNotMatch(await text(page, 'dialog'), /First result|folkmoot trace/)
   await inspect(bench, page, 'stress')
   await page.getByRole('button', { name: 'Watch it' }).first().click()
   await page.locator('h1', { hasText: 'If insiders attack as in the stress test' }).waitFor()

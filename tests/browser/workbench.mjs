@@ -249,16 +249,15 @@ task('jobs: a stress test survives a reload and is cancelled; the brief is that 
   assert.match((await page.locator('dialog').innerText()), /Download PDF/)
 })
 
-task('jobs: a stress test shows each answer when it is known, and keeps them when cancelled', PARTNERSHIP, async (bench, page) => {
+task('jobs: a stress test shows its attacks before the remedy, and keeps them when cancelled', PARTNERSHIP.replace('"2 years"', '"9 years"'), async (bench, page) => {
   await bench.click('Stress test')
   await bench.click('Show')
-  const shows = (name) => page.getByRole('button', { name }).first().waitFor(JOB_WAIT)
-  await shows('Watch it')
-  await shows('Try it')
+  await page.getByRole('button', { name: 'Watch it' }).first().waitFor(JOB_WAIT)
   await bench.click('Cancel the job')
   await page.waitForSelector('.job[data-state=cancelled]')
-  assert.match(await page.locator('dialog').innerText(), /Attacks[^]*can take €\d+[^]*Changes that help, so far/)
-  assert.match(bench.shell('cat output/workbench/*/stress/attacks.csv'), /attack-1\.toml[^]*remedy-attack-1\.toml/)
+  assert.match(await page.locator('dialog').innerText(), /Attacks[^]*can take €\d+/)
+  assert.match(bench.shell('cat output/workbench/*/stress/lines.csv'), /line-1\.toml/)
+  assert.match(bench.shell('cat output/workbench/*/stress/stress.html'), /<h1>Unfinished: /)
 })
 
 task('jobs: a bloc that gains by refusing is a card, and no threat', readFileSync('scenarios/parts/scarce_money.toml', 'utf8'), async (bench, page) => {
