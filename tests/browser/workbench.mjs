@@ -249,7 +249,7 @@ task('jobs: a stress test survives a reload and is cancelled; the brief is that 
   assert.match((await page.locator('dialog').innerText()), /Download PDF/)
 })
 
-task('jobs: a stress test shows its attacks before the remedy, and keeps them when cancelled', PARTNERSHIP.replace('"2 years"', '"9 years"'), async (bench, page) => {
+task('jobs: a stress test shows its attacks first, and keeps them when cancelled', PARTNERSHIP.replace('"2 years"', '"9 years"'), async (bench, page) => {
   await bench.click('Stress test')
   await bench.click('Show')
   await page.getByRole('button', { name: 'Watch it' }).first().waitFor(JOB_WAIT)
