@@ -8,7 +8,8 @@ use folkmoot_base::format::{self, distinct};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::{count, counted};
-use folkmoot_base::units::{GroupId, PartyId};
+use folkmoot_base::units::{GroupId, PartyId, share_of};
+use folkmoot_model::control::by_body::money_by_group;
 use folkmoot_model::control::{Coalitions, Control, Procedure, procedures};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::{AuthorityTable, Row};
@@ -276,6 +277,22 @@ fn example_group(scenario: &Scenario, control: &Control, coalition: &[PartyId]) 
     Some(GroupId::at(only))
 }
 
+/// Names so many members of a group. A whole group is named with its share of the money, if it pays.
+fn describe_example(scenario: &Scenario, group: GroupId, n_members: u32) -> String {
+    let name = scenario.people(group.idx());
+    if scenario.groups[group.idx()].count != n_members {
+        return format!("{} of the {name}", count(n_members));
+    }
+
+    let money = money_by_group(scenario);
+    match share_of(money[group.idx()], money.iter().sum()) {
+        Some(share) if share > 0.0 => {
+            format!("the {name}, with {} of the money,", format::whole_percent(share))
+        }
+        _ => format!("the {name}"),
+    }
+}
+
 /// Returns the voting power that the members of each body have in a game. A body that includes a
 /// smaller one on the way has no figure: a general meeting would be credited with the power of its board.
 fn shares_of_bodies(
@@ -390,11 +407,8 @@ fn size_line(
             );
         }
         if let Some(group) = own.example {
-            let is_whole = scenario.groups[group.idx()].count == own.n_members;
-            let some =
-                if is_whole { String::new() } else { format!("{} of ", count(own.n_members)) };
-            level.sentence +=
-                &format!(", but not just any: {some}the {} could", scenario.people(group.idx()));
+            let example = describe_example(scenario, group, own.n_members);
+            level.sentence += &format!(", but not just any: {example} could");
         }
         by_rule_set.push(level);
     }

@@ -7,6 +7,7 @@ use crate::quantity::{Quantity, duration_words};
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::stats::mean;
+use folkmoot_base::text::counted;
 use folkmoot_model::scenario::Scenario;
 
 const MAX_SIDES_IN_SENTENCE: usize = 2;
@@ -54,15 +55,19 @@ pub(crate) fn exit_caveats(present: &Scenario, other: &Scenario) -> Vec<&'static
         caveats.push(DUES_CAVEAT);
     }
 
-    if old.notice.length != new.notice.length {
-        if has_dues {
-            caveats.push(DAY_CAVEAT);
-        }
-        if old.notice.retractable && new.notice.retractable {
-            caveats.push(RETRACTION_CAVEAT);
-        }
+    if old.notice.length != new.notice.length && has_dues {
+        caveats.push(DAY_CAVEAT);
+    }
+    if differ_in_time_to_retract([present, other]) {
+        caveats.push(RETRACTION_CAVEAT);
     }
     caveats
+}
+
+/// Returns whether both rule sets let a member withdraw a notice to leave, but not for equally long.
+pub(crate) fn differ_in_time_to_retract(sets: [&Scenario; 2]) -> bool {
+    let [one, other] = sets.map(|set| &set.organisation.exit.notice);
+    one.length != other.length && one.retractable && other.retractable
 }
 
 impl SidePower {
@@ -124,6 +129,15 @@ impl SidePower {
             if old != new || shift >= LARGE_SHIFT {
                 level.rank = if now == then { Rank::Equal } else { Rank::Leaving };
             }
+            // Notice on the first day can cost the same, although it binds for longer.
+            if now == then && old.notice.length != new.notice.length {
+                level.rank = Rank::Leaving;
+                level.sentence = format!(
+                    "After giving notice, the {name} would stay bound for {} (now {})",
+                    describe_notice(sets[set]),
+                    describe_notice(sets[0])
+                );
+            }
             level.caveats.extend(exit_caveats(sets[0], sets[set]));
             by_rule_set.push(level);
         }
@@ -154,6 +168,12 @@ impl SidePower {
         }
         Some(text)
     }
+}
+
+/// Returns the notice to leave in whole days, as bylaws state it.
+fn describe_notice(scenario: &Scenario) -> String {
+    let days = scenario.clock.days(scenario.organisation.exit.notice.length);
+    counted(days.round() as u32, "day")
 }
 
 fn has_refund(scenario: &Scenario) -> bool {

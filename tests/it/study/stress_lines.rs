@@ -338,3 +338,25 @@ fn no_ring_of_the_library_exceeds_its_limits_or_contradicts_power() {
     }
     assert!(n_compared > 15, "{n_compared}");
 }
+
+/// Returns the page of a brief on one amendment of the hall.
+fn brief(amendment: &str) -> String {
+    let place = Place::new();
+    place.write("hall.toml", HALL);
+    place.exits(&format!("brief hall.toml --with New:{amendment} --replicates 10 --out b"), 0);
+    place.read("b/brief.html")
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_brief_gives_the_size_of_a_changed_ring() {
+    let page = brief("decisions.projects.route.board.council.approvals=4");
+    assert!(page.contains("needs four instead of three"));
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_brief_gives_the_number_of_requests_behind_a_long_theft() {
+    let page = brief("decisions.bills.limit={amount=1_000,every='1d'}");
+    assert!(page.contains(", by some 99 requests."));
+}

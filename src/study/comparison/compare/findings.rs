@@ -5,7 +5,11 @@ use crate::comparison::Criterion;
 use crate::comparison::finding::{AUDIT_FEES, Finding, Findings, Role, loss_metric};
 use crate::comparison::metrics::DELIVERY_DELAY;
 use crate::comparison::significance::SignificanceTest;
+use crate::rights::differ_in_time_to_retract;
 use folkmoot_model::scenario::Scenario;
+
+/// The metrics of how many leave.
+const DEPARTURES: [&str; 2] = ["exits", "funders_left_share"];
 
 impl Comparison {
     /// Returns the findings on a pair of its rule sets, whose scenarios these are.
@@ -45,6 +49,10 @@ impl Comparison {
                 finding.quantity.role = Role::Headline;
             } else if finding.quantity.is_theft() && id != loss_metric(&scenarios) {
                 finding.quantity.role = Role::Other;
+            } else if DEPARTURES.contains(&id.as_str()) && differ_in_time_to_retract(scenarios) {
+                // A longer notice keeps members only because they are assumed to change their minds.
+                finding.quantity.role = Role::Detail;
+                finding.is_assumed = true;
             } else if id == DELIVERY_DELAY {
                 finding.quantity.role = Role::Detail;
             } else if id == AUDIT_FEES

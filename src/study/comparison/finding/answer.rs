@@ -43,6 +43,11 @@ impl Finding {
             && self.is_gain() == Some(is_gain)
     }
 
+    /// Returns whether it shows in fewer than half of the sets of assumptions.
+    fn is_in_minority(&self) -> bool {
+        !self.may_hold() && self.robustness.as_ref().is_some_and(|found| found.kept < 0.5)
+    }
+
     /// Returns whether the second rule set works so much worse that nothing makes up for it.
     fn is_collapse(&self) -> bool {
         let is_grave = match self.quantity.id.as_str() {
@@ -99,8 +104,8 @@ impl Findings {
 
     /// Returns the finding that is the answer if none is quotable.
     pub fn largest_detail(&self) -> Option<&Finding> {
-        self.iter()
-            .find(|it| it.quantity.role == Role::Detail && it.counts() && it.no_credit.is_none())
+        let mut details = self.iter().filter(|it| it.quantity.role == Role::Detail);
+        details.find(|it| it.counts() && it.no_credit.is_none() && !it.is_assumed)
     }
 
     /// Returns the assumption that would settle most of them, if somebody can find it out.
@@ -187,6 +192,15 @@ impl Findings {
         let rank = |is_gain| {
             largest(is_gain).and_then(|own| self.iter().position(|it| std::ptr::eq(it, own)))
         };
+
+        // A gain that most sets of assumptions lack must not seem to make up for a likelier price.
+        if let [Some(gain), Some(price)] = [true, false].map(largest)
+            && gain.is_in_minority()
+            && !price.is_in_minority()
+        {
+            return format!("{}.", capital(&price.clause_with_attack()));
+        }
+
         match [true, false].map(|is_gain| largest(is_gain).map(Finding::clause_with_attack)) {
             [Some(gain), Some(price)] if rank(false) < rank(true) => {
                 format!("{}, but {gain}.", capital(&price))
@@ -286,21 +300,54 @@ impl Findings {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::comparison::robustness::Robustness;
     use folkmoot_base::stats::paired;
     use folkmoot_model::scenario::{PRESETS, Scenario};
 
     const WAIT: &str = REQUEST_WAIT;
     const WORK: &str = "delivered_value_per_month";
 
-    fn answer(levels: &[(&str, f64, f64)]) -> String {
+    fn finding(&(id, before, after): &(&str, f64, f64)) -> Finding {
         let scenario = Scenario::parse("test", PRESETS[0].text).expect("it is shipped");
-        let finding = |&(id, before, after): &(&str, f64, f64)| {
-            let paired = paired(&[before; 30], &[after; 30], 0.95).expect("there are pairs");
-            Finding::new(id, &[&scenario], paired, 1e6).for_readers(&scenario)
+        let paired = paired(&[before; 30], &[after; 30], 0.95).expect("there are pairs");
+        Finding::new(id, &[&scenario], paired, 1e6).for_readers(&scenario)
+    }
+
+    /// Returns a finding that may vanish, and is `kept` in that share of the sets.
+    fn unsure(levels: &(&str, f64, f64), kept: f64) -> Finding {
+        let robustness = Robustness {
+            verdict: Verdict::MayVanish,
+            kept,
+            reversed: 0.0,
+            low: 0.0,
+            high: 0.0,
+            n: 160,
+            depends_on: Vec::new(),
+            second_half: None,
+            differences: Vec::new(),
+            are_leads: Vec::new(),
+            counts_as_stated: true,
+            kept_without_noise: kept,
+            reversed_without_noise: 0.0,
         };
+        Finding { is_checked: true, robustness: Some(robustness), ..finding(levels) }
+    }
+
+    fn answer(levels: &[(&str, f64, f64)]) -> String {
         let Answer { title, counterpart, .. } =
             levels.iter().map(finding).collect::<Findings>().answer(false);
         format!("{title}. {counterpart}")
+    }
+
+    #[test]
+    fn a_gain_in_a_minority_of_sets_is_not_traded_against_a_likelier_price() {
+        for (gain, price, is_told) in [(0.49, 0.5, false), (0.5, 0.8, true), (0.3, 0.3, true)] {
+            let both = [unsure(&(WAIT, 29.0, 4.0), gain), unsure(&(WORK, 1.0, 0.9), price)];
+            let trade = both.into_iter().collect::<Findings>().describe_trade(None);
+
+            assert!(trade.contains("work may fall"), "{trade}");
+            assert_eq!(trade.contains("wait"), is_told, "{trade}");
+        }
     }
 
     #[test]

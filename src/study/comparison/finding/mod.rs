@@ -52,6 +52,8 @@ pub struct Finding {
     pub robustness: Option<Robustness>,
     /// Who does what in these runs, to follow "if"; `None` if everybody is honest.
     pub attack: Option<String>,
+    /// Whether it only restates an assumption. It is then listed, but is never the answer.
+    pub is_assumed: bool,
 }
 
 impl Finding {
@@ -73,6 +75,7 @@ impl Finding {
             is_checked: false,
             robustness: None,
             attack: attack_clause(scenarios),
+            is_assumed: false,
         }
     }
 

@@ -1,6 +1,7 @@
 //! The sentence that opens a comparison, and the holders of voting power.
 
 use super::{CLUB, Edits, FUND, OBJECTIONS, ROUTE, WINDOW, measure};
+use crate::support::Place;
 use expect_test::expect;
 
 const BOARD_ALONE: (&str, &str) = (ROUTE, "[{ vote.body = 'board' }]");
@@ -77,7 +78,7 @@ fn a_veto_of_each_group_names_one_that_has_it() {
     let each = "[{ name = 'all', vote.body = 'board' }, \
         { name = 'each', council = { body = 'board', approvals = 1, committees = 2 } }]";
     expect![[r#"
-        It would take two members to stop such a request (now three), but not just any: the donors could
+        It would take two members to stop such a request (now three), but not just any: the donors, with 100 % of the money, could
     "#]].assert_eq(&opening(FUND, &present, (ROUTE, each), 0));
 }
 
@@ -110,6 +111,28 @@ fn a_further_seat_is_told_with_what_the_funders_keep() {
 fn another_notice_says_what_its_figures_rest_on() {
     let rights = measure(CLUB, &[&[], &[("exit.notice.length", "200 days")]], 2);
     expect!["The sum includes dues that are no longer paid. The sums are for notice on day 1; on another day, they can differ by one payment of dues. Some who give notice are assumed to withdraw it, and a longer notice gives them more time."].assert_eq(&rights.block(&[0, 1]).note);
+}
+
+#[test]
+fn a_longer_notice_opens_although_it_withholds_the_same() {
+    let notice = |length| ("exit.notice.length", length);
+    expect![[r#"
+        After giving notice, the members would stay bound for 45 days (now 40 days)
+    "#]].assert_eq(&opening(CLUB, &[notice("40 days")], notice("45 days"), 2));
+}
+
+#[test]
+fn those_whom_a_longer_notice_keeps_are_listed_but_not_in_the_opening() {
+    let place = Place::new();
+    place.write("club.toml", CLUB);
+    let screen = place.exits(
+        "compare club.toml --with Longer:exit.notice.length='300d' --quick --replicates 30 \
+         --set people.members.exit_threshold=0.7 --set exit.takes='nothing' --set treasury.balance=50000",
+        0,
+    );
+
+    let (opening, tables) = screen.split_once("Power balance").expect("it has the block");
+    assert!(tables.contains("who leave") && !opening.contains("who leave"), "{screen}");
 }
 
 #[test]
