@@ -94,7 +94,7 @@ impl Place {
     }
 
     /// Returns what people call it, to follow "the".
-    pub(super) fn called(&self, scenarios: &[&Scenario]) -> String {
+    pub(crate) fn called(&self, scenarios: &[&Scenario]) -> String {
         match self {
             Place::OwnTeam => "own team".to_owned(),
             Place::Nobody => "waiting period".to_owned(),

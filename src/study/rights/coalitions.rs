@@ -3,9 +3,9 @@
 
 use super::demand::HonestDemand;
 use super::lines::{MIN_SHIFT, Measure, NO_VALUE, PowerLevel, PowerLine, Rank, distance};
+use super::silence::{has_objections, name_remaining_approvers};
 use crate::requests::Selection;
 use folkmoot_base::format::{self, distinct};
-use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::{count, counted};
 use folkmoot_base::units::{GroupId, PartyId, share_of};
@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 const TIE: f64 = 0.01;
 
 /// The size of a smallest coalition.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(PartialEq)]
 struct CoalitionSize {
     n_members: u32,
     /// Whether only one body decides.
@@ -31,6 +31,8 @@ struct CoalitionSize {
     example: Option<GroupId>,
     /// Whether a step on the way passes a request unless members object.
     has_objections: bool,
+    /// Who still approves, if that step replaces an approval.
+    remaining_approvers: Option<String>,
 }
 
 /// The voting power of a body's members on one row, by rule set, in whole per cent.
@@ -165,6 +167,7 @@ impl<'a> RowGames<'a> {
                 is_proven: of(control).is_proven,
                 example: example_group(scenario, control, &of(control).smallest),
                 has_objections: has_objections(scenario, self.row),
+                remaining_approvers: name_remaining_approvers(scenario, sets, self.row),
             }));
         }
         (sizes[0].is_some() && sizes[1..].iter().any(Option::is_some)).then_some(sizes)
@@ -256,10 +259,6 @@ fn bodies_with_another_rule(sets: &[&Scenario], row: &Row) -> Vec<String> {
         }
     }
     names
-}
-
-fn has_objections(scenario: &Scenario, row: &Row) -> bool {
-    Selection::way(scenario, row).iter().any(|(_, stage)| stage.mechanism.asks() == Asks::Objection)
 }
 
 /// Returns the one group of a smallest coalition in a single body; `None` if any so many members would do.
@@ -365,12 +364,12 @@ fn size_line(
     let against = if measure == Measure::FewestToStop { "" } else { " against all others" };
     let rows = requests.rows;
     let requests = requests.name.unwrap_or("such a request".to_owned());
-    let bound = |size: CoalitionSize| if size.is_proven { "" } else { "at most " };
+    let bound = |size: &CoalitionSize| if size.is_proven { "" } else { "at most " };
     let is_one_body = sizes.iter().flatten().all(|size| size.is_one_body);
 
     let mut by_rule_set = Vec::new();
     for (scenario, size) in sets.iter().zip(sizes) {
-        let Some((now, own)) = sizes[0].zip(*size) else {
+        let Some((now, own)) = sizes[0].as_ref().zip(size.as_ref()) else {
             by_rule_set.push(PowerLevel::new(None, NO_VALUE.to_owned()));
             continue;
         };
@@ -380,7 +379,7 @@ fn size_line(
             text += &format!(" of {}", format::count(own.n_seated));
         }
 
-        // Otherwise a right to object in place of a vote reads as a stronger safeguard.
+        // It takes many to overcome objectors, but they seldom all object.
         let is_elsewhere_a_vote = sizes.iter().flatten().any(|other| !other.has_objections);
         if measure == Measure::FewestToApprove && own.has_objections && is_elsewhere_a_vote {
             text += ", or fewer if nobody objects";
@@ -410,7 +409,31 @@ fn size_line(
             let example = describe_example(scenario, group, own.n_members);
             level.sentence += &format!(", but not just any: {example} could");
         }
+        if measure == Measure::FewestToApprove {
+            tell_silence(&mut level, [now, own], &requests);
+        }
         by_rule_set.push(level);
     }
     PowerLine { measure, label: format!("fewest who can {verb} {requests}"), by_rule_set, rows }
+}
+
+/// Names the remaining approvers in place of a count, if a right to object replaces an approval. The count
+/// against all others rises then, and would read as a stronger safeguard.
+fn tell_silence(level: &mut PowerLevel, [now, own]: [&CoalitionSize; 2], requests: &str) {
+    if let Some(names) = &own.remaining_approvers {
+        level.text = format!("{names}, if nobody objects");
+    }
+
+    level.sentence = match (&now.remaining_approvers, &own.remaining_approvers) {
+        (None, Some(names)) => format!(
+            "If nobody objects, {names} could approve {requests} (now it takes {})",
+            counted(now.n_members, "member")
+        ),
+        (Some(names), None) => format!(
+            "It would take {} to approve {requests} (now {names}, if nobody objects)",
+            counted(own.n_members, "member")
+        ),
+        _ => return,
+    };
+    level.rank = Rank::Coalition;
 }

@@ -24,6 +24,7 @@ mod metrics;
 mod quorums;
 mod side_lines;
 mod sides;
+mod silence;
 mod staging;
 mod voting_power;
 

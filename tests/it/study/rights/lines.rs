@@ -118,7 +118,8 @@ fn a_longer_notice_opens_although_it_withholds_the_same() {
     let notice = |length| ("exit.notice.length", length);
     expect![[r#"
         After giving notice, the members would stay bound for 45 days (now 40 days)
-    "#]].assert_eq(&opening(CLUB, &[notice("40 days")], notice("45 days"), 2));
+    "#]]
+    .assert_eq(&opening(CLUB, &[notice("40 days")], notice("45 days"), 2));
 }
 
 #[test]
@@ -152,7 +153,15 @@ fn a_right_to_object_in_place_of_a_vote_is_not_counted_as_more_approvals() {
     let lines = measure(CLUB, &[&[(ROUTE, vote)], &[]], 0).block(&[0, 1]).lines;
 
     let line = lines.iter().find(|it| it.label.starts_with("fewest who can approve")).unwrap();
-    assert_eq!(line.texts, ["8", "10, or fewer if nobody objects"]);
+    assert_eq!(line.texts, ["8", "the office, if nobody objects"]);
+}
+
+#[test]
+fn a_right_to_object_that_replaces_no_approval_keeps_its_count() {
+    let lines = measure(CLUB, &[&[(ROUTE, "[{ executive.body = 'office' }]")], &[]], 0).lines;
+
+    let line = lines.iter().find(|it| it.label.starts_with("fewest who can approve")).unwrap();
+    assert_eq!(line.by_rule_set[1].text, "10, or fewer if nobody objects");
 }
 
 #[test]

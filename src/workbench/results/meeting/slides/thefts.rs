@@ -147,7 +147,8 @@ impl Thefts {
 
     /// Returns the row for the table of all amendments.
     pub(crate) fn row(self) -> Vec<String> {
-        ["What one member could take".to_owned()].into_iter().chain(self.by_one).collect()
+        let label = "What one member could take, at least".to_owned();
+        [label].into_iter().chain(self.by_one).collect()
     }
 
     pub(crate) fn slide(self) -> Slide {
