@@ -50,6 +50,14 @@ fn lines_of_compare(pair: &Value) -> Vec<Line> {
     findings.iter().map(line).collect()
 }
 
+/// Returns a label without the rows that it is about, which only the meeting view names.
+fn without_scope(label: &str) -> &str {
+    if label.starts_with("wait for ") || label.starts_with("wait (") {
+        return "wait";
+    }
+    label.split_once(" in \u{201c}").map_or(label, |(finding, _)| finding)
+}
+
 fn lines_of_page(html: &str) -> Vec<Line> {
     let mut lines = Vec::new();
     for table in html.split("<table class=\"plain findings\">").skip(1) {
@@ -242,7 +250,8 @@ fn the_meeting_view_has_the_levels_of_compare() {
         let mut n_shared = 0;
         for figure in meeting["figures"].as_array().expect("it has figures") {
             let label = text_of(&figure["label"]).to_lowercase();
-            let Some(line) = compared.iter().find(|line| line.label == label) else { continue };
+            let is_same = |line: &&Line| without_scope(&line.label) == without_scope(&label);
+            let Some(line) = compared.iter().find(is_same) else { continue };
             let levels = [0, 1].map(|side| single_spaced(&text_of(&figure["values"][side])));
             assert_eq!(levels, line.levels, "{}: {label}", shape.name);
             n_shared += 1;
