@@ -409,7 +409,9 @@ fn size_line(
             let example = describe_example(scenario, group, own.n_members);
             level.sentence += &format!(", but not just any: {example} could");
         }
-        if measure == Measure::FewestToApprove {
+
+        let is_replaced = sizes.iter().flatten().any(|it| it.remaining_approvers.is_some());
+        if measure == Measure::FewestToApprove && is_replaced {
             tell_silence(&mut level, [now, own], &requests);
         }
         by_rule_set.push(level);
@@ -420,17 +422,19 @@ fn size_line(
 /// Names the remaining approvers in place of a count, if a right to object replaces an approval. The count
 /// against all others rises then, and would read as a stronger safeguard.
 fn tell_silence(level: &mut PowerLevel, [now, own]: [&CoalitionSize; 2], requests: &str) {
-    if let Some(names) = &own.remaining_approvers {
-        level.text = format!("{names}, if nobody objects");
-    }
+    level.text = match &own.remaining_approvers {
+        Some(names) => format!("{names}, unless enough object"),
+        // Beside a figure that rests on silence, this one must say that it allows for none.
+        None => format!("{} if all vote", level.text),
+    };
 
     level.sentence = match (&now.remaining_approvers, &own.remaining_approvers) {
         (None, Some(names)) => format!(
-            "If nobody objects, {names} could approve {requests} (now it takes {})",
+            "Unless enough object, {names} could approve {requests} (now it takes {} if all vote)",
             counted(now.n_members, "member")
         ),
         (Some(names), None) => format!(
-            "It would take {} to approve {requests} (now {names}, if nobody objects)",
+            "It would take {} to approve {requests} if all vote (now {names}, unless enough object)",
             counted(own.n_members, "member")
         ),
         _ => return,

@@ -153,7 +153,7 @@ fn a_right_to_object_in_place_of_a_vote_is_not_counted_as_more_approvals() {
     let lines = measure(CLUB, &[&[(ROUTE, vote)], &[]], 0).block(&[0, 1]).lines;
 
     let line = lines.iter().find(|it| it.label.starts_with("fewest who can approve")).unwrap();
-    assert_eq!(line.texts, ["8", "the office, if nobody objects"]);
+    assert_eq!(line.texts, ["8 if all vote", "the office, unless enough object"]);
 }
 
 #[test]
