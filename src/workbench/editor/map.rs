@@ -130,13 +130,23 @@ fn describe_gift(scenario: &Scenario, group: &Group) -> String {
     }
 }
 
+/// Names the requests that take the map's route. Those of other kinds of decision do not.
+fn name_all_requests(scenario: &Scenario) -> String {
+    match main_kind(scenario) {
+        Some(kind) if scenario.kinds.len() > 1 => {
+            format!("\u{201c}{}\u{201d}", capital(&scenario.called(&kind.name)))
+        }
+        _ => "every request".to_owned(),
+    }
+}
+
 fn step(pair: &Pair, table: &AuthorityTable, stage: &Stage, at: usize) -> Step {
     let [baseline, scenario] = pair.scenarios();
     let detail = describe_step(scenario, stage, (table, 1));
     let route = main_kind(baseline).into_iter().flat_map(|kind| kind.route.iter());
     let earlier = route.into_iter().find(|other| other.name == stage.name);
     let arrow = |stage: &Stage| match (at, condition(stage, &scenario.currency)) {
-        (0, all) if all.is_empty() => "every request".to_owned(),
+        (0, all) if all.is_empty() => name_all_requests(scenario),
         (_, all) if all.is_empty() => "then".to_owned(),
         (0, some) => format!("requests {some}"),
         (_, some) => format!("then, {some}"),
@@ -166,7 +176,7 @@ fn step(pair: &Pair, table: &AuthorityTable, stage: &Stage, at: usize) -> Step {
         condition: arrow(stage),
         earlier_condition: earlier.filter(|old| arrow(old) != arrow(stage)).map(|old| {
             let costs = condition(old, &scenario.currency);
-            if costs.is_empty() { "every request".to_owned() } else { costs }
+            if costs.is_empty() { name_all_requests(baseline) } else { costs }
         }),
     }
 }
