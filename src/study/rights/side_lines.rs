@@ -14,8 +14,8 @@ const MAX_SIDES_IN_SENTENCE: usize = 2;
 
 const REFUND_CAVEAT: &str = "In this model, a larger refund tempts nobody to leave.";
 const HORIZON_CAVEAT: &str = "Leaving after the simulated years does not count.";
-const OFFICE_CAVEAT: &str =
-    "What a side can stop includes the runs in which one of its members is elected to an office.";
+const OFFICE_CAVEAT: &str = "What a side can stop is a mean over elections: \
+    it can be far less while none of its members holds an office that decides.";
 const DAY_CAVEAT: &str =
     "The sums are for notice on day 1; on another day, they can differ by one payment of dues.";
 const RETRACTION_CAVEAT: &str =

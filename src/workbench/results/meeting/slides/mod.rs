@@ -390,8 +390,10 @@ impl Look<'_> {
         table.extend(theft);
 
         let sentence = "Which do we try, and when do we look again?".to_owned();
-        let footnote =
-            format!("Money, waits and errors are for the whole organisation. {}", self.footnote());
+        let footnote = format!(
+            "Money, waits and errors are for the whole organisation. The earlier slides give the conditions. {}",
+            self.footnote()
+        );
         Slide { footnote, ..Slide::new(sentence, Chart::Table(table)) }
     }
 }

@@ -147,7 +147,7 @@ impl Thefts {
 
     /// Returns the row for the table of all amendments.
     pub(crate) fn row(self) -> Vec<String> {
-        let label = "What one member could take, at least".to_owned();
+        let label = "Largest theft found, by one member".to_owned();
         [label].into_iter().chain(self.by_one).collect()
     }
 
