@@ -105,7 +105,7 @@ fn the_browser_gets_an_encoded_url_and_keeps_its_sandbox_unless_root_runs_it() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn only_files_that_were_just_written_are_reported_or_left_beside_the_page() {
     let broken = format!("{WORKS}\nexit 1");
     let half = format!("case \"$*\" in *--screenshot*) exit 0;; esac\n{WORKS}");

@@ -192,7 +192,7 @@ fn a_hundred_seats_with_a_hundred_thousand_votes_are_counted_exactly() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn too_many_unequal_seats_are_sampled_and_it_says_so() {
     let place = Place::new();
     let weights: Vec<String> =
@@ -570,7 +570,7 @@ fn the_whole_way_says_what_electing_is_worth() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_folder_holds_a_table_and_pictures() {
     let place = Place::new();
     place.write("every_rule.toml", EVERY_RULE);

@@ -204,7 +204,7 @@ fn two_of_five_stop_a_meeting_by_staying_away_unless_it_is_reconvened() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn teams_in_a_bloc_trade_votes() {
     let sincere = edited(&five_teams(), &[]);
     let sincere_rate = pass_rate(&sincere);
@@ -226,7 +226,7 @@ fn teams_in_a_bloc_trade_votes() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn everybody_loses_if_all_back_all() {
     let sincere = edited(&five_teams(), &[]);
     let universal = with_bloc(&sincere, &format!("{{ groups = {TEAMS:?}, favours = 'all' }}"));
@@ -235,7 +235,7 @@ fn everybody_loses_if_all_back_all() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_standing_majority_takes_all_of_scarce_money() {
     let sincere = five_poor_teams(A_QUARTER);
     // The requests of one day are paid in the order of the teams, so both sides get early and late ones.

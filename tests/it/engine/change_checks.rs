@@ -93,7 +93,7 @@ const PLANTED: &[(Flaw, &str, &str, &str)] = &[
 ];
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn each_planted_flaw_is_told_once_and_its_counterpart_is_quiet() {
     let mut failed = String::new();
     for (flaw, words, case, fix) in PLANTED {

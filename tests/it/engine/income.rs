@@ -253,7 +253,7 @@ fn the_insider_is_whoever_holds_the_office_or_only_its_first_holder() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn stress_finds_the_treasurer_of_an_association_without_pledges() {
     for funding in [&[][..], &[NO_DUES, INCOME]] {
         let (code, told) = folkmoot(
@@ -371,7 +371,7 @@ fn a_petition_is_a_vote_and_a_rhyme_is_no_slip() {
 
 #[cfg(unix)]
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_brief_names_the_dues_and_no_funders_or_teams() {
     let place = Place::new().with_plots("none");
     let removal = "removal = { body = 'members', kind = 'policy' }";

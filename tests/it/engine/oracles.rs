@@ -260,7 +260,7 @@ optimistic = { body = "board", window = "7 days", weight = "tokens", objections 
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_definition_of_the_quorum_moves_an_active_vote_as_computed() {
     // Vector e2v-01: 20 voters, turnout 0.3 in a week (rate -ln(0.7) / 7), yes with probability 0.8
     // (merit 0.8416212335729143).
@@ -374,7 +374,7 @@ vote = { body = "court", period = "14 days", quorum = "none", majority = "half" 
 /// A member who always objects comes to one meeting in four; a blocked proposal comes back after a
 /// week.
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_resubmitted_proposal_takes_as_many_attempts_as_computed() {
     let text = stream(
         "2000 days",

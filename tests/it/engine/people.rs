@@ -369,7 +369,7 @@ fn never_rises(law: &str, path: &str, values: &[&str]) -> Vec<f64> {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn whoever_can_defend_an_organisation_never_makes_it_easier_to_rob() {
     let size = never_rises(
         "a larger theft",

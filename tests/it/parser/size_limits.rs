@@ -221,7 +221,7 @@ fn exports_and_records_are_limited_in_every_command() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn only_the_first_fifty_errors_are_listed() {
     let place = with_table();
     let base = small(&place);

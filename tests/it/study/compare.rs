@@ -285,7 +285,7 @@ fn verdict_and_rows(options: &[&str]) -> (String, Vec<String>) {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_answer_is_about_honest_runs_and_the_table_of_metrics_comes_on_request() {
     let board = "scenarios/board_approval.toml";
     let (honest, _) = verdict_and_rows(&[board, "--honest"]);

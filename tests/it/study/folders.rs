@@ -255,7 +255,7 @@ fn spoilt(bytes: &[u8], random: Key) -> Vec<u8> {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_spoilt_folder_is_told_or_refused_and_never_read_in_silence() {
     let place = swept();
     let mut whole = place.results("swept");
@@ -431,7 +431,7 @@ fn a_short_line_and_counts_that_cannot_be_are_told_with_their_place() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn tables_in_a_folder_of_their_own_are_replaced_and_changes_to_them_kept() {
     let place = Place::new();
     let small = place.read("small.toml");

@@ -92,7 +92,7 @@ fn what_cannot_rank_rules_is_a_wrong_request() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn what_is_no_clear_help_is_no_rival_of_the_best() {
     let path = fs::canonicalize("scenarios/partnership.toml").expect("a shipped scenario");
     let said = stdout(&Place::new().folkmoot(&[

@@ -459,7 +459,7 @@ fn a_scenario_is_told_what_it_hangs_on_that_nobody_set() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn an_input_whose_signed_interval_excludes_zero_is_significant_below_its_noise_floor() {
     let experiment =
         concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/experiments/morris_partnership.toml");

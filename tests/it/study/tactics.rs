@@ -143,7 +143,7 @@ fn a_row_can_be_replayed_and_a_resumed_search_gives_the_same_files() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_screen_opens_with_the_answer_and_refuses_what_has_no_meaning() {
     let place = place();
     let screen = place.printed(&words("stress s.toml --goal tactics --replicates 30"));

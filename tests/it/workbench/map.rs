@@ -195,7 +195,7 @@ fn a_pasted_name_loses_the_invisible_characters_around_it() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn setting_any_value_and_setting_it_back_restores_the_text() {
     const VALUES: [&str; 7] = ["5000", "0", "3", "500", "9000", "20%", "9 days"];
     let mut session = cooperative("");

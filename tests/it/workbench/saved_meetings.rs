@@ -75,7 +75,7 @@ fn a_released_page_opens_with_its_proposal_and_events() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn check_reads_a_finished_page_and_refuses_a_spoilt_one() {
     let place = Place::new();
     let line = "brief small.toml --with more:people.core.count=5 --interactive --quick --replicates 3 --out home";

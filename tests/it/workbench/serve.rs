@@ -118,7 +118,7 @@ fn no_path_leads_out_of_the_folder() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_last_frame_has_the_numbers_of_its_command_and_an_assumption_changes_both_sides() {
     let server = start();
     server.set("adversary.insiders.seats", "4");
@@ -150,7 +150,7 @@ fn the_last_frame_has_the_numbers_of_its_command_and_an_assumption_changes_both_
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn losing_the_main_funder_is_headlined_as_a_loss_and_its_side_effects_earn_no_credit() {
     let server = start();
     let write = |text: &str| {
@@ -180,7 +180,7 @@ fn losing_the_main_funder_is_headlined_as_a_loss_and_its_side_effects_earn_no_cr
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_difference_gets_its_verdict_and_a_title_only_if_it_holds() {
     let server = start();
     let write = |text: &str| {

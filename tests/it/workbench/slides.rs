@@ -24,7 +24,7 @@ pub(super) fn slide(presenter: &mut Presenter, at: usize) -> Value {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_deck_follows_the_hour_and_each_slide_has_at_most_three_figures() {
     let mut presenter = presenter();
     let outline = slide(&mut presenter, 0)["outline"].take();

@@ -159,7 +159,7 @@ fn by_coins(seen: &Seen) -> bool {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn independent_coins_turn_decisions_as_often_as_banzhaf_says() {
     for rule in [VOTE, REVIEW] {
         let text = council(COIN, rule);
@@ -214,7 +214,7 @@ fn by_one_chance(vote: &Seen, review: &Seen) -> bool {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn one_common_chance_turns_decisions_as_often_as_shapley_and_shubik_say() {
     let [vote, review] = [VOTE, REVIEW].map(|rule| watch(&council(COMMON, rule)));
     assert!(by_one_chance(&vote, &review));
@@ -298,7 +298,7 @@ fn told_twice(
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn power_says_of_every_stage_what_a_run_begins_with() {
     let mut games = 0;
     let mut counted = 0;

@@ -13,7 +13,7 @@ fn members(report: &Value) -> &[Value] {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_useless_stage_is_shortened_by_an_edit_that_can_be_applied() {
     let place = board_with(USELESS_STAGE);
     let [(report, one), (again, three)] = ["1", "3"].map(|threads| {

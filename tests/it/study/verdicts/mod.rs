@@ -37,7 +37,7 @@ fn verdicts(report: &Value) -> Vec<&str> {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_lead_that_a_sweep_reverses_depends_and_tips_where_the_sweep_says() {
     let place = board_with(ONE_UNKNOWN);
     let experiment = format!(

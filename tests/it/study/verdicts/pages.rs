@@ -24,7 +24,7 @@ fn a_lead_that_depends_decides_nothing_and_has_a_tipping_point() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_lead_that_holds_enters_the_lead_in_json_too() {
     let place = board_with("");
     let report = place.json(&["brief", "board.toml", "--with", SLOW, "--replicates", "100"]);
@@ -33,7 +33,7 @@ fn a_lead_that_holds_enters_the_lead_in_json_too() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn a_minor_lead_that_holds_does_not_win_against_the_choice_in_most_sets() {
     let place = board_with("");
     let vote = "at = \"meeting\"\nvote = { body = \"board\", majority = \"half\" }";

@@ -51,7 +51,7 @@ fn a_wait_that_makes_proposals_lapse_gets_one() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn requests_that_wait_for_a_yearly_meeting_at_the_end_are_not_lost() {
     let found = verdict_on("yearly:bodies.board.meets={months=['February']}", "horizon='3 years'");
     assert_eq!(found["verdict"], "may_vanish");

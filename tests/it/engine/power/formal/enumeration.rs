@@ -278,7 +278,7 @@ impl Organisation {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn random_routes_of_up_to_eight_members_agree_with_enumeration() {
     let mut n_games = 0;
     let mut n_indirect = 0;

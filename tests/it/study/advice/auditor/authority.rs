@@ -184,7 +184,7 @@ fn rows_and_traces(rules: &Table) -> (Vec<crate::support::Row>, Vec<Vec<Value>>,
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn the_figures_of_a_row_are_those_of_the_traces() {
     assert_silent(organisations().into_iter().map(|(name, rules, _)| {
         let (rows, traces, last_day) = rows_and_traces(&rules);

@@ -205,7 +205,7 @@ fn audit_endings(numbers: std::ops::Range<u64>) {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn every_front_end_gives_the_same_waits_and_every_plot_can_be_read() {
     assert_silent(
         SHAPES
@@ -247,7 +247,7 @@ fn each_shape_opens_as_its_snapshot_does() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn one_change_of_each_shape_leaves_the_advice_alone() {
     audit_changes(|shape, change| (shape + 2) % CHANGES.len() == change);
 }

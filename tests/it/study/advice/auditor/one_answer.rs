@@ -198,7 +198,7 @@ fn they_agree_where_only_one_rule_set_is_attacked() {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn they_agree_on_a_standstill_under_attack() {
     assert_agreement_on(
         include_str!("../../../../../scenarios/library/models/top_down_cells.toml"),

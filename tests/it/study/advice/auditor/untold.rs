@@ -112,7 +112,7 @@ fn audit(n_organisations: usize) {
 }
 
 #[test]
-#[ignore = "gate"]
+#[ignore = "slow"]
 fn each_kind_of_amendment_is_told() {
     audit(1);
 }
