@@ -10,6 +10,7 @@ use folkmoot_base::text::verb_ending_after;
 use folkmoot_study::rights::{Holder, PowerBlock, Rights, ShownPowerLine, SideRole, leaving_verb};
 
 const HEADING: &str = "Power balance";
+const FULL_TURNOUT: &str = "if they always take part";
 const LINE_WIDTH: usize = 100;
 
 /// What a line leaves for a name, beside its size and its shares.
@@ -129,21 +130,18 @@ pub(crate) fn render_pair(block: &PowerBlock) -> String {
         return String::new();
     }
 
-    let has_turnout = block.lines.iter().flat_map(|line| &line.full_turnout).any(Option::is_some);
-    let headings =
-        [HEADING, "now", "proposed", if has_turnout { "if they always take part" } else { "" }];
-    let widest = |set: usize| {
-        block
-            .lines
-            .iter()
-            .map(|it| width(&it.texts[set]))
-            .fold(width(headings[1 + set]), usize::max)
+    let widest = |set: usize, heading: &str| {
+        block.lines.iter().map(|it| width(&it.texts[set])).fold(width(heading), usize::max)
     };
-    let room = LINE_WIDTH
-        .saturating_sub(widest(0) + widest(1) + width(headings[3]) + 10)
-        .clamp(MIN_LABEL_WIDTH, MAX_LABEL_WIDTH);
+    let free = LINE_WIDTH.saturating_sub(widest(0, "now") + widest(1, "proposed") + 10);
 
-    let mut rows = vec![headings.map(str::to_owned).to_vec()];
+    // Beside wide cells, the figures at full turnout get rows of their own in place of a column.
+    let has_turnout = block.lines.iter().flat_map(|line| &line.full_turnout).any(Option::is_some);
+    let has_column = has_turnout && free >= MIN_LABEL_WIDTH + width(FULL_TURNOUT);
+    let last_heading = if has_column { FULL_TURNOUT } else { "" };
+    let room = (free - width(last_heading)).clamp(MIN_LABEL_WIDTH, MAX_LABEL_WIDTH);
+
+    let mut rows = vec![[HEADING, "now", "proposed", last_heading].map(str::to_owned).to_vec()];
     for line in &block.lines {
         let mut parts = lines_of(&line.label, room).into_iter();
         let first = format!("  {}", parts.next().unwrap_or_default());
@@ -151,9 +149,15 @@ pub(crate) fn render_pair(block: &PowerBlock) -> String {
             first,
             message_line(&line.texts[0]),
             message_line(&line.texts[1]),
-            at_full_turnout(line),
+            if has_column { at_full_turnout(line) } else { String::new() },
         ]);
         rows.extend(parts.map(|part| vec![format!("    {part}")]));
+
+        if !has_column && line.full_turnout.iter().any(Option::is_some) {
+            let mut row = vec![format!("    {FULL_TURNOUT}")];
+            row.extend(line.full_turnout.iter().map(|it| it.map_or(String::new(), whole_percent)));
+            rows.push(row);
+        }
     }
 
     let table = aligned_table(rows);

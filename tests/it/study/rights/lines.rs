@@ -1,7 +1,7 @@
 //! The sentence that opens a comparison, and the holders of voting power.
 
 use super::{CLUB, Edits, FUND, OBJECTIONS, ROUTE, WINDOW, measure};
-use crate::support::Place;
+use crate::support::{Place, printed};
 use expect_test::expect;
 
 const BOARD_ALONE: (&str, &str) = (ROUTE, "[{ vote.body = 'board' }]");
@@ -154,6 +154,15 @@ fn a_right_to_object_in_place_of_a_vote_is_not_counted_as_more_approvals() {
 
     let line = lines.iter().find(|it| it.label.starts_with("fewest who can approve")).unwrap();
     assert_eq!(line.texts, ["8 if all vote", "the office, unless enough object"]);
+}
+
+#[test]
+fn the_block_fits_the_screen_beside_the_names_of_the_remaining_approvers() {
+    let files = ["scenarios/funder_control.toml", "scenarios/partnership.toml"];
+    let screen = printed(&["compare", files[0], files[1], "--honest", "--quick", "--replicates=5"]);
+
+    assert!(screen.contains("\n    if they always take part"), "{screen}");
+    assert!(screen.lines().all(|line| line.chars().count() <= 100), "{screen}");
 }
 
 #[test]
