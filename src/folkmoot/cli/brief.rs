@@ -221,7 +221,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             "--quick skips the check of other assumptions, and the attacks: omit it to see which leads hold",
         );
     }
-    Ok(ExitCode::SUCCESS)
+    Ok(run_options::exit_code_after(report.n_failed()))
 }
 
 /// Writes the meeting view, and prints it unless it is interactive.
@@ -249,7 +249,7 @@ fn write_meeting_view(args: &Args) -> Result<ExitCode, Failure> {
     } else {
         printing::print(&browsers, &file, usize::MAX)?;
     }
-    Ok(ExitCode::SUCCESS)
+    Ok(run_options::exit_code_after(summary.n_failed))
 }
 
 /// Returns the name of the organisation, if it is known, and today's date or that of

@@ -17,12 +17,28 @@ pub fn measure_power(
     threads: usize,
     stop: &AtomicBool,
 ) -> Result<Option<PowerBalance>, Error> {
+    let measured = measure_power_with_failures(scenario, replicates, threads, stop)?;
+    Ok(measured.map(|(balance, _)| balance))
+}
+
+/// As [`measure_power`], with the number of runs that failed.
+///
+/// # Errors
+/// As [`measure_power`].
+#[doc(hidden)]
+pub fn measure_power_with_failures(
+    scenario: &Scenario,
+    replicates: u64,
+    threads: usize,
+    stop: &AtomicBool,
+) -> Result<Option<(PowerBalance, u64)>, Error> {
     let samples = Evaluator { metrics: &PowerBalance::ids(scenario), threads, stop }.run(
         vec![scenario],
         0..replicates,
         || {},
     );
-    Ok(unless_interrupted(samples)?.map(|samples| balance_of(scenario, &samples[0])))
+    let samples = unless_interrupted(samples)?;
+    Ok(samples.map(|samples| (balance_of(scenario, &samples[0]), samples[0].n_failed())))
 }
 
 /// Returns the balance of a sample that has the metrics of [`PowerBalance::ids`].

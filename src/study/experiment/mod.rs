@@ -32,6 +32,8 @@ mod worker_cache;
 
 pub use crate::comparison::power_balance::measure_power;
 #[doc(hidden)]
+pub use crate::comparison::power_balance::measure_power_with_failures;
+#[doc(hidden)]
 pub use crate::comparison::{authority, finding, priced_change, view};
 pub use crate::comparison::{compare, robustness};
 pub use counterfactual::{BESIDE, counterfactual};

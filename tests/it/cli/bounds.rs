@@ -62,6 +62,37 @@ fn more_members_than_a_run_can_hold_are_refused_where_they_are_counted() {
     assert!(!place.path("output").exists());
 }
 
+#[test]
+fn a_command_whose_runs_outgrow_their_memory_does_not_report_success() {
+    let place = Place::new();
+    place.write(
+        "queue.toml",
+        r#"schema = 1
+question = "What if the queue only grows?"
+horizon = "1 year"
+people.members = { archetype = "domain_expert", count = 3, seats = ["team"] }
+people.others = { archetype = "community_member", count = 15000 }
+bodies.team = { kind = "council", meets = { every = "1 week", slots = 1 } }
+proposals.ideas = { body = "team", kind = "grants", arrivals = "20 per day", size = 10 }
+decisions.grants.route = [{ vote.body = "team" }]
+"#,
+    );
+
+    let two_sets = "brief --quick --with More:bodies.team.meets.slots=2";
+    for (command, failed) in
+        [("power", "2 runs"), ("brief --quick", "2 runs"), (two_sets, "4 runs")]
+    {
+        let done = place.shell(&format!(
+            "FOLKMOOT_BROWSER=none folkmoot {command} queue.toml --replicates 2 --threads 1"
+        ));
+        let said = stderr(&done);
+        assert!(
+            code(&done) == 3 && said.contains(&format!("{failed} failed")),
+            "{command}: {said}"
+        );
+    }
+}
+
 /// Checks the council with these edits.
 fn check(edits: &[&str]) -> Output {
     let sets = edits.iter().flat_map(|edit| ["--set", edit]);

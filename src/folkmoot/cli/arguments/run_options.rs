@@ -125,6 +125,19 @@ pub(crate) fn install_handlers() {
     }));
 }
 
+/// Returns the exit code of a command whose output is complete, and warns of its failed runs.
+pub(crate) fn exit_code_after(n_failed: u64) -> ExitCode {
+    if n_failed == 0 {
+        return ExitCode::SUCCESS;
+    }
+
+    crate::cli::messages::say(&format!(
+        "warning: {} failed, and no figure counts a failed run; `folkmoot run` tells why",
+        folkmoot_base::format::count_of(n_failed, "run")
+    ));
+    ExitCode::from(3)
+}
+
 /// Whether a panic would be an answer.
 static IS_CATCHING_PANIC: AtomicBool = AtomicBool::new(false);
 

@@ -12,7 +12,7 @@ use super::command_line::{Line, file_name};
 use super::run_options::{self, STOP};
 use super::scenario::{self, EditOptions};
 use super::{Failure, Output, messages};
-use crate::experiment::{BESIDE, measure_power};
+use crate::experiment::{BESIDE, measure_power_with_failures};
 use crate::report::power::PowerReport;
 use crate::scenario::{Repeats, Scenario};
 use crate::stress::Halt;
@@ -179,14 +179,18 @@ fn run_on_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Fail
         Err(Halt::Fault(error)) => return Err(error.into()),
     };
 
-    let measure = || measure_power(&scenario, replicates, threads, &STOP);
-    let power_balance = (replicates > 0).then(measure).transpose()?.flatten();
+    let measure = || measure_power_with_failures(&scenario, replicates, threads, &STOP);
+    let (power_balance, n_failed) = (replicates > 0).then(measure).transpose()?.flatten().unzip();
     let report = PowerReport { power_balance, replicates, rights, ..PowerReport::new(&scenario) };
     let output =
         Output::new(args.json, || scenario_text::render_report(&scenario, &report), || &report);
-    let Some(folder) = &args.out else { return output.print() };
-    export::attach_files(output, &report, folder, args.force, &reproducing_command(args))?
-        .deliver(folder, folder)
+    if let Some(folder) = &args.out {
+        export::attach_files(output, &report, folder, args.force, &reproducing_command(args))?
+            .deliver(folder, folder)?;
+    } else {
+        output.print()?;
+    }
+    Ok(run_options::exit_code_after(n_failed.unwrap_or(0)))
 }
 
 /// Returns the scenario's number of runs, or as many as take some seconds.

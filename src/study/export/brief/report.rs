@@ -152,6 +152,12 @@ impl BriefReport {
         }))
     }
 
+    /// Returns how many runs failed under the stated assumptions.
+    #[doc(hidden)]
+    pub fn n_failed(&self) -> u64 {
+        self.results.comparisons.stated.failed.iter().sum()
+    }
+
     /// Returns the content of `trials.csv`: one row per run and rule set.
     pub fn trials_csv(&self) -> Vec<u8> {
         tables::trials_csv(&self.results.trials, &self.page.sets)

@@ -51,6 +51,9 @@ pub(crate) struct Look<'t> {
 #[derive(Serialize)]
 pub struct Summary {
     pub n: usize,
+    /// The runs that failed, under the baseline and the draft together.
+    #[serde(skip)]
+    pub n_failed: u64,
     /// Whether every difference has been run under other assumptions.
     pub is_checked: bool,
     /// The title, the sentence that qualifies it, and the rest.
@@ -76,12 +79,17 @@ impl Look<'_> {
         1 + usize::from(self.proposal.differs)
     }
 
+    fn n_failed(&self) -> u64 {
+        (0..self.n_sides()).map(|side| self.proposal.trials.n_failed(side)).sum()
+    }
+
     pub(crate) fn summary(&self) -> Summary {
         let Look { proposal, event, .. } = self;
         let is_checked = |it: &Comparison| !it.differs || it.trials.coverage().is_some();
         let say = say::rows(self, self.n_sides());
         Summary {
             n: proposal.trials.n(),
+            n_failed: self.n_failed(),
             is_checked: is_checked(proposal) && event.iter().all(is_checked),
             headline: headline::with_lapses(self, headline::headline(self, &say)),
             figures: self.figures(),
@@ -165,7 +173,7 @@ impl Look<'_> {
         let Comparison { trials, scenarios: [_, draft], .. } = &self.proposal;
         let n = format::count(trials.n());
         let length = duration_words(draft.clock.days(draft.horizon));
-        let n_failed = trials.n_failed(0) + trials.n_failed(1);
+        let n_failed = self.n_failed();
         let parts = [
             Some(format!("Means of {n} simulated runs of {length}, not a forecast.")),
             (n_failed > 0).then(|| format!("{n_failed} runs failed and are left out.")),
