@@ -344,7 +344,7 @@ fn power_line(
             level.text
         );
         if *has_overlap {
-            level.caveats.push("A member with two seats counts here with both.");
+            level.caveats.push("A member with two seats counts here with both.".to_owned());
         }
         by_rule_set.push(level);
     }

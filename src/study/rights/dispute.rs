@@ -118,7 +118,7 @@ impl Dispute<'_> {
 
         // A calm run stops nothing, and has no share at all if it spends nothing.
         let mut shares = self.compare(&self.calm_runs, &Accounts::share_stopped_in);
-        for way in ways.chunks(1) {
+        for way in &ways {
             shares = self.stop_more(&shares, way)?;
         }
         figures.stop_share = mean_of(&shares);
@@ -127,7 +127,7 @@ impl Dispute<'_> {
         if let Some(voting_against) = ways.first()
             && notable <= 1.0
         {
-            let mut edits = vec![voting_against.clone()];
+            let mut edits = voting_against.clone();
             edits.extend(groups.iter().map(|group| group_edit(group, "turnout", "100%")));
             let share = mean_of(&self.stop_more(&shares, &edits)?);
             figures.stop_share_full_turnout = share.filter(|share| *share >= notable);

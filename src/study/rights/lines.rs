@@ -72,7 +72,7 @@ pub struct PowerLevel {
     pub(super) sentence: String,
     /// What a reader must know of the figure, in sentences.
     #[serde(skip)]
-    pub(super) caveats: Vec<&'static str>,
+    pub(super) caveats: Vec<String>,
 }
 
 /// The block as a front end lays it out.
@@ -184,7 +184,7 @@ impl Rights {
             .first()
             .is_some_and(|it| matches!(it.rank(sets), Rank::LargeStop | Rank::SmallStop));
         if !is_told && lines.iter().any(|line| line.measure == Measure::StopShare) {
-            notes.insert(0, "A side stops spending by refusing every request.");
+            notes.insert(0, "A side stops spending by refusing every request.".to_owned());
         }
         PowerBlock {
             note: notes.join(" "),

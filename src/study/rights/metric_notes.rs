@@ -20,7 +20,7 @@ pub fn describe_full_turnout(
             sides.push(Side::new(&[scenario], role));
         }
     }
-    sides.retain(|side| side.has_deciding_seat(scenario));
+    sides.retain(|side| side.has_deciding_seat(scenario, &[]));
 
     // The sweep is complete without these runs.
     let figures = runner.measure(scenario, &sides).unwrap_or_default();
@@ -65,5 +65,5 @@ pub(crate) fn describe_sides(scenario: &Scenario, ids: &[&String]) -> Vec<String
 pub(crate) fn do_only_funders_decide(scenario: &Scenario) -> bool {
     let [funders, staff] =
         [SideRole::Funders, SideRole::Staff].map(|role| Side::new(&[scenario], role));
-    funders.has_deciding_seat(scenario) && staff.groups.is_empty()
+    funders.has_deciding_seat(scenario, &[]) && staff.groups.is_empty()
 }

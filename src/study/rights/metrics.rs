@@ -28,8 +28,8 @@ struct DisputeMetric {
 
 /// A scenario that is read when it is first run, so that counting the runs costs little.
 struct StagedScenario {
-    edit: Option<Edit>,
-    /// `None` within if the edit makes it invalid.
+    edits: Vec<Edit>,
+    /// `None` within if the edits make it invalid.
     scenario: OnceLock<Option<Scenario>>,
 }
 
@@ -61,8 +61,8 @@ pub(super) fn parse(id: &str) -> Option<(Action, SideRole)> {
 }
 
 impl StagedScenario {
-    fn new(edit: Option<Edit>) -> StagedScenario {
-        StagedScenario { edit, scenario: OnceLock::new() }
+    fn new(edits: Vec<Edit>) -> StagedScenario {
+        StagedScenario { edits, scenario: OnceLock::new() }
     }
 }
 
@@ -77,11 +77,11 @@ impl DisputeMetric {
             return None;
         }
 
-        let edits = match action {
+        let ways = match action {
             Action::Refuse => ways_to_refuse(scenario, &side)?,
-            Action::Leave => vec![way_to_leave(scenario, &side)],
+            Action::Leave => vec![vec![way_to_leave(scenario, &side)]],
         };
-        let ways = edits.into_iter().map(|edit| StagedScenario::new(Some(edit))).collect();
+        let ways = ways.into_iter().map(StagedScenario::new).collect();
         Some(DisputeMetric { column, action, side, ways })
     }
 }
@@ -97,7 +97,7 @@ impl<'s> DisputeMetrics<'s> {
         let metrics = columns.filter_map(|(at, id)| DisputeMetric::new(scenario, at, id)).collect();
         DisputeMetrics {
             scenario,
-            calm: StagedScenario::new(None),
+            calm: StagedScenario::new(Vec::new()),
             metrics,
             stop,
             time_limit: None,
@@ -171,7 +171,7 @@ impl<'s> DisputeMetrics<'s> {
     }
 
     fn accounts(&self, staged: &StagedScenario, replicate: u64) -> Result<Option<Accounts>, Abort> {
-        let scenario = staged.scenario.get_or_init(|| stage(self.scenario, staged.edit.as_slice()));
+        let scenario = staged.scenario.get_or_init(|| stage(self.scenario, &staged.edits));
         let Some(scenario) = scenario else { return Ok(None) };
 
         let mut worker = Worker::for_metrics(scenario, &[], self.stop).with_limit(self.time_limit);

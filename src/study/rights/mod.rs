@@ -21,6 +21,7 @@ mod holders;
 mod lines;
 mod metric_notes;
 mod metrics;
+mod offices;
 mod quorums;
 mod side_lines;
 mod sides;

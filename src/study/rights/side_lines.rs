@@ -14,8 +14,6 @@ const MAX_SIDES_IN_SENTENCE: usize = 2;
 
 const REFUND_CAVEAT: &str = "In this model, a larger refund tempts nobody to leave.";
 const HORIZON_CAVEAT: &str = "Leaving after the simulated years does not count.";
-const OFFICE_CAVEAT: &str = "What a side can stop is a mean over elections: \
-    it can be far less while none of its members holds an office that decides.";
 const DAY_CAVEAT: &str =
     "The sums are for notice on day 1; on another day, they can differ by one payment of dues.";
 const RETRACTION_CAVEAT: &str =
@@ -138,7 +136,7 @@ impl SidePower {
                     describe_notice(sets[0])
                 );
             }
-            level.caveats.extend(exit_caveats(sets[0], sets[set]));
+            level.caveats.extend(exit_caveats(sets[0], sets[set]).into_iter().map(str::to_owned));
             by_rule_set.push(level);
         }
 
@@ -196,9 +194,7 @@ pub(super) fn lines(sets: &[&Scenario], sides: &[SidePower]) -> Vec<PowerLine> {
     for power in sides.iter().filter(is_measured) {
         let mut line = power.stop_line();
         for (level, scenario) in line.by_rule_set.iter_mut().zip(sets) {
-            if power.side.may_win_an_office(scenario) {
-                level.caveats.push(OFFICE_CAVEAT);
-            }
+            level.caveats.extend(power.side.describe_offices(scenario));
         }
         lines.push(line);
     }

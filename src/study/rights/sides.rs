@@ -119,19 +119,15 @@ impl Side {
         names_where(scenario, &|_, group| self.groups.contains(&group.name))
     }
 
-    pub(super) fn has_deciding_seat(&self, scenario: &Scenario) -> bool {
-        seated_groups(scenario, false).iter().any(|group| self.groups.contains(group))
-    }
+    /// Returns whether it has a deciding seat other than these.
+    pub(super) fn has_deciding_seat(&self, scenario: &Scenario, without: &[BodyId]) -> bool {
+        let mut seated = seated_groups(scenario, false);
+        seated.retain(|group| self.groups.contains(group));
 
-    /// Returns whether its members and others stand for a deciding office of one seat.
-    pub(super) fn may_win_an_office(&self, scenario: &Scenario) -> bool {
-        let is_own = |id: &GroupId| self.groups.contains(&scenario.groups[id.idx()].name);
-        deciding_bodies(scenario).iter().map(|it| &scenario.bodies[it.id.idx()]).any(|body| {
-            body.elected.is_some()
-                && body.seats(&scenario.groups) == 1
-                && body.groups.iter().any(is_own)
-                && !body.groups.iter().all(is_own)
-        })
+        let bodies = deciding_body_ids(scenario).filter(|id| !without.contains(id));
+        bodies
+            .flat_map(|id| &scenario.bodies[id.idx()].groups_in_any_version)
+            .any(|group| seated.contains(&scenario.groups[group.idx()].name))
     }
 
     /// Returns its share of all pledges and dues.
@@ -239,6 +235,10 @@ fn seated_groups(scenario: &Scenario, only_objectors: bool) -> Vec<String> {
         let is_cell = scenario.cells.iter().any(|cell| cell.group == group);
         !is_cell && !own.is_empty() && (!only_objectors || own.into_iter().all(may_object))
     })
+}
+
+pub(super) fn deciding_body_ids(scenario: &Scenario) -> impl Iterator<Item = BodyId> {
+    deciding_bodies(scenario).into_iter().map(|body| body.id)
 }
 
 fn deciding_bodies(scenario: &Scenario) -> Vec<DecidingBody> {

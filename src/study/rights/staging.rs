@@ -1,7 +1,9 @@
 //! Edits a scenario so that all is calm, apart from one side that refuses every request or leaves.
 
 use super::Side;
+use super::offices::ContestedOffices;
 use crate::command_line::{Edit, honest_edits};
+use folkmoot_base::units::{BodyId, GroupId};
 use folkmoot_model::scenario::Scenario;
 
 /// A level of satisfaction that no member falls to.
@@ -17,18 +19,43 @@ pub(super) fn stage(scenario: &Scenario, edits: &[Edit]) -> Option<Scenario> {
     Some(staged)
 }
 
-/// Returns an edit for each way in which a side can refuse: by voting against, and by staying away. Without a seat it
+/// Returns the edits for each way in which a side can refuse: by voting against, and by staying away. Without a seat it
 /// has none. Returns `None` where members may protest: a bloc does not, so its figure would leave out that right.
-pub(super) fn ways_to_refuse(scenario: &Scenario, side: &Side) -> Option<Vec<Edit>> {
+pub(super) fn ways_to_refuse(scenario: &Scenario, side: &Side) -> Option<Vec<Vec<Edit>>> {
     if scenario.organisation.protest.is_some() {
         return None;
     }
-    if !side.has_deciding_seat(scenario) {
+
+    let offices = ContestedOffices::of(scenario, side);
+    if !side.has_deciding_seat(scenario, &offices.lost) {
         return Some(Vec::new());
     }
 
     let groups = side.groups_in(scenario);
-    Some(vec![bloc_edit(&groups, false), bloc_edit(&groups, true)])
+    let way = |boycotts| {
+        let mut edits = edits_not_to_stand(scenario, side, &offices);
+        edits.push(bloc_edit(&groups, boycotts));
+        edits
+    };
+    Some(vec![way(false), way(true)])
+}
+
+/// Returns the edits after which no group stands for an office that its side would lose.
+fn edits_not_to_stand(scenario: &Scenario, side: &Side, offices: &ContestedOffices) -> Vec<Edit> {
+    let mut edits = Vec::new();
+    for (at, group) in scenario.groups.iter().enumerate() {
+        let sits_in = |id: &BodyId| scenario.bodies[id.idx()].groups.contains(&GroupId::at(at));
+        let lost = if side.groups.contains(&group.name) { &offices.lost } else { &offices.won };
+        if !lost.iter().any(sits_in) {
+            continue;
+        }
+
+        let seats = (0..scenario.bodies.len()).map(BodyId::at).filter(sits_in);
+        let kept = seats.filter(|id| !lost.contains(id));
+        let names: Vec<&str> = kept.map(|id| scenario.bodies[id.idx()].name.as_str()).collect();
+        edits.push(group_edit(&group.name, "seats", &toml::Value::from(names).to_string()));
+    }
+    edits
 }
 
 /// Returns the edit by which a side gives notice at once.

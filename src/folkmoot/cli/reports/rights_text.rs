@@ -5,7 +5,7 @@ use crate::cli::number_format::aligned_table;
 use crate::cli::trace_text::wrapped;
 use crate::scenario::Scenario;
 use crate::text::{message_line, name, shortened, width};
-use folkmoot_base::format::{count, whole_percent};
+use folkmoot_base::format::{count, distinct, whole_percent};
 use folkmoot_base::text::verb_ending_after;
 use folkmoot_study::rights::{Holder, PowerBlock, Rights, ShownPowerLine, SideRole, leaving_verb};
 
@@ -48,6 +48,10 @@ pub(crate) fn render(rights: &Rights, scenario: &Scenario, max_rows: usize) -> S
                 .describe_full_turnout(0)
                 .map(|more| message_line(&format!("The {} can stop {more}.", power.side.name))),
         );
+        if power.by_rule_set[0].stop_share.is_some() {
+            let offices = power.side.describe_offices(scenario);
+            notes.extend(offices.iter().map(|sentence| message_line(sentence)));
+        }
     }
     if !rights.has_dispute()
         && let Some(funders) = rights.side(SideRole::Funders)
@@ -61,7 +65,7 @@ pub(crate) fn render(rights: &Rights, scenario: &Scenario, max_rows: usize) -> S
     if rights.voting_power.counts_right_to_ask {
         notes.push("The right to ask counts as voting power here.".to_owned());
     }
-    if notes.is_empty() { table } else { table + &wrapped(&notes.join(" "), "  ") }
+    if notes.is_empty() { table } else { table + &wrapped(&distinct(notes).join(" "), "  ") }
 }
 
 /// Names the electors of the largest elected body. No figure of the block counts their votes.
