@@ -158,7 +158,7 @@ fn slides_show_the_seats_of_those_who_pay_nothing_and_dues_that_savings_replace(
 
     let sentences = [&today["footnote"], &amendment["rights"]["note"], &event["sentence"]];
     expect_test::expect![[r#"
-        Counted by person, with any office that they hold, those who pay have 40 % and those seated beside them 20 %. Means of 50 simulated runs, not a forecast.
+        Counted by person, with any office that they hold, those who pay have 40 % and those seated beside them 20 %. Means of 50 simulated runs of three years, not a forecast.
         Those who sit beside the funders and pay nothing would have 0 % of all voting power (now 20 %).
         If Foundation gives notice after 18 months, there is $900 000 less to spend within three years"#]].assert_eq(&sentences.map(|it| it.as_str().unwrap()).join("\n"));
 }

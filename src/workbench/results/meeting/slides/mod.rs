@@ -13,6 +13,7 @@ use crate::results::findings::{finding_on, is_outcome, row_of};
 use folkmoot_base::text::capital;
 use folkmoot_study::experiment::brief::Criterion;
 use folkmoot_study::experiment::finding::{Finding, Findings, quoted};
+use folkmoot_study::export::brief::numbers::duration_words;
 use folkmoot_study::rights::PowerBlock;
 use serde::Serialize;
 
@@ -212,7 +213,9 @@ fn bars_of_finding(finding: &Finding) -> Vec<Bar> {
 
 impl Look<'_> {
     fn footnote(&self) -> String {
-        format!("Means of {} simulated runs, not a forecast.", self.proposal.trials.n())
+        let Comparison { trials, scenarios: [_, draft], .. } = &self.proposal;
+        let length = duration_words(draft.clock.days(draft.horizon));
+        format!("Means of {} simulated runs of {length}, not a forecast.", trials.n())
     }
 
     pub(crate) fn slide_of_today(&self) -> Slide {
