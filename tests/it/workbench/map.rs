@@ -77,6 +77,18 @@ fn card(session: &Session, path: &str) -> Value {
 }
 
 #[test]
+fn the_map_names_its_kind_of_decision_if_there_are_others() {
+    let one_kind = include_str!("../support/council.toml");
+    let two_kinds = format!("{one_kind}\n[decisions.rules]\nroute = []\n");
+
+    let first_arrow = |text: &str| {
+        let session = Session::of_texts("rules.toml", [text, text].map(str::to_owned), 0);
+        meeting(&session).map.steps[0].condition.clone()
+    };
+    assert_eq!([one_kind, &two_kinds].map(first_arrow), ["every request", "“Grants”"]);
+}
+
+#[test]
 #[ignore = "gate"]
 fn a_small_share_of_the_say_comes_with_what_the_group_can_stop() {
     let found = headline_of(&cooperative(""), json!({}));

@@ -157,6 +157,22 @@ fn a_right_to_object_in_place_of_a_vote_is_not_counted_as_more_approvals() {
 }
 
 #[test]
+fn silence_opens_if_it_leaves_the_voting_power_where_it_is() {
+    let ask = ("proposals.repairs.body", "meeting");
+    let vote = [ask, (ROUTE, "[{ council = { body = 'meeting', approvals = 7 } }]")];
+    let silence =
+        "[{ optimistic = { body = 'meeting', window = '7 days', objections.seats = 6 } }]";
+    let silence = [ask, (ROUTE, silence)];
+
+    let [lost, regained] = [[&vote[..], &silence], [&silence, &vote]]
+        .map(|sets| measure(CLUB, &sets, 0).describe_shift(1).unwrap_or_default());
+    expect![[r#"
+        Unless enough object, whoever asks could approve such a request (now it takes seven members if all vote)
+        It would take seven members to approve such a request if all vote (now whoever asks, unless enough object)
+    "#]].assert_eq(&format!("{lost}\n{regained}\n"));
+}
+
+#[test]
 fn the_block_fits_the_screen_beside_the_names_of_the_remaining_approvers() {
     let files = ["scenarios/funder_control.toml", "scenarios/partnership.toml"];
     let screen = printed(&["compare", files[0], files[1], "--honest", "--quick", "--replicates=5"]);
