@@ -92,23 +92,18 @@ impl Dispute<'_> {
         self.pool.answers(self.n_replicates, new_worker).ok_or(Halt::Interruption)
     }
 
-    /// Returns a figure of each staged run beside its calm run, which comes first.
-    fn compare(
-        &self,
-        staged: &[Option<Accounts>],
-        figure: &dyn Fn(&Accounts, &Accounts) -> Option<f64>,
-    ) -> Vec<Option<f64>> {
-        let pairs = self.calm_runs.iter().zip(staged);
-        pairs.map(|(calm, staged)| figure(calm.as_ref()?, staged.as_ref()?)).collect()
-    }
-
     /// Returns by replicate the larger of a known share and the share that these edits stop.
-    fn stop_more(&self, known: &[Option<f64>], edits: &[Edit]) -> Result<Vec<Option<f64>>, Halt> {
+    fn stop_more(
+        &self,
+        calm: &[Option<Accounts>],
+        known: &[Option<f64>],
+        edits: &[Edit],
+    ) -> Result<Vec<Option<f64>>, Halt> {
         if known.iter().flatten().all(|share| *share >= 1.0) {
             return Ok(known.to_vec());
         }
 
-        let found = self.compare(&self.run(edits)?, &Accounts::share_stopped_in);
+        let found = compare(calm, &self.run(edits)?, &Accounts::share_stopped_in);
         Ok(known.iter().zip(found).map(|(known, found)| Some(found?.max((*known)?))).collect())
     }
 
@@ -116,20 +111,23 @@ impl Dispute<'_> {
         let Some(ways) = ways_to_refuse(self.scenario, side) else { return Ok(()) };
         let groups = side.groups_in(self.scenario);
 
+        let own_runs = if ways.calm.is_empty() { None } else { Some(self.run(&ways.calm)?) };
+        let calm = own_runs.as_ref().unwrap_or(&self.calm_runs);
+
         // A calm run stops nothing, and has no share at all if it spends nothing.
-        let mut shares = self.compare(&self.calm_runs, &Accounts::share_stopped_in);
-        for way in &ways {
-            shares = self.stop_more(&shares, way)?;
+        let mut shares = compare(calm, calm, &Accounts::share_stopped_in);
+        for way in &ways.staged {
+            shares = self.stop_more(calm, &shares, way)?;
         }
         figures.stop_share = mean_of(&shares);
 
         let notable = figures.stop_share.unwrap_or(1.0) + MIN_GAIN_OF_TURNOUT;
-        if let Some(voting_against) = ways.first()
+        if let Some(voting_against) = ways.staged.first()
             && notable <= 1.0
         {
             let mut edits = voting_against.clone();
             edits.extend(groups.iter().map(|group| group_edit(group, "turnout", "100%")));
-            let share = mean_of(&self.stop_more(&shares, &edits)?);
+            let share = mean_of(&self.stop_more(calm, &shares, &edits)?);
             figures.stop_share_full_turnout = share.filter(|share| *share >= notable);
         }
         figures.stop_by_replicate = shares;
@@ -142,10 +140,21 @@ impl Dispute<'_> {
 
         let sum = |calm: &Accounts, staged: &Accounts| calm.money_withdrawn_in(staged, &groups);
         let share = |calm: &Accounts, staged: &Accounts| calm.share_withdrawn_in(staged, &groups);
-        figures.leave_money = mean_of(&self.compare(&runs, &|calm, it| Some(sum(calm, it))));
-        figures.leave_share = mean_of(&self.compare(&runs, &share));
+        figures.leave_money =
+            mean_of(&compare(&self.calm_runs, &runs, &|calm, it| Some(sum(calm, it))));
+        figures.leave_share = mean_of(&compare(&self.calm_runs, &runs, &share));
         Ok(())
     }
+}
+
+/// Returns a figure of each staged run beside its calm run, which comes first.
+fn compare(
+    calm: &[Option<Accounts>],
+    staged: &[Option<Accounts>],
+    figure: &dyn Fn(&Accounts, &Accounts) -> Option<f64>,
+) -> Vec<Option<f64>> {
+    let pairs = calm.iter().zip(staged);
+    pairs.map(|(calm, staged)| figure(calm.as_ref()?, staged.as_ref()?)).collect()
 }
 
 fn mean_of(values: &[Option<f64>]) -> Option<f64> {

@@ -1,7 +1,7 @@
 //! What each side can stop or withdraw, as metrics of a single replicate: the form that sweeps need.
 
 use super::accounts::Accounts;
-use super::staging::{stage, way_to_leave, ways_to_refuse};
+use super::staging::{Ways, stage, way_to_leave, ways_to_refuse};
 use super::{Side, SideRole};
 use crate::command_line::Edit;
 use crate::runs::{Run, Status, Worker};
@@ -24,6 +24,8 @@ struct DisputeMetric {
     side: Side,
     /// Each way to act takes a run, and the largest share counts.
     ways: Vec<StagedScenario>,
+    /// Its calm run, unless that is the usual one.
+    own_calm: Option<StagedScenario>,
 }
 
 /// A scenario that is read when it is first run, so that counting the runs costs little.
@@ -79,10 +81,13 @@ impl DisputeMetric {
 
         let ways = match action {
             Action::Refuse => ways_to_refuse(scenario, &side)?,
-            Action::Leave => vec![vec![way_to_leave(scenario, &side)]],
+            Action::Leave => {
+                Ways { calm: Vec::new(), staged: vec![vec![way_to_leave(scenario, &side)]] }
+            }
         };
-        let ways = ways.into_iter().map(StagedScenario::new).collect();
-        Some(DisputeMetric { column, action, side, ways })
+        let own_calm = (!ways.calm.is_empty()).then(|| StagedScenario::new(ways.calm));
+        let ways = ways.staged.into_iter().map(StagedScenario::new).collect();
+        Some(DisputeMetric { column, action, side, ways, own_calm })
     }
 }
 
@@ -112,7 +117,8 @@ impl<'s> DisputeMetrics<'s> {
     /// Returns how many further runs a replicate takes.
     pub(crate) fn n_runs(&self) -> usize {
         let n_calm = usize::from(!self.metrics.is_empty());
-        n_calm + self.metrics.iter().map(|metric| metric.ways.len()).sum::<usize>()
+        let n_own = |it: &DisputeMetric| it.ways.len() + usize::from(it.own_calm.is_some());
+        n_calm + self.metrics.iter().map(n_own).sum::<usize>()
     }
 
     /// Adds the values to a run, which fails if a staged run does; `None` if one was given up.
@@ -139,7 +145,13 @@ impl<'s> DisputeMetrics<'s> {
     fn fill_in(&self, run: &mut Run) -> Result<(), Abort> {
         let Some(calm) = self.accounts(&self.calm, run.replicate)? else { return Ok(()) };
         for metric in &self.metrics {
-            run.metrics[metric.column] = self.value(metric, &calm, run.replicate)?;
+            run.metrics[metric.column] = match &metric.own_calm {
+                None => self.value(metric, &calm, run.replicate)?,
+                Some(own) => match self.accounts(own, run.replicate)? {
+                    Some(calm) => self.value(metric, &calm, run.replicate)?,
+                    None => None,
+                },
+            };
         }
         Ok(())
     }

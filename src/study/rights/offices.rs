@@ -5,11 +5,12 @@
 
 use super::Side;
 use super::sides::deciding_body_ids;
+use super::staging::{group_edit, stage};
+use crate::command_line::Edit;
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::units::{BodyId, GroupId};
 use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
-use std::cmp::Ordering;
+use folkmoot_model::scenario::{Body, Scenario};
 
 const OPEN_CAVEAT: &str = "What a side can stop is a mean over elections: \
     it can be far less while none of its members holds an office that decides.";
@@ -17,57 +18,147 @@ const OPEN_CAVEAT: &str = "What a side can stop is a mean over elections: \
 /// The deciding offices of one seat for which both a side and others stand.
 #[derive(Default)]
 pub(super) struct ContestedOffices {
-    pub won: Vec<BodyId>,
+    won: Vec<BodyId>,
     pub lost: Vec<BodyId>,
-    /// Whether any is left to its election, because its electors are evenly split or weighted.
+    /// Whether any is left to its election, because the rules do not settle who wins.
     has_open: bool,
+    /// After these edits, no group stands for an office that its side would lose.
+    pub withdrawals: Vec<Edit>,
+}
+
+/// A side against everybody else.
+struct Contest<'a> {
+    scenario: &'a Scenario,
+    side: &'a Side,
 }
 
 impl ContestedOffices {
     pub(super) fn of(scenario: &Scenario, side: &Side) -> ContestedOffices {
-        let is_own = |group: usize| side.groups.contains(&scenario.groups[group].name);
-        let stands = |id: &GroupId| is_own(id.idx());
+        let contest = Contest { scenario, side };
 
         let mut offices = ContestedOffices::default();
-        for id in distinct(deciding_body_ids(scenario)) {
-            let body = &scenario.bodies[id.idx()];
-            let Some(election) = body.elected else { continue };
-            let is_contested = body.groups.iter().any(stands) && !body.groups.iter().all(stands);
-            if !is_contested || body.seats(&scenario.groups) != 1 {
-                continue;
+        for id in contest.offices() {
+            match contest.does_side_win(contest.body(id)) {
+                Some(true) => offices.won.push(id),
+                Some(false) => offices.lost.push(id),
+                None => offices.has_open = true,
             }
+        }
 
-            let start = Simulation::new(scenario, 0);
-            let electors = start.world().seats().members(election.by);
-            let n_own = electors.clone().filter(|party| is_own(scenario.group_of(*party))).count();
-            match (election.weight, (2 * n_own).cmp(&electors.count())) {
-                (None, Ordering::Greater) => offices.won.push(id),
-                (None, Ordering::Less) => offices.lost.push(id),
-                _ => offices.has_open = true,
-            }
+        // Another rule may need those who withdraw, such as that on a deputy.
+        offices.withdrawals = contest.withdrawals(&offices);
+        if !offices.withdrawals.is_empty() && stage(scenario, &offices.withdrawals).is_none() {
+            return ContestedOffices { has_open: true, ..ContestedOffices::default() };
         }
         offices
     }
 }
 
+impl Contest<'_> {
+    fn body(&self, id: BodyId) -> &Body {
+        &self.scenario.bodies[id.idx()]
+    }
+
+    fn is_own(&self, group: GroupId) -> bool {
+        self.side.groups.contains(&self.scenario.groups[group.idx()].name)
+    }
+
+    fn do_both_stand(&self, body: &Body) -> bool {
+        let groups = &body.groups_in_any_version;
+        groups.iter().any(|id| self.is_own(*id)) && groups.iter().any(|id| !self.is_own(*id))
+    }
+
+    /// Returns the contested offices that decide, or from which a deciding body is filled.
+    fn offices(&self) -> Vec<BodyId> {
+        let with_sources = |id| [id].into_iter().chain(self.body(id).eligibility.among.clone());
+
+        let mut offices = distinct(deciding_body_ids(self.scenario).flat_map(with_sources));
+        offices.retain(|id| {
+            let body = self.body(*id);
+            body.elected.is_some_and(|it| it.seats == 1)
+                && body.ex_officio.is_empty()
+                && self.do_both_stand(body)
+        });
+        offices
+    }
+
+    /// Returns whether the side's seats in a body rest on an election or a draw.
+    fn is_split_by_chance(&self, body: &Body) -> bool {
+        let is_chosen = body.elected.is_some() || body.drawn.is_some();
+        is_chosen && self.do_both_stand(body)
+            || body.eligibility.among.iter().any(|id| self.is_split_by_chance(self.body(*id)))
+    }
+
+    /// Returns `None` unless either the side or its rivals are most of the electors in every run.
+    fn does_side_win(&self, office: &Body) -> Option<bool> {
+        let election = office.elected.filter(|it| it.weight.is_none())?;
+        if office.groups != office.groups_in_any_version
+            || self.is_split_by_chance(self.body(election.by))
+        {
+            return None;
+        }
+
+        let start = Simulation::new(self.scenario, 0);
+        let electors = start.world().seats().members(election.by);
+        let groups = electors.map(|party| GroupId::at(self.scenario.group_of(party)));
+        let are_most = |counts: &dyn Fn(&GroupId) -> bool| {
+            2 * groups.clone().filter(counts).count() > groups.clone().count()
+        };
+
+        if are_most(&|id| self.is_own(*id)) {
+            Some(true)
+        } else {
+            // Electors who cannot stand may choose either.
+            are_most(&|id| !self.is_own(*id) && office.groups.contains(id)).then_some(false)
+        }
+    }
+
+    fn withdrawals(&self, offices: &ContestedOffices) -> Vec<Edit> {
+        let mut edits = Vec::new();
+        for (at, group) in self.scenario.groups.iter().enumerate() {
+            let lost = if self.is_own(GroupId::at(at)) { &offices.lost } else { &offices.won };
+            let sits_in = |id: &BodyId| self.body(*id).groups.contains(&GroupId::at(at));
+            if !lost.iter().any(sits_in) {
+                continue;
+            }
+
+            let seats = (0..self.scenario.bodies.len()).map(BodyId::at).filter(sits_in);
+            let kept = seats.filter(|id| !lost.contains(id));
+            let names: Vec<&str> = kept.map(|id| self.body(id).name.as_str()).collect();
+            edits.push(group_edit(&group.name, "seats", &toml::Value::from(names).to_string()));
+        }
+        edits
+    }
+}
+
 impl Side {
     /// Returns sentences on the elected offices with which, or without which, it stops spending.
-    pub fn describe_offices(&self, scenario: &Scenario) -> Vec<String> {
-        let ContestedOffices { won, lost, has_open } = ContestedOffices::of(scenario, self);
-        let called = |id: &BodyId| scenario.called(&scenario.bodies[id.idx()].name);
+    pub fn describe_offices(&self, sets: &[&Scenario]) -> Vec<String> {
+        let (mut won, mut lost, mut has_open) = (Vec::new(), Vec::new(), false);
+        for scenario in sets {
+            let offices = ContestedOffices::of(scenario, self);
+            let called = |id: &BodyId| scenario.called(&scenario.bodies[id.idx()].name);
+            won.extend(offices.won.iter().map(called));
+            lost.extend(offices.lost.iter().map(called));
+            has_open |= offices.has_open;
+        }
+        let (changing, won): (Vec<_>, Vec<_>) = won.into_iter().partition(|it| lost.contains(it));
+        lost.retain(|it| !changing.contains(it));
 
         let mut sentences = Vec::new();
-        for (offices, with, whose) in
-            [(won, "with", "this side has"), (lost, "without", "others have")]
-        {
-            let names: Vec<String> = offices.iter().map(called).collect();
+        for (names, with, reason) in [
+            (won, "with", ", for which this side has most votes"),
+            (lost, "without", ", for which others have most votes"),
+            (changing, "with", " only under the rules that give this side most votes"),
+        ] {
+            let names = distinct(names);
             let noun = match names.len() {
                 0 => continue,
                 1 => "office",
                 _ => "offices",
             };
             sentences.push(format!(
-                "What the {} can stop is counted {with} the {noun} of {}, for which {whose} most votes.",
+                "What the {} can stop is counted {with} the {noun} of {}{reason}.",
                 self.name,
                 list(&names)
             ));

@@ -193,8 +193,9 @@ pub(super) fn lines(sets: &[&Scenario], sides: &[SidePower]) -> Vec<PowerLine> {
     let mut lines = Vec::new();
     for power in sides.iter().filter(is_measured) {
         let mut line = power.stop_line();
-        for (level, scenario) in line.by_rule_set.iter_mut().zip(sets) {
-            level.caveats.extend(power.side.describe_offices(scenario));
+        let offices = power.side.describe_offices(sets);
+        for level in &mut line.by_rule_set {
+            level.caveats.extend(offices.clone());
         }
         lines.push(line);
     }

@@ -3,11 +3,19 @@
 use super::Side;
 use super::offices::ContestedOffices;
 use crate::command_line::{Edit, honest_edits};
-use folkmoot_base::units::{BodyId, GroupId};
 use folkmoot_model::scenario::Scenario;
 
 /// A level of satisfaction that no member falls to.
 const NEVER_REACHED: &str = "-99";
+
+/// The runs that show what a side can do.
+#[derive(Default)]
+pub(super) struct Ways {
+    /// The edits of its calm run; none if that is the usual one.
+    pub calm: Vec<Edit>,
+    /// The edits of each way to act. A side with a deciding seat refuses by voting against, and by staying away.
+    pub staged: Vec<Vec<Edit>>,
+}
 
 /// Returns the calm scenario with further edits; `None` if they make it invalid.
 pub(super) fn stage(scenario: &Scenario, edits: &[Edit]) -> Option<Scenario> {
@@ -19,43 +27,21 @@ pub(super) fn stage(scenario: &Scenario, edits: &[Edit]) -> Option<Scenario> {
     Some(staged)
 }
 
-/// Returns the edits for each way in which a side can refuse: by voting against, and by staying away. Without a seat it
-/// has none. Returns `None` where members may protest: a bloc does not, so its figure would leave out that right.
-pub(super) fn ways_to_refuse(scenario: &Scenario, side: &Side) -> Option<Vec<Vec<Edit>>> {
+/// Returns how a side can refuse; `None` where members may protest. A bloc does not, so its figure would
+/// leave out that right.
+pub(super) fn ways_to_refuse(scenario: &Scenario, side: &Side) -> Option<Ways> {
     if scenario.organisation.protest.is_some() {
         return None;
     }
 
-    let offices = ContestedOffices::of(scenario, side);
-    if !side.has_deciding_seat(scenario, &offices.lost) {
-        return Some(Vec::new());
+    let ContestedOffices { lost, withdrawals, .. } = ContestedOffices::of(scenario, side);
+    if !side.has_deciding_seat(scenario, &lost) {
+        return Some(Ways::default());
     }
 
     let groups = side.groups_in(scenario);
-    let way = |boycotts| {
-        let mut edits = edits_not_to_stand(scenario, side, &offices);
-        edits.push(bloc_edit(&groups, boycotts));
-        edits
-    };
-    Some(vec![way(false), way(true)])
-}
-
-/// Returns the edits after which no group stands for an office that its side would lose.
-fn edits_not_to_stand(scenario: &Scenario, side: &Side, offices: &ContestedOffices) -> Vec<Edit> {
-    let mut edits = Vec::new();
-    for (at, group) in scenario.groups.iter().enumerate() {
-        let sits_in = |id: &BodyId| scenario.bodies[id.idx()].groups.contains(&GroupId::at(at));
-        let lost = if side.groups.contains(&group.name) { &offices.lost } else { &offices.won };
-        if !lost.iter().any(sits_in) {
-            continue;
-        }
-
-        let seats = (0..scenario.bodies.len()).map(BodyId::at).filter(sits_in);
-        let kept = seats.filter(|id| !lost.contains(id));
-        let names: Vec<&str> = kept.map(|id| scenario.bodies[id.idx()].name.as_str()).collect();
-        edits.push(group_edit(&group.name, "seats", &toml::Value::from(names).to_string()));
-    }
-    edits
+    let way = |boycotts| [withdrawals.clone(), vec![bloc_edit(&groups, boycotts)]].concat();
+    Some(Ways { staged: vec![way(false), way(true)], calm: withdrawals })
 }
 
 /// Returns the edit by which a side gives notice at once.

@@ -49,7 +49,7 @@ pub(crate) fn render(rights: &Rights, scenario: &Scenario, max_rows: usize) -> S
                 .map(|more| message_line(&format!("The {} can stop {more}.", power.side.name))),
         );
         if power.by_rule_set[0].stop_share.is_some() {
-            let offices = power.side.describe_offices(scenario);
+            let offices = power.side.describe_offices(&[scenario]);
             notes.extend(offices.iter().map(|sentence| message_line(sentence)));
         }
     }

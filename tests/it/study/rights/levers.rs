@@ -75,38 +75,6 @@ fn an_officer_who_approves_her_own_requests_can_stop_them() {
 }
 
 #[test]
-fn an_office_counts_with_the_side_that_has_most_of_its_electors() {
-    let treasurer =
-        "{ kind = 'council', elected = { by = 'board', seats = 1, term = '3 months' } }";
-    let measured = |route: &str, n_donors: &str| {
-        let edits = [
-            ("bodies.treasurer", treasurer),
-            ("people.donors.count", n_donors),
-            ("people.donors.seats", "['board', 'donors', 'treasurer']"),
-            ("people.trustees.count", "7"),
-            ("people.trustees.seats", "['board', 'treasurer']"),
-            (ROUTE, route),
-        ];
-        let rights = measure(FUND, &[&edits, &edits], 3);
-        (rights.side(Funders).unwrap().by_rule_set[0].stop_share, rights.block(&[0, 1]).note)
-    };
-    let alone = "[{ executive.body = 'treasurer' }]";
-    let after_a_vote = "[{ vote.body = 'board' }, { executive.body = 'treasurer' }]";
-    let left_out = "What the donors can stop is counted without the office of treasurer";
-
-    assert_eq!(measured(alone, "3").0, Some(0.0));
-
-    let (share, note) = measured(after_a_vote, "3");
-    assert!(share.is_some_and(|it| it < 0.15) && note.contains(left_out), "{share:?}: {note}");
-
-    let (share, note) = measured(alone, "8");
-    assert_eq!(share, Some(1.0));
-    assert!(note.contains("donors can stop is counted with the office"), "{note}");
-
-    assert!(measured(alone, "7").1.contains("a mean over elections"));
-}
-
-#[test]
 fn full_turnout_is_given_only_where_it_adds_five_points() {
     let at = |window| figures(FUND, &[(WINDOW, window)], Funders).stop_share_full_turnout;
     assert_eq!([at("1 day"), at("60 days")], [Some(1.0), None]);

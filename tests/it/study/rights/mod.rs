@@ -2,6 +2,7 @@
 
 mod levers;
 mod lines;
+mod offices;
 
 use crate::support::edited;
 use folkmoot::scenario::Scenario;

@@ -1,0 +1,75 @@
+//! Which side holds an elected office in a dispute.
+
+use super::{Edits, FUND, ROUTE, measure};
+use folkmoot_study::rights::SideRole::Funders;
+
+/// Three donors and seven trustees elect one of themselves, who alone signs.
+const TREASURER: Edits = &[
+    ("bodies.treasurer", "{ kind = 'council' }"),
+    ("bodies.treasurer.elected", "{ by = 'board', seats = 1, term = '3 months' }"),
+    ("people.donors.seats", "['board', 'donors', 'treasurer']"),
+    ("people.trustees.count", "7"),
+    ("people.trustees.seats", "['board', 'treasurer']"),
+    (ROUTE, "[{ executive.body = 'treasurer' }]"),
+];
+const AFTER_A_VOTE: (&str, &str) =
+    (ROUTE, "[{ vote.body = 'board' }, { executive.body = 'treasurer' }]");
+const MORE_DONORS: (&str, &str) = ("people.donors.count", "8");
+
+/// Returns what the donors can stop under the first rule set, and the note below the block.
+fn stopped(rule_sets: [Edits; 2]) -> (f64, String) {
+    let [one, other] = rule_sets.map(|edits| [TREASURER, edits].concat());
+    let rights = measure(FUND, &[&one, &other], 3);
+
+    let share = rights.side(Funders).unwrap().by_rule_set[0].stop_share;
+    (share.expect("it is measured"), rights.block(&[0, 1]).note)
+}
+
+#[test]
+fn an_office_counts_with_the_side_that_has_most_of_its_electors() {
+    assert_eq!(stopped([&[]; 2]).0, 0.0);
+
+    let (share, note) = stopped([&[AFTER_A_VOTE]; 2]);
+    assert!(share < 0.15, "{share}");
+    assert!(note.contains("donors can stop is counted without the office of treasurer"), "{note}");
+
+    let (share, note) = stopped([&[MORE_DONORS]; 2]);
+    assert_eq!(share, 1.0);
+    assert!(note.contains("donors can stop is counted with the office"), "{note}");
+}
+
+#[test]
+fn an_office_that_changes_sides_is_told_once() {
+    let (_, note) = stopped([&[], &[MORE_DONORS]]);
+    assert!(note.contains("only under the rules") && !note.contains("without"), "{note}");
+}
+
+#[test]
+fn a_vacancy_is_not_counted_as_spending_that_a_side_stops() {
+    let leave = "{ at = '60 days', does = [{ leaves.group = 'trustees' }] }";
+    let route = "[{ vote = { body = 'applicants', period = '7 days' } }, \
+        { when.cost_above = 1e6, vote.body = 'board' }, { executive.body = 'treasurer' }]";
+
+    let (share, _) = stopped([&[("changes.gone", leave), (ROUTE, route)]; 2]);
+    assert!(share < 0.15, "{share}");
+}
+
+#[test]
+fn an_election_that_the_rules_do_not_settle_is_simulated() {
+    let deputy: Edits = &[
+        ("bodies.vice", "{ kind = 'council' }"),
+        ("bodies.vice.elected", "{ by = 'board', seats = 1, term = '1 year' }"),
+        ("bodies.treasurer.deputy", "vice"),
+        ("people.donors.seats", "['board', 'donors', 'treasurer', 'vice']"),
+        ("people.trustees.seats", "['board', 'treasurer', 'vice']"),
+    ];
+    for edits in [
+        &[("people.donors.count", "7")],
+        &[("bodies.treasurer.elected.by", "applicants")],
+        &[("bodies.board.elected", "{ by = 'applicants', seats = 3, term = '1 year' }")],
+        deputy,
+    ] {
+        let (_, note) = stopped([edits; 2]);
+        assert!(note.contains("a mean over elections") && !note.contains("counted"), "{note}");
+    }
+}
