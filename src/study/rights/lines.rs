@@ -173,6 +173,11 @@ impl Rights {
         places.into_iter().map(|at| lines[at]).collect()
     }
 
+    /// Returns whether the block for these rule sets has a line on what a side can stop.
+    pub fn shows_what_sides_stop(&self, sets: &[usize]) -> bool {
+        self.leading_lines(sets).iter().any(|line| line.measure == Measure::StopShare)
+    }
+
     /// Returns the block with a column for each of these rule sets, of which the first is 0.
     pub fn block(&self, sets: &[usize]) -> PowerBlock {
         let lines = self.leading_lines(sets);
@@ -183,7 +188,7 @@ impl Rights {
         let is_told = lines
             .first()
             .is_some_and(|it| matches!(it.rank(sets), Rank::LargeStop | Rank::SmallStop));
-        if !is_told && lines.iter().any(|line| line.measure == Measure::StopShare) {
+        if !is_told && self.shows_what_sides_stop(sets) {
             notes.insert(0, "A side stops spending by refusing every request.".to_owned());
         }
         PowerBlock {

@@ -215,7 +215,7 @@ pub(super) fn describe_stops(sides: &[SidePower], set: usize, rank: Rank) -> Str
         let levels = side.stop_line().by_rule_set;
         let [now, then] = [0, set].map(|set| levels[set].describe_range());
         text += &if at == 0 {
-            format!(", the {name} could stop {then} of the spending (now {now})")
+            format!(", the {name} could stop {then} of all spending (now {now})")
         } else {
             format!(", and the {name} {then} (now {now})")
         };

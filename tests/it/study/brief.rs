@@ -91,7 +91,7 @@ fn the_page_says_what_is_traded_and_chooses_only_by_a_given_priority() {
     let (said, page) = written(&[&PATRON, &QUICK]);
     assert!(said.starts_with("‘Equal votes’ or ‘Patron’?\n"), "{said}");
     for part in [
-        "the patron could stop 100 % of the spending",
+        "the patron could stop 100 % of all spending",
         "The wait for a decision falls from 14 days to 2",
         "Theft was not tested",
     ] {

@@ -110,8 +110,13 @@ impl Look<'_> {
         if let Some(rows) = Selection::name_scope(self.proposal.scenarios[0])
             && !block.lines.is_empty()
         {
-            block.note =
-                format!("The amendment concerns {rows}. {}", block.note).trim_end().to_owned();
+            let wider = if self.rights.shows_what_sides_stop(&[0, 1]) {
+                ", but what a side can stop includes the other decisions"
+            } else {
+                ""
+            };
+            let note = format!("The amendment concerns {rows}{wider}. {}", block.note);
+            block.note = note.trim_end().to_owned();
         }
         block
     }

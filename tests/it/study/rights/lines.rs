@@ -193,7 +193,7 @@ fn a_right_to_object_that_replaces_no_approval_keeps_its_count() {
 fn a_staged_dispute_tells_the_time_to_object_and_the_terms_of_exit() {
     let all = [(WINDOW, "1 day"), ("exit.penalty", "50%"), ("title", "Other")];
     expect![[r#"
-        In a dispute, the donors could stop 57 % to 100 % of the spending (now 98 %)
+        In a dispute, the donors could stop 57 % to 100 % of all spending (now 98 %)
         By leaving, the donors could withdraw 70 000 (now 140 000)
         (nothing)
     "#]]
