@@ -110,7 +110,7 @@ fn many_groups_and_a_long_question_still_fit() {
 #[ignore = "slow"]
 fn every_shipped_scenario_fits() {
     let place = Place::new().with_plots("none");
-    let paths = crate::engine::power::measures::shipped_scenarios("scenarios".as_ref());
+    let paths = crate::support::shipped_scenarios("scenarios".as_ref());
     assert!(paths.len() > 120);
     for path in paths {
         summary(

@@ -1,7 +1,7 @@
 //! A sweep writes the text behind a point's id directly, and `run` derives it from the resolved
 //! scenario. Both must give the same id.
 
-use crate::engine::power::measures::shipped_scenarios;
+use crate::support::shipped_scenarios;
 use crate::support::{Place, load, owned};
 use folkmoot::plan::{Overrides, Plan};
 use folkmoot::runs::Identity;

@@ -12,4 +12,4 @@ pub use program::{
     code, command, folkmoot, kill, printed, program, refused, script, shell, signal, stderr,
     stdout, succeeded,
 };
-pub use scenarios::{edited, load, owned, parse, try_edited};
+pub use scenarios::{edited, load, owned, parse, shipped_scenarios, try_edited};

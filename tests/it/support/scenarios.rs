@@ -1,7 +1,7 @@
 //! Loads scenarios, with edits as `--set` takes them.
 
 use folkmoot::scenario::Scenario;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// Returns edits in the form that the library takes.
 pub fn owned(edits: &[(impl AsRef<str>, impl AsRef<str>)]) -> Vec<(String, String)> {
@@ -34,4 +34,18 @@ pub fn edited(text: &str, edits: &[(&str, &str)]) -> Scenario {
 pub fn load(path: impl AsRef<Path>, edits: &[(&str, &str)]) -> Scenario {
     let loaded = Scenario::load_with(path, &owned(edits));
     loaded.unwrap_or_else(|problems| panic!("{edits:?}\n{problems}")).0
+}
+
+/// Returns the scenario files at or below a path.
+pub fn shipped_scenarios(path: &Path) -> Vec<PathBuf> {
+    let Ok(folder) = std::fs::read_dir(path) else {
+        let table =
+            std::fs::read_to_string(path).ok().and_then(|text| text.parse::<toml::Table>().ok());
+        return Vec::from_iter(
+            table.filter(|table| table.contains_key("decisions")).map(|_| path.to_owned()),
+        );
+    };
+    folder
+        .flat_map(|entry| shipped_scenarios(&entry.expect("the folder can be read").path()))
+        .collect()
 }

@@ -1,14 +1,13 @@
 //! The three measures of power: their values in closed form, and their equality across commands.
 #![cfg(unix)]
 
-use crate::support::{code, stderr};
-use crate::support::{edited, shell};
+use crate::support::{code, edited, shell, shipped_scenarios, stderr};
 use folkmoot::experiment::measure_power;
 use folkmoot::metrics::PowerBalance;
 use folkmoot::runs::Worker;
 use folkmoot::scenario::Scenario;
 use serde_json::Value;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::atomic::AtomicBool;
 
 /// Two authors propose; a chair and five others sit on the board. Nobody leaves.
@@ -234,19 +233,6 @@ fn assert_commands_agree(path: &Path, with_brief: bool) {
 #[test]
 fn the_commands_agree_on_the_flagship() {
     assert_commands_agree(Path::new("scenarios/partnership.toml"), false);
-}
-
-pub fn shipped_scenarios(path: &Path) -> Vec<PathBuf> {
-    let Ok(folder) = std::fs::read_dir(path) else {
-        let table =
-            std::fs::read_to_string(path).ok().and_then(|text| text.parse::<toml::Table>().ok());
-        return Vec::from_iter(
-            table.filter(|table| table.contains_key("decisions")).map(|_| path.to_owned()),
-        );
-    };
-    folder
-        .flat_map(|entry| shipped_scenarios(&entry.expect("the folder can be read").path()))
-        .collect()
 }
 
 #[test]

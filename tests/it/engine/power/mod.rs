@@ -3,5 +3,5 @@
 mod at_rest;
 mod controls;
 mod formal;
-pub mod measures;
+mod measures;
 mod whole_way;
