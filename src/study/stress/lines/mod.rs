@@ -99,7 +99,8 @@ impl TheftLine {
         self.basis == TheftBasis::Rules && self.n_members == 1
     }
 
-    pub(crate) fn row(&self) -> Row {
+    #[doc(hidden)]
+    pub fn row(&self) -> Row {
         match &self.attack {
             Some(attack) if attack.row == Row::Stranger => Row::Stranger,
             _ => Row::of_members(self.n_members),

@@ -394,7 +394,8 @@ impl Look<'_> {
 
         let sentence = "Which do we try, and when do we look again?".to_owned();
         let footnote = format!(
-            "Money, spending, waits and errors are for the whole organisation. The earlier slides give the conditions. {}",
+            "Money, spending, waits and errors are for the whole organisation, and waits are weighted by amount. \
+             The earlier slides give the conditions. {}",
             self.footnote()
         );
         Slide { footnote, ..Slide::new(sentence, Chart::Table(table)) }

@@ -5,7 +5,7 @@ use folkmoot_base::text::{capital, counted};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::experiment::finding::quoted;
 use folkmoot_study::stress::words::{describe_condition, describe_takers};
-use folkmoot_study::stress::{Halt, LineComparison, Row, TheftBasis, TheftLine};
+use folkmoot_study::stress::{ComparedRow, Halt, LineComparison, Row, TheftBasis, TheftLine};
 use std::sync::atomic::AtomicBool;
 
 const MAX_BARS: usize = 8;
@@ -62,6 +62,65 @@ fn describe_rise(found: &LineComparison, names: &[&str]) -> Option<String> {
     ))
 }
 
+/// Returns a bar for each rule set, on a scale that ends at the sum `most`.
+fn bars_of_row(found: &LineComparison, row: &ComparedRow, names: &[&str], most: f64) -> Vec<Bar> {
+    let who = capital(row.label);
+    let today = row.by_set[0];
+
+    let mut bars = Vec::new();
+    let mut told_takers = String::new();
+    for (at, (name, line)) in names.iter().zip(&row.by_set).enumerate() {
+        let mut bar = Bar {
+            label: if names.len() > 1 { format!("{who}: {name}") } else { who.clone() },
+            note: line.map(|it| capital(&describe_takers(it))).unwrap_or_default(),
+            text: describe_sum(found, *line),
+            size: line.map_or(0.0, |it| it.taken() / most),
+            side: at.min(1),
+            way: String::new(),
+        };
+
+        match line {
+            // The sum of fewer people must not be read as a limit on what these can take.
+            Some(line) if line.row() != row.row => {
+                bar.text = format!("at least {}", bar.text);
+                bar.way = format!(
+                    "This is what {} can take: no plan for a larger group took more, which does not show a smaller risk",
+                    counted(line.n_members, "member")
+                );
+            }
+            Some(line) => {
+                let mut parts = Vec::new();
+                if today.is_some_and(|it| are_about_equal(it, line))
+                    && bar.text != describe_sum(found, today)
+                {
+                    parts.push("About as much as now".to_owned());
+                }
+                if let Some(attack) = &line.attack
+                    && describe_way(line) != told_takers
+                {
+                    told_takers = describe_way(line);
+                    let requests = found.words().describe_requests(attack);
+                    parts.push(capital(&format!("{told_takers}: {requests}")));
+                }
+                bar.way = parts.join(". ");
+            }
+            None => {}
+        }
+        bars.push(bar);
+    }
+    bars
+}
+
+fn are_about_equal(one: &TheftLine, other: &TheftLine) -> bool {
+    one.taken() <= MIN_RISE * other.taken() && other.taken() <= MIN_RISE * one.taken()
+}
+
+/// Returns a sum for a table, which has room only for a condition that the rules set.
+fn describe_cell(found: &LineComparison, line: Option<&TheftLine>) -> String {
+    let silent = line.filter(|it| it.basis == TheftBasis::Silence);
+    describe_sum(found, line) + silent.map_or("", describe_condition)
+}
+
 impl Thefts {
     pub(crate) fn find(
         names: &[&str],
@@ -85,27 +144,7 @@ impl Thefts {
         let mut clauses = Vec::new();
         let mut told = 0.0;
         for row in &rows {
-            let who = capital(row.label);
-            let mut told_takers = String::new();
-            for (at, (name, line)) in names.iter().zip(&row.by_set).enumerate() {
-                let mut way = String::new();
-                if let Some(line) = line
-                    && let Some(attack) = &line.attack
-                    && describe_way(line) != told_takers
-                {
-                    told_takers = describe_way(line);
-                    way = capital(&format!("{told_takers}: {}", words.describe_requests(attack)));
-                }
-
-                bars.push(Bar {
-                    label: if sets.len() > 1 { format!("{who}: {name}") } else { who.clone() },
-                    note: line.map(|it| capital(&describe_takers(it))).unwrap_or_default(),
-                    text: describe_sum(&found, *line),
-                    size: line.map_or(0.0, |it| it.taken() / most),
-                    side: at.min(1),
-                    way,
-                });
-            }
+            bars.extend(bars_of_row(&found, row, names, most));
 
             // A group of one is a person in the room, so the sentence counts people and names none.
             if let Some(line) = row.by_set[0]
@@ -141,7 +180,7 @@ impl Thefts {
             format!("Today {}", clauses.join(", and "))
         };
         let by_one =
-            largest_by_one(&found).into_iter().map(|line| describe_sum(&found, line)).collect();
+            largest_by_one(&found).into_iter().map(|line| describe_cell(&found, line)).collect();
         Ok(Thefts { sentence, bars, note: found.note(), by_one })
     }
 
