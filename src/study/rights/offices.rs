@@ -134,7 +134,9 @@ impl Contest<'_> {
 impl Side {
     /// Returns sentences on the elected offices with which, or without which, it stops spending.
     pub fn describe_offices(&self, sets: &[&Scenario]) -> Vec<String> {
-        let (mut won, mut lost, mut has_open) = (Vec::new(), Vec::new(), false);
+        let mut won = Vec::new();
+        let mut lost = Vec::new();
+        let mut has_open = false;
         for scenario in sets {
             let offices = ContestedOffices::of(scenario, self);
             let called = |id: &BodyId| scenario.called(&scenario.bodies[id.idx()].name);
@@ -142,6 +144,7 @@ impl Side {
             lost.extend(offices.lost.iter().map(called));
             has_open |= offices.has_open;
         }
+
         let (changing, won): (Vec<_>, Vec<_>) = won.into_iter().partition(|it| lost.contains(it));
         lost.retain(|it| !changing.contains(it));
 
