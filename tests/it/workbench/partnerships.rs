@@ -186,8 +186,10 @@ fn a_deck_leads_with_the_theft_that_an_amendment_opens_and_tells_a_small_loss_of
         ["Largest theft found, by one member","$18 000","$1 100 000"]"#]]
         .assert_eq(&format!("{}\n{}\n{last_row}", event["sentence"], attack["sentence"]));
 
-    let group = &attack["chart"]["bars"][3];
-    assert_eq!(group["label"], "More members: The amendment");
-    assert_eq!(group["text"], "at least $1 100 000");
-    assert!(group["way"].as_str().unwrap().starts_with("This is what one member can take"));
+    // A group takes no more than one member under the amendment, so only today's group has a bar.
+    let [_, _, group] = &attack["chart"]["bars"].as_array().unwrap()[..] else {
+        panic!("{attack}")
+    };
+    let told = "With ‘The amendment’: not known, but at least what one member can take";
+    assert!(group["way"].as_str().unwrap().ends_with(told), "{group}");
 }

@@ -62,53 +62,54 @@ fn describe_rise(found: &LineComparison, names: &[&str]) -> Option<String> {
     ))
 }
 
-/// Returns a bar for each rule set, on a scale that ends at the sum `most`.
+/// Returns the bars of the rule sets, on a scale that ends at the sum `most`.
 fn bars_of_row(found: &LineComparison, row: &ComparedRow, names: &[&str], most: f64) -> Vec<Bar> {
     let who = capital(row.label);
-    let today = row.by_set[0];
 
-    let mut bars = Vec::new();
+    let mut bars: Vec<Bar> = Vec::new();
     let mut told_takers = String::new();
     for (at, (name, line)) in names.iter().zip(&row.by_set).enumerate() {
-        let mut bar = Bar {
+        if let Some(today) = bars.first_mut()
+            && let Some(words) = line.and_then(|it| describe_without_bar(row, it))
+        {
+            let stop = if today.way.is_empty() { "" } else { ". " };
+            today.way += &format!("{stop}With {}: {words}", quoted(name));
+            continue;
+        }
+
+        let mut way = String::new();
+        if let Some(line) = line
+            && let Some(attack) = &line.attack
+            && describe_way(line) != told_takers
+        {
+            told_takers = describe_way(line);
+            way = capital(&format!("{told_takers}: {}", found.words().describe_requests(attack)));
+        }
+
+        bars.push(Bar {
             label: if names.len() > 1 { format!("{who}: {name}") } else { who.clone() },
             note: line.map(|it| capital(&describe_takers(it))).unwrap_or_default(),
             text: describe_sum(found, *line),
             size: line.map_or(0.0, |it| it.taken() / most),
             side: at.min(1),
-            way: String::new(),
-        };
-
-        match line {
-            // The sum of fewer people must not be read as a limit on what these can take.
-            Some(line) if line.row() != row.row => {
-                bar.text = format!("at least {}", bar.text);
-                bar.way = format!(
-                    "This is what {} can take: no plan for a larger group took more, which does not show a smaller risk",
-                    counted(line.n_members, "member")
-                );
-            }
-            Some(line) => {
-                let mut parts = Vec::new();
-                if today.is_some_and(|it| are_about_equal(it, line))
-                    && bar.text != describe_sum(found, today)
-                {
-                    parts.push("About as much as now".to_owned());
-                }
-                if let Some(attack) = &line.attack
-                    && describe_way(line) != told_takers
-                {
-                    told_takers = describe_way(line);
-                    let requests = found.words().describe_requests(attack);
-                    parts.push(capital(&format!("{told_takers}: {requests}")));
-                }
-                bar.way = parts.join(". ");
-            }
-            None => {}
-        }
-        bars.push(bar);
+            way,
+        });
     }
     bars
+}
+
+/// Words the theft of a group under an amendment if a bar would rank it falsely: it only repeats that of
+/// fewer people, or is about the same as today.
+fn describe_without_bar(row: &ComparedRow, line: &TheftLine) -> Option<String> {
+    if line.row() != row.row {
+        return Some(format!(
+            "not known, but at least what {} can take",
+            counted(line.n_members, "member")
+        ));
+    }
+
+    let is_as_today = row.by_set[0].is_some_and(|today| are_about_equal(today, line));
+    (is_as_today && row.row != Row::One).then(|| "about as much".to_owned())
 }
 
 fn are_about_equal(one: &TheftLine, other: &TheftLine) -> bool {
