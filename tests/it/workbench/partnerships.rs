@@ -165,6 +165,22 @@ fn slides_show_the_seats_of_those_who_pay_nothing_and_dues_that_savings_replace(
 
 #[test]
 #[ignore = "slow"]
+fn a_signature_is_told_as_a_veto_beside_the_seats_of_the_funders() {
+    let charter = CHARTER
+        .replace("decision\t", "Treasurer\t1\t\tBoard\tBoard\ton any day\ndecision\t")
+        .replace("Advisers\tBoard\n", "Advisers\tBoard\tTreasurer\n")
+        .replace("majority\tadvises\tmajority", "\tadvises\tmajority\tone signs");
+    let page = Page::pasted(&charter);
+
+    let today = slide(&mut Presenter::new(&Setup::of(&page.session).unwrap(), 2).unwrap(), 1);
+    expect_test::expect![[r#"
+        "The Treasurer can stop any spending alone; those who pay hold 4 of the 6 seats of the Board"
+        "That veto counts as 43 % of the voting power. Those who pay vote within the bodies. Means of 50 simulated runs of three years, not a forecast.""#]]
+        .assert_eq(&format!("{}\n{}", today["sentence"], today["footnote"]));
+}
+
+#[test]
+#[ignore = "slow"]
 fn a_deck_leads_with_the_theft_that_an_amendment_opens_and_tells_a_small_loss_of_dues() {
     let mut page = Page::pasted(CHARTER).proposing();
     page.edit(

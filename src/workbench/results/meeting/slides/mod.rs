@@ -226,7 +226,11 @@ impl Look<'_> {
         let scope =
             if has_other_decisions && found.is_about_spending() { " over spending" } else { "" };
         let title = if rows.iter().any(|row| row.say[0].bar > 0.0) { title + scope } else { title };
-        let seats = self.describe_funders_seats().map_or_else(String::new, |it| it + " ");
+        let (title, seats) = match self.describe_officer() {
+            Some((title, note)) => (title, Some(note)),
+            None => (title, self.describe_funders_seats()),
+        };
+        let seats = seats.map_or_else(String::new, |it| it + " ");
 
         let level = |Overall { label, text, .. }| Figure {
             label,
