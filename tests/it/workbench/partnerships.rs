@@ -199,7 +199,7 @@ fn a_deck_leads_with_the_theft_that_an_amendment_opens_and_tells_a_small_loss_of
     expect_test::expect![[r#"
         "If one of the Trade and industry gives notice after 18 months, there is $50 000 less to spend within three years"
         "With ‘The amendment’, one member could take $1 100 000 (today $18 000)"
-        ["Largest theft found, by one member","$18 000","$1 100 000"]"#]]
+        ["What one thief keeps: mean of the worst plan found","$18 000","$1 100 000"]"#]]
         .assert_eq(&format!("{}\n{}\n{last_row}", event["sentence"], attack["sentence"]));
 
     // A group takes no more than one member under the amendment, so only today's group has a bar.

@@ -187,7 +187,7 @@ impl Thefts {
 
     /// Returns the row for the table of all amendments.
     pub(crate) fn row(self) -> Vec<String> {
-        let label = "Largest theft found, by one member".to_owned();
+        let label = "What one thief keeps: mean of the worst plan found".to_owned();
         [label].into_iter().chain(self.by_one).collect()
     }
 
