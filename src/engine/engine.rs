@@ -104,35 +104,125 @@ impl<'s> Simulation<'s> {
         if self.world.now().0 >= self.world.scenario().horizon.0 {
             return false;
         }
+
         self.world.begin_tick();
-        self.run_arrival_phase();
-        self.run_decision_phase();
+        self.arrive();
+        self.decide();
         revise(self, 0);
+        self.apply();
+        self.judge(&mut revise);
+        self.settle();
+        self.check();
+        self.world.end_tick();
+        true
+    }
+
+    /// Phase 1: brings in what is due, from changes of the rules to new ideas, and opens stages.
+    fn arrive(&mut self) {
+        let features = self.world.features();
+
+        // Changes come first, so that one version of the rules governs the whole tick.
+        self.world.evolve();
+
+        self.world.lift_expired_bars();
+        self.run_if(features.elections, |sim| {
+            sim.world.vacate_absentees_seats();
+            sim.hold_recall_votes();
+            sim.hold_elections();
+            sim.world.bring_confirmation_motions();
+        });
+
+        self.run_if(features.recurring_money || self.world.may_receive_pledges(), |sim| {
+            sim.world.receive_and_allot_money()
+        });
+        self.world.let_time_pass();
+
+        // A theft that is discovered today gets no further instalment.
+        self.world.run_accountability_phase();
+        self.pay_due_instalments();
+
+        self.world.admit_waiting();
+        self.world.run_adversary_turn();
+
+        // Changes, elections and the adversary may all have moved seats.
+        self.world.update_deadlocks();
+
+        self.run_if(self.world.has_due_ideas(), Self::bring_new_ideas);
+        self.world.reweigh_open_proposals();
+        self.world.advance_stage_clocks();
+    }
+
+    /// Phase 2: lets members read and meet, and collects their intents. No intent takes effect
+    /// yet, so all members choose from the same state.
+    fn decide(&mut self) {
+        let features = self.world.features();
+
+        // Reading comes first, because only a reader asks for a special meeting.
+        self.world.read_for_a_day();
+        self.run_if(features.special_meetings, Self::call_special_meetings);
+        self.run_if(self.world.may_hold_meeting(), Self::hold_meetings);
+        self.world.start_due_hearings();
+
+        let view = View::new(&self.world);
+        let (reads, hearings) = self.world.due_to_act();
+        self.intents.clear();
+        if !reads.is_empty() || !hearings.is_empty() {
+            agents::decide(view, reads, hearings, &mut self.intents);
+        }
+        if !view.slate().is_empty() {
+            agents::choose(view, &mut self.preference_buffer, &mut self.intents);
+        }
+    }
+
+    /// Phase 3: carries out the members' intents.
+    #[inline]
+    fn apply(&mut self) {
         self.run_if(!self.intents.is_empty(), |sim| sim.world.apply_intents(&sim.intents));
+
+        // Whether a vote is short of its quorum is known only once today's ballots are counted.
         if self.world.features().rally {
             self.rally_supporters();
         }
+    }
+
+    /// Phase 4: ends the stages that today's acts have decided, and takes up the stages that
+    /// follow at the same meeting.
+    #[inline]
+    fn judge(&mut self, revise: &mut dyn FnMut(&mut Self, usize)) {
         self.world.evaluate_changed_stages();
         if self.world.features().same_meeting {
-            self.continue_meetings(&mut revise);
+            self.continue_meetings(revise);
         }
-        // Members of bodies that have let something pass today may tell others what they saw in it,
-        // before it is carried out.
+
+        // Members may report a theft in a proposal that has passed today, before it is paid.
         self.run_if(self.world.has_passed_proposals(), |sim| {
             sim.collect_and_apply(agents::speak_up)
         });
+    }
+
+    /// Phase 5: carries out today's decisions, and lets cells work and members leave.
+    #[inline]
+    fn settle(&mut self) {
+        // Members see today's outcomes and finished work before they decide whether to leave.
         self.world.settle_outcomes();
         self.world.advance_cell_work();
-        self.run_exit_phase();
+        self.settle_protests_and_exits();
         self.run_if(self.world.features().inactivity, |sim| sim.world.review_activity());
+
+        // Rulings, exits and inactivity may have moved seats again since the first phase.
         self.world.update_deadlocks();
+
+        // The conditions of changes come last, because they read the events of the whole tick.
         self.run_if(!self.world.scenario().changes.is_empty(), |sim| sim.world.review_day());
+    }
+
+    /// Phase 6: observes the conditions of capture, and checks the invariants.
+    #[inline]
+    fn check(&mut self) {
         self.run_if(self.world.features().quiet_capture || !self.events().is_empty(), |sim| {
             sim.world.detect_capture()
         });
         self.assert_invariants();
-        self.world.end_tick();
-        true
     }
 
     /// The world after the last tick.
@@ -165,31 +255,6 @@ impl<'s> Simulation<'s> {
             step(self);
             assert_eq!(effects(self), before, "a step that is skipped has no effect");
         }
-    }
-
-    fn run_arrival_phase(&mut self) {
-        let features = self.world.features();
-        self.world.evolve();
-
-        self.world.lift_expired_bars();
-        self.run_if(features.elections, |sim| {
-            sim.world.vacate_absentees_seats();
-            sim.hold_recall_votes();
-            sim.hold_elections();
-            sim.world.bring_confirmation_motions();
-        });
-        self.run_if(features.recurring_money || self.world.may_receive_pledges(), |sim| {
-            sim.world.receive_and_allot_money()
-        });
-        self.world.let_time_pass();
-        self.world.run_accountability_phase();
-        self.pay_due_instalments();
-        self.world.admit_waiting();
-        self.world.run_adversary_turn();
-        self.world.update_deadlocks();
-        self.run_if(self.world.has_due_ideas(), Self::bring_new_ideas);
-        self.world.reweigh_open_proposals();
-        self.world.advance_stage_clocks();
     }
 
     /// Pays the instalments that are due, unless those who review them now oppose the work.
@@ -287,23 +352,6 @@ impl<'s> Simulation<'s> {
         }
     }
 
-    fn run_decision_phase(&mut self) {
-        let features = self.world.features();
-        self.world.read_for_a_day();
-        self.run_if(features.special_meetings, Self::call_special_meetings);
-        self.run_if(self.world.may_hold_meeting(), Self::hold_meetings);
-        self.world.start_due_hearings();
-        let view = View::new(&self.world);
-        let (reads, hearings) = self.world.due_to_act();
-        self.intents.clear();
-        if !reads.is_empty() || !hearings.is_empty() {
-            agents::decide(view, reads, hearings, &mut self.intents);
-        }
-        if !view.slate().is_empty() {
-            agents::choose(view, &mut self.preference_buffer, &mut self.intents);
-        }
-    }
-
     /// Asks everybody about one thing, and carries out what they want.
     fn collect_and_apply(&mut self, about: fn(View, &mut Vec<Intent>)) {
         self.intents.clear();
@@ -311,7 +359,7 @@ impl<'s> Simulation<'s> {
         self.world.apply_intents(&self.intents);
     }
 
-    fn run_exit_phase(&mut self) {
+    fn settle_protests_and_exits(&mut self) {
         self.world.decay_exit_contagion();
         if self.world.should_consider_protest() {
             self.collect_and_apply(agents::decide_to_protest);
