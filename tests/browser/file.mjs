@@ -195,6 +195,12 @@ task('a meeting that 0.4.0 kept in the browser is continued', async (open) => {
   assert.ok(await page.getByLabel('Twice the requests').isChecked())
 })
 
+task('a link of 0.5.0 opens with its amendment', async (open) => {
+  const page = await open(site + sample('26078bfb', 'link.txt'))
+
+  await page.locator('.named').getByText('New terms').waitFor()
+})
+
 task('a tab does not overwrite what another has made of the same meeting', async (open) => {
   const first = await open(site)
   await tools(first).click('Show what happens')

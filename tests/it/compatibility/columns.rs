@@ -1,7 +1,7 @@
 //! The commands that wrote the samples of earlier releases still write every table, with
 //! every column.
 
-use super::stored::{V0_2, V0_3, V0_4, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, release};
 use super::stored_formats::EARLIER;
 use crate::support::{Place, copy};
 use std::collections::BTreeSet;
@@ -97,6 +97,20 @@ fn runs_and_comparisons_keep_the_columns_of_0_4() {
             ("run", "run new_keys.toml --plots none"),
             ("sweep", "sweep w.toml --plots none"),
             ("compare", "compare matched.toml amended.toml --replicates 10 --plots none"),
+        ],
+    );
+}
+
+#[test]
+#[ignore = "gate"]
+fn the_power_balance_and_the_lines_keep_the_columns_of_0_5() {
+    assert_columns_are_kept(
+        V0_5,
+        &[
+            ("run", "run fund.toml --plots none"),
+            ("sweep", "sweep w.toml --honest --plots none"),
+            ("compare", "compare fund.toml weaker.toml --replicates 10 --plots none"),
+            ("stress", "stress fund.toml --replicates 10 --plots none"),
         ],
     );
 }

@@ -1,7 +1,7 @@
-//! Commands still print every key that they printed with `--json` in versions 0.2.0 to 0.4.0.
+//! Commands still print every key that they printed with `--json` in versions 0.2.0 to 0.5.0.
 
 use super::keys::Keys;
-use super::stored::{V0_2, V0_3, V0_4, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, release};
 use std::collections::BTreeMap;
 
 /// The commands that make many runs. Each has a test of its own, so that they run side by side.
@@ -28,6 +28,10 @@ fn assert_keys_are_kept(commit: &str, is_chosen: &dyn Fn(&str) -> bool, n_lines:
         serde_json::from_str(&place.read("json_keys.json")).expect("it has paths by command line");
     stored.retain(|line, _| is_chosen(words(line)[0]));
     assert_eq!(stored.len(), n_lines);
+
+    // `summarize` reads the folder that another line writes.
+    let mut stored = Vec::from_iter(stored);
+    stored.sort_by_key(|(line, _)| line.starts_with("summarize"));
     for (line, paths) in stored {
         Keys::of(&place.json(&words(&line))).assert_keeps(commit, &paths, &line);
     }
@@ -69,4 +73,10 @@ fn short_commands_keep_the_keys_of_0_4() {
 #[ignore = "gate"]
 fn longer_commands_keep_the_keys_of_0_4() {
     assert_keys_are_kept(V0_4, &|subcommand| LONGER.contains(&subcommand), 3);
+}
+
+#[test]
+#[ignore = "gate"]
+fn commands_keep_the_keys_of_0_5() {
+    assert_keys_are_kept(V0_5, &|_| true, 11);
 }

@@ -1,12 +1,13 @@
 //! Compares the keys of JSON values with a stored list of their paths, such as `.rows[].id`.
 
-use super::stored::{V0_2, V0_3, V0_4};
+use super::stored::{V0_2, V0_3, V0_4, V0_5};
 use folkmoot::runs::MODEL_VERSION;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// Each release that has lists of keys, and the model with which they were made.
-const MODELS: [(&str, &str); 3] = [(V0_2, "0.6.2"), (V0_3, "0.7.0"), (V0_4, "0.8.0")];
+const MODELS: [(&str, &str); 4] =
+    [(V0_2, "0.6.2"), (V0_3, "0.7.0"), (V0_4, "0.8.0"), (V0_5, "0.9.0")];
 
 /// The path of each part of some values, and whether that part was always `null` or an empty list.
 /// `[]` stands for the entries of a list, and `*` for the ids under `metrics`.

@@ -1,8 +1,8 @@
 //! A client of the workbench's server that compares its requests and the replies with the lists of
-//! versions 0.2.0 to 0.4.0.
+//! versions 0.2.0 to 0.5.0.
 
 use super::keys::Keys;
-use super::stored::{V0_2, V0_3, V0_4, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, release};
 use crate::support::server::Server;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -33,9 +33,15 @@ fn exchanges_of_0_4() -> Vec<Exchange> {
         .expect("the list is valid")
 }
 
+/// Returns the paths of the keys of a slide and of the topics that are new or changed in 0.5.0.
+fn keys_of_0_5() -> BTreeMap<String, String> {
+    serde_json::from_str(include_str!("../../releases/26078bfb/route_keys.json"))
+        .expect("the list is valid")
+}
+
 /// Returns each released route, with the keys and the listed values of its requests.
 fn released_routes() -> BTreeMap<&'static str, BTreeSet<&'static str>> {
-    let lines = include_str!("routes-1a26fae0.txt").lines().filter(|line| !line.starts_with('#'));
+    let lines = include_str!("routes-26078bfb.txt").lines().filter(|line| !line.starts_with('#'));
     let routes = lines.map(|line| {
         let (route, body) = line.split_once("  ").unwrap_or((line, ""));
         let words = body.split(|letter: char| letter != '_' && !letter.is_ascii_lowercase());
@@ -136,7 +142,7 @@ impl Client {
 #[test]
 fn every_released_route_and_topic_has_a_test() {
     let mut routes = released_routes();
-    assert_eq!(routes.len(), 21);
+    assert_eq!(routes.len(), 22);
     let mut topics = routes.remove("GET /api/events").expect("it is listed");
     // Only a machine that is short of memory publishes a failure.
     topics.retain(|word| !["topic", "failure"].contains(word));
@@ -144,6 +150,9 @@ fn every_released_route_and_topic_has_a_test() {
     let [.., (_, latest)] = stored_keys();
     let mut tested: BTreeSet<_> = latest.into_values().flat_map(BTreeMap::into_keys).collect();
     tested.extend(exchanges_of_0_4().iter().map(|it| format!("POST /api/{}", it.action)));
+    tested.extend(keys_of_0_5().into_keys());
+    // The test of the topic `saving` ends with this request.
+    tested.insert("POST /api/export/cancel".to_owned());
     for subject in routes.chain(topics.iter().map(|topic| format!("topic {topic}"))) {
         assert!(tested.contains(&subject), "{subject}");
     }
@@ -162,5 +171,33 @@ fn the_requests_that_are_new_in_0_4_keep_the_keys_of_their_replies() {
             reply
         };
         Keys::of(&reply).assert_keeps(V0_4, &paths, &action);
+    }
+}
+
+#[test]
+#[ignore = "gate"]
+fn the_topics_and_slides_of_0_5_keep_their_keys() {
+    let server = Server::open(release(V0_5), "workbench --threads 1");
+    let text = server.place.read("run/scenario.toml");
+    server.post("open", &json!({ "text": { "stem": "fund", "text": text } }));
+    let what_if = json!({ "op": "what_if", "id": "time_to_object", "values": ["1 day"] });
+    let revision = server.post("edit", &what_if).1["revision"].take();
+
+    // This topic is the last, so the others have their final messages.
+    server.message("robustness", |data| data["revision"] == revision);
+    let mut replies = BTreeMap::new();
+    for topic in ["meeting", "requests", "year"] {
+        let message = server.message(topic, |data| data["revision"] == revision);
+        replies.insert(format!("topic {topic}"), message);
+    }
+    let (_, slide) = server.post("slide", &json!({ "at": 2, "is_quick": true }));
+    replies.insert("slide".to_owned(), slide);
+
+    let _export = server.connect(&server.request("export", &json!({ "format": "take_home" })));
+    replies.insert("topic saving".to_owned(), server.message("saving", Value::is_object));
+    assert_eq!(server.post("export/cancel", &json!({})).0, 200);
+
+    for (subject, paths) in keys_of_0_5() {
+        Keys::of(&replies[&subject]).assert_keeps(V0_5, &paths, &subject);
     }
 }

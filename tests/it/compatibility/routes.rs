@@ -1,4 +1,4 @@
-//! The server of the workbench still carries out every request of commit 1a26fae0, and replies with
+//! The server of the workbench still carries out every request of commit 26078bfb, and replies with
 //! the same keys. It ignores a key that it does not know, so the tests check what each key does.
 
 use super::route_client::Client;
@@ -348,6 +348,7 @@ fn every_job_answers_and_every_format_is_exported() {
         ("trials", "replicate"),
         ("brief_html", "<html"),
         ("brief_pdf", "%PDF"),
+        ("meeting", "id=\"data\""),
         ("take_home", "id=\"data\""),
     ] {
         let request = json!({ "format": format, "leaves_out_names": format == "take_home" });
@@ -359,12 +360,12 @@ fn every_job_answers_and_every_format_is_exported() {
 
 #[test]
 fn every_released_what_if_keeps_its_id() {
-    let lines = include_str!("routes-1a26fae0.txt").lines();
+    let lines = include_str!("routes-26078bfb.txt").lines();
     let lines = lines.take_while(|line| !line.starts_with("# The op tables"));
     let lists = lines.filter_map(|line| line.strip_prefix("#   ")?.split_once(": "));
     let ids: Vec<&str> = lists.flat_map(|(_, ids)| ids.split(' ')).collect();
 
-    assert_eq!(ids.len(), 19);
+    assert_eq!(ids.len(), 24);
     for id in ids {
         assert!(what_ifs::find(id).is_some(), "{id}");
     }

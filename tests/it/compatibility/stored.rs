@@ -30,6 +30,9 @@ pub const V0_3: &str = "5ecc6b15";
 /// Version 0.4.0. It has no samples of shards, which have not changed.
 pub const V0_4: &str = "1a26fae0";
 
+/// Version 0.5.0. It has samples only of what was new or changed in it.
+pub const V0_5: &str = "26078bfb";
+
 pub fn release(commit: &str) -> Place {
     let place = Place::new();
     copy(&Path::new("tests/releases").join(commit), &place.path(""));
@@ -78,11 +81,13 @@ fn the_tables_of_every_release_are_read_and_its_shards_merged() {
 }
 
 #[test]
-fn the_folders_of_0_3_and_0_4_are_read_and_repeated_by_their_own_model() {
+fn the_folders_since_0_3_are_read_and_repeated_by_their_own_model() {
     for (commit, folder, command) in [
         (V0_3, "run", "run run/scenario.toml"),
         (V0_4, "run", "run run/scenario.toml"),
         (V0_4, "sweep", "sweep sweep/experiment.toml"),
+        (V0_5, "run", "run run/scenario.toml"),
+        (V0_5, "sweep", "sweep sweep/experiment.toml"),
     ] {
         let place = release(commit);
         assert!(!place.exits(&format!("summarize {folder}"), 0).contains("warning"));
@@ -99,17 +104,22 @@ fn the_folders_of_0_3_and_0_4_are_read_and_repeated_by_their_own_model() {
 }
 
 #[test]
-fn the_interrupted_sweep_of_0_4_is_resumed_only_by_its_own_model() {
-    let place = release(V0_4);
-    let line = "sweep w.toml --replicates 200 --plots none --resume --out sweep_interrupted";
-    if !is_current(&place) {
-        return assert_asks_for_release(&place, line, V0_4);
-    }
+fn the_interrupted_sweeps_since_0_4_are_resumed_only_by_their_own_model() {
+    for (commit, n_runs) in [(V0_4, 200), (V0_5, 100)] {
+        let place = release(commit);
+        let line = format!(
+            "sweep w.toml --replicates {n_runs} --plots none --resume --out sweep_interrupted"
+        );
+        if !is_current(&place) {
+            assert_asks_for_release(&place, &line, commit);
+            continue;
+        }
 
-    let before = place.read("sweep_interrupted/runs.csv");
-    place.exits(line, 0);
-    let after = place.read("sweep_interrupted/runs.csv");
-    assert!(after.len() > before.len() && after.starts_with(&before));
+        let before = place.read("sweep_interrupted/runs.csv");
+        place.exits(&line, 0);
+        let after = place.read("sweep_interrupted/runs.csv");
+        assert!(after.len() > before.len() && after.starts_with(&before));
+    }
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Every format that earlier releases store still opens. Result folders, checkpoints and pages
 //! have modules of their own.
 
-use super::stored::{V0_2, V0_3, V0_4, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, release};
 use crate::support::Place;
 use folkmoot::engine::Simulation;
 use folkmoot::plan::{Overrides, Plan};
@@ -13,7 +13,8 @@ use std::path::Path;
 pub const EARLIER: &str = "4d92d106";
 
 /// The samples that are TOML but no scenario, by their file names.
-const OTHER_TOML: [&str; 14] = [
+const OTHER_TOML: [&str; 15] = [
+    "axes.toml",
     "w.toml",
     "sampled.toml",
     "rule_sets.toml",
@@ -56,6 +57,7 @@ fn every_stored_scenario_and_attack_plan_runs() {
     assert_scenarios_run(V0_2, 28);
     assert_scenarios_run(V0_3, 29);
     assert_scenarios_run(V0_4, 18);
+    assert_scenarios_run(V0_5, 27);
 }
 
 fn plan(place: &Place, file: &str) -> Plan {
@@ -88,6 +90,7 @@ fn stored_inputs_keep_their_ids() {
     assert_keep_their_ids(&release(V0_2), &["run"], &sweeps[..2]);
     assert_keep_their_ids(&release(V0_3), &["run"], &[]);
     assert_keep_their_ids(&release(V0_4), &["run"], &[sweeps[0], ("w.toml", "sweep_interrupted")]);
+    assert_keep_their_ids(&release(V0_5), &["run"], &[]);
     let place = release(EARLIER);
     assert_keep_their_ids(&place, &["run", "shock"], &sweeps);
     let rule_sets = plan(&place, "rule_sets.toml");
@@ -246,4 +249,53 @@ fn a_stored_list_of_written_files_tells_ours_from_edited_ones() {
     let said = place.exits("recount records/record --plots none --out records/recount", 0);
     let kept: Vec<_> = said.lines().filter(|line| line.starts_with("kept: ")).collect();
     assert!(kept.len() == 1 && kept[0].contains("decisive"), "{said}");
+}
+
+#[test]
+fn the_keys_that_are_new_in_0_5_are_read_as_they_were() {
+    let place = release(V0_5);
+    let scenario = Scenario::load(place.path("fund.toml")).expect("it is valid");
+    let [old, new] = [&place.read("run/scenario.toml"), &scenario.resolved]
+        .map(|text| toml::from_str::<serde_json::Value>(text).expect("it is TOML"));
+
+    for path in ["/vigilance/signs_within", "/facts/purchase/decided_is_guess"] {
+        assert_eq!(new.pointer(path), Some(old.pointer(path).expect("it is stored")), "{path}");
+    }
+}
+
+#[test]
+fn axes_with_no_insider_and_sampled_sums_keep_their_points() {
+    let place = release(V0_5);
+    place.exits("sweep axes.toml --plots none --out new", 0);
+
+    let [mut old, mut new] = ["axes/points.csv", "new/points.csv"].map(|table| place.rows(table));
+    // The id of a point hashes the defaults too, which another model may correct.
+    for row in old.iter_mut().chain(&mut new) {
+        row.remove("point");
+    }
+    assert_eq!(new, old);
+}
+
+#[test]
+fn stored_measures_of_a_dispute_are_merged_and_summarised_by_any_model() {
+    let place = release(V0_5);
+    let parts = [0, 1].map(|at| place.rows(&format!("sharded/shards/{at}-of-2/runs.csv"))).concat();
+    place.exits("merge sharded --plots none", 0);
+    let mut rows = place.rows("sharded/runs.csv");
+    assert!(rows.len() == 6 && parts.iter().all(|row| rows.contains(row)));
+
+    let first = &place.rows("sharded/points.csv")[0];
+    rows.retain(|row| row["point"] == first["point"]);
+    let summary = place.json(&["summarize", "sharded"]);
+    for metric in [
+        "stop_share_funders",
+        "stop_share_lead",
+        "stop_share_staff",
+        "leave_share_funders",
+        "leave_share_lead",
+    ] {
+        let sum: f64 = rows.iter().map(|row| row[metric].parse::<f64>().expect("a number")).sum();
+        let mean = summary["settings"][0]["metrics"][metric]["mean"].as_f64().expect("a number");
+        assert!((mean - sum / 3.0).abs() < 1e-9, "{metric}");
+    }
 }

@@ -1,6 +1,6 @@
 //! The pages to take home of 0.2.0 and the saved meetings of later releases open in the workbench.
 
-use super::stored::{V0_2, V0_3, V0_4, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, release};
 use crate::support::server::Server;
 use crate::support::{Place, succeeded};
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -95,7 +95,7 @@ fn assert_opens_whole(commit: &str, request: &Value, stored: &Value) {
 
 #[test]
 fn a_saved_meeting_opens_whole() {
-    for commit in [V0_3, V0_4] {
+    for commit in [V0_3, V0_4, V0_5] {
         let data = data_of(&release(commit), "workbench/meeting.html");
         assert_opens_whole(commit, &json!({ "file": "meeting.html" }), &data["setup"]);
     }
@@ -103,7 +103,7 @@ fn a_saved_meeting_opens_whole() {
 
 #[test]
 fn a_meeting_from_the_storage_of_a_browser_opens_whole() {
-    for (commit, stem) in [(V0_3, "our-rules"), (V0_4, "matched")] {
+    for (commit, stem) in [(V0_3, "our-rules"), (V0_4, "matched"), (V0_5, "our-rules")] {
         let text = release(commit).read("workbench/local_storage.json");
         let storage: Value = serde_json::from_str(&text).expect("it is JSON");
         let entry = storage[format!("folkmoot meeting {stem}")].as_str().expect("it is there");
@@ -114,7 +114,13 @@ fn a_meeting_from_the_storage_of_a_browser_opens_whole() {
 
 #[test]
 fn copied_tables_give_the_same_money_bodies_and_decisions() {
-    let server = Server::open(release(V0_4), "workbench --threads 1");
+    assert_tables_are_read_as_they_were(V0_4);
+    assert_tables_are_read_as_they_were(V0_5);
+}
+
+#[track_caller]
+fn assert_tables_are_read_as_they_were(commit: &str) {
+    let server = Server::open(release(commit), "workbench --threads 1");
     let tables = server.place.read("workbench/tables.tsv");
     let (status, reply) = server.post("open", &json!({ "tables": tables }));
     assert_eq!(status, 200, "{reply}");
@@ -126,4 +132,27 @@ fn copied_tables_give_the_same_money_bodies_and_decisions() {
     for section in ["treasury", "bodies", "decisions"] {
         assert_eq!(pasted[section], stored[section], "{section}");
     }
+}
+
+#[test]
+fn the_what_ifs_that_are_new_in_0_5_make_the_same_edits() {
+    let server = Server::open(release(V0_5), "workbench --threads 1");
+    let draft_after = |file: &str, edit: Value| {
+        assert_eq!(server.post("open", &json!({ "file": file })).0, 200);
+        server.edit(&edit);
+        let (_, setup) = server.post("meeting", &json!({}));
+        parse_rules(&setup["texts"][1], &setup)
+    };
+
+    let line = server.place.read("workbench/settings.json");
+    let settings: Value = serde_json::from_str(&line).expect("the line is JSON");
+    let draft = draft_after("from_tables.toml", json!({ "op": "settings", "settings": settings }));
+    assert_eq!(draft["bodies"]["board"]["limit"]["amount"], 60_000);
+    assert_eq!(draft["exit"]["notice"]["length"], "180 days");
+    assert_eq!(draft["exit"]["takes"], "own_uncommitted");
+    assert_eq!(draft["decisions"]["grant"]["route"][1]["optimistic"]["window"], "3 days");
+
+    let delegation = json!({ "op": "what_if", "id": "delegation", "values": ["4000"] });
+    let draft = draft_after("two_votes.toml", delegation);
+    assert_eq!(draft["decisions"]["grant"]["route"][1]["when"]["cost_above"], 4_000);
 }

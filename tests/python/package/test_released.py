@@ -1,4 +1,4 @@
-"""The package keeps the interface of 0.4.0, and may only add to it. It needs NumPy only.
+"""The package keeps the interface of 0.5.0, and may only add to it. It needs NumPy only.
 
 Fix a failure here in the package, not in the list.
 """
@@ -15,7 +15,7 @@ import pytest
 
 import folkmoot as fm
 
-TEXT = Path(__file__).with_name("python-1a26fae0.txt").read_text(encoding="utf-8")
+TEXT = Path(__file__).with_name("python-26078bfb.txt").read_text(encoding="utf-8")
 INTERFACE, WORDS = (
     [line for line in part.splitlines() if line and not line.startswith("#")]
     for part in TEXT.split("# Columns and words")
@@ -188,6 +188,12 @@ def test_runs_and_series_keep_the_columns_of_the_stored_tables(root):
     for commit in ("5ecc6b15", "1a26fae0"):
         with_new_keys = fm.load(root / "tests/releases" / commit / "new_keys.toml").run(1)
         assert header(f"{commit}/run/runs.csv") <= set(with_new_keys.columns)
+
+
+def test_the_measures_of_a_dispute_can_be_named():
+    metrics = re.findall(r"\w+_share_\w+", LISTS["`metrics` of run, sweep and model"])
+    assert len(metrics) == 5
+    assert set(metrics) <= set(fm.load("partnership").run(1, metrics=metrics).columns)
 
 
 def test_readings_keep_their_columns(objects):
