@@ -137,6 +137,42 @@ task('tabs: seven show the same draft, and each can save', PARTNERSHIP, async (b
   bench.faults.splice(0, Infinity, ...bench.faults.filter((fault) => !fault.includes('net::ERR_')))
 })
 
+/** Checks that the unsaved amendment of seven days is still there, and that the page hears when the server has saved it. */
+async function assertKeepsAmendment(bench, page) {
+  assert.match(await draftText(bench), /window +=  ?"7 days"/)
+  assert.equal(readFileSync(bench.file, 'utf8'), PARTNERSHIP)
+
+  await bench.click('Save the rules')
+  await bench.click('Save the file')
+  await page.locator('header').getByText('unsaved').waitFor({ state: 'detached' })
+  assert.match(readFileSync(bench.file, 'utf8'), /window +=  ?"7 days"/)
+  bench.faults.splice(0, Infinity, ...bench.faults.filter((fault) => !fault.includes('net::ERR_')))
+}
+
+task('connection: an unsaved amendment is still there after it was cut', PARTNERSHIP, async (bench, page) => {
+  await bench.type(WINDOW, '7 days')
+  await page.locator('header').getByText('unsaved').waitFor()
+
+  // The first attempt fails too, as it can while a computer wakes.
+  await page.route('**/api/events', (route) => route.abort(), { times: 1 })
+  await Promise.all([page.waitForResponse('**/api/events'), page.evaluate(() => window.stop())])
+
+  await assertKeepsAmendment(bench, page)
+})
+
+task('connection: a page that has given up can try again', PARTNERSHIP, async (bench, page) => {
+  await bench.type(WINDOW, '7 days')
+  await page.locator('header').getByText('unsaved').waitFor()
+
+  await page.route('**/api/events', (route) => route.abort())
+  await page.evaluate(() => window.stop())
+  await page.getByText('Not connected').waitFor()
+  await page.unroute('**/api/events')
+  await bench.click('Try again')
+
+  await assertKeepsAmendment(bench, page)
+})
+
 task('waiting: the page says that an answer is late, and gives up', PARTNERSHIP, async (bench, page) => {
   await bench.type(WINDOW, '7 days')
   await page.locator('header').getByText('unsaved').waitFor()

@@ -14,6 +14,9 @@ export const needDetails = () => {}
 /** Requests that may fit a record or run a simulation. */
 const SLOW = ['open', 'import', 'story', 'fact', 'slide']
 
+/** The pauses before each attempt to open the stream of events again, in milliseconds. A computer needs a moment to wake. */
+const RETRY_PAUSES = [100, 500, 2000]
+
 /**
  * @param {string} path
  * @param {object} [body] Makes it a POST.
@@ -44,7 +47,7 @@ export async function logIn() {
 /** @typedef {{ topic: string, data: unknown, number: number }} Message */
 
 /**
- * Passes on the server's messages until the server ends.
+ * Passes on the server's messages until the server no longer answers.
  *
  * A browser opens at most six connections to one server, so only one tab holds the stream, and relays it to the others. A tab takes
  * the stream over when it opens or gets the focus, since one in the background may be slowed down.
@@ -86,7 +89,7 @@ async function takeTurn(steals, relay) {
   try {
     await navigator.locks.request('events', steals ? { steal: true } : { signal: waiting.signal }, () => {
       isHeld = true
-      return readStream(relay, turn.signal)
+      return followStream(relay, turn.signal)
     })
     return 'ended'
   } catch (error) {
@@ -98,6 +101,27 @@ async function takeTurn(steals, relay) {
 }
 
 /**
+ * Reads the stream, and opens it again whenever it ends, until several attempts in a row bring no message. A browser closes its
+ * connections when the computer sleeps, while the server keeps all unsaved work.
+ * @param {(message: Message) => void} receive
+ * @param {AbortSignal} signal
+ */
+async function followStream(receive, signal) {
+  let nAttempts = 0
+  const accept = (/** @type {Message} */ message) => {
+    receive(message)
+    nAttempts = 0
+  }
+
+  while (!signal.aborted) {
+    await readStream(accept, signal)
+    if (nAttempts === RETRY_PAUSES.length) return
+    await new Promise((resolve) => setTimeout(resolve, RETRY_PAUSES[nAttempts++]))
+  }
+}
+
+/**
+ * Reads the stream until it ends or breaks. Throws only if the server refuses the request.
  * @param {(message: Message) => void} receive
  * @param {AbortSignal} signal
  */
@@ -111,7 +135,7 @@ async function readStream(receive, signal) {
       for (const line of lines) receive(JSON.parse(line))
     }
   } catch (error) {
-    if (!signal.aborted) throw error
+    if (error instanceof Refusal) throw error
   }
 }
 

@@ -4,7 +4,7 @@
 import { HOST, listen, logIn } from './api.js'
 import { stopAt } from './clock.js'
 import { dialogView } from './dialogs.js'
-import { h, update } from './dom.js'
+import { button, h, update } from './dom.js'
 import { editorView } from './editor.js'
 import { meetingView } from './meeting.js'
 import { noted } from './memory.js'
@@ -25,7 +25,7 @@ const SOURCES = {
 function page() {
   const { editor } = state.topics
   const plainHeader = h('header', {}, h('span.logo', {}, logo()), h('span.spacer'), h('small', {}, 'Runs on this computer. Nothing is sent anywhere.'))
-  if (state.disconnected) return [plainHeader, h('main.start', {}, h('h1', {}, 'Not connected'), h('p.lead', {}, state.disconnected))]
+  if (state.disconnected) return [plainHeader, disconnectedView()]
   if (state.isAtStart || !editor) return [plainHeader, state.isAtStart && startView()]
   if (editor.meeting && state.isPresenting) return presentationView(editor.meeting)
   if (editor.tables && editor.is_valid && !state.showsDetails) return tablesView(editor, editor.tables)
@@ -110,8 +110,24 @@ function tabOf(editor) {
 
 showDetails(HOST !== 'stored' && Boolean(noted('details')))
 
-const STOPPED = 'The workbench has been stopped. Start it again with \u2018folkmoot serve\u2019.'
-logIn().then(() => listen(receive)).then(
-  () => change({ disconnected: STOPPED }),
-  (error) => change({ disconnected: error instanceof Refusal ? error.message : STOPPED }),
-)
+const STOPPED = 'The workbench has been stopped, or cannot be reached. If it still runs in its terminal, it has kept your work: try again. ' +
+  'Otherwise start it with \u2018folkmoot serve\u2019.'
+
+/** Shows the messages of the host for as long as it answers, and then says why the page is not connected. */
+function connect() {
+  logIn().then(() => listen(receive)).then(
+    () => change({ disconnected: STOPPED }),
+    (error) => change({ disconnected: error instanceof Refusal ? error.message : STOPPED }),
+  )
+}
+
+function disconnectedView() {
+  const tryAgain = () => {
+    change({ disconnected: '' })
+    connect()
+  }
+  const offer = HOST === 'server' && state.disconnected === STOPPED && button('Try again', tryAgain, { class: 'primary' })
+  return h('main.start', {}, h('h1', {}, 'Not connected'), h('p.lead', {}, state.disconnected), offer)
+}
+
+connect()
