@@ -384,3 +384,29 @@ fn an_upload_has_the_limits_and_the_notes_of_an_import() {
         "{answer}"
     );
 }
+
+#[test]
+#[ignore = "gate"]
+fn a_job_starts_afresh_if_its_checkpoint_cannot_be_resumed() {
+    let server = start();
+    let start_and_cancel = |kind: &str| {
+        let id = server.post("jobs", &json!({ "kind": kind })).1["id"].take();
+        let has_ended = |job: &Value| job["id"] == id && job["state"] != "running";
+        server.message(kind, |job| has_ended(job) || job["id"] == id && job["progress"].is_f64());
+        server.post(&format!("jobs/{id}/cancel"), &json!({}));
+        server.message(kind, has_ended)
+    };
+
+    let of_0_4 = include_bytes!("../../releases/1a26fae0/stress_interrupted/stress.partial");
+    for kind in ["stress", "tactics"] {
+        start_and_cancel(kind);
+        for checkpoint in [&of_0_4[..], b"\xff\n"] {
+            let path = format!("opened/output/workbench/small/{kind}/stress.partial");
+            server.place.write(&path, checkpoint);
+
+            let job = start_and_cancel(kind);
+            assert_ne!(job["state"], "failed", "{job}");
+            assert!(fs::read(server.place.path(&path)).unwrap_or_default() != checkpoint);
+        }
+    }
+}

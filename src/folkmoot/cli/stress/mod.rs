@@ -123,6 +123,9 @@ pub(crate) struct Args {
     /// Continue an interrupted search
     #[arg(long, conflicts_with = "force")]
     resume: bool,
+    /// Start afresh if the checkpoint cannot be resumed; for the jobs of the workbench
+    #[arg(long, hide = true)]
+    or_restart: bool,
     /// Overwrite existing results
     #[arg(long)]
     force: bool,
@@ -182,7 +185,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         json: args.json,
         all: args.all,
     };
-    let steps = Steps::new(&renderer, args.resume);
+    let steps = Steps::new(&renderer, session.is_resumed);
     let search = |lab: &mut PlanEvaluator, bar: &ProgressBar| match &gate {
         Some(gate) => {
             check_limits(lab, scenario, terms, gate).map(|report| renderer.gate_output(&report))

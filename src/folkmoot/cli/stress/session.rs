@@ -16,6 +16,8 @@ pub(super) struct Session<'s> {
     args: &'s Args,
     scenario: &'s Scenario,
     pub folder: PathBuf,
+    /// Whether the search continues from a checkpoint.
+    pub is_resumed: bool,
     journal: Checkpoint<JournalEntry>,
     earlier: Vec<JournalEntry>,
 }
@@ -49,8 +51,18 @@ impl<'s> Session<'s> {
             noun: "search",
             head: sha256(identity.to_string().as_bytes()),
         };
-        let (journal, earlier) = Checkpoint::open(&folder, &subject, args.resume, |_, _| true)?;
-        Ok(Session { args, scenario, folder, journal, earlier })
+
+        let open = |resumes| Checkpoint::open(&folder, &subject, resumes, |_, _| true);
+        let mut is_resumed = args.resume;
+        let mut opened = open(is_resumed);
+        if opened.is_err() && args.or_restart {
+            // A fault of the folder, unlike one of the checkpoint's content, occurs again.
+            is_resumed = false;
+            opened = open(is_resumed);
+        }
+
+        let (journal, earlier) = opened?;
+        Ok(Session { args, scenario, folder, is_resumed, journal, earlier })
     }
 
     /// Runs a search of about so many runs. If it is interrupted, `keep` may write what it has found.

@@ -67,6 +67,10 @@ impl Jobs {
             "--threads",
             &self.threads.to_string(),
         ]);
+        if matches!(kind, JobKind::Stress | JobKind::Tactics) {
+            // Only the search can tell whether a checkpoint is its own, and the page has no `--force`.
+            command.arg("--or-restart");
+        }
         let started =
             command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
         let mut child = started.map_err(Error::io("start", &self.program))?;
