@@ -145,8 +145,7 @@ impl CompareReport<'_> {
         let [a, b] = self.labels(pair);
         let changes = &pair.changes;
         let view = self.view(pair.of);
-        let findings: Value =
-            view.shown(usize::MAX).into_iter().flatten().map(|it| json!(it)).collect();
+        let findings = self.rule_sets().all_findings(pair.of);
         let fates = json!({
             "submitted_a": changes.submitted[0],
             "submitted_b": changes.submitted[1],

@@ -22,6 +22,7 @@ pub fn honest_rule_sets(scenarios: &[Scenario]) -> Option<Vec<Scenario>> {
 }
 
 /// Rule sets, and all that a report may say of their differences.
+#[derive(Clone)]
 pub struct ComparedRuleSets<'a> {
     pub scenarios: Vec<&'a Scenario>,
     /// In quotation marks.
@@ -85,6 +86,31 @@ impl ComparedRuleSets<'_> {
             has_chosen_metrics: self.test.has_chosen_metrics,
             opening,
         }
+    }
+
+    /// Returns these rule sets as programs get them: with the metrics of power among the findings.
+    #[must_use]
+    pub fn with_findings_on_power(&self) -> Self {
+        ComparedRuleSets { judges_power: true, ..self.clone() }
+    }
+
+    /// Returns the findings on a pair for programs: the rows of its tables, and then every other
+    /// finding that counts. A shorter screen therefore takes none of those away.
+    pub fn all_findings(&self, pair: [usize; 2]) -> Vec<Finding> {
+        let view = self.view(pair);
+        let mut all: Vec<Finding> = view.shown(usize::MAX).into_iter().flatten().cloned().collect();
+
+        for block in self.with_findings_on_power().blocks(pair) {
+            for finding in block.findings.iter() {
+                let is_listed = all
+                    .iter()
+                    .any(|it| it.quantity.id == finding.quantity.id && it.attack == finding.attack);
+                if finding.counts() && finding.quantity.role != Role::Other && !is_listed {
+                    all.push(finding.clone());
+                }
+            }
+        }
+        all
     }
 
     /// Returns who decides what, with nobody dishonest if there are such runs.

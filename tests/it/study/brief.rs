@@ -195,7 +195,8 @@ fn the_json_has_the_recommendation_and_the_numbers_of_the_page() {
         items(&json["rows"]).iter().filter(|row| row["is_shown"] == true).collect();
     let markup = between(&page, "class=\"plain findings\"", "</table>");
     let findings = items(&json["page"]["overview"]["findings"]);
-    assert_eq!(findings.len(), markup.matches("scope=\"row\"").count());
+    let omitted = &findings[markup.matches("scope=\"row\"").count()..];
+    assert!(omitted.iter().all(|it| !markup.contains(text(&it["label"]))), "{omitted:?}");
     for (finding, row) in findings.iter().zip(markup.split("scope=\"row\"").skip(1)) {
         let parts = [&finding["label"], &finding["now"], &finding["others"][0][0]];
         assert!(parts.iter().all(|part| row.contains(text(part))), "{finding}");

@@ -11,6 +11,7 @@ use crate::stress::words::tactics as words;
 use crate::stress::{Halt, PlanEvaluator};
 use crate::text::{message_line, visible};
 use folkmoot_study::experiment::finding::{Finding, quoted};
+use folkmoot_study::experiment::view::ComparedRuleSets;
 use serde_json::{Value, json};
 
 /// The findings of each pair that are repeated.
@@ -25,6 +26,8 @@ pub(super) struct Check {
     /// For each rule set after the first: each difference that counts with sincere members or under the
     /// tactics, as it is in both.
     findings: Vec<Vec<(Finding, Option<Finding>)>>,
+    /// The `findings`, and after them the leading ones on power, which only programs get.
+    all_findings: Vec<Vec<(Finding, Option<Finding>)>>,
 }
 
 impl Check {
@@ -55,9 +58,9 @@ impl Check {
         let request = CompareRequest { scenarios: &played, metrics: &metrics, ..*request };
         let again =
             compare(&request, Vec::new(), &STOP, &mut |_| Ok(()))?.ok_or(Halt::Interruption)?;
-        let repeated = |other: usize| {
+        let repeated = |rule_sets: &ComparedRuleSets, other: usize| -> Vec<_> {
             let [before, after] =
-                [first, &again].map(|it| report.rule_sets().block(it, [0, other], false).findings);
+                [first, &again].map(|it| rule_sets.block(it, [0, other], false).findings);
             let leading = before.quotable().filter(|it| !it.quantity.is_theft()).take(N_LEADING);
             let new = after
                 .quotable()
@@ -66,7 +69,19 @@ impl Check {
             let both = leading.chain(new.take(N_LEADING));
             both.map(|it| (it.clone(), after.get(&it.quantity.id).cloned())).collect()
         };
-        Ok(Check { findings: (1..played.len()).map(repeated).collect(), searches })
+
+        let rule_sets = report.rule_sets();
+        let mut check = Check { searches, findings: Vec::new(), all_findings: Vec::new() };
+        for other in 1..played.len() {
+            let shown = repeated(&rule_sets, other);
+            let mut omitted = repeated(&rule_sets.with_findings_on_power(), other);
+            omitted
+                .retain(|(new, _)| shown.iter().all(|(it, _)| it.quantity.id != new.quantity.id));
+
+            check.all_findings.push([shown.clone(), omitted].concat());
+            check.findings.push(shown);
+        }
+        Ok(check)
     }
 
     pub(super) fn render(&self, report: &CompareReport) -> String {
@@ -129,7 +144,7 @@ impl Check {
             json!({ "id": before.quantity.id, "a": paired.map(|it| it.a), "b": paired.map(|it| it.b), "verdict": fate(before, after.as_ref()) })
         };
         let pair = |(other, findings): (usize, &Vec<_>)| json!({ "a": report.variants[0].label, "b": report.variants[other].label, "findings": findings.iter().map(finding).collect::<Value>() });
-        json!({ "scenarios": self.searches, "pairs": (1..).zip(&self.findings).map(pair).collect::<Value>() })
+        json!({ "scenarios": self.searches, "pairs": (1..).zip(&self.all_findings).map(pair).collect::<Value>() })
     }
 }
 

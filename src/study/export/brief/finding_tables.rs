@@ -15,6 +15,8 @@ pub(super) struct FindingTable {
     /// Who does what in its runs, to follow "if"; `None` if everybody is honest.
     pub attack: Option<String>,
     pub rows: Vec<ListedFinding>,
+    /// The findings that only programs get: those on power, and those for which there is no room.
+    omitted_rows: Vec<ListedFinding>,
     /// Why leads earn no credit; may be empty.
     pub note: String,
     pub alerts: Vec<String>,
@@ -35,14 +37,21 @@ impl FindingTable {
         Some(if self.attack.is_some() { format!("{}: {alerts}", self.heading()) } else { alerts })
     }
 
-    /// Returns its rows for a list that has no headings.
-    pub(super) fn rows_with_attack(&self) -> Vec<ListedFinding> {
-        let mut rows = self.rows.clone();
+    /// Returns rows of this table for a list that has no headings.
+    fn with_attack(&self, rows: &[ListedFinding]) -> Vec<ListedFinding> {
+        let mut rows = rows.to_vec();
         if let Some(attack) = &self.attack {
             rows.iter_mut().for_each(|row| row.note = format!("if {attack}"));
         }
         rows
     }
+}
+
+/// Returns the findings for programs: the rows of the tables, and then those that the page omits.
+pub(super) fn all_rows(tables: &[FindingTable]) -> Vec<ListedFinding> {
+    let shown = tables.iter().flat_map(|table| table.with_attack(&table.rows));
+    let omitted = tables.iter().flat_map(|table| table.with_attack(&table.omitted_rows));
+    shown.chain(omitted).collect()
 }
 
 /// Returns the honest table and that under attack, as far as `compare` has them.
@@ -66,6 +75,7 @@ fn table(context: &Context, is_attacked: bool) -> Option<FindingTable> {
         if is_attacked { compared.stated } else { compared.honest.unwrap_or(compared.stated) };
 
     let mut ids = Vec::new();
+    let mut omitted_ids = Vec::new();
     let mut reasons = Vec::new();
     let mut columns = Vec::new();
     for (set, view) in (1..).zip(views) {
@@ -79,7 +89,14 @@ fn table(context: &Context, is_attacked: bool) -> Option<FindingTable> {
         ids.extend(shown.iter().map(|finding| &finding.quantity.id));
         reasons.extend(view.describe_missing_credit(shown));
         columns.push(view.blocks[at].findings.clone());
+
+        for finding in compared.all_findings([0, set]) {
+            if finding.attack.is_some() == is_attacked {
+                omitted_ids.push(finding.quantity.id);
+            }
+        }
     }
+    omitted_ids.retain(|id| !ids.contains(&id));
 
     let has_honest_base = is_attacked && compared.honest.is_some();
     let base = if has_honest_base { "now, without the attack = 100" } else { "now = 100" };
@@ -87,6 +104,7 @@ fn table(context: &Context, is_attacked: bool) -> Option<FindingTable> {
     Some(FindingTable {
         attack: if is_attacked { attack_clause(&compared.scenarios) } else { None },
         rows: distinct(ids).into_iter().filter_map(|id| row(cells(id), base)).collect(),
+        omitted_rows: distinct(omitted_ids).iter().filter_map(|id| row(cells(id), base)).collect(),
         note: distinct(reasons).join(" "),
         alerts: compared.alerts(comparison, &context.sets().collect::<Vec<_>>()),
     })

@@ -2,7 +2,7 @@
 //! findings.
 
 use super::context::Context;
-use super::finding_tables::{FindingTable, finding_tables};
+use super::finding_tables::{FindingTable, all_rows, finding_tables};
 use super::thefts::Thefts;
 use crate::comparison::authority::{Authority, Bar, ShownTable, side_name};
 use crate::rights::PowerBlock;
@@ -27,7 +27,7 @@ pub struct Overview {
     pub bars: Vec<Bar>,
     /// What voting power is.
     pub say_note: String,
-    /// The rows of all `tables`, each with its attack as its note.
+    /// The rows of all `tables` and then the findings that the page omits, each with its attack as its note.
     pub findings: Vec<ListedFinding>,
     /// What dishonest members and a stranger can take; empty if that was not tried.
     pub thefts: Vec<ListedFinding>,
@@ -76,7 +76,7 @@ pub(crate) fn overview(context: &Context) -> Overview {
         seats: voting_power.holders.iter().map(|holder| capital(&holder.name)).collect(),
         bars: voting_power.bars(),
         say_note: say_note.to_owned(),
-        findings: tables.iter().flat_map(FindingTable::rows_with_attack).collect(),
+        findings: all_rows(&tables),
         tables,
         thefts: context.thefts.as_ref().map(Thefts::rows).unwrap_or_default(),
         theft_note: context.thefts.as_ref().map(Thefts::note).unwrap_or_default(),

@@ -1,5 +1,6 @@
 //! The power balance: every lever moves its measure, and every amendment has its line.
 
+mod findings;
 mod levers;
 mod lines;
 mod offices;

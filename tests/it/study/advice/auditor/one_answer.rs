@@ -108,7 +108,9 @@ fn faults(place: &Place, arguments: &[&str]) -> Vec<String> {
     // Both leave out an attacked finding that only repeats an honest one; the JSON has those too.
     let rows = screen.to_lowercase();
     let is_on_screen = |it: &&Line| rows.contains(&format!("{} {}", it.label, it.levels.join(" ")));
-    let shown: Vec<&Line> = compared.iter().filter(is_on_screen).collect();
+    let mut shown: Vec<&Line> = compared.iter().filter(is_on_screen).collect();
+    // The block on power has such lines too, outside the tables of findings.
+    shown.retain(|it| !it.label.starts_with("voting power of the "));
     assert!(!shown.is_empty(), "no row was recognised in: {screen}");
     for line in shown {
         let is_repeat = |it: &Line| (&it.label, &it.levels) == (&line.label, &line.levels);
