@@ -2,7 +2,9 @@
 //! members can stop or approve a request if everybody votes.
 
 use super::demand::HonestDemand;
-use super::lines::{MIN_SHIFT, Measure, NO_VALUE, PowerLevel, PowerLine, Rank, distance};
+use super::lines::{
+    MIN_SHIFT, Measure, NO_VALUE, PowerLevel, PowerLine, PowerSubject, Rank, distance,
+};
 use super::silence::{has_objections, name_remaining_approvers};
 use crate::requests::Selection;
 use folkmoot_base::format::{self, distinct};
@@ -13,7 +15,7 @@ use folkmoot_model::control::by_body::money_by_group;
 use folkmoot_model::control::{Coalitions, Control, Procedure, procedures};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::{AuthorityTable, Row};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Sampled shares that are closer than this count as equal.
 const TIE: f64 = 0.01;
@@ -39,9 +41,18 @@ struct CoalitionSize {
 #[derive(PartialEq)]
 struct BodyPower {
     name: String,
+    subject: PowerSubject,
     shares: Vec<Option<f64>>,
     /// Whether anybody has two seats on the way.
     has_overlap: bool,
+}
+
+/// A body that decides on a row.
+struct BodyOnWay<'a> {
+    /// What people call the body.
+    name: String,
+    subject: PowerSubject,
+    members: &'a [PartyId],
 }
 
 /// A changed row, with its games under each rule set: several if it matters who asks.
@@ -175,18 +186,22 @@ impl<'a> RowGames<'a> {
 
     /// Returns the bodies on the way under a rule set, by name, and then those under the others. A
     /// treasurer who no longer signs alone may still sign with the board.
-    fn bodies_for(&self, sets: &[&Scenario], own: usize) -> Vec<(String, &'a [PartyId])> {
+    fn bodies_for(&self, sets: &[&Scenario], own: usize) -> Vec<BodyOnWay<'a>> {
         let people = |at: usize| sets[at].groups.iter().map(|it| (&it.name, it.first));
         let with_same_people = (0..sets.len()).filter(|at| people(*at).eq(people(own)));
 
-        let mut all: Vec<(String, &[PartyId])> = Vec::new();
+        let mut all: Vec<BodyOnWay> = Vec::new();
         for at in [own].into_iter().chain(with_same_people) {
             for (body, members) in self.by_set[at].first().into_iter().flat_map(|it| &it.bodies) {
                 let is_cell = sets[at].cells.iter().any(|cell| cell.body == *body);
-                let called = sets[at].called(&sets[at].bodies[body.idx()].name);
-                let name = if is_cell { "team that asks".to_owned() } else { called };
-                if all.iter().all(|(known, _)| *known != name) {
-                    all.push((name, members));
+                let key = &sets[at].bodies[body.idx()].name;
+                let (name, subject) = if is_cell {
+                    ("team that asks".to_owned(), PowerSubject::AskingCell)
+                } else {
+                    (sets[at].called(key), PowerSubject::Body(key.clone()))
+                };
+                if all.iter().all(|known| known.name != name) {
+                    all.push(BodyOnWay { name, subject, members });
                 }
             }
         }
@@ -200,9 +215,13 @@ impl<'a> RowGames<'a> {
         }
 
         let mut by_set = Vec::new();
+        let mut subjects = BTreeMap::new();
         for (at, games) in self.by_set.iter().enumerate() {
             let of_nobody = self.row.needs_no_approval[at].then(Vec::new);
             let bodies = self.bodies_for(sets, at);
+            for body in &bodies {
+                subjects.entry(body.name.clone()).or_insert_with(|| body.subject.clone());
+            }
             by_set.push(
                 games.first().map(|game| shares_of_bodies(sets[at], game, bodies)).or(of_nobody),
             );
@@ -229,8 +248,12 @@ impl<'a> RowGames<'a> {
                 let size = distance(shares[0], *share) - if *share > shares[0] { TIE } else { 0.0 };
                 if size > most {
                     most = size;
-                    largest =
-                        Some(BodyPower { name: name.clone(), shares: shares.clone(), has_overlap });
+                    largest = Some(BodyPower {
+                        name: name.clone(),
+                        subject: subjects[name].clone(),
+                        shares: shares.clone(),
+                        has_overlap,
+                    });
                 }
             }
         }
@@ -297,13 +320,13 @@ fn describe_example(scenario: &Scenario, group: GroupId, n_members: u32) -> Stri
 fn shares_of_bodies(
     scenario: &Scenario,
     control: &Control,
-    bodies: Vec<(String, &[PartyId])>,
+    bodies: Vec<BodyOnWay>,
 ) -> Vec<(String, Option<f64>)> {
     let players = control.game.parties();
     let mut power = None;
 
     let mut shares = Vec::new();
-    for (name, members) in bodies {
+    for BodyOnWay { name, members, .. } in bodies {
         let members: BTreeSet<&PartyId> = members.iter().collect();
         let includes_another = control.bodies.iter().any(|(_, others)| {
             others.len() < members.len() && others.iter().all(|party| members.contains(party))
@@ -326,7 +349,7 @@ fn shares_of_bodies(
 }
 
 fn power_line(
-    BodyPower { name, shares, has_overlap }: &BodyPower,
+    BodyPower { name, subject, shares, has_overlap }: &BodyPower,
     requests: Requests,
 ) -> PowerLine {
     let over = requests.name.as_deref().unwrap_or("these requests");
@@ -351,7 +374,13 @@ fn power_line(
 
     let mut label = format!("voting power of the {name}");
     label.extend(requests.name.map(|requests| format!(" over {requests}")));
-    PowerLine { measure: Measure::BodyVotingPower, label, by_rule_set, rows: requests.rows }
+    PowerLine {
+        measure: Measure::BodyVotingPower,
+        label,
+        by_rule_set,
+        rows: requests.rows,
+        subject: subject.clone(),
+    }
 }
 
 fn size_line(
@@ -416,7 +445,13 @@ fn size_line(
         }
         by_rule_set.push(level);
     }
-    PowerLine { measure, label: format!("fewest who can {verb} {requests}"), by_rule_set, rows }
+    PowerLine {
+        measure,
+        label: format!("fewest who can {verb} {requests}"),
+        by_rule_set,
+        rows,
+        subject: PowerSubject::Deciders,
+    }
 }
 
 /// Names the remaining approvers in place of a count, if a right to object replaces an approval. The count

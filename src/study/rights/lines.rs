@@ -1,6 +1,6 @@
 //! The lines of the block on power, and the one order in which every report tells them.
 
-use super::{Rights, side_lines};
+use super::{Rights, SideRole, side_lines};
 use folkmoot_base::format::{distinct, whole_percent};
 use serde::Serialize;
 
@@ -30,6 +30,21 @@ pub enum Measure {
     UnopposedShare,
 }
 
+/// Whose power a line is about.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(tag = "about", content = "of", rename_all = "snake_case")]
+pub(super) enum PowerSubject {
+    Side(SideRole),
+    /// A body, by its name in the file.
+    Body(String),
+    /// A group, by its name in the file.
+    Group(String),
+    /// Whichever cell brings the request.
+    AskingCell,
+    /// All who decide on the rows of the line.
+    Deciders,
+}
+
 /// Why a line is shown, the weightiest reason first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Rank {
@@ -53,6 +68,8 @@ pub struct PowerLine {
     pub by_rule_set: Vec<PowerLevel>,
     /// The places of the rows that it is about in the table of who decides what; empty for all.
     pub rows: Vec<usize>,
+    #[serde(flatten)]
+    pub(super) subject: PowerSubject,
 }
 
 /// A right under one rule set.
@@ -235,6 +252,7 @@ mod tests {
                 label: at.to_string(),
                 by_rule_set,
                 rows: Vec::new(),
+                subject: PowerSubject::Deciders,
             }
         };
         Rights { lines: ranks.iter().enumerate().map(line).collect(), ..Rights::default() }

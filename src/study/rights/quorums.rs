@@ -2,7 +2,7 @@
 //! can approve a request that nobody opposes.
 
 use super::absence::{fewest_absentees, smallest_quorum};
-use super::lines::{Measure, PowerLevel, PowerLine, Rank};
+use super::lines::{Measure, PowerLevel, PowerLine, PowerSubject, Rank};
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::rules::route::{Decider, Next};
@@ -135,6 +135,7 @@ fn absence_line(body: &str, now: &StageQuorum, all: &[Option<&StageQuorum>]) -> 
         label: format!("fewest absentees who can stop the {body}"),
         by_rule_set: all.iter().map(|it| it.map_or(PowerLevel::of_share(None), level)).collect(),
         rows: Vec::new(),
+        subject: PowerSubject::Body(now.place.1.clone()),
     }
 }
 
@@ -157,5 +158,6 @@ fn unopposed_line(body: &str, now: &StageQuorum, all: &[Option<&StageQuorum>]) -
         label: format!("votes of the {body} that can approve unopposed"),
         by_rule_set: all.iter().map(|it| it.map_or(PowerLevel::of_share(None), level)).collect(),
         rows: Vec::new(),
+        subject: PowerSubject::Body(now.place.1.clone()),
     }
 }

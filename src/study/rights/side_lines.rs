@@ -1,6 +1,8 @@
 //! Words what the sides can stop and withdraw: for one rule set, and as the lines of a comparison.
 
-use super::lines::{LARGE_SHIFT, MIN_SHIFT, Measure, PowerLevel, PowerLine, Rank, distance};
+use super::lines::{
+    LARGE_SHIFT, MIN_SHIFT, Measure, PowerLevel, PowerLine, PowerSubject, Rank, distance,
+};
 use super::{Rights, SideFigures, SidePower, SideRole};
 use crate::authority::Authority;
 use crate::quantity::{Quantity, duration_words};
@@ -104,6 +106,7 @@ impl SidePower {
             label: format!("spending the {} can stop", self.side.name),
             by_rule_set: self.by_rule_set.iter().enumerate().map(level).collect(),
             rows: Vec::new(),
+            subject: PowerSubject::Side(self.side.role),
         }
     }
 
@@ -141,7 +144,13 @@ impl SidePower {
         }
 
         let label = format!("money the {name} can {verb}");
-        Some(PowerLine { measure: Measure::LeaveShare, label, by_rule_set, rows: Vec::new() })
+        Some(PowerLine {
+            measure: Measure::LeaveShare,
+            label,
+            by_rule_set,
+            rows: Vec::new(),
+            subject: PowerSubject::Side(self.side.role),
+        })
     }
 
     /// Says what it can do under a single rule set, to follow its name.

@@ -2,7 +2,9 @@
 //! which it is used.
 
 use super::holders::{Holder, MIN_SHOWN_SHARE, N_COLOURS, assign_colours, holders_of};
-use super::lines::{LARGE_SHIFT, MIN_SHIFT, Measure, PowerLevel, PowerLine, Rank, distance};
+use super::lines::{
+    LARGE_SHIFT, MIN_SHIFT, Measure, PowerLevel, PowerLine, PowerSubject, Rank, distance,
+};
 use super::sides::{Side, SideRole, group_name, has_seat};
 use crate::authority::{Authority, Bar, side_name};
 use crate::requests::Selection;
@@ -140,8 +142,12 @@ impl VotingPower {
     pub(super) fn lines_on_groups(&self, sets: &[&Scenario], by_weight: bool) -> Vec<PowerLine> {
         let mut lines = Vec::new();
         for key in distinct(sets.iter().flat_map(|set| &set.groups).map(|group| &group.name)) {
-            let mut line =
-                self.line_of_groups(sets, &group_name(sets, key), std::slice::from_ref(key));
+            let mut line = self.line_of_groups(
+                sets,
+                PowerSubject::Group(key.to_string()),
+                &group_name(sets, key),
+                std::slice::from_ref(key),
+            );
             let now = line.by_rule_set[0].clone();
 
             for (level, scenario) in line.by_rule_set.iter_mut().zip(sets) {
@@ -176,7 +182,12 @@ impl VotingPower {
     /// Returns the voting power of several paying groups together; `None` if it stays as it is.
     fn line_of_funders(&self, sets: &[&Scenario]) -> Option<PowerLine> {
         let funders = Side::new(sets, SideRole::Funders);
-        let mut line = self.line_of_groups(sets, &funders.name, &funders.groups);
+        let mut line = self.line_of_groups(
+            sets,
+            PowerSubject::Side(funders.role),
+            &funders.name,
+            &funders.groups,
+        );
 
         let now = line.by_rule_set[0].text.clone();
         for level in line.by_rule_set.iter_mut().filter(|level| level.text != now) {
@@ -188,7 +199,13 @@ impl VotingPower {
     }
 
     /// Returns the voting power of some groups over the scope, without a rank.
-    fn line_of_groups(&self, sets: &[&Scenario], name: &str, keys: &[String]) -> PowerLine {
+    fn line_of_groups(
+        &self,
+        sets: &[&Scenario],
+        subject: PowerSubject,
+        name: &str,
+        keys: &[String],
+    ) -> PowerLine {
         let over =
             Selection::name_scope(sets[0]).map(|rows| format!(" over {rows}")).unwrap_or_default();
         let share = |set: usize| {
@@ -209,7 +226,13 @@ impl VotingPower {
         }
 
         let label = format!("voting power of the {name}{over}");
-        PowerLine { measure: Measure::GroupVotingPower, label, by_rule_set, rows: Vec::new() }
+        PowerLine {
+            measure: Measure::GroupVotingPower,
+            label,
+            by_rule_set,
+            rows: Vec::new(),
+            subject,
+        }
     }
 }
 

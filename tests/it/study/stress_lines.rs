@@ -360,3 +360,19 @@ fn a_brief_gives_the_number_of_requests_behind_a_long_theft() {
     let page = brief("decisions.bills.limit={amount=1_000,every='1d'}");
     assert!(page.contains(", by some 99 requests."));
 }
+
+#[test]
+fn a_line_gives_programs_its_band_of_cost_and_its_seats() {
+    let edit = ("decisions.projects.route.board.when", "{ cost_above = 250 }");
+    let lines = serde_json::json!(find(&edited(HALL, &[edit])).lines);
+
+    let mut found = Vec::new();
+    for line in lines.as_array().expect("a list") {
+        let ring = &line["rings"][0];
+        if line["kinds"] == serde_json::json!(["projects"]) && line["basis"] == "rules" {
+            found
+                .push(format!("{} {} {}", ring["cost_above"], ring["cost_at_most"], ring["seats"]));
+        }
+    }
+    assert_eq!(found, [r#"null 250.0 {"board":1}"#, r#"250.0 null {"board":3}"#]);
+}

@@ -36,6 +36,14 @@ pub struct AuthorityTable {
     pub has_phases: bool,
 }
 
+/// Serialises the bounds of a band as `authority.csv` has them, in major units.
+fn serialize_band<S: serde::Serializer>(band: &CostBand, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map([
+        ("cost_above", band.above.map(|cost| cost.major())),
+        ("cost_at_most", band.at_most.map(|cost| cost.major())),
+    ])
+}
+
 /// The requests of one kind and band of cost.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Row {
@@ -43,7 +51,7 @@ pub struct Row {
     pub kind: String,
     /// What people call the kind.
     pub name: String,
-    #[serde(skip)]
+    #[serde(flatten, serialize_with = "serialize_band")]
     pub band: CostBand,
     /// The band in words; empty for all costs.
     pub costs: String,

@@ -68,7 +68,6 @@ pub struct TheftLine {
     /// The best plan; `None` for a ring that was not simulated.
     pub attack: Option<Attack>,
     /// Its ring, or several that act together; empty unless it follows from the rules.
-    #[serde(skip)]
     pub(super) rings: Vec<Ring>,
 }
 

@@ -11,6 +11,8 @@ use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{Kind, Scenario};
 use folkmoot_model::story::authority::describe_band;
 use folkmoot_model::world::World;
+use serde::{Serialize, Serializer};
+use serde_json::json;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,6 +42,28 @@ pub(crate) struct Ring {
     pub team: Option<String>,
     /// The stages in which the asker has a say beside others.
     pub own_stages: Vec<String>,
+}
+
+/// Gives programs the facts that a line's `requests` and `people` put into words.
+impl Serialize for Ring {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut seats = BTreeMap::new();
+        for (body, members) in &self.seated_in {
+            if !members.is_empty() {
+                seats.insert(body, members.len());
+            }
+        }
+
+        let object = json!({
+            "kind": self.kind,
+            "cost_above": self.band.above.map(Money::major),
+            "cost_at_most": self.band.at_most.map(Money::major),
+            "is_referred": self.is_referred,
+            "asking_body": self.team,
+            "seats": seats,
+        });
+        object.serialize(serializer)
+    }
 }
 
 /// The rings of a rule set, the smallest first.

@@ -4,6 +4,7 @@ mod findings;
 mod levers;
 mod lines;
 mod offices;
+mod subjects;
 
 use crate::support::edited;
 use folkmoot::scenario::Scenario;
