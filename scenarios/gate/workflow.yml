@@ -8,11 +8,11 @@ jobs:
   stress:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - run: >-
           cargo run --release --locked --no-default-features --
           stress scenarios/partnership.toml --gate scenarios/gate/limits.toml --out attacks
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: failure()
         with:
           name: attacks

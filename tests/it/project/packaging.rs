@@ -30,3 +30,15 @@ fn every_inner_crate_has_both_licences() {
         }
     }
 }
+
+#[test]
+fn the_workflow_that_users_copy_has_the_actions_of_our_own() {
+    let [sample, own] = ["scenarios/gate/workflow.yml", ".github/workflows/ci.yml"]
+        .map(|path| std::fs::read_to_string(path).expect("it is there"));
+
+    let actions: Vec<&str> = sample.lines().filter(|line| line.contains("uses: ")).collect();
+    assert!(!actions.is_empty());
+    for action in actions {
+        assert!(own.contains(action.trim()), "{action}");
+    }
+}
