@@ -45,11 +45,13 @@ impl Check {
             let found = find_tactics(&mut lab, scenario, request.replicates, false);
             bar.finish_and_clear();
             let found = found?;
-            played.push(
-                found
-                    .scenario_with(&scenario.name, found.self_interest())
-                    .expect("the search has run it"),
-            );
+
+            let mut with_tactics = found
+                .scenario_with(&scenario.name, found.self_interest())
+                .expect("the search has run it");
+            // The scope is not in the text, and without it no finding on the changed rows is measured.
+            with_tactics.scope.clone_from(&scenario.scope);
+            played.push(with_tactics);
             searches.push(found);
         }
         // The same metrics keep the test of significance as it was.
