@@ -9,6 +9,7 @@ use crate::diagnostics::error_messages;
 use crate::problem::{Problem, Severity};
 use crate::table::TOKEN_HEADINGS;
 use crate::table::currency::Currency;
+use folkmoot_base::format::distinct;
 
 /// Other names of the column of pledges. An earlier line wins over a later one.
 const PLEDGE_HEADINGS: [&[&str]; 2] = [
@@ -192,6 +193,12 @@ impl Register {
         let described =
             if has_amounts { Vec::new() } else { self.pledge_columns(tokens.is_some()) };
         if let Some(at) = tokens {
+            if let Some(columns) = self.pledges_in_place_of_balance(found[at].1[0]) {
+                self.ignored_columns.extend(&found[at].1);
+                found[at] = ("pledge", distinct(columns.into_iter().chain(described)));
+                return found;
+            }
+
             let column = found[at].1[0];
             match self.meaning_of(column) {
                 Meaning::Pledge => {
@@ -335,6 +342,15 @@ impl Register {
         self.ignored_columns.contains(&column)
     }
 
+    /// Returns the `free` key that an unread column may stand for. Money beside pledges is no tokens.
+    fn guess_unread_column<'w>(&self, column: usize, free: &[&'w str]) -> Option<&'w str> {
+        let word = guess_column(self.heading(column), free)?;
+        if word == "tokens" && self.column("pledge").is_some() && self.has_money_cells(column) {
+            return None;
+        }
+        Some(word)
+    }
+
     /// Warns of columns that are not read. One without which the table has no numbers is rejected
     /// if it looks like a known one.
     pub fn check_unread(&mut self, known: &[&str]) {
@@ -351,7 +367,7 @@ impl Register {
         let columns: Vec<(usize, Option<&str>)> = self
             .unread_columns()
             .filter(is_unread)
-            .map(|at| (at, guess_column(self.heading(at), &free)))
+            .map(|at| (at, self.guess_unread_column(at, &free)))
             .collect();
         let numbers_lost = self.number_cols.is_empty()
             && columns.iter().any(|(_, word)| word.is_some_and(|word| word != "name"));

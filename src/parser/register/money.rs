@@ -83,6 +83,15 @@ pub(super) fn is_scaled(heading: &str) -> bool {
     is_percent || words.any(|word| is_in_word_list(SCALE_WORDS, word))
 }
 
+/// Returns whether a heading says only that its column has amounts, of money or of tokens.
+fn is_neutral(heading: &str) -> bool {
+    is_in_word_list("amount value", &normalise_heading(heading))
+}
+
+pub(super) fn is_balance(heading: &str) -> bool {
+    has_word(heading, "balance")
+}
+
 fn is_currency(word: &str) -> bool {
     Currency::parse(word).is_some_and(Currency::has_two_decimals)
 }
@@ -114,9 +123,8 @@ impl Register {
         }
 
         let heading = self.heading(column);
-        let is_neutral = is_in_word_list("amount value", &normalise_heading(heading));
         let Some(group) = self.usage.group else { return Meaning::Tokens };
-        if !is_neutral || group.has_decimals {
+        if !is_neutral(heading) || group.has_decimals {
             return Meaning::Tokens;
         }
 
@@ -126,6 +134,33 @@ impl Register {
             (TokenUse::Never, _) if self.lists_funders() => Meaning::Pledge,
             _ => Meaning::Ambiguous,
         }
+    }
+
+    /// Returns the candidates for the pledges if a column is a balance beside other money. Such a
+    /// balance is a running total or what is still owed, so an `Amount` takes its place. Beside
+    /// any other money it stays a candidate, and the user must choose.
+    pub(super) fn pledges_in_place_of_balance(&self, column: usize) -> Option<Vec<usize>> {
+        let is_money = self.meaning_of(column) == Meaning::Pledge;
+        let may_be_money = is_money || self.lists_funders() && !self.may_count_tokens();
+        if normalise_heading(self.heading(column)) != "balance" || !may_be_money {
+            return None;
+        }
+
+        let mut amounts = Vec::new();
+        let mut rivals = Vec::new();
+        for other in self.unread_columns().filter(|at| *at != column && self.has_numbers(*at)) {
+            let heading = self.heading(other);
+            if is_neutral(heading) && (is_money || self.meaning_of(other) == Meaning::Pledge) {
+                amounts.push(other);
+            } else if is_money && (speaks_of_money(heading) || self.has_money_cells(other)) {
+                rivals.push(other);
+            }
+        }
+
+        if !amounts.is_empty() {
+            return Some(amounts);
+        }
+        Some(vec![*rivals.first()?, column])
     }
 
     pub(super) fn report_ambiguous_amounts(&mut self, column: usize) {
@@ -293,7 +328,7 @@ impl Register {
         self.usage.group.is_some_and(|group| group.token_use != TokenUse::Never)
     }
 
-    fn has_money_cells(&self, column: usize) -> bool {
+    pub(super) fn has_money_cells(&self, column: usize) -> bool {
         let currency = |row| Figure::currency(self.text(row, column));
         (0..self.n_rows()).filter_map(currency).any(Currency::has_two_decimals)
     }

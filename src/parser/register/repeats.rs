@@ -1,6 +1,7 @@
 //! Merges the rows of a member who has several, as in a list of payments.
 
 use super::Register;
+use super::money::is_balance;
 use super::names::repeated;
 use crate::file::people::Repeats;
 use crate::problem::Severity;
@@ -20,6 +21,7 @@ impl Register {
         let names: Vec<String> = (0..self.n_rows()).map(|row| self.member_name(row)).collect();
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
         self.repeated_rows = repeated(&names);
+        self.check_no_balances_are_added();
 
         if self.usage.repeats == Some(Repeats::Add) && self.usage.group.is_some() {
             for column in self.number_cols.clone() {
@@ -28,6 +30,28 @@ impl Register {
                 }
             }
         }
+    }
+
+    /// Rejects a sum of balances of money, each of which includes the earlier ones. Balances of
+    /// tokens may be those of a holder's several accounts.
+    fn check_no_balances_are_added(&mut self) {
+        let Some(column) = self.column("pledge") else { return };
+        let Some(&(first, again)) = self.repeated_rows.first() else { return };
+        if self.usage.repeats != Some(Repeats::Add) || !is_balance(self.heading(column)) {
+            return;
+        }
+
+        let message = format!(
+            "expected payments to add up, found a second `{}` for `{}`",
+            self.heading(column),
+            self.member_name(first)
+        );
+        let hint = format!(
+            "choose the payments with `{}`, or replace `add` with `last` to keep the last balance; \
+             if the rows are separate accounts, call the column `Pledge`",
+            self.usage.syntax.choice("pledge", &["COLUMN"])
+        );
+        self.report_error(self.place(again, column), message, &hint);
     }
 
     /// Rejects rows of one member that differ in what cannot be added up, such as `attention`.

@@ -328,3 +328,38 @@ fn an_unread_column_that_changes_the_meaning_of_the_rows_gets_a_warning() {
         assert_eq!(said.contains("is not read, "), is_warned, "{table}: {said}");
     }
 }
+
+#[test]
+fn a_balance_is_not_read_as_the_pledge_beside_other_money() {
+    for (table, weight, expected) in [
+        ("Donor,Amount,Paid,Balance\nAsh,$70,$50,$20", PER_SEAT, "Ash pledge 70"),
+        ("Donor,Amount,Paid,Balance\nAsh,70,50,20", PER_SEAT, "Ash pledge 70"),
+        ("name,balance,amount,currency\nAsh,900,70,USD", PER_SEAT, "Ash pledge 70"),
+        ("Donor,Grant,Balance\nAsh,$70,$20", PER_SEAT, "refused"),
+        ("Donor,Balance\nAsh,$20", PER_SEAT, "Ash pledge 20"),
+        ("Holder,Balance,Value\nAsh,20,$70", TOKENS, "Ash tokens 20"),
+    ] {
+        assert_eq!(members(load(&scenario(FUNDERS, weight), table, &[])), expected, "{table}");
+    }
+}
+
+#[test]
+fn unread_money_is_not_offered_as_tokens() {
+    for choice in ["", ", columns.pledge = 'Amount'", ", columns.pledge = 'Balance'"] {
+        let text = scenario(&format!("{FUNDERS}{choice}"), PER_SEAT);
+        assert_eq!(complaints(load(&text, "Donor,Amount,Balance\nAsh,$70,$20\n", &[])), "");
+    }
+}
+
+#[test]
+fn balances_of_money_are_never_added_up() {
+    for (table, repeats, expected) in [
+        ("Donor,Amount,Balance\nAsh,$70,$70\nAsh,$5,$75", "add", "Ash pledge 75"),
+        ("Donor,Balance\nAsh,$70\nAsh,$75", "add", "refused"),
+        ("Donor,Balance\nAsh,$70\nAsh,$75", "last", "Ash pledge 75"),
+        ("Holder,Balance\nAsh,70\nAsh,5", "add", "Ash tokens 75"),
+    ] {
+        let text = scenario(&format!("{FUNDERS}, repeats = '{repeats}'"), PER_SEAT);
+        assert_eq!(members(load(&text, table, &[])), expected, "{table}");
+    }
+}
