@@ -140,6 +140,10 @@ pub struct Exit<T = Ticks> {
     /// leaves alone.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fork: Option<ForkRight<T>>,
+    /// Whether a funder owes its `tranches` until it has left, and so during its notice too.
+    /// Otherwise it stops paying once it gives notice or is dissatisfied. Default: false.
+    #[serde(default)]
+    pub tranches_stay_due: bool,
 }
 
 fn seven_days<T: From<Length>>() -> T {
@@ -162,6 +166,7 @@ impl Exit {
             window: None,
             bound_by_yes: false,
             fork: None,
+            tranches_stay_due: false,
         }
     }
 
@@ -211,6 +216,7 @@ impl Exit {
                 self.bound_by_yes,
                 "whoever has voted for a request may not give notice until it is decided",
             )
+            .and_if(self.tranches_stay_due, "a funder keeps paying its pledge until it has left")
     }
 
     /// What they take along, in words.

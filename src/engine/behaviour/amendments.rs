@@ -37,7 +37,19 @@ pub struct Treatment {
 /// * `n_to_stop`: the fewest opponents who stop it.
 #[inline]
 pub fn chances_to_pass(n_seats: u32, reach: f64, n_to_stop: u32) -> [f64; 2] {
-    [OPPOSES_THEFT, OPPOSES_HONEST]
+    chances_to_pass_after_asking(n_seats, reach, n_to_stop, 0.0)
+}
+
+/// Returns [`chances_to_pass`] among members who ask before they refuse, and so oppose an honest
+/// proposal with the probability `0.02 (1 - second_look)`.
+#[inline]
+pub(crate) fn chances_to_pass_after_asking(
+    n_seats: u32,
+    reach: f64,
+    n_to_stop: u32,
+    second_look: f64,
+) -> [f64; 2] {
+    [OPPOSES_THEFT, OPPOSES_HONEST * (1.0 - second_look)]
         .map(|opposes| binomial_below(n_seats, reach * opposes, n_to_stop))
 }
 

@@ -52,10 +52,10 @@ pub fn evidence_weights(context: f64, alpha: f64, prior_variance: f64) -> (f64, 
     }
 }
 
-/// Returns the context of a member who sees part of the work: that with the error variance
-/// `v (1 - hindsight)^2`.
-pub(crate) fn context_in_hindsight(context: f64, hindsight: f64) -> f64 {
-    let remaining = (1.0 - context) * (1.0 - hindsight) * (1.0 - hindsight);
+/// Returns the context of a member whose error has shrunk by a share, through hindsight or a second
+/// look. Its error variance is `v (1 - share)^2`.
+pub(crate) fn context_with_smaller_error(context: f64, share: f64) -> f64 {
+    let remaining = (1.0 - context) * (1.0 - share) * (1.0 - share);
     if remaining > 0.0 { context / (context + remaining) } else { 1.0 }
 }
 

@@ -3,6 +3,7 @@
 
 pub const ACCOMMODATION: &str = include_str!("accommodation.md");
 pub const ADVERSARY: &str = include_str!("adversary.md");
+pub const AIMS: &str = include_str!("aims.md");
 pub const ATTENTION: &str = include_str!("attention.md");
 pub const AUDITS: &str = include_str!("audits.md");
 pub const BLOCS: &str = include_str!("blocs.md");

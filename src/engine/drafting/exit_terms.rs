@@ -1,7 +1,7 @@
 //! Finds departures that ignore what `[exit]` says about when a member may leave.
 
 use super::length;
-use crate::scenario::{Change, ChangeSet, Effect, Group, Movement, Scenario};
+use crate::scenario::{Change, ChangeSet, Document, Effect, Group, Movement, Scenario};
 use folkmoot_base::format::list;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::rules::{Defect, Flaw};
@@ -57,6 +57,34 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     }
     found.extend(dismissal_defect(scenario));
     found
+}
+
+/// Returns a warning if a tranche can fall due during a stated notice, and the file does not say
+/// whether it is then owed.
+pub(super) fn unbound_tranches_defect(scenario: &Scenario, document: &Document) -> Option<Defect> {
+    let notice = scenario.organisation.exit.notice.length;
+    if notice.0 == 0
+        || !document.says("exit.notice.length")
+        || document.says("exit.tranches_stay_due")
+    {
+        return None;
+    }
+
+    let pays_later = |group: &&Group| {
+        group.is_funder()
+            && group.tranches.is_some_and(|tranches| {
+                tranches.count > 1 && tranches.every.ticks(scenario.clock) < scenario.horizon
+            })
+    };
+    let group = scenario.groups.iter().find(pays_later)?;
+
+    let message = format!(
+        "the notice of {} secures no tranche: a funder in `{}` stops paying on the day of its notice",
+        length(scenario, notice.0.into()),
+        group.name
+    );
+    let hint = "add `tranches_stay_due = true` to `[exit]` if a funder must pay until it has left, or `false` if it need not";
+    Some(Defect::new(Flaw::BypassedRule, "exit.notice.length", message, hint))
 }
 
 fn has_fixed_date(change: &Change) -> bool {

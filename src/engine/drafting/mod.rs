@@ -93,6 +93,7 @@ pub(crate) fn add_drafting_warnings(
         snapshots::review_all(scenario, document, warnings)
     };
     findings.extend(exit_terms::defects(scenario).into_iter().map(Finding::from));
+    findings.extend(exit_terms::unbound_tranches_defect(scenario, document).map(Finding::from));
     findings.extend(runway::runway(scenario, &trial).map(Finding::from));
     let first_overload =
         findings.iter().position(|finding| finding.flaw.is_none()).unwrap_or(findings.len());

@@ -86,6 +86,9 @@ pub struct Group {
     /// Whether its members lean towards the funders on whom the organisation depends.
     #[doc(hidden)]
     pub defers: bool,
+    /// Least probability that a member casts a written ballot, unless the group has a `turnout`.
+    #[doc(hidden)]
+    pub diligence: f64,
 }
 
 impl Group {
@@ -108,6 +111,11 @@ impl Group {
     /// nothing of those elected.
     pub fn attendance(&self, body: &Body, meets: &Meetings) -> Ratio {
         self.turnout.filter(|_| body.elected.is_none()).unwrap_or(meets.attendance)
+    }
+
+    /// Returns whether its members treat a written vote as a duty. A stated turnout replaces that.
+    pub(crate) fn is_diligent(&self) -> bool {
+        self.turnout.is_none() && self.diligence > 0.0
     }
 
     /// Number of its rows in a run: its first members, and those who may join.

@@ -4,10 +4,12 @@
 //! in and all checks are done. The file format, its syntax and its errors come from
 //! `folkmoot-parser`.
 
+mod aims;
 mod bloc;
 mod changes;
 pub(crate) mod cost_band;
 mod dues;
+mod duties;
 mod eligibility;
 mod estimates;
 mod group;
@@ -25,7 +27,6 @@ pub mod report_scope;
 mod resolve;
 pub(crate) mod result_tables;
 mod shared_defaults;
-mod signatures;
 mod snapshot;
 mod spending;
 mod template;

@@ -1,6 +1,6 @@
 //! Which values of a scenario its changes set, and which have something to act on.
 
-use super::{Problems, Scenario, SourcedValue, Term};
+use super::{Pays, Problems, Scenario, SourcedValue, Term};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::rules::route::{Judge, Next};
@@ -64,10 +64,15 @@ impl Scenario {
                     .any(|group| group.dues.is_some_and(|dues| dues.arrears.is_some()))
             }),
             "people.*.renewal" => group.is_some_and(|group| group.tranches.is_some()),
-            "people.*.omega"
-            | "value.trust_rate"
-            | "feelings.overruled"
-            | "feelings.delay_per_day" => !self.cells.is_empty(),
+            "people.*.omega" | "feelings.overruled" | "feelings.delay_per_day" => {
+                !self.cells.is_empty() || self.sources.iter().any(|it| it.pays == Pays::AtOnce)
+            }
+            "value.trust_rate" => !self.cells.is_empty(),
+            "people.*.diligence" => group.is_some_and(|group| self.uses_diligence_of(&group.name)),
+            "feelings.misfit" => self.declares_aims(),
+            "vigilance.second_look" => stages.any(|stage| {
+                matches!(stage.mechanism.asks(), Asks::Ballot | Asks::Objection | Asks::Consent)
+            }),
             "vigilance.listening" | "vigilance.voices" => {
                 stages.any(|stage| stage.at_meeting) || self.bodies.iter().any(|body| body.forum)
             }
@@ -78,7 +83,7 @@ impl Scenario {
                 .kinds
                 .iter()
                 .any(|kind| kind.instalments.is_some_and(|it| it.reviewed_by.is_some())),
-            "vigilance.signs_within" => self.has_signatures(),
+            "vigilance.signs_within" => self.has_duties(),
             "hours.meeting" => self.bodies.iter().any(|body| body.meets.is_some()),
             "hours.working_day" => !self.cells.is_empty(),
             "hours.item" => self

@@ -4,7 +4,7 @@ use crate::scenario::{Change, ChangeSet, Scenario};
 use crate::world::Features;
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
-use folkmoot_base::units::{CellId, ChangeId, GroupId, PartyId, Tick, Ticks, VersionId};
+use folkmoot_base::units::{CellId, ChangeId, GroupId, PartyId, Point, Tick, Ticks, VersionId};
 use folkmoot_base::written::Interval;
 
 /// One replicate of a scenario, and how far it has come.
@@ -50,6 +50,12 @@ impl<'s> Run<'s> {
             n_pairs: 0,
             tracks_dependency: true,
         }
+    }
+
+    /// Returns a group's declared `ideal`; the origin where members do not mind aims.
+    #[inline]
+    pub(crate) fn declared_aims(&self, group: GroupId) -> Point {
+        if self.features.aims { self.in_force.groups[group.idx()].ideal } else { Point::default() }
     }
 
     pub(crate) fn stop_tracking_dependency(&mut self) {

@@ -173,6 +173,9 @@ impl Scene<'_> {
             Event::Voided(p) => format!("it is void: {}", self.void_reason(p)),
             Event::OverLimit(p, control) => self.describe_excess(p, control),
             Event::BeyondLimit(p, body) => self.describe_excess(p, SpendingControl::Body(body)),
+            Event::Reviewed(_, body, _, 0) => {
+                format!("nobody of {} reviews it before its next instalment", self.names.body(body))
+            }
             Event::Reviewed(_, body, n_opposed, n_reviewers) => format!(
                 "{} reviews it before its next instalment, and {n_opposed} of {n_reviewers} now oppose it",
                 self.names.body(body)

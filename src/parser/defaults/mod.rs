@@ -1,7 +1,9 @@
 //! Fills in defaults that depend on other parts of the file, making every value explicit.
 
+mod diligence;
 mod reference_cost;
 
+pub(crate) use diligence::unfill_diligence;
 pub use reference_cost::median_of_mixture;
 
 use crate::file::route::AtFile;
@@ -10,6 +12,7 @@ use crate::settings::Sanctions;
 
 /// Writes out what archetypes, tables, costs and meetings decide.
 pub fn fill(file: &mut ScenarioFile) {
+    diligence::fill_diligence(file);
     for (_, group) in &mut file.people.0 {
         if group.count.is_none() && !group.members.is_empty() {
             group.count = u32::try_from(group.members.len()).ok();

@@ -176,7 +176,8 @@ people! {
     /// member, else `own_cell`.
     benefits_from: BenefitsFrom,
     /// Mean of the members' preferred position on each axis, relative to the initial purpose;
-    /// omitted axes are 0. Default: 0.
+    /// omitted axes are 0. Between groups, a distance of 0.5 is a nuance, 1 means other priorities,
+    /// 2 a deep split and 3 opposed aims. Default: 0.
     ideal: Vec<Number>,
     /// Standard deviation of the members' preferred position on each axis. Default: 0.25, assumed.
     ideal_spread: NonNegative,
@@ -186,8 +187,8 @@ people! {
     /// A member leaves when satisfaction, minus the reasons to leave in `[feelings]`, falls below
     /// this level, in units of merit. Default: the archetype's, assumed.
     exit_threshold: DistributionSpec,
-    /// How fast satisfaction adapts to outcomes, 0 to 1 per completed piece of work. Default: the
-    /// archetype's, assumed.
+    /// How fast satisfaction adapts to outcomes, 0 to 1 per completed piece of work or purchase.
+    /// Default: the archetype's, assumed.
     omega: Ratio,
     /// Level of satisfaction below which a member withholds the next instalment, in units of merit.
     /// Default: the mean exit threshold plus 0.1, assumed.
@@ -206,6 +207,11 @@ people! {
     /// Default: 0.
     #[schemars(extend("x-unit" = "money"))]
     purse: NonNegative,
+    /// Least probability that a member casts a written ballot, however much else there is to read,
+    /// 0 to 1. It applies to a vote with a `period` among at most 50 seats, unless the group has a
+    /// `turnout`. Plausible for a board: 60 to 95 %. Default: the archetype's, and less in
+    /// proportion if the group has less `attention` than the archetype; assumed.
+    diligence: Ratio,
 }
 
 /// A delegation: a share of the group's members each delegate to a randomly drawn member of a

@@ -21,7 +21,7 @@ pub struct Parameter {
 }
 
 /// The assumptions that analyses vary over a range of their own, and not by a factor.
-const PLAUSIBLE_RANGES: [(&str, [f64; 2]); 8] = [
+const PLAUSIBLE_RANGES: [(&str, [f64; 2]); 12] = [
     ("bodies.*.meets.special.called", [0.05, 1.0]),
     ("cells.*.meets.special.called", [0.05, 1.0]),
     ("leverage.accommodation", [0.2, 0.8]),
@@ -30,6 +30,10 @@ const PLAUSIBLE_RANGES: [(&str, [f64; 2]); 8] = [
     ("value.repair", [0.0, 1.0]),
     ("vigilance.diffusion", [0.0, 0.5]),
     ("cells.*.returns", [0.7, 1.3]),
+    ("vigilance.second_look", [0.25, 0.75]),
+    ("people.*.diligence", [0.6, 0.95]),
+    ("cells.*.people.diligence", [0.6, 0.95]),
+    ("feelings.misfit", [0.1, 0.9]),
 ];
 
 impl Parameter {
@@ -39,7 +43,13 @@ impl Parameter {
     pub fn plausible_range(&self) -> Option<[f64; 2]> {
         let key = &Term::at(&self.path)?.path;
         let (_, ends) = PLAUSIBLE_RANGES.iter().find(|(path, _)| path == key)?;
-        Some(ends.map(|end| if self.unit == "%" { 100.0 * end } else { end }))
+        let ends = ends.map(|end| if self.unit == "%" { 100.0 * end } else { end });
+
+        // The range of diligence is that of a board, and says nothing of members who seldom vote.
+        if key.ends_with(".diligence") && self.number < ends[0] {
+            return None;
+        }
+        Some(ends)
     }
 
     /// Returns whether its key takes only whole numbers.

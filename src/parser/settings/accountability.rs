@@ -198,8 +198,9 @@ pub struct Instalments<B = BodyId> {
     #[serde(default = "default_percent::<50>")]
     pub checked: Ratio,
     /// Body whose members judge the proposal again before each later part, helped by
-    /// `vigilance.hindsight`. If most oppose it, the rest is cancelled, and the work counts by the
-    /// share that was paid. Absent: only a theft stops the payments.
+    /// `vigilance.hindsight`. A group's `turnout` applies, unless the body is elected. If most of
+    /// those who take part oppose it, the rest is cancelled, and the work counts by the share that
+    /// was paid. Absent: only a theft stops the payments.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reviewed_by: Option<B>,
 }

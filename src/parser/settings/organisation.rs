@@ -78,6 +78,10 @@ with_defaults! {
         /// thefts within 90 days count as one.
         /// Default: 0.25, assumed.
         pub impunity: NonNegative = NonNegative(0.25),
+        /// How much a member minds that money serves other aims than its group's `ideal`, in units
+        /// of merit for a distance of 1; it grows with the square. At 0, members judge only how a
+        /// proposal moves the organisation's position. Plausible: 0.1 to 0.9. Default: 0.3, assumed.
+        pub misfit: NonNegative = NonNegative(0.3),
     }
 
     /// How closely members check proposals, how they discuss them and how they react to theft, as
@@ -124,8 +128,13 @@ with_defaults! {
         pub hindsight: Ratio = Ratio::percent(50),
         /// How soon, at the latest, does somebody who must sign a proposal look at it? It applies to
         /// `executive` and `council` outside meetings, unless the member's `attention` is 0.
+        /// A written vote that is shorter than this lowers `diligence` in proportion.
         /// Default: 5 days, assumed.
         pub signs_within: Length = Length::days(5),
+        /// How much does it help to ask before refusing? A member who would object, withhold a
+        /// signature or vote no judges once more, with an error that is smaller by this share, 0 to
+        /// 1; 0 if nobody asks. Plausible: 25 to 75 %. Default: 50%, assumed.
+        pub second_look: Ratio = Ratio::percent(50),
     }
 
     /// How a body whose members are accounts checks that each is a different person.

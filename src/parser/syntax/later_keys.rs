@@ -49,7 +49,7 @@ pub fn identifying_text(resolved: &str) -> Cow<'_, str> {
 /// Writes the [`identifying_text`] of a filled scenario, without the detour through its resolved text.
 #[doc(hidden)]
 pub fn write_identifying_text(file: ScenarioFile) -> String {
-    write_without_defaults(&file, &KEYS_ADDED_LATER)
+    write_without_defaults(file, &KEYS_ADDED_LATER)
 }
 
 fn without_defaults(resolved: &str, keys: &[DefaultedKey]) -> Option<String> {
@@ -57,11 +57,14 @@ fn without_defaults(resolved: &str, keys: &[DefaultedKey]) -> Option<String> {
     let (file, _) = read::read(&Document::parse("", resolved).ok()?)
         .ok()
         .filter(|(_, problems)| problems.is_empty())?;
-    Some(write_without_defaults(&file, keys))
+    Some(write_without_defaults(file, keys))
 }
 
-fn write_without_defaults(file: &ScenarioFile, keys: &[DefaultedKey]) -> String {
-    let mut document = write::inline(file);
+fn write_without_defaults(mut file: ScenarioFile, keys: &[DefaultedKey]) -> String {
+    // The default of this later key depends on the group, so the schema does not have it.
+    crate::defaults::unfill_diligence(&mut file);
+
+    let mut document = write::inline(&file);
     // The second pass removes the new tables that the first one emptied.
     for key in keys.iter().chain(keys.iter().rev()) {
         remove_if_default(document.as_table_mut(), &key.table_path, key);
@@ -144,7 +147,10 @@ mod tests {
 
     #[test]
     fn a_later_key_at_its_default_leaves_no_trace() {
-        let resolved = partnership(&[]);
+        let mut resolved = partnership(&[]);
+        for default in ["diligence = \"80%\"\n", "diligence = \"0%\"\n"] {
+            resolved = resolved.replace(default, "");
+        }
         let table = resolved
             .split("\n[")
             .find(|table| table.starts_with("vigilance]"))

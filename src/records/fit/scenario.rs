@@ -92,6 +92,7 @@ impl Description<'_> {
             "\n[vigilance]\n".to_owned(),
             line("suspicion", 0, "assumed: any suspicion is part of the fitted support"),
             line("shared_error", 0, "assumed: so is any error that voters share"),
+            line("second_look", 0, "assumed: so is what voters learn by asking"),
         ];
         sections.concat() + &self.kinds.iter().map(|kind| self.decisions(kind)).collect::<String>()
     }

@@ -277,6 +277,7 @@ pub(crate) fn sortition_panel(given: &Input, answer: &Value, plan: Plan) -> Obse
             r#"
 [people.{name}]
 archetype = "domain_expert"
+diligence = 0
 count = {count}
 seats = ["panel"]
 attention = {UNLIMITED_ATTENTION}

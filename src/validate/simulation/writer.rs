@@ -9,8 +9,8 @@ use folkmoot_base::math;
 use std::slice;
 
 /// People as closed forms take them: they look at nothing more closely, suspect nobody, tell
-/// nothing, listen to nobody, err each for itself and do not react.
-const NEUTRAL_BEHAVIOUR: &str = "vigilance = { materiality = 1, suspicion = 0, candour = 0, shared_error = 0, reaction = 0, listening = 0, signs_within = \"100 years\" }";
+/// nothing, neither ask nor listen, err each for itself and do not react.
+const NEUTRAL_BEHAVIOUR: &str = "vigilance = { materiality = 1, suspicion = 0, candour = 0, shared_error = 0, reaction = 0, listening = 0, second_look = 0, signs_within = \"100 years\" }";
 
 /// Days in which proposals that count are made, and half a proposal a day.
 pub(super) const SUBMISSION_DAYS: u32 = 200;
@@ -128,6 +128,7 @@ fn group_table_toml(group: &str, body: &str, members: &[Member], inclined: f64) 
         r#"
 [people.{group}]
 archetype = "domain_expert"
+diligence = 0
 seats = ["{body}"]
 own_benefit = {}
 benefits_from = "everything"

@@ -95,6 +95,10 @@ pub(crate) fn scenario_text(answers: &Answers) -> Result<String, Rejection> {
                 .join("\n\n"),
         );
     let mut edits = rule_edits(answers, funders.iter().map(|it| it.count).sum())?;
+    if !tranches.is_empty() && answers.count("exit", 0..=2)? == 0 {
+        // No question asks about this clause, so the file shows what is assumed.
+        edits.push(("exit.tranches_stay_due".to_owned(), "false".to_owned()));
+    }
     edits.extend(names.iter().map(|(key, name)| (format!("names.{key}"), quoted(name))));
     let text = apply("our-rules.toml", &text, &edits)?;
     Scenario::parse("our-rules", &text)?;

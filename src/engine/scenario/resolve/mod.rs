@@ -11,6 +11,7 @@
 mod accountability;
 mod admission;
 mod adversary;
+mod aims;
 mod blocs;
 mod bodies;
 mod changes;
@@ -151,6 +152,7 @@ impl<'a, 't> Resolver<'a, 't> {
         let cells = self.resolve_cells();
         let kinds = self.resolve_decision_kinds(&bodies, &groups);
         self.resolve_meeting_business(&mut bodies, &kinds, &groups);
+        self.check_aims(&groups);
         self.check_unused_trust(&groups, &kinds);
         self.check_unused_turnout(&groups, &bodies, &kinds);
         let sources = self.resolve_streams(&mut bodies, &kinds);

@@ -148,8 +148,18 @@ impl Resolver<'_, '_> {
             self.check_balance_beyond_refunds(groups);
         }
 
-        let Exit { takes, charged, paid, notice, lock_up, penalty, window, bound_by_yes, fork } =
-            *exit;
+        let Exit {
+            takes,
+            charged,
+            paid,
+            notice,
+            lock_up,
+            penalty,
+            window,
+            bound_by_yes,
+            fork,
+            tranches_stay_due,
+        } = *exit;
         Exit {
             takes,
             charged,
@@ -162,6 +172,7 @@ impl Resolver<'_, '_> {
             penalty,
             window: window.map(|window| self.resolve_exit_window(window)),
             bound_by_yes,
+            tranches_stay_due,
             fork: fork.map(|fork| ForkRight {
                 above: fork.above,
                 window: self.positive_ticks("exit.fork.window", fork.window),

@@ -288,6 +288,7 @@ impl Resolver<'_, '_> {
             lends: None,
             pays_into: None,
             defers: false,
+            diligence: traits.diligence.map_or(0.0, Ratio::value),
             dues: None,
             members,
         }

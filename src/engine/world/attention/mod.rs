@@ -4,6 +4,7 @@ pub(super) mod attendance;
 mod ballot_review;
 mod diffusion;
 pub(super) mod discussion;
+mod duties;
 mod fixed_turnout;
 mod independent_readers;
 mod invitations;
@@ -17,7 +18,6 @@ mod reading_queue;
 mod reference_model;
 pub(super) mod roll_call;
 pub(super) mod scrutiny;
-mod signing;
 mod special_meetings;
 
 use crate::reuse::emptied;

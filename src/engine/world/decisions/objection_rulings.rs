@@ -9,7 +9,7 @@ use crate::world::{Bodies, Decisions, Members, Run, Slot, Work};
 use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::rules::{Asks, objection};
-use folkmoot_base::units::{BodyId, Money, PartyId, Tick, distance_squared, moved};
+use folkmoot_base::units::{BodyId, Money, PartyId, Point, Tick, distance_squared, moved};
 
 /// An objection that waits for its judges.
 #[derive(Clone, Copy, Debug)]
@@ -151,7 +151,7 @@ impl Decisions<'_> {
         let tests = stage.mechanism.tests();
         if !listed
             || !tests.is_empty()
-                && !self.objection_facts(members, work, (objector, slot), ground).passes(tests)
+                && !self.objection_facts(run, members, work, objector, slot, ground).passes(tests)
         {
             return Some(false);
         }
@@ -187,9 +187,11 @@ impl Decisions<'_> {
     /// [`folkmoot_base::rules::objection::Test`].
     fn objection_facts(
         &self,
+        run: &Run,
         members: &Members,
         work: &Work,
-        (party, slot): (PartyId, Slot),
+        party: PartyId,
+        slot: Slot,
         ground: Ground,
     ) -> objection::Objection {
         let proposals = &self.proposals;
@@ -199,12 +201,20 @@ impl Decisions<'_> {
         let purpose = position.purpose();
         let at = self.states[slot.idx()].proposal.idx();
         let ahead = moved(course, &self.remaining_step(work, at));
-        let leads_away = distance_squared(&ahead, purpose) > distance_squared(course, purpose);
+
+        let misfit = |aims: &Point| match proposals.subject[at] {
+            Some(_) => 0.0,
+            None => run.in_force.misfit(&proposals.serves[at], aims),
+        };
+        let own_misfit = misfit(&run.declared_aims(members.table.group()[party.idx()]));
+        let leads_away = distance_squared(&ahead, purpose) + misfit(&Point::default())
+            > distance_squared(course, purpose);
+
         objection::Objection {
             harms: proposals.subject[at].map_or(proposals.worth[at], |_| proposals.merit[at]) < 0.0,
             is_new: ground != Ground::OffPurpose || leads_away,
             is_not_safe: proposals.merit[at] < proposals.loss[at] || proposals.size[at] > 1.0,
-            limits_own_role: ideal_points.squared_distance_gain(party, course, &ahead) < 0.0,
+            limits_own_role: ideal_points.squared_distance_gain(party, course, &ahead) < own_misfit,
             breaks_constitution: proposals.diverted[at] > Money(0),
         }
     }

@@ -7,8 +7,7 @@ use folkmoot_base::rules::exit::{self, Takes};
 use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, Ratio, Tick};
 
 impl Finance {
-    /// Pays in the tranches that are due. Funders below their renewal threshold keep theirs, and so
-    /// does whoever is on its way out.
+    /// Pays in the tranches that are due. The first is always paid; later ones may be withheld.
     pub(crate) fn pay_in_due_tranches(
         &mut self,
         run: &Run,
@@ -43,17 +42,31 @@ impl Finance {
         else {
             return;
         };
-        if number > 0
-            && (members.table.on_notice()[p]
-                || attitudes.satisfaction_terms(run, members, self, funder.party).level()
-                    < group.renewal)
-        {
+        if number > 0 && self.withholds_tranches(run, members, attitudes, funder.party) {
             events.push(Event::Skipped(funder.party));
             return;
         }
         let share = Money(funder.pledged.0 / u64::from(count));
         let dust = Money(funder.pledged.0 % u64::from(count));
         self.treasury.pay_in(at, if number == 0 { share + dust } else { share });
+    }
+
+    /// Returns whether a funder would keep a tranche today: it has given notice or is below its
+    /// renewal threshold, and the terms of exit let it stop paying.
+    pub(super) fn withholds_tranches(
+        &self,
+        run: &Run,
+        members: &Members,
+        attitudes: &Attitudes,
+        party: PartyId,
+    ) -> bool {
+        if members.exit_terms(run, party).tranches_stay_due {
+            return false;
+        }
+
+        let group = &run.in_force.groups[members.table.group()[party.idx()].idx()];
+        members.table.on_notice()[party.idx()]
+            || attitudes.satisfaction_terms(run, members, self, party).level() < group.renewal
     }
 
     /// The funder's row of a party.
@@ -102,7 +115,7 @@ impl Finance {
         }
     }
 
-    /// What a funder is still to pay within the planning horizon, and may keep.
+    /// What a funder is still to pay within the planning horizon.
     pub(crate) fn promised_funding(&self, run: &Run, members: &Members, funder: usize) -> Money {
         let scenario = run.in_force;
         let Funder { party, pledged, .. } = self.treasury.funders()[funder];

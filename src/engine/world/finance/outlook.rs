@@ -51,19 +51,19 @@ impl Finance {
         members: &Members,
         attitudes: &Attitudes,
     ) -> f64 {
-        let is_willing = |funder: &&Funder| {
-            let party = funder.party;
-            let group = &run.in_force.groups[members.table.group()[funder.party.idx()].idx()];
-            !members.table.on_notice()[party.idx()]
-                && attitudes.satisfaction_terms(run, members, self, party).level() >= group.renewal
+        let due = |funder: &Funder| {
+            if members.table.on_notice()[funder.party.idx()] {
+                funder.tranches_owed(run, members, run.now)
+            } else {
+                tranches_between(run, members, funder, run.now, Tick::NEVER)
+            }
         };
-        let due = |funder: &Funder| tranches_between(run, members, funder, run.now, Tick::NEVER);
         let tranches: f64 = self
             .treasury
             .funders()
             .iter()
             .filter(|funder| due(funder) > 0.0)
-            .filter(is_willing)
+            .filter(|funder| !self.withholds_tranches(run, members, attitudes, funder.party))
             .map(due)
             .sum();
         let policy = run.in_force.organisation.treasury;
@@ -122,16 +122,24 @@ impl Finance {
             return None;
         }
 
-        let row = self.funder_index(largest);
-        let end = Tick(run.in_force.horizon.0);
-        let tranches =
-            row.map_or(0.0, |row| tranches_between(run, members, &funders[row], run.now, end));
+        let mut tranches = 0.0;
+        let mut refund = 0.0;
+        if let Some(row) = self.funder_index(largest) {
+            let funder = &funders[row];
+            let to_come =
+                tranches_between(run, members, funder, run.now, Tick(run.in_force.horizon.0));
+            let owed = funder.tranches_owed(run, members, run.now).min(to_come);
+            tranches = to_come - owed;
+            refund = self.payout_if_leaving(run, members, row).major()
+                + owed * funder.refundable_share(run, members);
+        }
+
         Some(FundingOutlook {
             available: self.spendable_money(run).major()
                 + self.money_due_from(run, members, run.now)
                 - self.treasury.costs_owed().major(),
             withheld: tranches + self.dues_to_come(run, members, largest),
-            refund: row.map_or(0.0, |row| self.payout_if_leaving(run, members, row).major()),
+            refund,
             is_refund_fixed: members.exit_terms(run, largest).takes == Takes::Deposit,
             time_to_leave: members.time_to_leave(run, largest),
         })
@@ -153,6 +161,31 @@ impl Finance {
             income.amount.major() * f64::from(n_before(end).saturating_sub(n_before(from)))
         });
         tranches + income + self.dues_between(run, members, from, end)
+    }
+}
+
+impl Funder {
+    /// Returns the tranches from a tick on that this funder must pay even if it leaves as soon as
+    /// it can, in major units; 0 unless tranches stay due.
+    pub(in crate::world) fn tranches_owed(&self, run: &Run, members: &Members, from: Tick) -> f64 {
+        let terms = members.exit_terms(run, self.party);
+        if !terms.tranches_stay_due {
+            return 0.0;
+        }
+
+        // Tranches are paid at the start of a tick, and members leave at its end.
+        let last_tick = run.now.max(Tick(terms.lock_up.0)) + members.time_to_leave(run, self.party);
+        tranches_between(run, members, self, from, last_tick + Ticks(1))
+    }
+
+    /// Returns the share of an unspent payment that this funder would get back if it left today.
+    pub(in crate::world) fn refundable_share(&self, run: &Run, members: &Members) -> f64 {
+        let terms = members.exit_terms(run, self.party);
+        if terms.takes == Takes::Nothing || run.now.0 < terms.lock_up.0 {
+            0.0
+        } else {
+            1.0 - terms.penalty.value()
+        }
     }
 }
 

@@ -21,7 +21,7 @@ impl World<'_> {
         }
     }
 
-    /// The reading outside meetings: at desks, alone, by a given turnout, for a signature, and once
+    /// The reading outside meetings: at desks, alone, by a given turnout, out of duty, and once
     /// more before a stage ends.
     pub(crate) fn read_for_a_day(&mut self) {
         self.attention.read_from_desks(
@@ -43,8 +43,8 @@ impl World<'_> {
                 &mut self.decisions,
             );
         }
-        if self.run.features.signatures {
-            self.attention.read_for_signatures(
+        if self.run.features.signatures || self.run.features.duty_to_vote {
+            self.attention.read_out_of_duty(
                 &self.run,
                 &mut self.events,
                 &self.members,

@@ -73,6 +73,7 @@ impl World<'_> {
             &self.work,
             proposal,
         );
+        self.attitudes.update_expected_merit(&self.run, &self.decisions, proposal);
         let merit = self.decisions.proposals.merit()[row];
         self.bodies.hold_to_account(&self.run, &self.decisions, proposal, &|approval, omega| {
             behaviour::satisfaction::updated(approval, omega, merit)

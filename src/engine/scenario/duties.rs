@@ -1,0 +1,121 @@
+//! The stages in which members have a duty to answer: signatures, and a board's written votes.
+
+use super::{Body, BodyKind, Scenario};
+use folkmoot_base::rules::route::{Decider, Next};
+use folkmoot_base::rules::{Asks, Mechanism, Stage};
+use folkmoot_base::units::{GroupId, Ticks};
+
+/// With more members than this for each signature, a stage is a petition, and nobody's duty.
+const MAX_MEMBERS_PER_SIGNATURE: u32 = 20;
+
+/// In a larger body, a written vote is nobody's duty.
+const MAX_SEATS_WITH_DUTY_TO_VOTE: u32 = 50;
+
+/// A deadline makes signers at most so many times faster, or none could ever be too short.
+const MAX_HASTE: u32 = 5;
+
+/// Returns the signatures without which a proposal fails in a stage outside meetings; 0 in any other.
+fn n_signatures(stage: &Stage) -> u32 {
+    // Where silence passes a proposal, members may merely object.
+    if stage.at_meeting || matches!(stage.on_lapse, Next::Continue | Next::Accept) {
+        return 0;
+    }
+
+    match &stage.mechanism {
+        Mechanism::Executive(_) => 1,
+        Mechanism::Council(rule) => rule.approvals.saturating_mul(rule.committees.unwrap_or(1)),
+        _ => 0,
+    }
+}
+
+/// Returns the period of a vote on one proposal outside meetings; `None` for any other stage.
+fn period_of_written_vote(stage: &Stage) -> Option<Ticks> {
+    let is_written_vote = !stage.at_meeting
+        && stage.mechanism.asks() == Asks::Ballot
+        && !stage.mechanism.is_joint()
+        && n_signatures(stage) == 0;
+    if is_written_vote { stage.mechanism.clock() } else { None }
+}
+
+impl Scenario {
+    /// Returns the share of their `diligence` with which members cast a ballot by the end of a
+    /// stage: 1, less in a short vote, and 0 where they have no duty to vote.
+    pub(crate) fn duty_to_vote(&self, stage: &Stage, n_seats: u32) -> f64 {
+        match period_of_written_vote(stage) {
+            Some(period) if n_seats <= MAX_SEATS_WITH_DUTY_TO_VOTE => {
+                let time_to_answer = self.organisation.vigilance.signs_within.in_days();
+                (self.clock.days(period) / time_to_answer).min(1.0)
+            }
+            _ => 0.0,
+        }
+    }
+
+    /// Returns whether a duty to vote can arise in a run, if need be in a body that has shrunk.
+    pub(crate) fn may_have_duty_to_vote(&self) -> bool {
+        let kinds = self.all_versions().flat_map(|(.., rules)| &rules.kinds);
+        let mut stages = kinds.flat_map(|kind| &kind.route);
+        self.groups.iter().any(super::Group::is_diligent)
+            && stages.any(|stage| period_of_written_vote(stage).is_some())
+    }
+
+    /// Returns whether the `diligence` of the group with this name applies to any stage, in any
+    /// version of the rules.
+    #[doc(hidden)]
+    pub fn uses_diligence_of(&self, name: &str) -> bool {
+        let Some(at) = self.groups.iter().position(|group| group.name == name) else {
+            return false;
+        };
+
+        self.groups[at].turnout.is_none()
+            && self.all_versions().any(|(.., rules)| {
+                let mut stages = rules.kinds.iter().flat_map(|kind| &kind.route);
+                stages.any(|stage| rules.has_duty_to_vote(GroupId::at(at), stage))
+            })
+    }
+
+    /// Returns whether a group sits in a body for which a stage is a duty to vote.
+    #[doc(hidden)]
+    pub fn has_duty_to_vote(&self, group: GroupId, stage: &Stage) -> bool {
+        let is_duty_in = |body: &Body| {
+            let n_seats = self.panel(stage, 0).unwrap_or_else(|| body.seats(&self.groups));
+            body.groups.contains(&group) && self.duty_to_vote(stage, n_seats) > 0.0
+        };
+        match stage.decider {
+            Decider::Body(body) => is_duty_in(&self.bodies[body.idx()]),
+            Decider::OwnCell => {
+                self.bodies.iter().filter(|body| body.kind == BodyKind::Cell).any(is_duty_in)
+            }
+            Decider::Nobody => false,
+        }
+    }
+
+    /// Returns whether `signs_within` has an effect: on a signature, or on a written vote.
+    #[doc(hidden)]
+    pub fn has_duties(&self) -> bool {
+        self.has_signatures()
+            || self.groups.iter().any(|it| it.is_diligent() && self.uses_diligence_of(&it.name))
+    }
+
+    /// Returns whether any version of the rules waits for a signature.
+    #[doc(hidden)]
+    pub fn has_signatures(&self) -> bool {
+        let kinds = self.all_versions().flat_map(|(.., rules)| &rules.kinds);
+        kinds.flat_map(|kind| &kind.route).any(|stage| n_signatures(stage) > 0)
+    }
+
+    /// Returns how long after a stage opens its members have looked at the proposal at the latest;
+    /// `None` if they have no such duty.
+    pub(crate) fn time_to_sign(&self, stage: &Stage, n_members: u32) -> Option<Ticks> {
+        if n_members.max(1) > n_signatures(stage).saturating_mul(MAX_MEMBERS_PER_SIGNATURE) {
+            return None;
+        }
+
+        let days = self.organisation.vigilance.signs_within.in_days();
+        let usual = Ticks((days / self.clock.days_per_tick()).ceil() as u32);
+        let fastest = Ticks(usual.0 / MAX_HASTE);
+        let time = stage.lapses_after.map_or(usual, |limit| limit.clamp(fastest, usual));
+
+        // The tick on which the stage opens is the first.
+        Some(Ticks(time.0.saturating_sub(1)))
+    }
+}

@@ -1,0 +1,128 @@
+//! Whoever must sign a proposal looks at it within days, however little it reads otherwise. A
+//! diligent member of a board likewise reads it by the last day of a written vote.
+
+use super::fixed_turnout::turnout_draws;
+use super::readers::Flags;
+use super::reading::JudgementContext;
+use crate::event::Event;
+use crate::world::{Attention, Bodies, Decisions, Members, Run, Slot};
+use folkmoot_base::random::Purpose;
+use folkmoot_base::units::PartyId;
+
+/// An answer that the members of a stage owe today.
+#[derive(Clone, Copy)]
+enum Duty {
+    Signature,
+    Ballot {
+        /// The share of a group's `diligence` that applies, which is below 1 in a short vote.
+        share: f64,
+    },
+}
+
+impl Duty {
+    /// Returns the duty that is due today in the stage of an open proposal.
+    fn due_today(run: &Run, decisions: &Decisions, slot: Slot) -> Option<Duty> {
+        let state = decisions.stage_state(slot);
+        if !state.live {
+            return None;
+        }
+
+        let stage = decisions.stage(slot);
+        let elapsed = run.now.since(state.opened);
+        if run.features.signatures
+            && let Some(time) = run.in_force.time_to_sign(stage, state.electorate.seats)
+        {
+            return (elapsed >= time).then_some(Duty::Signature);
+        }
+
+        if elapsed.0 + 1 != stage.mechanism.clock()?.0 {
+            return None;
+        }
+        let share = run.in_force.duty_to_vote(stage, state.electorate.seats);
+        (share > 0.0).then_some(Duty::Ballot { share })
+    }
+
+    /// Returns whether a member does this duty for an open proposal.
+    fn is_done_by(
+        self,
+        run: &Run,
+        members: &Members,
+        decisions: &Decisions,
+        slot: Slot,
+        party: PartyId,
+    ) -> bool {
+        let at = members.table.group()[party.idx()].idx();
+        let group = &run.in_force.groups[at];
+
+        match (self, group.turnout) {
+            (Duty::Signature, None) => true,
+            (Duty::Signature, Some(turnout)) => {
+                let (mut stream, turnout) = turnout_draws(run, decisions, slot, at, turnout);
+                stream.seek(group.place_of(party).into());
+                stream.uniform() < turnout
+            }
+            (Duty::Ballot { share }, None) => {
+                // This number also gives the attention that the member needs, and a high one a low
+                // need. So the duty is a floor to turnout, and adds nothing under a light load.
+                let proposal = decisions.states[slot.idx()].proposal;
+                let lineage = decisions.proposals.lineage()[proposal.idx()].0;
+                let draw = members.uniform_draw(run, party, Purpose::Reading, lineage);
+                draw > 1.0 - share * group.diligence
+            }
+            (Duty::Ballot { .. }, Some(_)) => false,
+        }
+    }
+}
+
+impl Attention {
+    /// Lets the signers and voters whose time is up read their proposals, so that they act today.
+    #[inline(never)]
+    pub(crate) fn read_out_of_duty(
+        &mut self,
+        run: &Run,
+        events: &mut Vec<Event>,
+        members: &Members,
+        bodies: &Bodies,
+        decisions: &mut Decisions,
+    ) {
+        for at in 0..decisions.open_proposals.open().len() {
+            let slot = decisions.open_proposals.open()[at];
+            let Some(body) = decisions.states[slot.idx()].audience else { continue };
+            let Some(duty) = Duty::due_today(run, decisions, slot) else { continue };
+
+            let parties = bodies.seats.runs(body).iter().flat_map(|seats| seats.parties());
+            for party in parties.map(PartyId::at) {
+                if !self.has_yet_to_read(members, decisions, slot, party)
+                    || !duty.is_done_by(run, members, decisions, slot, party)
+                {
+                    continue;
+                }
+
+                self.clear_away(decisions, party, slot);
+                let state = &mut decisions.states[slot.idx()];
+                let minds = JudgementContext {
+                    scenario: run.in_force,
+                    random: &run.rng,
+                    parties: &members.table,
+                    proposals: &decisions.proposals,
+                };
+                minds.read(state, party);
+                events.push(Event::Read(party, state.proposal));
+                self.finished_reads.push((party, slot));
+            }
+        }
+    }
+
+    /// Returns whether a member may act on a proposal, has not read it, and has any attention.
+    fn has_yet_to_read(
+        &self,
+        members: &Members,
+        decisions: &Decisions,
+        slot: Slot,
+        party: PartyId,
+    ) -> bool {
+        decisions.states[slot.idx()].readers.marks[party.idx()].only(Flags::MAY_ACT, Flags::READ)
+            && members.table.active()[party.idx()]
+            && self.reading_queue.rate_of(party) > 0.0
+    }
+}
