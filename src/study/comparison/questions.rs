@@ -205,8 +205,14 @@ pub(crate) const QUESTIONS: &[Question] = &[
         &["feelings.impunity"]),
     member("How much better do people judge work that has begun?", "people misjudge work that has begun by {} less", SHARE,
         &["vigilance.hindsight"]),
-    member("How soon does a signer look at a request?", "a signer takes {} to look at a request", ["half as long", "twice as long"],
+    member("How soon do people answer when they must sign or vote?", "people who must sign or vote take {} to answer", ["half as long", "twice as long"],
         &["vigilance.signs_within"]),
+    member("How much better do people judge a request once they have asked about it?", "people who ask about a request misjudge it by {} less", SHARE,
+        &["vigilance.second_look"]),
+    member("How many answer a written vote, however busy they are?", "{} answer a written vote, however busy they are", SHARE,
+        &["people.*.diligence", "cells.*.people.diligence"]),
+    member("How much do people mind that money serves other aims?", "people mind {} that money serves other aims", MUCH,
+        &["feelings.misfit"]),
     member("How closely do teams follow a plan?", "teams follow a plan {}", ["half as closely", "twice as closely"],
         &["proposals.*.aligns_cells"]),
     member("How often do chance events happen?", "chance events happen {}", RATES,
@@ -288,7 +294,14 @@ pub(crate) fn can_matter(scenario: &Scenario, path: &str) -> bool {
             path.contains(&format!(".{}.meets.", body.name))
                 && body.meets.as_ref().is_some_and(Meetings::are_regular)
         }),
-        "vigilance.signs_within" => scenario.has_signatures(),
+        "vigilance.signs_within" => scenario.has_duties(),
+        "feelings.misfit" => scenario.declares_aims(),
+        _ if path.ends_with(".diligence") => scenario.groups.iter().any(|group| {
+            let name = &group.name;
+            let own =
+                [format!("people.{name}.diligence"), format!("cells.{name}.people.diligence")];
+            own.contains(&path.replace('"', "")) && scenario.uses_diligence_of(name)
+        }),
         "vigilance.hindsight" => {
             let mut kinds = scenario.all_versions().flat_map(|(.., rules)| &rules.kinds);
             kinds.any(|kind| kind.instalments.is_some_and(|terms| terms.reviewed_by.is_some()))

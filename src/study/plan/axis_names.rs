@@ -23,6 +23,7 @@ const BUILT_IN_NAMES: &[(&str, &str)] = &[
     ("bodies.*.meets.slots", "requests per meeting of the {}"),
     ("people.*.count", "head count of the {}"),
     ("people.*.attention", "requests read by the {}"),
+    ("people.*.diligence", "diligence of the {}"),
     ("people.*.turnout", "turnout of the {}"),
     ("people.*.context", "knowledge of the {}"),
     ("people.*.pledge", "money of the {}"),

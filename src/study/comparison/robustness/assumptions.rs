@@ -253,11 +253,22 @@ fn default_span(scenario: &Scenario, parameter: &Parameter, number: &Number, key
             around(Scale::LogOdds, ln(3.0))
         }
         Spread::Documented => {
-            let plain =
-                Parameter { path: key.to_owned(), unit: String::new(), ..parameter.clone() };
-            // A 0 outside the range switches the behaviour off.
-            let ends = plain.plausible_range().filter(|[low, _]| stated > 0.0 || *low <= 0.0);
-            ends.map_or(Span::NONE, between)
+            let plain = Parameter {
+                path: key.to_owned(),
+                number: stated,
+                unit: String::new(),
+                ..parameter.clone()
+            };
+            match plain.plausible_range() {
+                // A 0 outside the range switches the behaviour off.
+                Some([low, _]) if stated <= 0.0 && low > 0.0 => Span::NONE,
+                Some(ends) => between(ends),
+                // A diligence below that of a board is about as uncertain as a turnout.
+                None if key.ends_with(".diligence") && stated > 0.0 => {
+                    around(Scale::LogOdds, ln(3.0))
+                }
+                None => Span::NONE,
+            }
         }
         Spread::Insiders if stated > 0.0 => match scenario.insider_pool() {
             Some((_, size)) if size > MAX_SMALL_GROUP_SIZE => {

@@ -83,6 +83,9 @@ const RANGES: &[DefaultRange] = &[
     range(Spread::Documented, "Studies give the direction of the effect, but not its size here.",
         &["leverage.accommodation", "vigilance.listening", "vigilance.voices", "value.repair", "vigilance.diffusion", "cells.*.returns"]),
     range(Spread::Documented, "Bylaws allow special meetings that are hardly ever held.", &[".special.called"]),
+    range(Spread::Documented, "Real rates of refusal fit either end equally well.", &["vigilance.second_look"]),
+    range(Spread::Documented, "Three real committees have turnouts of 76 to 87 %.", &[".diligence"]),
+    range(Spread::Factor(3.0), "The scale of aims is unmeasured.", &["feelings.misfit"]),
     range(Spread::Insiders, "An attack is a test, not a forecast.", &["adversary.insiders.seats"]),
 ];
 
