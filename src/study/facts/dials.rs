@@ -7,7 +7,7 @@ use crate::stated_ranges::{Override, allows};
 use folkmoot_base::format::distinct;
 use folkmoot_base::math::ln;
 use folkmoot_base::rules::Stage;
-use folkmoot_base::units::BodyId;
+use folkmoot_base::units::{BodyId, GroupId};
 use folkmoot_model::metrics::habits::{objection_stage, vote_stage};
 use folkmoot_model::scenario::{Scenario, Source};
 use toml::{Table, Value};
@@ -170,7 +170,8 @@ pub(super) fn keys_of(
             let bodies = deciding_bodies(scenario, kind, objection_stage(&scenario.kinds[kind]));
             with(
                 group_keys(scenario, &bodies).iter().map(|it| it.and("theta")).collect(),
-                Movement::Shift,
+                // Below 0, members would object to requests that they like.
+                Movement::ShiftFromZero,
             )
         }
         Measure::SpecialMeetings(body) if has_business(scenario, body) => {
@@ -216,14 +217,17 @@ fn is_cell(scenario: &Scenario, name: &str) -> bool {
 /// Returns the tables of the groups that sit in these bodies.
 fn group_keys(scenario: &Scenario, bodies: &[BodyId]) -> Vec<Key> {
     let groups = distinct(bodies.iter().flat_map(|body| &scenario.bodies[body.idx()].groups));
-    let key = |name: &str| {
-        if is_cell(scenario, name) {
-            Key::of(&["cells", name, "people"])
-        } else {
-            Key::of(&["people", name])
-        }
-    };
-    groups.into_iter().map(|group| key(&scenario.groups[group.idx()].name)).collect()
+    groups.into_iter().map(|group| group_key(scenario, *group)).collect()
+}
+
+/// Returns the table that holds a group's traits.
+fn group_key(scenario: &Scenario, group: GroupId) -> Key {
+    let name = &scenario.groups[group.idx()].name;
+    if is_cell(scenario, name) {
+        Key::of(&["cells", name, "people"])
+    } else {
+        Key::of(&["people", name])
+    }
 }
 
 fn meetings_key(scenario: &Scenario, body: BodyId) -> Key {
@@ -231,7 +235,8 @@ fn meetings_key(scenario: &Scenario, body: BodyId) -> Key {
     Key::of(&[if is_cell(scenario, name) { "cells" } else { "bodies" }, name, "meets"])
 }
 
-/// Returns the attendance at a meeting; for a vote, each group's turnout, or else its attention.
+/// Returns the attendance at a meeting; for a vote, each group's turnout, or else its attention
+/// and diligence.
 fn turnout_keys(scenario: &Scenario, values: &Values, kind: usize) -> Vec<(Key, Movement)> {
     let stage = vote_stage(&scenario.kinds[kind]);
     let bodies = deciding_bodies(scenario, kind, stage);
@@ -247,11 +252,23 @@ fn turnout_keys(scenario: &Scenario, values: &Values, kind: usize) -> Vec<(Key, 
         return attendances.chain(turnouts).map(|key| (key, Movement::Odds)).collect();
     }
 
-    let key = |group: &Key| match values.get(&group.and("turnout")) {
-        Some(_) => (group.and("turnout"), Movement::Odds),
-        None => (group.and("attention"), Movement::Scale),
-    };
-    group_keys(scenario, &bodies).iter().map(key).collect()
+    let mut keys = Vec::new();
+    for id in distinct(bodies.iter().flat_map(|body| &scenario.bodies[body.idx()].groups)) {
+        let group = group_key(scenario, *id);
+        if values.get(&group.and("turnout")).is_some() {
+            keys.push((group.and("turnout"), Movement::Odds));
+            continue;
+        }
+
+        keys.push((group.and("attention"), Movement::Scale));
+
+        // Diligence is a floor to turnout, so less attention alone could not lower that.
+        let has_duty = stage.is_some_and(|stage| scenario.has_duty_to_vote(*id, stage));
+        if has_duty && scenario.groups[id.idx()].diligence > 0.0 {
+            keys.push((group.and("diligence"), Movement::Scale));
+        }
+    }
+    keys
 }
 
 /// An assumption that a fact would settle.

@@ -23,6 +23,8 @@ const MAX_FINAL_STEPS: usize = 3;
 /// A count within this gap is met, in logarithms.
 const MAX_GAP_OF_COUNT: f64 = 0.01;
 
+const SECOND_LOOK: &str = "vigilance.second_look";
+
 /// An assumption that was moved.
 #[derive(Clone, Debug, Serialize)]
 pub struct Move {
@@ -63,7 +65,17 @@ pub fn fit_to_facts(
     Override::read_all(scenario)?;
     let values = Values::of(scenario);
     let mut dials = Dial::all_of(scenario, &values, &Fact::all_of(scenario));
-    let first = attempt(scenario, load, &values, &dials, counter)?;
+    let mut asking = Asking::AsStated;
+    let mut first = attempt(scenario, load, &values, &dials, asking, counter)?;
+
+    // Members who ask first object seldom, whatever their `theta`.
+    if first.facts.iter().any(has_too_few_objections) && may_stop_asking(scenario, &values) {
+        let other = attempt(scenario, load, &values, &dials, Asking::Never, counter)?;
+        if n_agreeing(&other.facts) > n_agreeing(&first.facts) {
+            asking = Asking::Never;
+            first = other;
+        }
+    }
 
     // A dial that fails would only spoil an assumption, so the others are matched again without it.
     let has_failed: Vec<bool> =
@@ -77,11 +89,31 @@ pub fn fit_to_facts(
         return Ok(first);
     }
 
-    let mut second = attempt(scenario, load, &values, &dials, counter)?;
+    let mut second = attempt(scenario, load, &values, &dials, asking, counter)?;
     for at in (0..dials.len()).filter(|at| has_failed[*at]) {
         second.sentences[at].clone_from(&first.sentences[at]);
     }
     Ok(second)
+}
+
+/// Whether members ask before they refuse. How much asking helps hardly moves any rate, so only
+/// these two cases are tried.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Asking {
+    AsStated,
+    Never,
+}
+
+fn has_too_few_objections(check: &Check) -> bool {
+    check.of.measure == Measure::Objected
+        && check.agrees == Some(false)
+        && check.simulated < Some(check.known)
+}
+
+/// Returns whether members ask before they refuse, and `[ranges]` lets that be switched off.
+fn may_stop_asking(scenario: &Scenario, values: &Values) -> bool {
+    scenario.organisation.vigilance.second_look.num > 0
+        && values.allows(&Key::parse(SECOND_LOOK), &toml::Value::from("0%"))
 }
 
 /// Searches with these dials. The sentences begin with one for each dial.
@@ -90,12 +122,17 @@ fn attempt(
     load: &dyn Fn(&[Edit]) -> Option<Scenario>,
     values: &Values,
     dials: &[Dial],
+    asking: Asking,
     counter: Counter,
 ) -> Result<Fitted, Halt> {
     let replicates = counted_replicates(scenario);
     let stated = honest(scenario);
     let before = counter.tally(&stated, replicates.clone())?;
-    let (first_edits, mut notes) = first_changes(&before, values, dials);
+    let (mut first_edits, mut notes) = first_changes(&before, values, dials);
+    if asking == Asking::Never {
+        first_edits.push((SECOND_LOOK.to_owned(), "\"0%\"".to_owned()));
+        notes.push("Members now object without asking first: otherwise there are fewer objections than you count.".to_owned());
+    }
 
     let build = |edits: &[Edit]| load(&[&first_edits, edits, &honest_edits()].concat());
     let start = build(&[]);
@@ -252,7 +289,9 @@ fn move_of(
 
     let owns = |dial: &&Dial| {
         let of_streams = stream_keys(scenario, dial.fact.kind, "selective");
-        dial.keys.iter().any(|(own, _)| *own == key) || of_streams.contains(&key)
+        dial.keys.iter().any(|(own, _)| *own == key)
+            || of_streams.contains(&key)
+            || path == SECOND_LOOK && dial.fact.measure == Measure::Objected
     };
     let kind = scenario.kinds[dials.iter().find(owns)?.fact.kind].name.clone();
     Some(Move { kind, path, old: old.to_string(), new })

@@ -19,6 +19,9 @@ const FIRST_STEP: f64 = 0.4;
 const MIN_BRACKET: f64 = 0.02;
 const MIN_DISTURBANCE: f64 = 0.15;
 
+/// The share that passes waits for at most so many steps of the objections, to keep some of its own.
+const MAX_STEPS_OF_OBJECTIONS_FIRST: usize = 3;
+
 /// How closely the facts are matched.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Aim {
@@ -129,7 +132,7 @@ impl Search<'_> {
                 best = Setting { offsets: positions.iter().map(|it| it.offset).collect(), agrees };
             }
             if n_evaluations == self.aim.max_evaluations()
-                || !self.step(&mut positions, &gaps, &excesses)
+                || !self.step(&mut positions, &gaps, &excesses, n_evaluations)
             {
                 break;
             }
@@ -166,8 +169,32 @@ impl Search<'_> {
             && (0..self.dials.len()).any(passes_too_few)
     }
 
+    /// Returns whether too few requests pass while too many meet an objection. Better ideas would
+    /// then explain what the objections cause.
+    fn waits_for_objections(&self, at: usize, gaps: &[Option<Gap>], excesses: &[f64]) -> bool {
+        let fact = self.dials[at].fact;
+        let objects_too_often = |(other, dial): (usize, &Dial)| {
+            dial.fact.kind == fact.kind
+                && dial.fact.measure == Measure::Objected
+                && !dial.keys.is_empty()
+                && excesses[other] > 0.0
+                && gaps[other].is_some_and(|gap| gap.size > 0.0)
+        };
+
+        fact.measure == Measure::Passed
+            && gaps[at].is_some_and(|gap| gap.size < 0.0)
+            && self.dials.iter().enumerate().any(objects_too_often)
+    }
+
     /// Moves each dial whose fact is off, and returns whether any could move.
-    fn step(&self, positions: &mut [Position], gaps: &[Option<Gap>], excesses: &[f64]) -> bool {
+    fn step(
+        &self,
+        positions: &mut [Position],
+        gaps: &[Option<Gap>],
+        excesses: &[f64],
+        n_evaluations: usize,
+    ) -> bool {
+        let may_wait = n_evaluations <= MAX_STEPS_OF_OBJECTIONS_FIRST;
         let mut has_moved = false;
         let mut is_disturbed = false;
 
@@ -176,6 +203,7 @@ impl Search<'_> {
             if let Some(gap) = gaps[at]
                 && (excesses[at] > 0.0 || self.holds_back_passing(at, gaps, excesses))
                 && !dial.keys.is_empty()
+                && !(may_wait && self.waits_for_objections(at, gaps, excesses))
             {
                 let [low, high] = dial.limits;
                 position.offset = position.next(dial.fact.measure, gap.size).clamp(low, high);

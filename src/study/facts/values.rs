@@ -15,6 +15,8 @@ pub(super) enum Movement {
     Scale,
     /// It is added.
     Shift,
+    /// It is added, but takes no value below 0.
+    ShiftFromZero,
     /// It is the logarithm of a factor of the odds.
     Odds,
 }
@@ -23,6 +25,7 @@ impl Movement {
     /// Returns the moved value, to three digits; `None` for a value that cannot move so.
     pub(super) fn apply(self, value: &Value, offset: f64) -> Option<Value> {
         let factor = exp(offset);
+        let shifted = |level: f64| (100.0 * (level + offset)).round() / 100.0;
         match (self, value) {
             (Movement::Odds, _) => {
                 let share = share_of(value)?.min(NEARLY_ALL);
@@ -35,13 +38,14 @@ impl Movement {
             (Movement::Scale, _) => {
                 moved_level(value, &["mean", "sd", "median", "min"], &|it| factor * it)
             }
-            (Movement::Shift, Value::Table(law))
+            (Movement::Shift | Movement::ShiftFromZero, Value::Table(law))
                 if !law.contains_key("normal") && !law.contains_key("uniform") =>
             {
                 None
             }
-            (Movement::Shift, _) => {
-                moved_level(value, &["mean"], &|it| (100.0 * (it + offset)).round() / 100.0)
+            (Movement::Shift, _) => moved_level(value, &["mean"], &shifted),
+            (Movement::ShiftFromZero, _) => {
+                moved_level(value, &["mean"], &|it| shifted(it).max(0.0))
             }
         }
     }
@@ -150,6 +154,12 @@ mod tests {
                 Some("{ normal = { mean = -0.5, sd = 1 } }"),
             ),
             (Movement::Shift, 1.0, "{ exponential = { mean = 1 } }", None),
+            (
+                Movement::ShiftFromZero,
+                -0.5,
+                "{ uniform = [0.3, 0.7] }",
+                Some("{ uniform = [0, 0.2] }"),
+            ),
             (Movement::Odds, double, "\"20%\"", Some("\"33.3%\"")),
             (Movement::Odds, -ln(99.0), "\"100%\"", Some("\"50%\"")),
         ] {
