@@ -18,7 +18,9 @@ use crate::scenario::Scenario;
 use crate::stats::{Interval, Method, Summary};
 use crate::story::words::length;
 use crate::text::message_line;
-use folkmoot_base::format::{count_of, whole_percent};
+use folkmoot_base::format::{count_of, list, whole_percent};
+use folkmoot_base::rules::route::Decider;
+use folkmoot_base::units::GroupId;
 
 /// Metrics that are broken down by cause: the id, the opening words, and the metric and name of
 /// each cause.
@@ -121,11 +123,49 @@ pub(super) fn caveats(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -
              rejections do not count as decisions. `folkmoot trace` names the step and the day.", whole_percent(share)
         )
     });
-    [locked, undecided, no_quorum, unfunded]
+    [describe_departures(mean, scenario), locked, undecided, no_quorum, unfunded]
         .into_iter()
         .flatten()
         .map(|line| wrapped(&line, ""))
         .collect()
+}
+
+/// Names the groups with seats of which most members leave, and whom nobody replaces.
+fn describe_departures(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -> Option<String> {
+    const MAX_NAMED_GROUPS: usize = 3;
+
+    let mut departures = Vec::new();
+    for (at, group) in scenario.groups.iter().enumerate() {
+        let is_refilled =
+            group.membership.joins.is_some() || group.membership.replaced_after.is_some();
+        let n_left = mean(&format!("exits_{}", group.name)).unwrap_or(0.0);
+        let share = (n_left / f64::from(group.count.max(1))).min(1.0);
+        if share <= 0.5 || is_refilled || !has_seats(scenario, GroupId::at(at)) {
+            continue;
+        }
+
+        let who = scenario.people(at);
+        departures.push(if group.count == 1 {
+            format!("the {who} in {} of the runs", whole_percent(share))
+        } else {
+            format!("{} of the {who}", whole_percent(share))
+        });
+    }
+    if departures.is_empty() {
+        return None;
+    }
+
+    if departures.len() > MAX_NAMED_GROUPS + 1 {
+        let n_others = departures.drain(MAX_NAMED_GROUPS..).count();
+        departures.push(format!("most of {n_others} more groups"));
+    }
+    Some(message_line(&format!("Members leave and give up their seats: {}.", list(&departures))))
+}
+
+/// Returns whether a group sits in a body that a route names.
+fn has_seats(scenario: &Scenario, group: GroupId) -> bool {
+    let mut stages = scenario.kinds.iter().flat_map(|kind| &kind.route);
+    stages.any(|stage| matches!(stage.decider, Decider::Body(body) if scenario.bodies[body.idx()].groups.contains(&group)))
 }
 
 pub(super) fn metric_mean(findings: &[Finding], id: &str) -> Option<f64> {
