@@ -1,6 +1,7 @@
 //! `folkmoot rules`: looks up and searches the scenario keys, from the catalogue that the scenario
 //! reader defines, and the keys of an experiment.
 
+mod archetype_rates;
 mod experiment;
 mod search;
 mod text;

@@ -195,7 +195,12 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ),
     (
         "apathy, participation, absence",
-        &["people.*.turnout", "people.*.attention", "bodies.*.meets.attendance"],
+        &[
+            "people.*.turnout",
+            "people.*.attention",
+            "people.*.diligence",
+            "bodies.*.meets.attendance",
+        ],
     ),
     (
         "amendment, amend, rule change, reform",

@@ -155,6 +155,9 @@ fn render_term_page(alike: &[&Term]) -> String {
     if !term.options.is_empty() {
         text += &format!("\nOptions\n{}", render_options(term, "  ", true));
     }
+    if term.name == "archetype" {
+        text += &super::archetype_rates::render(term);
+    }
     if !term.settings.is_empty() {
         text += "\nKeys\n";
         text.extend(term.settings.iter().map(render_setting));
