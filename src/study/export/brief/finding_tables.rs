@@ -16,7 +16,7 @@ pub(super) struct FindingTable {
     pub attack: Option<String>,
     pub rows: Vec<ListedFinding>,
     /// The findings that only programs get: those on power, and those for which there is no room.
-    omitted_rows: Vec<ListedFinding>,
+    pub(super) omitted_rows: Vec<ListedFinding>,
     /// Why leads earn no credit; may be empty.
     pub note: String,
     pub alerts: Vec<String>,

@@ -119,6 +119,7 @@ mod tests {
             say_note: evil(),
             findings: Vec::new(),
             tables: vec![FindingTable {
+                omitted_rows: Vec::new(),
                 attack: Some(evil()),
                 note: evil(),
                 alerts: Vec::new(),
