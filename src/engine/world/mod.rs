@@ -28,6 +28,7 @@ mod columns;
 mod decisions;
 mod election_view;
 mod evolution;
+mod exit_view;
 mod features;
 mod finance;
 mod intent;
