@@ -15,6 +15,7 @@
 
 mod change_gates;
 mod change_powers;
+mod diligence;
 mod dominant_seat;
 mod exit_terms;
 mod offices;
@@ -48,7 +49,7 @@ const N_SEAT_CHECK_RUNS: u64 = 5;
 /// A warning before it has a place in the author's text.
 #[derive(Clone)]
 struct Finding {
-    /// `None` for an overload.
+    /// `None` for an overload, or an edit without its effect.
     flaw: Option<Flaw>,
     path: String,
     message: String,
@@ -98,6 +99,7 @@ pub(crate) fn add_drafting_warnings(
     let first_overload =
         findings.iter().position(|finding| finding.flaw.is_none()).unwrap_or(findings.len());
     findings.splice(first_overload..first_overload, overload::cells(scenario));
+    findings.extend(diligence::findings(scenario, document));
     for Finding { flaw, path, message, hint } in findings {
         let problem = Problem { flaw, ..document.at(&path, message).hint(hint).warning() };
         let is_significant = |told: &Problem| {

@@ -64,10 +64,10 @@ impl Scenario {
                     .any(|group| group.dues.is_some_and(|dues| dues.arrears.is_some()))
             }),
             "people.*.renewal" => group.is_some_and(|group| group.tranches.is_some()),
-            "people.*.omega" | "feelings.overruled" | "feelings.delay_per_day" => {
+            "people.*.omega" | "feelings.overruled" => {
                 !self.cells.is_empty() || self.sources.iter().any(|it| it.pays == Pays::AtOnce)
             }
-            "value.trust_rate" => !self.cells.is_empty(),
+            "value.trust_rate" | "feelings.delay_per_day" => !self.cells.is_empty(),
             "people.*.diligence" => group.is_some_and(|group| self.uses_diligence_of(&group.name)),
             "feelings.misfit" => self.declares_aims(),
             "vigilance.second_look" => stages.any(|stage| {

@@ -1,10 +1,12 @@
 //! What every part reads: the rules, the clock and the random numbers.
 
-use crate::scenario::{Change, ChangeSet, Scenario};
+use crate::scenario::{Change, ChangeSet, Pays, Scenario};
 use crate::world::Features;
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
-use folkmoot_base::units::{CellId, ChangeId, GroupId, PartyId, Point, Tick, Ticks, VersionId};
+use folkmoot_base::units::{
+    CellId, ChangeId, GroupId, PartyId, Point, Tick, Ticks, VersionId, share_of,
+};
 use folkmoot_base::written::Interval;
 
 /// One replicate of a scenario, and how far it has come.
@@ -19,6 +21,8 @@ pub(super) struct Run<'s> {
     pub evolves: bool,
     pub features: Features,
     pub days_per_tick: f64,
+    /// The cost from which a purchase moves satisfaction in full, in major units.
+    pub typical_payment: f64,
     /// Rows of the table of members, those kept for newcomers included.
     pub n_rows: usize,
     pub replicate: u64,
@@ -43,6 +47,7 @@ impl<'s> Run<'s> {
             evolves: scenario.evolves(),
             features: Features::of(scenario),
             days_per_tick: scenario.clock.days_per_tick(),
+            typical_payment: typical_payment(scenario),
             n_rows: scenario.groups.iter().map(|group| group.n_rows() as usize).sum(),
             replicate,
             rng: RandomSource::new(scenario.seed, replicate),
@@ -127,4 +132,19 @@ impl<'s> Run<'s> {
         self.n_pairs += n_pairs;
         self.now.0 += 1;
     }
+}
+
+/// Returns the mean of the median costs of work and purchases, weighted by the money that each
+/// stream asks for; 0 if none asks for any.
+fn typical_payment(scenario: &Scenario) -> f64 {
+    let mut money = 0.0;
+    let mut weighted_costs = 0.0;
+    for source in &scenario.sources {
+        if matches!(source.pays, Pays::Work(_) | Pays::AtOnce) && !source.is_attack() {
+            let cost = source.cost.median().max(0.0);
+            money += source.per_day * cost;
+            weighted_costs += source.per_day * cost * cost;
+        }
+    }
+    share_of(weighted_costs, money).unwrap_or(0.0)
 }

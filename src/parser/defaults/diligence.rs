@@ -35,8 +35,8 @@ fn stated_and_default(file: &mut ScenarioFile) -> Vec<(&mut Option<Ratio>, Ratio
     keys
 }
 
-/// Returns the archetype's diligence in whole percent, lowered in proportion if the members' mean
-/// attention is below the archetype's.
+/// Returns the archetype's diligence in whole percent, lowered in proportion as the members have
+/// less attention than the archetype.
 fn default_diligence(
     archetype: Archetype,
     attention: Option<Attention>,
@@ -47,13 +47,15 @@ fn default_diligence(
     let of_archetype = traits.attention.map_or(0.0, per_day);
     let of_group = attention.map_or(of_archetype, per_day);
 
-    let mean = if members.is_empty() {
-        of_group
+    // One keen member does not make up for the others, so each counts as 1 at most.
+    let share_of = |per_day: f64| (per_day / of_archetype).min(1.0);
+    let share = if members.is_empty() {
+        share_of(of_group)
     } else {
         let each = members.iter().map(|member| member.attention.map_or(of_group, per_day));
-        each.sum::<f64>() / members.len() as f64
+        each.map(share_of).sum::<f64>() / members.len() as f64
     };
 
-    let diligence = traits.diligence.map_or(0.0, Ratio::value) * (mean / of_archetype).min(1.0);
+    let diligence = traits.diligence.map_or(0.0, Ratio::value) * share;
     Ratio::percent((100.0 * diligence).round() as u64)
 }

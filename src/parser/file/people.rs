@@ -191,7 +191,7 @@ people! {
     /// Default: the archetype's, assumed.
     omega: Ratio,
     /// Level of satisfaction below which a member withholds the next instalment, in units of merit.
-    /// Default: the mean exit threshold plus 0.1, assumed.
+    /// It has no effect with `exit.tranches_stay_due`. Default: the mean exit threshold plus 0.1, assumed.
     renewal: Number,
     /// Money that each member pledges, in currency units. Default: 0.
     #[schemars(extend("x-unit" = "money"))]

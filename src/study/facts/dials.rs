@@ -146,6 +146,10 @@ impl Dial {
                 Measure::Objected => [-1.0, 4.0],
                 Measure::SpecialMeetings(_) => [-ln(200.0), ln(200.0)],
                 _ if keys.iter().any(is_full) => [-ln(1_000.0), 0.0],
+                // A tenth of the odds would leave a board's diligence at 29 %.
+                _ if keys.iter().any(|(key, _)| key.path().ends_with(".diligence")) => {
+                    [-ln(100.0), ln(10.0)]
+                }
                 _ => [-ln(10.0), ln(10.0)],
             };
             dials.push(Dial { fact: *fact, keys, limits });
@@ -265,7 +269,7 @@ fn turnout_keys(scenario: &Scenario, values: &Values, kind: usize) -> Vec<(Key, 
         // Diligence is a floor to turnout, so less attention alone could not lower that.
         let has_duty = stage.is_some_and(|stage| scenario.has_duty_to_vote(*id, stage));
         if has_duty && scenario.groups[id.idx()].diligence > 0.0 {
-            keys.push((group.and("diligence"), Movement::Scale));
+            keys.push((group.and("diligence"), Movement::Odds));
         }
     }
     keys

@@ -37,7 +37,7 @@ const BYTES_PER_READER_SLOT: f64 = 20.0;
 const BYTES_PER_QUEUED_READ: f64 = 60.0;
 /// A party, for each body and way of weighing in which it may have a seat.
 const BYTES_PER_SEAT: f64 = 16.0;
-const BYTES_PER_PROPOSAL: f64 = 200.0;
+const BYTES_PER_PROPOSAL: f64 = 250.0;
 /// A proposal, while it is in its route.
 const BYTES_PER_OPEN_PROPOSAL: f64 = 1.5e3;
 /// A metric at a reporting date.

@@ -127,7 +127,9 @@ impl Resolver<'_, '_> {
             });
             let elects =
                 bodies.iter().any(|it| it.elected.is_some_and(|election| election.by.idx() == at));
-            decides || elects || body.meets.is_some()
+            let mut reviewers = kinds.iter().filter_map(|kind| kind.instalments?.reviewed_by);
+            let reviews = body.elected.is_none() && reviewers.any(|id| id.idx() == at);
+            decides || elects || reviews || body.meets.is_some()
         };
         for (idx, Group { name, .. }) in
             groups.iter().enumerate().filter(|(_, group)| group.turnout.is_some())

@@ -67,7 +67,13 @@ impl World<'_> {
                 self.members.measure_distances(*self.work.position.course());
                 self.attitudes.sentiment.stir();
                 self.finalize_proposal(proposal, Outcome::Executed);
-                self.observe_purchase(proposal);
+                self.attitudes.observe_purchase(
+                    &self.run,
+                    &mut self.members,
+                    &self.decisions,
+                    &self.work,
+                    proposal,
+                );
                 if let Some(group) =
                     self.run.in_force.sources[self.decisions.proposals.source()[row].idx()].admits
                 {

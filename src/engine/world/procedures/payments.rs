@@ -1,7 +1,7 @@
 //! Dues come in, and instalments go out.
 
 use crate::event::{Event, Reason};
-use crate::scenario::{Instalments, Pays};
+use crate::scenario::Instalments;
 use crate::world::finance::instalments::Schedule;
 use crate::world::{Review, World};
 use folkmoot_base::random::Purpose;
@@ -87,17 +87,13 @@ impl World<'_> {
             Some(cell) => self.work.cells[cell.idx()].expect_no_more_money(proposal),
             None => self.decisions.proposals.set_completed(proposal, self.run.now),
         }
-        self.observe_purchase(proposal);
-    }
-
-    /// Shows everybody what a purchase or a grant was worth, if its payments have ended today.
-    pub(super) fn observe_purchase(&mut self, proposal: ProposalId) {
-        let World { run, members, decisions, work, attitudes, .. } = self;
-        if decisions.proposals.completed()[proposal.idx()] == run.now
-            && decisions.source_of(run, proposal).pays == Pays::AtOnce
-        {
-            attitudes.update_satisfaction(run, members, decisions, work, proposal);
-        }
+        self.attitudes.observe_purchase(
+            &self.run,
+            &mut self.members,
+            &self.decisions,
+            &self.work,
+            proposal,
+        );
     }
 
     /// Releases the instalments that are due. Those of a suspended proposer wait.
@@ -109,7 +105,13 @@ impl World<'_> {
                 && !self.members.is_payment_suspended(&self.decisions, proposal)
             {
                 self.release_part(proposal, n_paid, terms.count);
-                self.observe_purchase(proposal);
+                self.attitudes.observe_purchase(
+                    &self.run,
+                    &mut self.members,
+                    &self.decisions,
+                    &self.work,
+                    proposal,
+                );
                 self.finance.instalments.note_paid(at, terms.every.ticks(self.run.in_force.clock));
             }
         }

@@ -130,7 +130,7 @@ pub(super) fn caveats(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -
         .collect()
 }
 
-/// Names the groups with seats of which most members leave, and whom nobody replaces.
+/// Names the groups that pay or have seats, if most of their members leave and are not replaced.
 fn describe_departures(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -> Option<String> {
     const MAX_NAMED_GROUPS: usize = 3;
 
@@ -140,7 +140,9 @@ fn describe_departures(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) 
             group.membership.joins.is_some() || group.membership.replaced_after.is_some();
         let n_left = mean(&format!("exits_{}", group.name)).unwrap_or(0.0);
         let share = (n_left / f64::from(group.count.max(1))).min(1.0);
-        if share <= 0.5 || is_refilled || !has_seats(scenario, GroupId::at(at)) {
+        let has_power =
+            group.is_funder() || group.dues.is_some() || has_seats(scenario, GroupId::at(at));
+        if share <= 0.5 || is_refilled || !has_power {
             continue;
         }
 
@@ -159,7 +161,10 @@ fn describe_departures(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) 
         let n_others = departures.drain(MAX_NAMED_GROUPS..).count();
         departures.push(format!("most of {n_others} more groups"));
     }
-    Some(message_line(&format!("Members leave and give up their seats: {}.", list(&departures))))
+    Some(message_line(&format!(
+        "Members who pay or decide leave before the end: {}.",
+        list(&departures)
+    )))
 }
 
 /// Returns whether a group sits in a body that a route names.
