@@ -7,4 +7,5 @@ pub mod library;
 mod manual;
 mod packaging;
 mod public_items;
+mod rates;
 mod tidy;
