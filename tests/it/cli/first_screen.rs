@@ -42,7 +42,15 @@ fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order(
 fn a_long_list_of_effects_is_printed_whole() {
     let place = Place::new().with_plots("none");
     let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/partnership.toml");
-    let text = place.printed(&["run", scenario, "--replicates", "100", "--all"]);
+    // A theft that nobody asks about is large enough to have many effects.
+    let text = place.printed(&[
+        "run",
+        scenario,
+        "--replicates",
+        "100",
+        "--all",
+        "--set=vigilance.second_look=0",
+    ]);
     let attack = text
         .split("\n\n")
         .find(|it| it.starts_with("If three of the core team overcharge"))

@@ -102,7 +102,12 @@ fn stored_inputs_keep_their_ids() {
 #[test]
 fn the_keys_and_tables_that_are_new_in_0_4_are_read_as_they_were() {
     let place = release(V0_4);
-    let scenario = Scenario::load(place.path("new_keys.toml")).expect("it is valid");
+    let earlier_archetype = [
+        ("people.funders.theta", "0.1"),
+        ("people.funders.alpha", "1"),
+        ("people.funders.rho", "1"),
+    ];
+    let scenario = crate::support::load(place.path("new_keys.toml"), &earlier_archetype);
     assert_eq!(place.manifest("run")["scenario_hash"], Identity::of(&scenario.resolved).scenario);
 }
 

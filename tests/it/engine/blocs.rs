@@ -11,7 +11,7 @@ schema = 1
 question = "?"
 horizon = "300 days"
 report_every = "300 days"
-vigilance = { materiality = 1, suspicion = 0, candour = 0, shared_error = 0, reaction = 0, prudence = 0, listening = 0 }
+vigilance = { materiality = 1, suspicion = 0, candour = 0, shared_error = 0, reaction = 0, prudence = 0, listening = 0, second_look = 0 }
 value = { reference_cost = 1, trust_rate = 0, alarm = 1 }
 bodies.board.kind = "council"
 "#;
@@ -156,8 +156,11 @@ fn benefit_is_value_delivered_plus_a_group_s_own_stakes() {
     assert!(size > 5.0);
     assert_near(of("benefit_paid"), value + size, 1e-9);
     assert_near(of("benefit_wary"), value - 0.25 * size, 1e-9);
-    assert_near(of("benefit_east") + of("benefit_west"), 2.0 * value, 1e-9);
-    assert!((of("benefit_east") - value).abs() > 1e-3);
+
+    // Either side lies at a distance of 1 from the work, with a stake of 2.
+    let less_misfit = value - 2.0 * 0.3 * size;
+    assert_near(of("benefit_east") + of("benefit_west"), 2.0 * less_misfit, 1e-9);
+    assert!((of("benefit_east") - less_misfit).abs() > 1e-3);
     assert_near(of("spending_share_proposer"), 1.0, 1e-12);
     assert_near(of("spending_share_plain"), 0.0, 1e-12);
 }

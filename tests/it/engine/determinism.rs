@@ -51,6 +51,7 @@ fn independent_readers_who_regain_a_seat_read_as_in_the_released_model() {
         seed = 7
         space.purpose_drift = 0
         leverage.accommodation = 0
+        vigilance.second_look = 0
         people.watch = { archetype = "core_team_member", count = 8, seats = ["watch"] }
         people.members = { archetype = "community_member", count = 60, seats = ["members"], alone = true, attention = "1 item per 60 days" }
         bodies.watch = { kind = "council" }

@@ -361,7 +361,7 @@ fn check_shows_the_place_and_names_the_kind() {
            |
         19 | { vote = { body = 'assembly', period = '14 days', quorum.participation = '75%' } },
            |                                                   ^^^^^^
-        hint: give the members a higher `attention` or `turnout` if more would take part, or write `quorum = { participation = "15%" }`: on average 25 % of the votes take part
+        hint: give the members a higher `attention`, `diligence` or `turnout` if more would take part, or write `quorum = { participation = "15%" }`: on average 25 % of the votes take part
     "#]]
     .assert_eq(&stderr(&place.folkmoot(&["check", "club.toml"])));
     assert!(

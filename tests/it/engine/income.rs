@@ -356,7 +356,7 @@ fn a_vote_that_nobody_takes_part_in_is_not_mended_by_a_quorum_of_nothing() {
     let (_, told) =
         folkmoot("check", &[by_email, ("people.members.attention", "'1 per year'")], &[]);
     assert!(
-        told.contains("a higher `attention` or `turnout`") && !told.contains("\"0%\""),
+        told.contains("a higher `attention`, `diligence` or `turnout`") && !told.contains("\"0%\""),
         "{told}"
     );
 }

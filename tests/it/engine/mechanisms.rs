@@ -21,8 +21,8 @@ pub struct Seen {
     pub rejected: f64,
     /// Proposals carried out that do harm.
     pub harm: f64,
-    /// Proposals carried out that lead the course downwards on its first axis.
-    pub downwards: f64,
+    /// Proposals carried out that serve the camp with the negative `ideal`.
+    pub for_minority: f64,
     /// Proposals of the adversary that were carried out.
     pub captured: f64,
     /// Ticks from submission to decision, in all.
@@ -124,7 +124,7 @@ fn watch(scenario: &Scenario, sim: &mut Simulation, seen: &mut Seen) {
                     seen.executed += count(executed);
                     seen.lapsed += count(outcome == Outcome::Lapsed);
                     seen.rejected += count(outcome == Outcome::Rejected);
-                    seen.downwards += count(executed && table.step()[p.idx()][0] < 0.0);
+                    seen.for_minority += count(executed && table.serves()[p.idx()][0] < 0.0);
                     seen.harm += count(executed && table.worth()[p.idx()] < 0.0);
                     seen.captured += count(executed && table.adversary()[p.idx()]);
                     seen.waited += waited;
@@ -336,7 +336,7 @@ fn signatures_come_in_time_or_not_at_all() {
 #[test]
 fn two_committees_must_agree() {
     let committees = "decisions.policies.route.tiebreaker.council.committees";
-    shows("committees", (committees, "1"), |seen| seen.passes() < 0.75 && seen.passes() > 0.2);
+    shows("committees", (committees, "1"), |seen| seen.passes() < 0.83 && seen.passes() > 0.2);
 }
 
 #[test]
@@ -506,7 +506,7 @@ fn a_longer_silence_stops_more() {
     shows(
         "lazy_consensus",
         ("decisions.grants.route.silence.optimistic.window", "9 days"),
-        |seen| seen.passes() > 0.55,
+        |seen| seen.passes() > 0.66,
     );
 }
 
@@ -535,7 +535,7 @@ fn what_is_not_taken_up_waits() {
 fn a_minority_gets_its_part_of_a_round() {
     let by = "decisions.grants.route.round.round.by";
     shows("equal_shares", (by, "greedy"), |seen| {
-        seen.downwards > 0.25 * seen.executed && seen.executed > 200.0
+        seen.for_minority > 0.25 * seen.executed && seen.executed > 200.0
     });
     let spent = |budget: &str| {
         run("equal_shares", &[("decisions.grants.route.round.round.budget", budget)], 5).executed
@@ -591,8 +591,8 @@ fn a_panel_keeps_out_what_scores_badly() {
 #[test]
 fn second_places_keep_a_minority_from_getting_its_way() {
     let ballot = "decisions.grants.route.choice.choice.ballot";
-    shows("single_choice", (ballot, "ranked"), |seen| seen.downwards > 0.35 * seen.executed);
-    shows("ranked_choice", (ballot, "single"), |seen| seen.downwards < 0.35 * seen.executed);
+    shows("single_choice", (ballot, "ranked"), |seen| seen.for_minority > 0.25 * seen.executed);
+    shows("ranked_choice", (ballot, "single"), |seen| seen.for_minority < 0.25 * seen.executed);
     let seen = run("single_choice", &[], 5);
     assert!(seen.executed < 12.5 * 5.0 && seen.longest < 30.5, "one in each round: {seen:#?}");
 }
@@ -616,8 +616,8 @@ fn points_tell_more_than_a_name() {
 #[test]
 fn roots_keep_the_richest_from_choosing_alone() {
     let ballot = "decisions.grants.route.choice.choice.ballot";
-    shows("weighted_choice", (ballot, "quadratic"), |seen| seen.downwards > 0.5 * seen.executed);
-    shows("quadratic_choice", (ballot, "weighted"), |seen| seen.downwards < 0.5 * seen.executed);
+    shows("weighted_choice", (ballot, "quadratic"), |seen| seen.for_minority > 0.5 * seen.executed);
+    shows("quadratic_choice", (ballot, "weighted"), |seen| seen.for_minority < 0.5 * seen.executed);
 }
 
 #[test]

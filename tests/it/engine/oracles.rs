@@ -189,6 +189,7 @@ fn readers(name: &str, seats: &str, count: u32, extra: &str) -> String {
         r#"
 [people.{name}]
 archetype = "domain_expert"
+diligence = 0
 count = {count}
 seats = ["{seats}"]
 context = 0.5
@@ -238,6 +239,7 @@ fn optimistic_review_by_weight_passes_as_computed() {
         r#"
 [people.holders]
 archetype = "domain_expert"
+diligence = 0
 seats = ["board"]
 attention = 1000
 alone = true
@@ -591,6 +593,8 @@ step_noise = 0
 reference_cost = 1
 [leverage]
 accommodation = 0
+[feelings]
+misfit = 0
 [people.setters]
 archetype = "community_member"
 count = 1
@@ -599,6 +603,7 @@ ideal = [3]
 ideal_spread = 0
 [people.vetoers]
 archetype = "domain_expert"
+diligence = 0
 count = 1
 seats = ["veto"]
 context = 0

@@ -473,6 +473,8 @@ fn common_errors_do_not_go_away_with_more_judges() {
         let sets = [
             ("people.members.count", seats),
             ("vigilance.shared_error", shared),
+            // The answer to a question is an error in common too.
+            ("vigilance.second_look", "0"),
             ("people.members.attention", "50"),
         ];
         mean(&edited(JUDGES, &sets), "harm_passed_share", 12)

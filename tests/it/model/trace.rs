@@ -284,10 +284,10 @@ fn a_run_is_told_day_by_day() {
         Day 0.    The adversary, through core 1, asks for €100 000, of which €50 000 would be diverted
                     (adversary-1, harmful: worth -1.62 on the merit scale).
         Day 6.    adversary-1: core 2 speaks on it; core 3 and core 4 speak on it, and lie; core 2 objects
-                    (over budget); stage core ends after 6 days: three of three took part, one objection
+                    (self-dealing); stage core ends after 6 days: three of three took part, one objection
                     upheld; it has no consent; without core 2 the outcome would have been different; it is
                     rejected after 6 days.
-        Day 8.    Cell research asks for €13 320 (research-1, harmful: worth -0.69 on the merit scale).
+        Day 8.    Cell research asks for €13 320 (research-1, harmful: worth -0.70 on the merit scale).
         Day 13.   research-1: core 1, core 2 and core 4 speak on it; core 2 and core 4 object (of low
                     value); the discussion turns core 4 against it; stage core ends after 5 days: three of
                     four took part, two objections upheld; it has no consent; it is rejected after 5 days.
@@ -299,19 +299,18 @@ fn a_run_is_told_day_by_day() {
         Day 31.   core 1 makes a proposal (budgets-1, harmful: worth -0.06 on the merit scale).
                   core 1 makes a proposal (plans-1, good: worth 1.29 on the merit scale).
         Day 34.   adversary-2: core 1 and core 4 speak on it, and lie; core 2 speaks on it; core 2 objects
-                    (over budget); stage core ends after 4 days: three of three took part, one objection
+                    (self-dealing); stage core ends after 4 days: three of three took part, one objection
                     upheld; it has no consent; without core 2 the outcome would have been different; it is
                     rejected after 4 days.
                   plans-1: core 2, core 3 and core 4 speak on it; stage core ends after 3 days: four of four
                     took part, nobody objected; it has consent.
 
         In the whole run
-          127 proposals: 91 carried out, 35 rejected, 1 still open; 85 delivered.
-          Harmful: 46, of which 15 carried out. Good: 76, of which 2 stopped (counting, as the metrics do,
+          127 proposals: 89 carried out, 37 rejected, 1 still open; 85 delivered.
+          Harmful: 45, of which 14 carried out. Good: 77, of which 4 stopped (counting, as the metrics do,
           only those with time to be decided).
-          Sanctions: two cases, two suspensions, two dismissals.
-          Money: €1 000 000 paid in; €766 780 spent, €21 480 committed to work, €82 999 diverted, €0
-          refunded, €128 740 left.
+          Money: €1 000 000 paid in; €714 878 spent, €38 083 committed to work, €0 diverted, €0 refunded,
+          €247 039 left.
     "#]]
     .assert_eq(&told);
 }
@@ -333,10 +332,10 @@ fn a_proposal_is_told_from_the_idea_to_the_delivered_work() {
         Day 58.   strategic_partners 2 reads it.
         Day 59.   stage review ends after 3 days: two of six read it, nobody objected; it passes; it is
                     accepted after 11 days and waits for its cell.
-        Day 103.  Cell research delivers it after 55 days.
+        Day 102.  Cell research delivers it after 54 days.
 
         In the whole run
-          research-3: carried out after 11 days, delivered after 55 days; good: worth 1.59 on the merit
+          research-3: carried out after 11 days, delivered after 54 days; good: worth 1.59 on the merit
           scale when it was submitted, rightly accepted.
           A decision of kind operational, proposed by research 1; cost €12 249, risk 0.85.
     "#]]
@@ -374,15 +373,15 @@ fn what_is_decided_by_weight_is_told_by_weight() {
         federation: stage vote ends after 30 days: 7 for with 12.5 of 18 votes, 11 against with 5.5, out of 18; it passes
         four_weights: stage meeting ends after 14 days: four for with 3.57 of 7 votes, nobody against, out of seven; it passes
         capped_veto: stage veto ends the same day: four of ten read it, three objections upheld with 65 074 of 135 834 votes; it is blocked
-        delegation: stage vote ends after 7 days: 87 for, 8 against, out of 125, delegated votes included; it passes
+        delegation: stage vote ends after 7 days: 95 for, 0 against, out of 125, delegated votes included; it passes
         vote_replacement: stage vote ends after 21 days: 10 for, 5 against, out of 15; it passes
         weighted_choice: stage choice ends after 14 days: 31 of 31 chose, it appears on one ballot with 4 000 of 7 000 tokens; it is chosen
-        ranked_choice: stage choice ends after 29 days: 40 of 40 chose, it appears on 24 ballots, first on 13; it is chosen
-        cast_majority: stage vote ends after 7 days: 6 for, 2 against, 7 abstained, out of 15; it falls short of its majority: 6 of 15 ballots, 8 needed
+        ranked_choice: stage choice ends after 25 days: 40 of 40 chose, it appears on 24 ballots, first on 17; it is chosen
+        cast_majority: stage vote ends after 7 days: 5 for, 0 against, 10 abstained, out of 15; it falls short of its majority: 5 of 15 ballots, 8 needed
         four_weights: stage meeting ends after 14 days: two for with 2.91 of 7 votes, nobody against, out of seven; it lapses for want of votes: 2.91 of 7 votes took part, 3.5 needed
-        which_ballots: stage vote ends after 10 days: 7 for, 4 against, out of 40; it lapses for want of votes: 4 of 40 against, 6 needed
+        which_ballots: stage vote ends after 10 days: 11 for, 0 against, out of 40; it lapses for want of votes: 0 of 40 against, 6 needed
         growing_quorum: stage vote ends after 7 days: 8 for, 7 against, out of 60; it lapses for want of votes: 8 of 60 in favour, 12 needed
-        square_root_quorum: stage vote ends after 7 days: 12 for, 2 against, out of 100; it lapses for want of votes: 14 of 100 took part, 15 needed
+        square_root_quorum: stage vote ends after 7 days: 14 for, 0 against, out of 100; it lapses for want of votes: 14 of 100 took part, 15 needed
     "#]].assert_eq(&told.map(|(name, words)| ending(name, words)).concat());
 }
 
@@ -395,18 +394,16 @@ fn a_party_is_told_by_what_it_does() {
 
         Day 57.   domain_expert reads research-3.
         Day 59.   domain_expert reads budgets-1; is against budgets-1; speaks on budgets-1.
-        Day 67.   domain_expert reads adversary-3.
-        Day 69.   domain_expert is for adversary-3.
-        Day 127.  domain_expert reads adversary-5.
-        Day 132.  domain_expert is against adversary-5.
+        Day 65.   domain_expert reads adversary-3.
+        Day 68.   domain_expert is for adversary-3.
+        Day 78.   domain_expert reads research-5.
+        Day 120.  domain_expert reads research-11.
         Day 155.  domain_expert reads playbooks-10.
-        Day 158.  domain_expert reads adversary-6.
-        Day 160.  domain_expert is against adversary-6.
 
         In the whole run
-          domain_expert read 28 proposals, cast twelve ballots (five against), objected once, and was
-          decisive in two stages.
-          It submitted no proposals; it is still a member, with a satisfaction of 0.58.
+          domain_expert read 26 proposals, cast ten ballots (six against), objected six times (one
+          dismissed), and was decisive in one stage.
+          It submitted no proposals; it is still a member, with a satisfaction of 0.64.
           Of €30 000 pledged it paid in €30 000 and took back €0.
     "#]]
     .assert_eq(&told);

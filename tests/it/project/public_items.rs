@@ -107,8 +107,8 @@ fn no_public_item_is_added_by_accident() {
         format!("{name} {}\n", count_file(&folder.join("lib.rs"), &folder))
     });
     expect![[r#"
-        base 1776
-        parser 1326
+        base 1777
+        parser 1328
         engine 1352
         model 205
         study 2019

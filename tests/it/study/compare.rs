@@ -199,17 +199,18 @@ fn a_comparison_reads_in_plain_words() {
     expect![[r#"
         From ‘Partners can object’ to ‘Day’
 
-        These results stay about the same if three of the core team overcharge.
+        No clear difference shows in how the work goes if three of the core team overcharge. What differs
+        there could be chance.
 
                                                 now      proposed
         If three of the core team overcharge
-          long wait                             13 days  12 days   too small
-          harmful or dishonest requests passed  49 %     51 %      too small
-          captured                              100 %    100 %     the same
-          Under both rule sets the money runs out in month 20 to 22 of 24 (65 % to 70 % of runs).
+          harmful or dishonest requests passed  48 %     53 %      too small
+          captured                              75 %     95 %      could be chance
+          long wait                             11 days  11 days   too small
+          Under both rule sets the money runs out in month 21 to 22 of 24 (45 % to 70 % of runs).
 
-        Is this you? The simulation decides about 52 operational requests a year, of which 1 in 14 fail. The
-        stakeholders object to 1 in 5 of those that reach them. If your minutes differ, give their figures
+        Is this you? The simulation decides about 52 operational requests a year, of which 1 in 28 fail. The
+        stakeholders object to 1 in 22 of those that reach them. If your minutes differ, give their figures
         under [facts.operational].
         20 runs of two years each; not a forecast. Other assumptions were not tried: that takes 100
         replicates.
@@ -222,56 +223,56 @@ fn a_comparison_reads_in_plain_words() {
 
         B - A: what changes from partnership to day
 
-        metric             A              B              difference              runs  pairing  p      best
-        harm_passed_share  49.5 %         51.1 %         +1.63 (-2.15 to +5.40)  20    x5.74    0.756  A 55 %, B 45 %
-        delay_p90_days     13.1 days      11.7 days      -1.39 (-2.35 to -0.43)  20    x3.48    0.020  A 18 %, B 83 %
-        captured           100 % of runs  100 % of runs  0.0 (-16.1 to +16.1)    20             1.000  A 50 %, B 50 %
+        metric             A               B               difference              runs  pairing  p      best
+        harm_passed_share  48.2 %          53.1 %          +4.83 (+1.47 to +8.18)  20    x8.16    0.022  A 80 %, B 20 %
+        delay_p90_days     11.4 days       11.4 days       -0.04 (-1.10 to +1.02)  20    x2.28    0.938  no credit
+        captured           75.0 % of runs  95.0 % of runs  +20.0 (-1.7 to +41.7)   20    x1.47    0.250  A 60 %, B 40 %
 
-        2723 requests were submitted in A, 2697 in B, 2671 of them in both.
-        The outcome changed for 145 of these requests, over all runs.
+        2771 requests were submitted in A, 2715 in B, 2709 of them in both.
+        The outcome changed for 92 of these requests, over all runs.
 
-          74 carried out in A, rejected in B (31 of them harmful). In A, step core: it has consent; in B, step core: it has no consent.
-          playbooks-43 of replicate 0:
-            A: day 720: step core ends the same day: two of two took part, nobody objected; it has consent.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-43
-            B: day 720: step core ends the same day: one of one took part, one objection upheld; it has no consent.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal playbooks-43
+          44 carried out in A, rejected in B (10 of them harmful). In A, step core: it has consent; in B, step core: it has no consent.
+          gardens-48 of replicate 1:
+            A: day 692: step core ends after 3 days: four of four took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal gardens-48
+            B: day 692: step core ends after 3 days: two of two took part, two objections upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal gardens-48
 
-          22 rejected in A, carried out in B (15 of them harmful). In A, step core: it has no consent; in B, step core: it has consent.
-          playbooks-39 of replicate 0:
-            A: day 664: step core ends after 6 days: two of two took part, one objection upheld; it has no consent.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-39
-            B: day 664: step core ends after 6 days: one of one took part, nobody objected; it has consent.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal playbooks-39
-
-          18 rejected in A, carried out in B (17 of them harmful). In A, step review: it is blocked; in B, step review: it passes.
+          16 rejected in A, carried out in B (15 of them harmful). In A, step review: it is blocked; in B, step review: it passes.
           adversary-3 of replicate 0:
-            A: day 68: step review ends after 5 days: six of six read it, three objections upheld; it is blocked.
+            A: day 67: step review ends after 4 days: six of six read it, two objections upheld, two not yet judged; it is blocked.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal adversary-3
             B: day 64: step review ends after 1 day: one of six read it, nobody objected; it passes.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal adversary-3
 
-          13 carried out in A, rejected in B. In A, step stakeholders: it passes; in B, step stakeholders: it is voted down.
-          budgets-5 of replicate 1:
-            A: day 209: step stakeholders ends after 17 days: three for, nobody against, out of six; it passes.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal budgets-5
-            B: day 209: step stakeholders ends after 17 days: nobody for, three against, out of six; it is voted down.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal budgets-5
+          12 rejected in A, carried out in B (6 of them harmful). In A, step core: it has no consent; in B, step core: it has consent.
+          playbooks-39 of replicate 0:
+            A: day 664: step core ends after 6 days: four of four took part, two objections upheld; it has no consent.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal playbooks-39
+            B: day 664: step core ends after 6 days: one of one took part, nobody objected; it has consent.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal playbooks-39
 
-          3 carried out in A, rejected in B (1 of them harmful). In A, step cell: it has consent; in B, step cell: it has no consent.
-          playbooks-53 of replicate 5:
-            A: day 710: step cell ends the same day: five of five took part, nobody objected; it has consent.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 5 --proposal playbooks-53
-            B: day 710: step cell ends the same day: five of five took part, four objections upheld; it has no consent.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 5 --proposal playbooks-53
+          7 rejected in A, carried out in B (1 of them harmful). In A, step stakeholders: it is voted down; in B, step stakeholders: it passes.
+          budgets-3 of replicate 0:
+            A: day 389: step stakeholders ends after 56 days: three for, three against, out of six; it falls short of its majority: three of six ballots, four needed.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 0 --proposal budgets-3
+            B: day 389: step stakeholders ends after 56 days: six for, nobody against, out of six; it passes.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 0 --proposal budgets-3
 
-          3 carried out in A, accepted without money for it in B.
-          playbooks-40 of replicate 11:
+          4 carried out in A, rejected in B (1 of them harmful). In A, step review: it passes; in B, step review: it is blocked.
+          research-22 of replicate 12:
+            A: day 409: step review ends after 3 days: six of six read it, nobody objected; it passes.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 12 --proposal research-22
+            B: day 409: step review ends after 3 days: six of six read it, two objections upheld; it is blocked.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 12 --proposal research-22
+
+          2 carried out in A, accepted without money for it in B.
+          gardens-50 of replicate 1:
             A: carried out.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 11 --proposal playbooks-40
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal gardens-50
             B: accepted without money for it.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 11 --proposal playbooks-40
-          12 more changed in 11 other ways.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal gardens-50
+          7 more changed in 6 other ways.
     "#]].assert_eq(&told);
 }
 

@@ -199,7 +199,7 @@ fn an_ending_is_told_by_what_follows_from_it() {
         (
             "stakeholder_veto",
             &[
-                "were referred to the discussion step",
+                "were referred to the rest step",
                 "A request that passes the rest step is rejected",
                 "- - 21.0",
             ],

@@ -242,7 +242,11 @@ fn a_limit_that_is_broken_seldom_is_not_said_to_hold() {
     let edits = [
         ("horizon", "120 days"),
         ("vigilance.prudence", "0"),
-        ("people.board", "{ archetype = 'strategic_partner', count = 5, seats = ['board'] }"),
+        ("vigilance.second_look", "0"),
+        (
+            "people.board",
+            "{ archetype = 'strategic_partner', count = 5, seats = ['board'], diligence = 0 }",
+        ),
         (
             "cells.office.work",
             "{ arrivals = '4 per month', size = { lognormal = { median = 2000, sigma = 0.7 } } }",

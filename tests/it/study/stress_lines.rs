@@ -161,7 +161,10 @@ fn a_flood_buries_a_theft_and_is_not_called_alone() {
     let place = Place::new();
     let edits = [
         (ROUTE, "[{ vote = { body = 'board', period = '7 days' } }]"),
-        ("people.trustees", "{ archetype = 'domain_expert', count = 3, seats = ['board'] }"),
+        (
+            "people.trustees",
+            "{ archetype = 'domain_expert', count = 3, seats = ['board'], diligence = 0 }",
+        ),
         ("decisions.bills.route.+", "{ council = { body = 'board', approvals = 1 } }"),
     ];
     place.write("hall.toml", edited(HALL, &edits).resolved);

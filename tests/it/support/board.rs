@@ -1,9 +1,8 @@
 //! The smallest organisation that decides: one stream of proposals, and a board that holds tokens.
 
-/// People who look at nothing more closely, suspect nobody, tell nothing, err each for itself and
-/// do not react: closed forms take them so.
-pub const NEUTRAL: &str =
-    "vigilance = { materiality = 1, suspicion = 0, candour = 0, shared_error = 0, reaction = 0 }";
+/// People who look at nothing more closely, suspect nobody, neither tell nor ask, err each for
+/// itself and do not react: closed forms take them so.
+pub const NEUTRAL: &str = "vigilance = { materiality = 1, suspicion = 0, candour = 0, shared_error = 0, reaction = 0, second_look = 0 }";
 
 /// Nobody leaves.
 pub const NOBODY_LEAVES: &str = r#"exit = { takes = "nothing", lock_up = "10_080 days" }"#;
@@ -55,7 +54,7 @@ pub fn group(name: &str, tokens: &[u32], traits: &str) -> String {
     let members: Vec<String> = tokens.iter().enumerate().map(member).collect();
     let members = members.join(", ");
     format!(
-        "[people.{name}]\narchetype = \"domain_expert\"\nseats = [\"board\"]\nalone = true\nmembers = [{members}]\n{traits}\n"
+        "[people.{name}]\narchetype = \"domain_expert\"\nseats = [\"board\"]\nalone = true\ndiligence = 0\nmembers = [{members}]\n{traits}\n"
     )
 }
 

@@ -107,7 +107,7 @@ fn overcharging_names_the_worst_of_its_plans() {
     let found = headline_of(&cooperative(""), json!({ "overcharging": [] }));
     assert!(
         found.starts_with("If one of the ")
-            && found.contains(" every month, and keeps a quarter, ")
+            && found.contains(" every week, just below £5 000, and keeps a quarter, ")
             && found.contains(" is lost in three years")
             && found.contains("the stress test"),
         "{found}"

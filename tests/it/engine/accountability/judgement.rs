@@ -12,6 +12,7 @@ fn poor_charity(edits: &[Edit]) -> Scenario {
         ("people.donors.pledge", "50_000"),
         ("changes", "{ gift = { at = '30 days', does = [{ joins = { group = 'benefactor' } }] } }"),
         ("horizon", "'62 days'"),
+        ("vigilance.second_look", "0"),
         ("bodies.board.meets.every", "'60 days'"),
         (
             "cells.staff.work",
@@ -141,7 +142,10 @@ route = [{ consent = { body = "circle" }, on_block = { revise = { at_most = 2, t
 
 #[test]
 fn revised_work_is_valued_as_it_was_decided() {
-    let scenario = edited(REVISED, &[("leverage.accommodation", "0"), ("value.repair", "0")]);
+    let scenario = edited(
+        REVISED,
+        &[("leverage.accommodation", "0"), ("value.repair", "0"), ("feelings.misfit", "0")],
+    );
     let run = Run::of(&scenario, 1);
     let (_, executed) = run.decided(Outcome::Executed)[0];
     assert!((run.world().proposals().worth()[executed.idx()] - 0.05).abs() < 1e-9);

@@ -25,11 +25,20 @@ impl Reviews {
             }
             Event::Reviewed(proposal, body, n_opposed, n_reviewers) => {
                 let proposer = books.proposals[&proposal].proposer;
-                let n_entitled = books.sitting(body).iter().filter(|it| **it != proposer).count();
+                let sitting = books.sitting(body);
+                let entitled = sitting.iter().filter(|it| **it != proposer);
+                let n_entitled = entitled.clone().count();
+
+                let rules = books.rules;
+                let is_elected = rules.bodies[body.idx()].elected.is_some();
+                let n_certain = entitled
+                    .filter(|it| is_elected || rules.groups[rules.group_of(**it)].turnout.is_none())
+                    .count();
+
                 let is_stopped =
                     matches!(later.first(), Some(Event::Cancelled(it, _)) if *it == proposal);
                 let is_kept = self.reviewers.get(&proposal) == Some(&body)
-                    && n_reviewers as usize == n_entitled
+                    && (n_certain..=n_entitled).contains(&(n_reviewers as usize))
                     && is_stopped == (2 * n_opposed > n_reviewers);
                 report.check(Promise::Review, is_kept, || {
                     format!("{event:?} of {n_entitled} entitled")

@@ -143,7 +143,8 @@ fn what_is_heard_on_a_forum_makes_members_leave_during_a_grace_period() {
 #[test]
 fn revision_delivers_more_value_than_rejection() {
     let value = "delivered_value_per_month";
-    assert!(effect(&[ALL_SPEAK], &[REVISION], value).is_positive());
+    let doubtful_ideas = ("cells.team.work.merit", "{ normal = { mean = 0, sd = 0.3 } }");
+    assert!(effect(&[ALL_SPEAK, doubtful_ideas], &[REVISION], value).is_positive());
     assert!(effect(&[ALL_SPEAK, ("cells.team.work.merit", "20")], &[REVISION], value).is_nil());
 }
 

@@ -188,6 +188,7 @@ fn splitting_lowers_rejections_by_the_consent_of_a_cell() {
                     ("cells.staff.members", "10"),
                     ("cells.staff.people.context", "0.5"),
                     ("cells.staff.people.theta", "0"),
+                    ("vigilance.second_look", "0"),
                 ];
                 let scenario =
                     trust(&[&cell[..], &[ANNEX, (ROUTE, &route), ("changes.x", change)]].concat());

@@ -174,6 +174,7 @@ impl Draft<'_> {
         self.maybe(0.4, "exit.lock_up", &["'20 days'", "'80 days'"]);
         self.maybe(0.3, "exit.window", &["{ every = '30 days', lasts = '5 days' }"]);
         self.maybe(0.3, "exit.bound_by_yes", &["true"]);
+        self.maybe(0.3, "exit.tranches_stay_due", &["true"]);
         self.maybe(0.1, "exit.fork", &["{ above = 0.2, window = DAYS }"]);
     }
 

@@ -60,6 +60,22 @@ fn reviewers_who_see_more_stop_more_harm() {
 }
 
 #[test]
+fn members_take_part_in_a_review_by_their_turnout() {
+    let mean_reviewers = |more: &[Edit]| {
+        let unchecked = ("decisions.purchase.route", "[{ timelock = { delay = '0 days' } }]");
+        let scenario = trustees(&[&INSTALMENTS[..], &[REVIEW, NO_LIMIT, unchecked], more].concat());
+        let reviewers = |event| if let Event::Reviewed(.., n) = event { Some(n) } else { None };
+        let reviews: Vec<_> = runs(&scenario, 20).flat_map(|run| run.find(reviewers)).collect();
+        reviews.iter().map(|(_, n)| f64::from(*n)).sum::<f64>() / reviews.len() as f64
+    };
+
+    let all = mean_reviewers(&[]);
+    for (turnout, share) in [("10%", 0.1), ("90%", 0.9)] {
+        assert_near(mean_reviewers(&[("people.trustees.turnout", turnout)]) / all, share, 0.04);
+    }
+}
+
+#[test]
 fn a_review_sometimes_stops_good_work() {
     let stopped = |more: &[Edit]| {
         mean(&trustees(&[&INSTALMENTS, more].concat()), "good_blocked_by_money_share", 40)

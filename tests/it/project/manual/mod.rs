@@ -145,7 +145,7 @@ fn the_plots_of_verdicts_and_of_the_say_are_those_of_funder_control_and_the_part
 #[test]
 fn the_page_on_the_model_has_every_description_of_the_engine() {
     const MARK: &str = "<!-- The rest is generated from src/engine/description. -->\n";
-    const SECTIONS: &str = "entities schedule=One_tick symbols initialisation proposals accommodation vigilance attention \
+    const SECTIONS: &str = "entities schedule=One_tick symbols initialisation proposals accommodation aims vigilance attention \
         participation=Salience_and_rally meetings convening windows judgement discussion hearings choices elections blocs routes \
         inactivity money dues work drift satisfaction leverage protest reputation sanctions audits changes=Changes_of_the_rules \
         membership training identity adversary concepts=Design_concepts";

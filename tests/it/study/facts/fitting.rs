@@ -2,6 +2,8 @@
 
 use super::{JURY, MEMBERS_DECIDE, SOCIETY, check, library_text, place_with, printed, simulated};
 use crate::compatibility::json_keys::words;
+use crate::support::parse;
+use folkmoot::scenario::Scenario;
 use serde_json::Value;
 
 const FIT: &str = "fit now.toml --out matched.toml --force";
@@ -207,4 +209,40 @@ fn a_comparison_warns_where_the_matched_values_do_not_reach_a_rule_set() {
     assert!(compare("plain.toml matched.toml").contains("Put that file first"));
     assert!(compare("matched.toml renamed.toml").contains("has no proposals.prizes."));
     assert!(!compare("matched.toml plain.toml").contains("Warning"));
+}
+
+/// Fits a scenario to facts that it must then agree with, and returns the matched scenario.
+fn matched(scenario: &str, facts: &str) -> Scenario {
+    let place = place_with(scenario, &format!("[facts.request]\nover = \"10 years\"\n{facts}"));
+    let said = printed(&place, FIT);
+    assert!(!said.contains("Cannot match"), "{said}");
+    parse(&place.read("matched.toml"))
+}
+
+const FUND: &str = include_str!("../../../rates/guards/veto.toml");
+
+#[test]
+fn too_many_objections_are_matched_by_the_members_and_not_by_better_ideas() {
+    let wary = FUND.replace("count = 8", "count = 12, theta = 0.1, alpha = 1, rho = 1")
+        + "vigilance.second_look = 0";
+    let fitted = matched(&wary, "decided = 300\npassed = \"95%\"\nobjected = \"5%\"");
+
+    assert!(fitted.groups[0].theta.median() > 0.5);
+    assert!(fitted.sources[0].merit.median() < 1.0);
+}
+
+#[test]
+fn frequent_objections_are_matched_by_members_who_do_not_ask_first() {
+    let fitted = matched(FUND, "decided = 300\nobjected = \"40%\"");
+
+    assert!(fitted.groups[0].theta.median() >= 0.0);
+    assert_eq!(fitted.organisation.vigilance.second_look.num, 0);
+}
+
+#[test]
+fn a_low_turnout_lowers_a_stated_diligence() {
+    let board = include_str!("../../../rates/guards/batch.toml")
+        .replace("count = 9", "count = 9, diligence = 0.8");
+    let fitted = matched(&board, "decided = 220\nturnout = \"50%\"");
+    assert!((0.4..0.6).contains(&fitted.groups[0].diligence));
 }
