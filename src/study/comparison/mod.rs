@@ -17,6 +17,8 @@ pub(crate) mod end_of_run;
 pub mod finding;
 mod labels;
 #[doc(hidden)]
+#[cfg(test)]
+mod metric_snapshot;
 mod metrics;
 pub(crate) mod power_balance;
 #[doc(hidden)]
