@@ -2,7 +2,7 @@
 //! members.
 
 use super::treasury::flow;
-use super::{Better, Metric, Topic, Unit, Value};
+use super::{Better, Metric, Topic, Unit, Value, id};
 use crate::event::{Event, Reason};
 use crate::world::Treasury;
 use crate::world::World;
@@ -65,7 +65,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
-        id: "net_loss_share",
+        id: id::NET_LOSS_SHARE,
         name: "money stolen and not recovered",
         unit: Unit::Share,
         better: Better::Down,
@@ -78,7 +78,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "money_recovered",
+        id: id::MONEY_RECOVERED,
         name: "money recovered",
         unit: Unit::Money,
         definition: "Stolen money that has been recovered.",
@@ -86,7 +86,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "money_stopped",
+        id: id::MONEY_STOPPED,
         name: "theft stopped by instalments",
         unit: Unit::Money,
         definition: "Money that would have been diverted from instalments that were cancelled.",
@@ -94,7 +94,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "control_cost",
+        id: id::CONTROL_COST,
         name: "cost of audits and training",
         unit: Unit::Money,
         better: Better::Down,
@@ -103,7 +103,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "discovery_days",
+        id: id::DISCOVERY_DAYS,
         name: "time to discover a theft",
         unit: Unit::Days,
         better: Better::Down,
@@ -117,7 +117,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "cases",
+        id: id::CASES,
         name: "disciplinary cases",
         unit: Unit::Count,
         definition: "Number of cases opened against members, over a theft, an accusation or a complaint. Motions to remove a \
@@ -126,7 +126,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "dismissed",
+        id: id::DISMISSED,
         name: "members dismissed",
         unit: Unit::Count,
         definition: "Number of members dismissed as a sanction, honest or not. Removals from a body are not counted.",
@@ -134,7 +134,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "dismissed_honest",
+        id: id::DISMISSED_HONEST,
         name: "honest members dismissed",
         unit: Unit::Count,
         better: Better::Down,
@@ -143,7 +143,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "suspended_days_honest",
+        id: id::SUSPENDED_DAYS_HONEST,
         name: "suspension of honest members",
         unit: Unit::Days,
         better: Better::Down,
@@ -159,7 +159,7 @@ pub(crate) const METRICS: &[Metric] = &[
 /// The sanctions that fell on members who had done no wrong.
 pub(crate) const WRONGFUL_SANCTIONS: &[Metric] = &[
     Metric {
-        id: "dismissed_innocent",
+        id: id::DISMISSED_INNOCENT,
         name: "innocent members dismissed",
         unit: Unit::Count,
         better: Better::Down,
@@ -168,7 +168,7 @@ pub(crate) const WRONGFUL_SANCTIONS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "suspended_days_innocent",
+        id: id::SUSPENDED_DAYS_INNOCENT,
         name: "suspension of innocent members",
         unit: Unit::Days,
         better: Better::Down,

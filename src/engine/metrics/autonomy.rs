@@ -2,7 +2,7 @@
 //! decisions are taken.
 
 use super::quality::share_that;
-use super::{Better, Metric, Topic, Unit, Value};
+use super::{Better, Metric, Topic, Unit, Value, id};
 
 /// What the metrics below have in common, unless they state otherwise.
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Health, "");
@@ -10,7 +10,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Health, "");
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
-        id: "purpose_distance",
+        id: id::PURPOSE_DISTANCE,
         name: "distance from the purpose",
         unit: Unit::Distance,
         better: Better::Down,
@@ -20,7 +20,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "local_share",
+        id: id::LOCAL_SHARE,
         name: "decisions taken locally",
         unit: Unit::Share,
         better: Better::Up,
@@ -30,7 +30,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "intervention_share",
+        id: id::INTERVENTION_SHARE,
         name: "decisions that others blocked",
         unit: Unit::Share,
         better: Better::Neither,
@@ -40,7 +40,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "motivation",
+        id: id::MOTIVATION,
         name: "motivation of the teams",
         unit: Unit::Score,
         better: Better::Up,
@@ -50,7 +50,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "cell_drift",
+        id: id::CELL_DRIFT,
         name: "drift of the teams",
         unit: Unit::Distance,
         better: Better::Down,
@@ -60,7 +60,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "participation",
+        id: id::PARTICIPATION,
         name: "participation",
         unit: Unit::Share,
         better: Better::Up,

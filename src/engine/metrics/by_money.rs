@@ -1,13 +1,13 @@
 //! Metrics that weigh each request by the money that it asks for. Most organisations make many small
 //! decisions and a few large ones, and a count hides the large ones.
 
-use super::{Better, History, Metric, Recorder, Topic, Unit, Value};
+use super::{Better, History, Metric, Recorder, Topic, Unit, Value, id};
 use folkmoot_base::units::share_of;
 
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
-        id: "wait_by_money_days",
+        id: id::WAIT_BY_MONEY_DAYS,
         name: "wait within the run",
         unit: Unit::Days,
         better: Better::Down,
@@ -20,7 +20,7 @@ pub(crate) const METRICS: &[Metric] = &[
         )
     },
     Metric {
-        id: "good_blocked_by_money_share",
+        id: id::GOOD_BLOCKED_BY_MONEY_SHARE,
         name: "good requests not approved",
         unit: Unit::Share,
         better: Better::Down,

@@ -1,6 +1,6 @@
 //! Capture: whether the adversary got what it wanted, when, and what was taken.
 
-use super::{Better, Metric, Recorder, Topic, Unit, Value};
+use super::{Better, Metric, Recorder, Topic, Unit, Value, id};
 use crate::event::Means;
 use crate::world::Treasury;
 use folkmoot_base::units::{Tick, share_of};
@@ -12,7 +12,7 @@ const METRIC_DEFAULTS: Metric =
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
-        id: "captured",
+        id: id::CAPTURED,
         name: "captured",
         unit: Unit::YesNo,
         better: Better::Down,
@@ -22,7 +22,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "captured_by_harm",
+        id: id::CAPTURED_BY_HARM,
         name: "captured by harm",
         unit: Unit::YesNo,
         better: Better::Down,
@@ -32,7 +32,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "captured_by_control",
+        id: id::CAPTURED_BY_CONTROL,
         name: "captured by control",
         unit: Unit::YesNo,
         better: Better::Down,
@@ -42,7 +42,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "captured_by_drain",
+        id: id::CAPTURED_BY_DRAIN,
         name: "captured by theft",
         unit: Unit::YesNo,
         better: Better::Down,
@@ -52,7 +52,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "capture_day",
+        id: id::CAPTURE_DAY,
         name: "day of capture",
         unit: Unit::Days,
         better: Better::Up,
@@ -61,7 +61,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "capture_cost",
+        id: id::CAPTURE_COST,
         name: "cost of capture",
         unit: Unit::Money,
         better: Better::Up,
@@ -70,7 +70,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "drained_share",
+        id: id::DRAINED_SHARE,
         name: "money stolen",
         unit: Unit::Share,
         better: Better::Down,
@@ -84,7 +84,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "attack_cost",
+        id: id::ATTACK_COST,
         name: "cost of the attack",
         unit: Unit::Money,
         better: Better::Up,

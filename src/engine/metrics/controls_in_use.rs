@@ -1,9 +1,10 @@
 //! The metrics by which a scenario's sanctions, audits and instalments are judged.
 
+use super::id;
 use crate::scenario::{Effect, Scenario};
 
 /// The metric of the money that was stolen and not recovered.
-pub const NET_LOSS: &str = "net_loss_share";
+pub const NET_LOSS: &str = id::NET_LOSS_SHARE;
 
 /// Returns the ids of the net loss and of what the controls of these scenarios cost; empty if none
 /// has sanctions, audits, instalments or training. Summaries show these metrics beside the headline metrics.
@@ -29,10 +30,10 @@ pub fn control_metrics<'s>(scenarios: impl IntoIterator<Item = &'s Scenario>) ->
     }
     let candidates = [
         (NET_LOSS, has_any),
-        ("dismissed_innocent", dismisses),
-        ("suspended_days_innocent", suspends),
-        ("control_cost", audits || trains),
-        ("delivery_delay_median_days", has_any),
+        (id::DISMISSED_INNOCENT, dismisses),
+        (id::SUSPENDED_DAYS_INNOCENT, suspends),
+        (id::CONTROL_COST, audits || trains),
+        (id::DELIVERY_DELAY_MEDIAN_DAYS, has_any),
     ];
     candidates.into_iter().filter_map(|(id, is_used)| is_used.then_some(id)).collect()
 }

@@ -1,18 +1,18 @@
 //! Metrics that the start and the end of a run do not move: see [`super::CountedPeriod`].
 
 use super::quality::share_that;
-use super::{Better, History, Metric, Recorder, Topic, Unit, Value};
+use super::{Better, History, Metric, Recorder, Topic, Unit, Value, id};
 use crate::control::flows::asks_for_money;
 use folkmoot_base::units::share_of;
 
 /// The id of the wait that screens and pages show.
-pub const REQUEST_WAIT: &str = "request_wait_days";
+pub const REQUEST_WAIT: &str = id::REQUEST_WAIT_DAYS;
 /// The id of the number of requests that are decided in a year.
-pub const DECIDED_PER_YEAR: &str = "requests_decided_per_year";
+pub const DECIDED_PER_YEAR: &str = id::REQUESTS_DECIDED_PER_YEAR;
 /// The id of the share of requests that stay open beyond the time of their route.
-pub const OVERDUE_SHARE: &str = "overdue_share";
+pub const OVERDUE_SHARE: &str = id::OVERDUE_SHARE;
 /// The id of the share of requests that fail for lack of money.
-pub const NO_MONEY_SHARE: &str = "no_money_share";
+pub const NO_MONEY_SHARE: &str = id::NO_MONEY_SHARE;
 /// The id by which a worker is asked for the value of the counted requests that were carried out.
 pub const APPROVED_VALUE_ID: &str = "approved value_per_year";
 

@@ -3,7 +3,7 @@
 //! One run cannot tell, so these metrics read nothing. A study that names one of them stages a
 //! dispute for each replicate, and fills in the value.
 
-use super::{Metric, Topic, Unit};
+use super::{Metric, Topic, Unit, id};
 
 const METRIC_DEFAULTS: Metric = Metric {
     unit: Unit::Share,
@@ -13,33 +13,33 @@ const METRIC_DEFAULTS: Metric = Metric {
 /// In the order of their columns.
 pub const DISPUTE_METRICS: &[Metric; 5] = &[
     Metric {
-        id: "stop_share_funders",
+        id: id::STOP_SHARE_FUNDERS,
         name: "spending that the funders can stop",
         definition: "Share of the spending that all who pay stop by refusing every request. Only in sweeps that name it.",
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "stop_share_lead",
+        id: id::STOP_SHARE_LEAD,
         name: "spending that the lead funder can stop",
         definition: "Share of the spending that the lead funder stops by refusing every request. Only in sweeps that name it.",
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "stop_share_staff",
+        id: id::STOP_SHARE_STAFF,
         name: "spending that non-funders can stop",
         definition: "Share of the spending that those who decide but do not pay stop by refusing every request. Only in \
                      sweeps that name it.",
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "leave_share_funders",
+        id: id::LEAVE_SHARE_FUNDERS,
         name: "money that the funders can withdraw",
         definition: "Share of the money that all who pay take along or withhold by giving notice on day 1. Only in sweeps \
                      that name it.",
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "leave_share_lead",
+        id: id::LEAVE_SHARE_LEAD,
         name: "money that the lead funder can withdraw",
         definition: "Share of the money that the lead funder takes along or withholds by giving notice on day 1. Only in \
                      sweeps that name it.",

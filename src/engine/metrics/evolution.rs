@@ -5,7 +5,7 @@
 //! that the points of a sweep and the plans of a search all have the same columns.
 
 use super::treasury::flow;
-use super::{Better, Family, Metric, Topic, Unit, Value};
+use super::{Better, Family, Metric, Topic, Unit, Value, id};
 use crate::event::{Event, Outcome};
 use crate::scenario::{Change, ChangeSet, Effect, Pending, Scenario};
 use crate::world::Treasury;
@@ -83,7 +83,7 @@ pub(crate) type Optional<M> = (M, fn(&Scenario) -> bool);
 pub(crate) const METRICS: &[Optional<Metric>] = &[
     (
         Metric {
-            id: "amendments",
+            id: id::AMENDMENTS,
             name: "amendments passed",
             unit: Unit::Count,
             definition: "Number of motions to change the rules that passed, the adversary's included; confirmations are not \
@@ -95,7 +95,7 @@ pub(crate) const METRICS: &[Optional<Metric>] = &[
     ),
     (
         Metric {
-            id: "amendments_failed",
+            id: id::AMENDMENTS_FAILED,
             name: "amendments that failed",
             unit: Unit::Count,
             definition: "Number of motions to change the rules that were rejected, lapsed or were withdrawn; confirmations are \
@@ -107,7 +107,7 @@ pub(crate) const METRICS: &[Optional<Metric>] = &[
     ),
     (
         Metric {
-            id: "restarted_share",
+            id: id::RESTARTED_SHARE,
             name: "requests restarted",
             unit: Unit::Share,
             better: Better::Down,
@@ -122,7 +122,7 @@ pub(crate) const METRICS: &[Optional<Metric>] = &[
     ),
     (
         Metric {
-            id: "joined",
+            id: id::JOINED,
             name: "members who joined",
             unit: Unit::Count,
             definition: "Number of members who joined: newcomers, replacements and those whom a change brought. Only where \
@@ -134,7 +134,7 @@ pub(crate) const METRICS: &[Optional<Metric>] = &[
     ),
     (
         Metric {
-            id: "cells_open",
+            id: id::CELLS_OPEN,
             name: "open teams",
             unit: Unit::Count,
             definition: "Number of cells that have formed and not closed; for a run, at its end. Only where the members of a \
@@ -146,7 +146,7 @@ pub(crate) const METRICS: &[Optional<Metric>] = &[
     ),
     (
         Metric {
-            id: "money_lost",
+            id: id::MONEY_LOST,
             name: "money lost in shocks",
             unit: Unit::Money,
             better: Better::Down,

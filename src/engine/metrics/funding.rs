@@ -1,6 +1,6 @@
 //! When the money runs out, and how much of the planned spending depends on the largest funder.
 
-use super::{Better, Metric, Topic, Unit, Value};
+use super::{Better, Metric, Topic, Unit, Value, id};
 use crate::reuse::ReusableBuffer;
 use crate::scenario::Scenario;
 use crate::world::{Funder, FundingOutlook, World};
@@ -14,7 +14,7 @@ const PROSPECT_INTERVAL_DAYS: f64 = 28.0;
 const DAYS_TO_SHOW_PLANS: f64 = 365.0;
 
 /// The id of the month in which the money runs out.
-pub const MONEY_RUNS_OUT_MONTH: &str = "money_runs_out_month";
+pub const MONEY_RUNS_OUT_MONTH: &str = id::MONEY_RUNS_OUT_MONTH;
 
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
@@ -31,7 +31,7 @@ pub(crate) const METRICS: &[Metric] = &[
         )
     },
     Metric {
-        id: "funder_shortfall",
+        id: id::FUNDER_SHORTFALL,
         name: "shortfall if the largest funder leaves",
         unit: Unit::Share,
         better: Better::Down,
@@ -47,7 +47,7 @@ pub(crate) const METRICS: &[Metric] = &[
 ];
 
 /// The id of the share of days on which requests wait for the next payment.
-pub const MONEY_GAP_SHARE: &str = "money_gap_share";
+pub const MONEY_GAP_SHARE: &str = id::MONEY_GAP_SHARE;
 
 /// The metrics that follow all others of the whole organisation.
 pub(crate) const GAPS: &[Metric] = &[Metric {

@@ -23,6 +23,8 @@ mod funding;
 mod group_record;
 #[doc(hidden)]
 pub mod habits;
+#[doc(hidden)]
+pub mod id;
 mod member_record;
 mod money;
 mod payoffs;

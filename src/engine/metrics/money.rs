@@ -1,7 +1,7 @@
 //! Metrics of money, exit and trust: how long funds last, who withdraws them, and satisfaction.
 
 use super::standstill::is_at_standstill;
-use super::{Better, Metric, Recorder, Topic, Unit, Value};
+use super::{Better, Metric, Recorder, Topic, Unit, Value, id};
 use crate::world::Treasury;
 use folkmoot_base::units::share_of;
 
@@ -21,7 +21,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
-        id: "exits",
+        id: id::EXITS,
         name: "members who leave",
         unit: Unit::Count,
         better: Better::Down,
@@ -31,7 +31,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "exit_money_share",
+        id: id::EXIT_MONEY_SHARE,
         name: "share of all money withdrawn",
         unit: Unit::Share,
         better: Better::Down,
@@ -43,7 +43,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "run_size",
+        id: id::RUN_SIZE,
         name: "most departures in a month",
         unit: Unit::Count,
         better: Better::Down,
@@ -53,7 +53,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "run_happened",
+        id: id::RUN_HAPPENED,
         name: "run on the treasury",
         unit: Unit::YesNo,
         better: Better::Down,
@@ -66,7 +66,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "satisfaction_sd",
+        id: id::SATISFACTION_SD,
         name: "spread of satisfaction",
         unit: Unit::Score,
         better: Better::Down,
@@ -76,7 +76,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "runway_days",
+        id: id::RUNWAY_DAYS,
         name: "runway",
         unit: Unit::Days,
         better: Better::Up,
@@ -87,7 +87,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "money_to_work_share",
+        id: id::MONEY_TO_WORK_SHARE,
         name: "money that reached the work",
         unit: Unit::Share,
         better: Better::Up,
@@ -100,7 +100,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "survived",
+        id: id::SURVIVED,
         name: "survived",
         unit: Unit::YesNo,
         better: Better::Up,
@@ -119,7 +119,7 @@ pub(crate) const METRICS: &[Metric] = &[
 /// What was missing where an organisation did not survive.
 pub(crate) const MISSING: &[Metric] = &[
     Metric {
-        id: "ended_without_money",
+        id: id::ENDED_WITHOUT_MONEY,
         name: "chance that the money runs out",
         unit: Unit::YesNo,
         better: Better::Down,
@@ -131,7 +131,7 @@ pub(crate) const MISSING: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "ended_without_members",
+        id: id::ENDED_WITHOUT_MEMBERS,
         name: "ended without members",
         unit: Unit::YesNo,
         better: Better::Down,
@@ -140,7 +140,7 @@ pub(crate) const MISSING: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "ended_without_decisions",
+        id: id::ENDED_WITHOUT_DECISIONS,
         name: "ended without decisions",
         unit: Unit::YesNo,
         better: Better::Down,
@@ -150,7 +150,7 @@ pub(crate) const MISSING: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "ended_locked",
+        id: id::ENDED_LOCKED,
         name: "ended with a locked step",
         unit: Unit::YesNo,
         better: Better::Down,

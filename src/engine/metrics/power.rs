@@ -1,6 +1,6 @@
 //! Power balance: who was decisive, and on whom the organisation depends.
 
-use super::{Better, Metric, Topic, Unit, Value};
+use super::{Better, Metric, Topic, Unit, Value, id};
 
 /// What the metrics below have in common, unless they state otherwise.
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Power, "");
@@ -8,7 +8,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Power, "");
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
-        id: "decisive_share_top",
+        id: id::DECISIVE_SHARE_TOP,
         name: "top member's decisive share",
         unit: Unit::Share,
         better: Better::Down,
@@ -20,7 +20,7 @@ pub(crate) const METRICS: &[Metric] = &[
         value: Value::OfRun(|r| r.share_of_decisions(r.society.decisive.most())),
     },
     Metric {
-        id: "gini_weight",
+        id: id::GINI_WEIGHT,
         name: "inequality of votes (Gini)",
         unit: Unit::Score,
         better: Better::Down,
@@ -31,7 +31,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "hhi_weight",
+        id: id::HHI_WEIGHT,
         name: "concentration of votes (HHI)",
         unit: Unit::Score,
         better: Better::Down,
@@ -42,7 +42,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "theil_weight",
+        id: id::THEIL_WEIGHT,
         name: "inequality of votes (Theil)",
         unit: Unit::Score,
         better: Better::Down,
@@ -52,7 +52,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "dependency_top",
+        id: id::DEPENDENCY_TOP,
         name: "reserves short without the top funder",
         unit: Unit::Share,
         better: Better::Down,

@@ -1,6 +1,6 @@
 //! Metrics of the balance of power between groups, and of how few can decide alone.
 
-use super::{Better, Metric, Topic, Unit, Value};
+use super::{Better, Metric, Topic, Unit, Value, id};
 
 /// What the metrics below have in common, unless they state otherwise.
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Power, "Srinivasan and Lee 2017");
@@ -8,7 +8,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Power, "Srinivasan 
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
-        id: "power_imbalance",
+        id: id::POWER_IMBALANCE,
         name: "skew in who was decisive",
         unit: Unit::Share,
         better: Better::Down,
@@ -19,7 +19,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "nakamoto_pass",
+        id: id::NAKAMOTO_PASS,
         name: "fewest who can pass anything",
         unit: Unit::Count,
         better: Better::Up,
@@ -30,7 +30,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "nakamoto_block",
+        id: id::NAKAMOTO_BLOCK,
         name: "fewest who can stop anything",
         unit: Unit::Count,
         better: Better::Up,
@@ -39,7 +39,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "blocking_groups",
+        id: id::BLOCKING_GROUPS,
         name: "groups that can stop all work",
         unit: Unit::Count,
         better: Better::Neither,
@@ -50,7 +50,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "could_flip_share_top",
+        id: id::COULD_FLIP_SHARE_TOP,
         name: "decisions one member could reverse",
         unit: Unit::Share,
         better: Better::Neither,
@@ -61,7 +61,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "funder_pull",
+        id: id::FUNDER_PULL,
         name: "pull of the lead funder",
         unit: Unit::Score,
         better: Better::Neither,

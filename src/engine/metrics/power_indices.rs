@@ -1,11 +1,11 @@
 //! A priori power indices of individual members.
 
-use super::{Better, Metric, Topic, Unit, Value};
+use super::{Better, Metric, Topic, Unit, Value, id};
 
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
-        id: "banzhaf_top",
+        id: id::BANZHAF_TOP,
         name: "largest voting power (Banzhaf)",
         unit: Unit::Share,
         better: Better::Down,
@@ -17,7 +17,7 @@ pub(crate) const METRICS: &[Metric] = &[
         value: Value::SoFar(|r| r.weights.largest_indices().0),
     },
     Metric {
-        id: "shapley_top",
+        id: id::SHAPLEY_TOP,
         name: "largest voting power (Shapley)",
         unit: Unit::Share,
         better: Better::Down,

@@ -1,7 +1,7 @@
 //! The measures of power (formal power, influence on direction, decisions swung, dependence on a
 //! funder), and the money given.
 
-use super::{Better, Family, Metric, Recorder, Topic, Unit, Value};
+use super::{Better, Family, Metric, Recorder, Topic, Unit, Value, id};
 use crate::control::flows::asks_for_money;
 use crate::scenario::Scenario;
 use folkmoot_base::format::whole_percent;
@@ -30,7 +30,7 @@ const MIN_SHOWN_DIFFERENCE: f64 = 0.005;
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
-        id: "formal_power_top",
+        id: id::FORMAL_POWER_TOP,
         name: "largest share of voting power",
         is_headline: true,
         definition: "Largest share of formal power that one member holds, in office or through elections and delegation.",
@@ -41,7 +41,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..DEFAULTS
     },
     Metric {
-        id: "swung_share_top",
+        id: id::SWUNG_SHARE_TOP,
         name: "decisions swung by the top group",
         better: Better::Neither,
         is_headline: true,
@@ -51,7 +51,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..DEFAULTS
     },
     Metric {
-        id: "funder_dependence",
+        id: id::FUNDER_DEPENDENCE,
         name: "reserves short within the horizon",
         definition: "Share of the spending planned within `leverage.horizon` (180 days unless set) that would be unfunded if the \
                      most important funder left; 0 if there is no funder, and no value if the largest leaves in the first year.",
@@ -63,7 +63,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..DEFAULTS
     },
     Metric {
-        id: "funders_left_share",
+        id: id::FUNDERS_LEFT_SHARE,
         name: "funders who leave",
         topic: Topic::Health,
         definition: "Share of the members who paid a pledge or dues that left; dismissals, turnover and lapses over dues are not counted.",
@@ -74,7 +74,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..DEFAULTS
     },
     Metric {
-        id: "team_autonomy_share",
+        id: id::TEAM_AUTONOMY_SHARE,
         name: "requests that teams decide alone",
         better: Better::Up,
         definition: "Share of the cells' own honest proposals that were decided in which only that cell had a say.",

@@ -3,7 +3,7 @@
 //! Harm and good are judged by the worth at submission or at the last revision, which no agent ever
 //! sees.
 
-use super::{Better, History, Metric, Recorder, Topic, Unit, Value};
+use super::{Better, History, Metric, Recorder, Topic, Unit, Value, id};
 use crate::event::Outcome;
 use folkmoot_base::units::share_of;
 
@@ -16,7 +16,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
-        id: "harm_passed_share",
+        id: id::HARM_PASSED_SHARE,
         name: "harmful or dishonest requests passed",
         unit: Unit::Share,
         better: Better::Down,
@@ -26,7 +26,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "harm_passed_share_honest",
+        id: id::HARM_PASSED_SHARE_HONEST,
         name: "harmful requests passed",
         unit: Unit::Share,
         better: Better::Down,
@@ -36,7 +36,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "harm_passed_share_adversary",
+        id: id::HARM_PASSED_SHARE_ADVERSARY,
         name: "dishonest requests paid",
         unit: Unit::Share,
         better: Better::Down,
@@ -47,7 +47,7 @@ pub(crate) const METRICS: &[Metric] = &[
         value: Value::OfRun(|r| harmful_pass_rate(r, |l| l.adversary)),
     },
     Metric {
-        id: "harm_passed_value",
+        id: id::HARM_PASSED_VALUE,
         name: "harm passed, by size",
         unit: Unit::Share,
         better: Better::Down,
@@ -68,7 +68,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "good_blocked_share",
+        id: id::GOOD_BLOCKED_SHARE,
         name: "good requests not approved, by number",
         unit: Unit::Share,
         better: Better::Down,
@@ -79,7 +79,7 @@ pub(crate) const METRICS: &[Metric] = &[
         value: Value::SoFar(|r| share_that(r.settled().filter(|l| l.good()), History::stopped)),
     },
     Metric {
-        id: "unfunded_share",
+        id: id::UNFUNDED_SHARE,
         name: "approved requests left unfunded",
         unit: Unit::Share,
         better: Better::Down,
@@ -93,7 +93,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "open_at_horizon_share",
+        id: id::OPEN_AT_HORIZON_SHARE,
         name: "requests open at the end",
         unit: Unit::Share,
         better: Better::Neither,
@@ -104,7 +104,7 @@ pub(crate) const METRICS: &[Metric] = &[
         value: Value::OfRun(|r| share_that(r.after_warm_up(), |l| l.outcome.is_none())),
     },
     Metric {
-        id: "good_delayed_days",
+        id: id::GOOD_DELAYED_DAYS,
         name: "wait of good requests",
         unit: Unit::Days,
         better: Better::Down,
@@ -118,7 +118,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "decision_quality",
+        id: id::DECISION_QUALITY,
         name: "quality of decisions",
         unit: Unit::Score,
         better: Better::Up,
@@ -136,7 +136,7 @@ pub(crate) const METRICS: &[Metric] = &[
         }),
     },
     Metric {
-        id: "decision_skill",
+        id: id::DECISION_SKILL,
         name: "skill of decisions",
         unit: Unit::Score,
         better: Better::Up,
@@ -148,7 +148,7 @@ pub(crate) const METRICS: &[Metric] = &[
         value: Value::OfRun(|r| decision_skill_score(r, |_| true)),
     },
     Metric {
-        id: "decision_skill_honest",
+        id: id::DECISION_SKILL_HONEST,
         name: "skill of honest decisions",
         unit: Unit::Score,
         better: Better::Up,
@@ -159,7 +159,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "innovation_share",
+        id: id::INNOVATION_SHARE,
         name: "risky good requests carried out",
         unit: Unit::Share,
         better: Better::Up,

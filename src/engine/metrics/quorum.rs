@@ -1,13 +1,13 @@
 //! How often meetings miss their quorum while business waits for them.
 
-use super::{Better, Metric, Recorder, Topic, Unit, Value};
+use super::{Better, Metric, Recorder, Topic, Unit, Value, id};
 use crate::event::Event;
 use crate::world::World;
 use folkmoot_base::units::{BodyId, share_of};
 
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[Metric {
-    id: "missed_quorum_share",
+    id: id::MISSED_QUORUM_SHARE,
     name: "meetings without a quorum",
     unit: Unit::Share,
     better: Better::Down,

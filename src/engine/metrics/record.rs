@@ -12,7 +12,7 @@ use super::payoffs::PayoffRecord;
 use super::quorum::QuorumRecord;
 use super::role_counts::tells_parts;
 use super::standstill::Impasse;
-use super::{CountedPeriod, Groups, History, MemberRecord, Pull, Weights, is_formal_power};
+use super::{CountedPeriod, Groups, History, MemberRecord, Pull, Weights, id, is_formal_power};
 use crate::event::Event;
 use crate::reuse::ReusableBuffer;
 use crate::scenario::{Pays, Scenario};
@@ -91,7 +91,7 @@ struct Detail {
 }
 
 /// The metrics that average positions or motivation over every tick.
-const DAILY_MEANS: [&str; 3] = ["purpose_distance", "motivation", "cell_drift"];
+const DAILY_MEANS: [&str; 3] = [id::PURPOSE_DISTANCE, id::MOTIVATION, id::CELL_DRIFT];
 
 fn is_unaffordable(world: &World, proposal: ProposalId) -> bool {
     world.proposals().payer_stakes()[proposal.idx()] >= 1.0

@@ -3,7 +3,7 @@
 pub use crate::scenario::report_scope::{ReportScope, ScopeRow, ScopeSeat};
 
 use super::counted_requests::mean_wait;
-use super::{Better, History, Recorder, Unit};
+use super::{Better, History, Recorder, Unit, id};
 
 use crate::control::formal_power::ScopedPower;
 use crate::scenario::Scenario;
@@ -169,11 +169,11 @@ impl ScopeMetric {
 
     pub fn id(self) -> String {
         match self {
-            ScopeMetric::Wait => "scope_wait_days".to_owned(),
-            ScopeMetric::Refused => "scope_refused_share".to_owned(),
-            ScopeMetric::WeakPassed => "scope_weak_passed_share".to_owned(),
-            ScopeMetric::GoodRefused => "scope_good_refused_share".to_owned(),
-            ScopeMetric::TopSay => format!("{SAY_PREFIX}top"),
+            ScopeMetric::Wait => id::SCOPE_WAIT_DAYS.to_owned(),
+            ScopeMetric::Refused => id::SCOPE_REFUSED_SHARE.to_owned(),
+            ScopeMetric::WeakPassed => id::SCOPE_WEAK_PASSED_SHARE.to_owned(),
+            ScopeMetric::GoodRefused => id::SCOPE_GOOD_REFUSED_SHARE.to_owned(),
+            ScopeMetric::TopSay => id::SCOPE_SAY_TOP.to_owned(),
             ScopeMetric::Row(row, sum) => format!("scope_row_{row}_{sum:?}"),
             ScopeMetric::Part(seat, part, measure) => {
                 format!("{SAY_PREFIX}{seat}_{part:?}_{measure:?}")

@@ -1,6 +1,7 @@
 //! Counts the decisions in which a member or group had a role, once per decision even across
 //! several stages.
 
+use super::id;
 use crate::scenario::Scenario;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::Decider;
@@ -21,7 +22,7 @@ pub(crate) fn tells_parts(scenario: &Scenario) -> bool {
 pub fn needs_pivots(id: &str, scenario: &Scenario) -> bool {
     let by_control =
         |(.., rules): (_, _, &Scenario)| rules.organisation.captured.by_control.is_some();
-    ["decisive_share_", "swung_share_", "could_flip_share_", "power_imbalance"]
+    ["decisive_share_", "swung_share_", "could_flip_share_", id::POWER_IMBALANCE]
         .iter()
         .any(|start| id.starts_with(start))
         || id.starts_with("capture") && scenario.all_versions().any(by_control)

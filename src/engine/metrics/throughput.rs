@@ -1,7 +1,7 @@
 //! Throughput and bottlenecks: how fast things are decided and done, and what that takes.
 
 use super::quality::share_that;
-use super::{Better, History, Metric, Recorder, Topic, Unit, Value};
+use super::{Better, History, Metric, Recorder, Topic, Unit, Value, id};
 use crate::event::Outcome;
 use crate::scenario::Pays;
 use folkmoot_base::sort::sort_numbers;
@@ -20,7 +20,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
-        id: "decisions_per_month",
+        id: id::DECISIONS_PER_MONTH,
         name: "decisions a month",
         unit: Unit::PerMonth,
         better: Better::Up,
@@ -32,7 +32,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "delivered_value_per_month",
+        id: id::DELIVERED_VALUE_PER_MONTH,
         name: "useful work",
         unit: Unit::MeritPerMonth,
         better: Better::Up,
@@ -50,7 +50,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "delay_median_days",
+        id: id::DELAY_MEDIAN_DAYS,
         name: "median wait",
         unit: Unit::Days,
         better: Better::Down,
@@ -69,7 +69,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "delay_p90_days",
+        id: id::DELAY_P90_DAYS,
         name: "long wait",
         unit: Unit::Days,
         better: Better::Down,
@@ -78,7 +78,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "delay_max_days",
+        id: id::DELAY_MAX_DAYS,
         name: "longest wait for a decision",
         unit: Unit::Days,
         better: Better::Down,
@@ -87,7 +87,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "delay_median_censored_days",
+        id: id::DELAY_MEDIAN_CENSORED_DAYS,
         name: "median wait, open included",
         unit: Unit::Days,
         better: Better::Down,
@@ -97,7 +97,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "delay_p90_censored_days",
+        id: id::DELAY_P90_CENSORED_DAYS,
         name: "long wait, open included",
         unit: Unit::Days,
         better: Better::Down,
@@ -107,7 +107,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "delivery_delay_median_days",
+        id: id::DELIVERY_DELAY_MEDIAN_DAYS,
         name: "wait until work is done",
         unit: Unit::Days,
         better: Better::Down,
@@ -121,7 +121,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "backlog",
+        id: id::BACKLOG,
         name: "requests waiting",
         unit: Unit::Count,
         better: Better::Down,
@@ -130,7 +130,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "lapsed_share",
+        id: id::LAPSED_SHARE,
         name: "lapsed requests",
         unit: Unit::Share,
         better: Better::Down,
@@ -140,7 +140,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "idle_share",
+        id: id::IDLE_SHARE,
         name: "capacity idle while waiting",
         unit: Unit::Share,
         better: Better::Down,
@@ -149,7 +149,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "governance_hours_per_decision",
+        id: id::GOVERNANCE_HOURS_PER_DECISION,
         name: "hours of governance per decision",
         unit: Unit::Hours,
         better: Better::Down,

@@ -3,7 +3,7 @@
 //! What was paid in or recovered is uncommitted, committed, spent, withdrawn, diverted or paid for
 //! fixed costs and audits. Without anybody who pledges there is no treasury, and none of this has a value.
 
-use super::{Better, Metric, Recorder, Topic, Unit, Value};
+use super::{Better, Metric, Recorder, Topic, Unit, Value, id};
 use crate::scenario::Scenario;
 use crate::world::Treasury;
 use folkmoot_base::units::Money;
@@ -17,7 +17,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(
 /// See the module.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
-        id: "money_pledged",
+        id: id::MONEY_PLEDGED,
         name: "money pledged",
         unit: Unit::Money,
         better: Better::Neither,
@@ -28,7 +28,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "money_paid_in",
+        id: id::MONEY_PAID_IN,
         name: "money paid in",
         unit: Unit::Money,
         better: Better::Neither,
@@ -37,7 +37,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "money_uncommitted",
+        id: id::MONEY_UNCOMMITTED,
         name: "uncommitted money",
         unit: Unit::Money,
         better: Better::Neither,
@@ -46,7 +46,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "money_committed",
+        id: id::MONEY_COMMITTED,
         name: "committed money",
         unit: Unit::Money,
         better: Better::Neither,
@@ -55,7 +55,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "money_spent",
+        id: id::MONEY_SPENT,
         name: "money spent on work",
         unit: Unit::Money,
         better: Better::Neither,
@@ -64,7 +64,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "money_withdrawn",
+        id: id::MONEY_WITHDRAWN,
         name: "money withdrawn",
         unit: Unit::Money,
         better: Better::Down,
@@ -74,7 +74,7 @@ pub(crate) const METRICS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "money_diverted",
+        id: id::MONEY_DIVERTED,
         name: "sum stolen",
         unit: Unit::Money,
         better: Better::Down,
@@ -89,7 +89,7 @@ pub(crate) const METRICS: &[Metric] = &[
 /// The metrics that only scenarios with fixed costs have.
 pub(crate) const OF_COSTS: &[Metric] = &[
     Metric {
-        id: "costs_paid",
+        id: id::COSTS_PAID,
         name: "fixed costs paid",
         unit: Unit::Money,
         better: Better::Neither,
@@ -98,7 +98,7 @@ pub(crate) const OF_COSTS: &[Metric] = &[
         ..METRIC_DEFAULTS
     },
     Metric {
-        id: "costs_owed",
+        id: id::COSTS_OWED,
         name: "fixed costs unpaid",
         unit: Unit::Money,
         better: Better::Down,

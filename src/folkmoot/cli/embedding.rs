@@ -5,7 +5,7 @@ pub use folkmoot_study::rights::DisputeMetrics;
 use super::reports::authority_text::render_rows;
 use super::reports::rights_text;
 use super::shipped::{self, FILES, Kind};
-use crate::metrics::PowerBalance;
+use crate::metrics::{PowerBalance, id};
 use crate::scenario::Scenario;
 use folkmoot_study::experiment::authority::Authority;
 use folkmoot_study::rights::{DisputeRunner, Rights};
@@ -74,7 +74,7 @@ pub fn opening_of_run(
     let mut tables = render_rows(&authority.shown(Authority::MAX_ROWS));
 
     let mut power = None;
-    if mean("formal_power_top").is_some() {
+    if mean(id::FORMAL_POWER_TOP).is_some() {
         let runner = DisputeRunner { max_replicates, threads: 1, stop: &AtomicBool::new(false) };
         let rights = Rights::measure(&[scenario], &runner).unwrap_or_default();
         if !rights.voting_power.holders.is_empty() {

@@ -4,7 +4,7 @@ use super::number_format::{distinct, unit_suffix, value};
 use super::{invalid, json};
 use crate::error::Error;
 use crate::experiment::reform::{Reform, ReformRequest, Reforms, RuleEffect};
-use crate::metrics::{Better, Column, Columns, Unit, name};
+use crate::metrics::{Better, Column, Columns, Unit, id, name};
 use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
 use crate::story::words::list;
@@ -14,14 +14,13 @@ use serde::Serialize;
 /// The metrics reported for every change. The first is the goal unless another is named: neither
 /// passing nor stopping everything reaches it.
 const DEFAULT_METRICS: [&str; 6] = [
-    "decision_quality",
-    THEFT_METRIC_ID,
-    "harm_passed_share",
-    "good_blocked_share",
-    "delay_median_censored_days",
-    "governance_hours_per_decision",
+    id::DECISION_QUALITY,
+    id::DRAINED_SHARE,
+    id::HARM_PASSED_SHARE,
+    id::GOOD_BLOCKED_SHARE,
+    id::DELAY_MEDIAN_CENSORED_DAYS,
+    id::GOVERNANCE_HOURS_PER_DECISION,
 ];
-const THEFT_METRIC_ID: &str = "drained_share";
 
 /// Which rule of a scenario to change first, and what that gains and costs.
 #[derive(Serialize)]
@@ -71,7 +70,7 @@ impl<'a> RuleChangeReport<'a> {
 pub fn rule_change_metrics(scenario: &Scenario, named: &[String]) -> Result<Vec<Column>, Error> {
     let usual = DEFAULT_METRICS
         .into_iter()
-        .filter(|id| *id != THEFT_METRIC_ID || scenario.organisation.adversary.is_some());
+        .filter(|id| *id != id::DRAINED_SHARE || scenario.organisation.adversary.is_some());
     let ids = distinct(named.iter().map(String::as_str).chain(usual));
     let columns = Columns::of(scenario);
     let metrics: Vec<Column> = ids

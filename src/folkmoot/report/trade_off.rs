@@ -3,13 +3,14 @@
 use super::{invalid, selection};
 use crate::error::Error;
 use crate::export::RuleSetSummary;
-use crate::metrics::{NET_LOSS, REQUEST_WAIT, is_dispute_metric};
+use crate::metrics::{NET_LOSS, REQUEST_WAIT, id, is_dispute_metric};
 use crate::tables::Tables;
 
 /// The number of decisions is no throughput: it counts lapses, refusals and thefts.
-const WAITS: [&str; 3] = [REQUEST_WAIT, "wait_by_money_days", "delay_median_days"];
-const THEFTS: [&str; 3] = ["drained_share", NET_LOSS, "money_diverted"];
-const USUAL_POWER: [&str; 3] = [RuleSetSummary::BALANCE, "decisive_share_top", "harm_passed_share"];
+const WAITS: [&str; 3] = [REQUEST_WAIT, id::WAIT_BY_MONEY_DAYS, id::DELAY_MEDIAN_DAYS];
+const THEFTS: [&str; 3] = [id::DRAINED_SHARE, NET_LOSS, id::MONEY_DIVERTED];
+const USUAL_POWER: [&str; 3] =
+    [RuleSetSummary::BALANCE, id::DECISIVE_SHARE_TOP, id::HARM_PASSED_SHARE];
 
 #[derive(Clone, Copy)]
 pub(super) struct Objective {

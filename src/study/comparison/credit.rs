@@ -2,12 +2,12 @@
 //! it funds few bad ideas, keeps its money, and needs no funder. `brief`, `compare` and the
 //! workbench all ask here before they call a rule set better.
 
+use crate::quantity::catalogue::Entry;
 use crate::quantity::criterion::Criterion;
 use crate::quantity::failures::hardly_ever_has_quorum;
 use folkmoot_base::random::Distribution;
 use folkmoot_base::rules::Exit;
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::metrics::{OVERDUE_SHARE, REQUEST_WAIT};
 use folkmoot_model::scenario::{Dues, Group, Income, Pays, Scenario, Tranches};
 
 /// Why a rule set that leads on a criterion is not called better for it.
@@ -187,39 +187,7 @@ impl Evidence<'_> {
 /// Returns the criterion whose rules of credit apply to a metric: its own, or one that doing less
 /// improves in the same way.
 pub(crate) fn criterion_like(metric: &str) -> Option<Criterion> {
-    const BY_PREFIX: [(&str, Criterion); 20] = [
-        (REQUEST_WAIT, Criterion::WaitByMoney),
-        (OVERDUE_SHARE, Criterion::Open),
-        ("scope_say_top", Criterion::Power),
-        ("scope_wait_days", Criterion::WaitByMoney),
-        ("scope_weak_passed_share", Criterion::Harmful),
-        ("scope_good_refused_share", Criterion::StoppedByMoney),
-        ("delay_", Criterion::Wait),
-        ("delivery_delay_", Criterion::Wait),
-        ("backlog", Criterion::Wait),
-        ("idle_share", Criterion::Wait),
-        ("governance_hours_", Criterion::Wait),
-        ("harm_passed_", Criterion::Harmful),
-        ("dependency_", Criterion::Dependence),
-        ("runway_days", Criterion::RunsOut),
-        ("drained_share", Criterion::Taken),
-        ("net_loss", Criterion::Taken),
-        ("captured", Criterion::Taken),
-        ("purpose_distance", Criterion::Harmful),
-        ("cell_drift", Criterion::Harmful),
-        ("lapsed_share", Criterion::Stopped),
-    ];
-
-    // As a criterion, missed quorums rule out what does not work, so they always count. As a finding
-    // they have no such exception: a body that has lost its funders may well miss fewer.
-    if metric == Criterion::Quorum.metric_id() {
-        return None;
-    }
-
-    let own = Criterion::EVERY.iter().copied().find(|row| row.metric_id() == metric);
-    own.or_else(|| {
-        BY_PREFIX.into_iter().find(|(prefix, _)| metric.starts_with(prefix)).map(|(_, row)| row)
-    })
+    Entry::of(metric).credit_like
 }
 
 #[cfg(test)]

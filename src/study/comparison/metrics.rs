@@ -2,11 +2,11 @@
 
 use super::finding::{benefit_metrics, headline_metrics, scope_metrics};
 use folkmoot_base::format::distinct;
-use folkmoot_model::metrics::{Column, Columns, Unit, waits_by_kind};
+use folkmoot_model::metrics::{Column, Columns, Unit, id, waits_by_kind};
 use folkmoot_model::scenario::Scenario;
 
 /// The wait until work is done.
-pub(super) const DELIVERY_DELAY: &str = "delivery_delay_median_days";
+pub(super) const DELIVERY_DELAY: &str = id::DELIVERY_DELAY_MEDIAN_DAYS;
 
 /// Returns the organisation-wide metrics, the waits by kind of decision, the voting power and benefit
 /// of each group, and the metrics of the scope. Values are left out unless there is one currency.

@@ -31,7 +31,7 @@ mod significance;
 #[doc(hidden)]
 pub mod view;
 
-pub(crate) use crate::quantity::criterion::COST_THRESHOLDS;
+pub(crate) use crate::quantity::criterion::COSTS;
 pub(crate) use crate::quantity::criterion::Criterion;
 pub use credit::NoCredit;
 pub(crate) use significance::significant_increase;

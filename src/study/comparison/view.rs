@@ -12,11 +12,11 @@ use crate::quantity::failures::ENDED_WITHOUT_MONEY;
 use crate::rights::PowerBlock;
 use folkmoot_base::format::distinct;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::REQUEST_WAIT;
+use folkmoot_model::metrics::{REQUEST_WAIT, id};
 
 /// What a table shows even if it does not differ.
-const ALWAYS_SHOWN: [&str; 3] = ["scope_wait_days", REQUEST_WAIT, USEFUL_WORK];
-pub(super) const USEFUL_WORK: &str = "delivered_value_per_month";
+const ALWAYS_SHOWN: [&str; 3] = [id::SCOPE_WAIT_DAYS, REQUEST_WAIT, USEFUL_WORK];
+pub(super) const USEFUL_WORK: &str = id::DELIVERED_VALUE_PER_MONTH;
 /// Of a limited table, so many rows may be about power, and at least so many about the attack.
 const MAX_POWER_ROWS: usize = 3;
 const MIN_ATTACK_ROWS: usize = 3;

@@ -15,7 +15,7 @@ use crate::runs::variants::Halt;
 use folkmoot_base::stats::Paired;
 use folkmoot_model::metrics::{
     BEGAN_DAY_OF, Column, Columns, DECIDED_PER_YEAR, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH,
-    NO_MONEY_SHARE, PowerBalance, WAIT_OF_KIND, control_metrics,
+    NO_MONEY_SHARE, PowerBalance, WAIT_OF_KIND, control_metrics, id,
 };
 use folkmoot_model::scenario::Scenario;
 
@@ -24,10 +24,10 @@ use folkmoot_model::scenario::Scenario;
 const FURTHER_METRICS: [&str; 8] = [
     DECIDED_PER_YEAR,
     NO_MONEY_SHARE,
-    "delay_median_days",
-    "good_blocked_share",
-    "decisions_per_month",
-    "ended_locked",
+    id::DELAY_MEDIAN_DAYS,
+    id::GOOD_BLOCKED_SHARE,
+    id::DECISIONS_PER_MONTH,
+    id::ENDED_LOCKED,
     MONEY_RUNS_OUT_MONTH,
     MONEY_GAP_SHARE,
 ];
@@ -104,7 +104,7 @@ fn plotted(scenario: &Scenario) -> [Vec<String>; 2] {
     };
     [
         ids(&|it| {
-            starts_with(&it.id, &["exits", "members_", "joined", BEGAN_DAY_OF, WAIT_OF_KIND])
+            starts_with(&it.id, &[id::EXITS, "members_", id::JOINED, BEGAN_DAY_OF, WAIT_OF_KIND])
         }),
         ids(&|it| {
             it.has_series()
@@ -112,11 +112,11 @@ fn plotted(scenario: &Scenario) -> [Vec<String>; 2] {
                     &it.id,
                     &[
                         "money_",
-                        "costs_paid",
+                        id::COSTS_PAID,
                         "formal_power_",
-                        "backlog",
-                        "control_cost",
-                        "decisions_per_month",
+                        id::BACKLOG,
+                        id::CONTROL_COST,
+                        id::DECISIONS_PER_MONTH,
                     ],
                 )
         }),

@@ -16,12 +16,13 @@ use folkmoot_base::math;
 use folkmoot_base::stats::{mean, t_interval};
 use folkmoot_base::units::{ChangeId, DAYS_PER_MONTH, Tick, Ticks, distance_squared};
 use folkmoot_model::event::Event;
+use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::{Pays, Scenario};
 use folkmoot_model::world::World;
 use serde::{Deserialize, Serialize};
 
 /// The metrics whose gap is followed.
-const METRICS: [&str; 2] = ["purpose_distance", "delivered_value_per_month"];
+const METRICS: [&str; 2] = [id::PURPOSE_DISTANCE, id::DELIVERED_VALUE_PER_MONTH];
 
 /// The most pairs of runs, and the most moments kept of each: all gaps are held in memory.
 const MAX_PAIRS: u64 = 1_000;

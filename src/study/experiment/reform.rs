@@ -17,7 +17,7 @@ use crate::error::Error;
 use crate::runs::variants::{Evaluator, Halt, Sample, unless_interrupted};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Paired};
-use folkmoot_model::metrics::{Better, Column};
+use folkmoot_model::metrics::{Better, Column, id};
 use folkmoot_model::scenario::Scenario;
 use serde::Serialize;
 use std::sync::atomic::AtomicBool;
@@ -30,7 +30,7 @@ pub const FINAL_FACTOR: u64 = 5;
 
 /// What is never decided is never decided wrongly: a change that raises this metric by more than so
 /// much is no finalist.
-const BACKLOG_RISE_LIMIT: (&str, f64) = ("open_at_horizon_share", 0.01);
+const BACKLOG_RISE_LIMIT: (&str, f64) = (id::OPEN_AT_HORIZON_SHARE, 0.01);
 
 /// A gain below this part of the goal's value is no reason to change a rule, however sure it is.
 const MIN_RELATIVE_GAIN: f64 = 0.005;

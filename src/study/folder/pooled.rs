@@ -8,12 +8,12 @@
 use super::{LEVEL, Rows, Statistics};
 use crate::error::Error;
 use folkmoot_base::stats::{self, Interval};
-use folkmoot_model::metrics::{Column, Groups, imbalance};
+use folkmoot_model::metrics::{Column, Groups, id, imbalance};
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 
 /// The metric that is pooled.
-const IMBALANCE_METRIC: &str = "power_imbalance";
+const IMBALANCE_METRIC: &str = id::POWER_IMBALANCE;
 
 /// Decisions in which each group was decisive, over the runs of one scenario.
 #[derive(Default)]

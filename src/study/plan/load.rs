@@ -9,14 +9,14 @@ use super::point::AxisHead;
 use super::replicates::Replicates;
 use super::{Role, called, named, short, stored_inputs};
 use crate::runs::sha256;
-use folkmoot_model::metrics::{Column, Columns, DISPUTE_METRICS};
+use folkmoot_model::metrics::{Column, Columns, DISPUTE_METRICS, id};
 use folkmoot_model::scenario::{Problem, Problems, Scenario, Severity, report};
 use std::collections::BTreeMap;
 use std::path::Path;
 
 /// What is reported where the experiment does not say: both errors, delay and power.
 pub const REPORTED: [&str; 4] =
-    ["harm_passed_share", "good_blocked_share", "delay_median_days", "decisive_share_top"];
+    [id::HARM_PASSED_SHARE, id::GOOD_BLOCKED_SHARE, id::DELAY_MEDIAN_DAYS, id::DECISIVE_SHARE_TOP];
 
 /// Where the points of a sweep get the defaults that follow from a scenario, such as the unit of
 /// value.

@@ -1,7 +1,7 @@
 //! The data for plots of power and throughput, of one rule set or of several side by side.
 
 use folkmoot_base::stats::Summary;
-use folkmoot_model::metrics::{GroupBalance, PowerBalance};
+use folkmoot_model::metrics::{GroupBalance, PowerBalance, id};
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
 
@@ -19,16 +19,16 @@ pub struct RuleSetSummary {
 impl RuleSetSummary {
     /// The wait that plots show, and those that stand in for it in older folders.
     pub(crate) const WAITS: [&str; 3] =
-        [folkmoot_model::metrics::REQUEST_WAIT, "wait_by_money_days", Self::WAIT];
+        [folkmoot_model::metrics::REQUEST_WAIT, id::WAIT_BY_MONEY_DAYS, Self::WAIT];
 
     /// The most rule sets that fit in one plot.
     pub const MAX_PER_PLOT: usize = 16;
     /// The id of the metric for power balance.
-    pub const BALANCE: &str = "formal_power_top";
+    pub const BALANCE: &str = id::FORMAL_POWER_TOP;
     /// The id of the metric for throughput.
-    pub const THROUGHPUT: &str = "delivered_value_per_month";
+    pub const THROUGHPUT: &str = id::DELIVERED_VALUE_PER_MONTH;
     /// The id of the metric for the typical wait.
-    pub const WAIT: &str = "delay_median_days";
+    pub const WAIT: &str = id::DELAY_MEDIAN_DAYS;
 
     /// Summarises a scenario from the metrics of its runs.
     pub fn new(
@@ -88,7 +88,7 @@ impl RuleSetSummary {
             "dependency_",
             "decisive_share_",
         ];
-        [Self::THROUGHPUT, "funder_dependence", "funder_shortfall"].contains(&id)
+        [Self::THROUGHPUT, id::FUNDER_DEPENDENCE, id::FUNDER_SHORTFALL].contains(&id)
             || Self::WAITS.contains(&id)
             || families.iter().any(|family| id.starts_with(family))
     }

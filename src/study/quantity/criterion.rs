@@ -1,8 +1,8 @@
 //! The criteria on which a brief compares rule sets.
 
-use crate::quantity::failures;
+use crate::quantity::{Threshold, failures};
 use folkmoot_model::metrics::report_scope::ScopeMetric;
-use folkmoot_model::metrics::{OVERDUE_SHARE, REQUEST_WAIT};
+use folkmoot_model::metrics::{OVERDUE_SHARE, REQUEST_WAIT, Unit, id};
 
 /// A criterion. Less is better, except of [`Criterion::Value`] and [`Criterion::Autonomy`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -131,49 +131,34 @@ impl Criterion {
     /// [`Criterion::Value`]; other criteria ignore it.
     #[doc(hidden)]
     pub fn threshold(self, scale: f64) -> f64 {
-        match self {
-            Criterion::Taken => 0.01 * scale,
-            Criterion::Value => 0.05 * scale,
-            Criterion::Paid
-            | Criterion::Harmful
-            | Criterion::Stopped
-            | Criterion::StoppedByMoney
-            | Criterion::Power
-            | Criterion::Autonomy
-            | Criterion::Left => 0.05,
-            Criterion::Dependence | Criterion::Shortfall => 0.05,
-            Criterion::Failed | Criterion::RunsOut | Criterion::Quorum => 0.10,
-            // Whoever is slower has more open on any day.
-            Criterion::Open | Criterion::Unpaid => 0.15,
-            Criterion::Blockers => 0.5,
-            Criterion::Wait | Criterion::WaitByMoney => 1.0,
-            Criterion::Long => 7.0,
-        }
+        // Every criterion that is no share states its threshold in the catalogue.
+        Threshold::of(self.metric_id(), Unit::Share, scale).at([scale; 2])
     }
 
     /// Returns the id of the metric behind it.
     pub(crate) fn metric_id(self) -> &'static str {
         match self {
-            Criterion::Taken => "money_diverted",
-            Criterion::Paid => "harm_passed_share_adversary",
-            Criterion::Harmful => "harm_passed_share_honest",
-            Criterion::Stopped => "good_blocked_share",
-            Criterion::Open => "open_at_horizon_share",
-            Criterion::Unpaid => "unfunded_share",
-            Criterion::Wait => "delay_median_days",
-            Criterion::Long => "delay_p90_days",
-            Criterion::Failed => "survived",
-            Criterion::Power => "formal_power_top",
-            Criterion::Blockers => "blocking_groups",
-            Criterion::Autonomy => "team_autonomy_share",
-            Criterion::Dependence => "funder_dependence",
-            Criterion::Value => "delivered_value_per_month",
-            Criterion::Left => "funders_left_share",
-            Criterion::Shortfall => "funder_shortfall",
+            Criterion::Taken => id::MONEY_DIVERTED,
+            Criterion::Paid => id::HARM_PASSED_SHARE_ADVERSARY,
+            Criterion::Harmful => id::HARM_PASSED_SHARE_HONEST,
+            Criterion::Stopped => id::GOOD_BLOCKED_SHARE,
+            Criterion::Open => id::OPEN_AT_HORIZON_SHARE,
+            Criterion::Unpaid => id::UNFUNDED_SHARE,
+            Criterion::Wait => id::DELAY_MEDIAN_DAYS,
+            Criterion::Long => id::DELAY_P90_DAYS,
+            Criterion::Failed => id::SURVIVED,
+            Criterion::Power => id::FORMAL_POWER_TOP,
+            Criterion::Blockers => id::BLOCKING_GROUPS,
+            Criterion::Autonomy => id::TEAM_AUTONOMY_SHARE,
+            Criterion::Dependence => id::FUNDER_DEPENDENCE,
+            Criterion::Value => id::DELIVERED_VALUE_PER_MONTH,
+            Criterion::Left => id::FUNDERS_LEFT_SHARE,
+            Criterion::Shortfall => id::FUNDER_SHORTFALL,
             Criterion::RunsOut => failures::ENDED_WITHOUT_MONEY,
             Criterion::Quorum => failures::MISSED_QUORUM,
-            Criterion::WaitByMoney => "wait_by_money_days",
-            Criterion::StoppedByMoney => "good_blocked_by_money_share",
+            // Screens show `request_wait_days`, but the output of `--priority` is released.
+            Criterion::WaitByMoney => id::WAIT_BY_MONEY_DAYS,
+            Criterion::StoppedByMoney => id::GOOD_BLOCKED_BY_MONEY_SHARE,
         }
     }
 }
@@ -193,11 +178,11 @@ pub type Values = [Option<f64>; Criterion::COMPARED.len()];
 /// One number for each row, in the order of [`Criterion::EVERY`]; `None` where there is none.
 pub(crate) type EveryValue = [Option<f64>; EVERY_CRITERION.len()];
 
-/// The smallest difference that counts in each cost.
-pub(crate) const COST_THRESHOLDS: [(&str, f64); 5] = [
-    ("exits", 0.5),
-    ("dismissed_innocent", 0.05),
-    ("suspended_days_innocent", 1.0),
-    ("control_cost", 1.0),
-    ("delivery_delay_median_days", 1.0),
+/// The metrics of what a control costs.
+pub(crate) const COSTS: [&str; 5] = [
+    id::EXITS,
+    id::DISMISSED_INNOCENT,
+    id::SUSPENDED_DAYS_INNOCENT,
+    id::CONTROL_COST,
+    id::DELIVERY_DELAY_MEDIAN_DAYS,
 ];

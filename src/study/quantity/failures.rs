@@ -5,12 +5,12 @@
 
 use folkmoot_base::format::{fixed, whole_percent};
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, last_month};
+use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, id, last_month};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::words::list;
 
-pub(crate) const ENDED_WITHOUT_MONEY: &str = "ended_without_money";
-pub(crate) const MISSED_QUORUM: &str = "missed_quorum_share";
+pub(crate) const ENDED_WITHOUT_MONEY: &str = id::ENDED_WITHOUT_MONEY;
+pub(crate) const MISSED_QUORUM: &str = id::MISSED_QUORUM_SHARE;
 
 /// Meetings hardly ever reach their quorum if more than this share of them miss it.
 const MAX_MISSED_QUORUM_SHARE: f64 = 0.75;

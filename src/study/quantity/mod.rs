@@ -1,5 +1,6 @@
 //! A metric as readers know it: its label, unit and denominator, and its levels in words.
 
+pub(crate) mod catalogue;
 pub(crate) mod criterion;
 pub(crate) mod failures;
 mod threshold;
@@ -11,18 +12,19 @@ pub(crate) use words::rounded_money;
 pub(crate) use words::rounded;
 pub use words::{attack_clause, attack_notice, duration_words, quoted};
 
+use catalogue::{CATALOGUE, Entry, NUMBER_OF, SHARE_OF, THE};
 use folkmoot_base::text::snake_case;
 use folkmoot_model::control::flows::asks_for_money;
 use folkmoot_model::metrics::report_scope::ScopeMetric;
 use folkmoot_model::metrics::{
-    self, Columns, NET_LOSS, OVERDUE_SHARE, REQUEST_WAIT, Unit, WAIT_OF_KIND, waits_by_kind,
+    self, Columns, NET_LOSS, REQUEST_WAIT, Unit, WAIT_OF_KIND, id, waits_by_kind,
 };
 use folkmoot_model::scenario::{Pays, Scenario, Source};
 use folkmoot_model::story::words::decisions;
 
 /// The id of the complement of `survived`.
 pub(crate) const STANDSTILL: &str = "standstill_share";
-pub(crate) const HOURS: &str = "governance_hours_per_decision";
+pub(crate) const HOURS: &str = id::GOVERNANCE_HOURS_PER_DECISION;
 const SAY_OF: &str = "formal_power_";
 
 /// The question that a quantity answers, in the order of a table.
@@ -82,53 +84,18 @@ pub struct Quantity {
     pub(crate) weight: f64,
 }
 
-const THE: &str = "the ";
-const SHARE_OF: &str = "the share of ";
-const NUMBER_OF: &str = "the number of ";
-
-/// The metrics that screens and pages show: id, article, note, theme and role. Their labels are those of
-/// [`metrics::name`].
-#[rustfmt::skip]
-const SHOWN: [(&str, &str, &str, Theme, Role); 26] = [
-    ("formal_power_top", THE, "one member\u{2019}s share", Theme::Power, Role::Headline),
-    ("team_autonomy_share", SHARE_OF, "of their own requests", Theme::Power, Role::Headline),
-    ("funder_shortfall", THE, "of the plans to the end of the run", Theme::Power, Role::Headline),
-    (REQUEST_WAIT, THE, "on average, weighted by amount", Theme::Speed, Role::Headline),
-    ("delivered_value_per_month", "", "what the money achieves", Theme::Delivery, Role::Headline),
-    ("good_blocked_by_money_share", SHARE_OF, "of all good requests, by their money", Theme::Delivery, Role::Headline),
-    ("harm_passed_share_honest", SHARE_OF, "of all honest requests that would do harm", Theme::Delivery, Role::Headline),
-    (OVERDUE_SHARE, SHARE_OF, "of those that had time for their steps", Theme::Delivery, Role::Headline),
-    ("unfunded_share", SHARE_OF, "of all approved requests", Theme::Delivery, Role::Headline),
-    ("missed_quorum_share", SHARE_OF, "of the body that misses it most", Theme::Delivery, Role::Headline),
-    (STANDSTILL, THE, "no money, members or decisions", Theme::Safety, Role::Headline),
-    ("ended_without_money", THE, "too little for a typical request", Theme::Safety, Role::Headline),
-    ("funders_left_share", SHARE_OF, "of all who give money", Theme::Safety, Role::Headline),
-    ("drained_share", THE, "of the money paid in", Theme::Safety, Role::Headline),
-    (NET_LOSS, THE, "of the money paid in", Theme::Safety, Role::Headline),
-    ("money_diverted", THE, "", Theme::Safety, Role::Other),
-    ("harm_passed_share_adversary", SHARE_OF, "of those made", Theme::Safety, Role::Other),
-    ("control_cost", THE, "", Theme::Safety, Role::Detail),
-    ("dismissed_innocent", NUMBER_OF, "in a run", Theme::Safety, Role::Detail),
-    ("suspended_days_innocent", THE, "in all", Theme::Safety, Role::Detail),
-    ("exits", NUMBER_OF, "in a run", Theme::Safety, Role::Detail),
-    (HOURS, NUMBER_OF, "of all members together", Theme::Speed, Role::Detail),
-    ("wait_by_money_days", THE, "on average, weighted by amount", Theme::Speed, Role::Other),
-    ("open_at_horizon_share", SHARE_OF, "of all requests", Theme::Delivery, Role::Other),
-    ("money_spent", THE, "", Theme::Delivery, Role::Other),
-    ("money_paid_in", THE, "", Theme::Delivery, Role::Other),
-];
-
 /// A kind of decision that moves no money is at stake beside those that do, but less so.
 const WEIGHT_WITHOUT_MONEY: f64 = 0.5;
 
 /// Returns the denominator of a metric; empty if it needs none.
 pub(crate) fn note_of(id: &str) -> &'static str {
-    SHOWN.iter().find(|row| row.0 == id).map_or("", |row| row.2)
+    Entry::of(id).note
 }
 
 /// Returns the ids of the metrics that a first screen can show for all of these scenarios.
 pub fn headline_metrics(scenarios: &[&Scenario]) -> Vec<String> {
-    let plain = SHOWN.iter().map(|row| if row.0 == STANDSTILL { "survived" } else { row.0 });
+    let shown = CATALOGUE.iter().filter(|entry| entry.is_shown);
+    let plain = shown.map(|entry| if entry.id == STANDSTILL { id::SURVIVED } else { entry.id });
     let is_shared = |name: &&String| {
         scenarios.iter().all(|it| it.groups.iter().any(|group| group.name == **name))
     };
@@ -149,7 +116,7 @@ pub fn scope_metrics(scenarios: &[&Scenario]) -> Vec<String> {
 /// Returns the id of the metric of theft: net of recovery if any of these scenarios recovers money.
 pub fn loss_metric(scenarios: &[&Scenario]) -> &'static str {
     let mut sanctions = scenarios.iter().filter_map(|it| it.organisation.sanctions.as_ref());
-    if sanctions.any(|it| it.recover.is_some()) { NET_LOSS } else { "drained_share" }
+    if sanctions.any(|it| it.recover.is_some()) { NET_LOSS } else { id::DRAINED_SHARE }
 }
 
 fn streams_of(scenario: &Scenario, kind: usize) -> impl Iterator<Item = &Source> {
@@ -174,17 +141,12 @@ impl Quantity {
         let own =
             || Columns::of(scenario).all().find(|it| it.id == id).map(|it| (it.unit, it.better));
         let (unit, better) = plain.or_else(own).unwrap_or((Unit::Share, metrics::Better::Down));
-        let shown = SHOWN.into_iter().find(|row| row.0 == id);
-        let (_, article, note, theme, role) = shown.unwrap_or((
-            "",
-            if unit == Unit::Count { NUMBER_OF } else { THE },
-            "",
-            Theme::Delivery,
-            Role::Other,
-        ));
+        let &Entry { article, note, theme, role, .. } = Entry::of(id);
+        let article = article.unwrap_or(if unit == Unit::Count { NUMBER_OF } else { THE });
+
         // Those that a brief decides by have a better side, even where tables name none.
-        let side = (role == Role::Headline || id == "open_at_horizon_share")
-            .then_some(id == "team_autonomy_share");
+        let side = (role == Role::Headline || id == id::OPEN_AT_HORIZON_SHARE)
+            .then_some(id == id::TEAM_AUTONOMY_SHARE);
         let quantity = Quantity {
             id: id.to_owned(),
             label: if id == STANDSTILL {
@@ -251,24 +213,24 @@ impl Quantity {
     /// Returns whether a finding on the scope, a row's figure or the say by seat takes its place.
     pub(crate) fn is_replaced_by_scope(&self) -> bool {
         const OF_ALL_REQUESTS: [&str; 4] = [
-            "formal_power_top",
+            id::FORMAL_POWER_TOP,
             REQUEST_WAIT,
-            "good_blocked_by_money_share",
-            "harm_passed_share_honest",
+            id::GOOD_BLOCKED_BY_MONEY_SHARE,
+            id::HARM_PASSED_SHARE_HONEST,
         ];
         OF_ALL_REQUESTS.contains(&self.id.as_str())
             || self.group.is_some()
-            || self.id.starts_with("delay_median_days")
+            || self.id.starts_with(id::DELAY_MEDIAN_DAYS)
     }
 
     /// Returns the id of the metric behind it.
     pub fn metric_id(&self) -> &str {
-        if self.id == STANDSTILL { "survived" } else { &self.id }
+        if self.id == STANDSTILL { id::SURVIVED } else { &self.id }
     }
 
     /// Returns whether it is a share of the money that is stolen.
     pub fn is_theft(&self) -> bool {
-        ["drained_share", NET_LOSS].contains(&self.id.as_str())
+        [id::DRAINED_SHARE, NET_LOSS].contains(&self.id.as_str())
     }
 
     fn of_group(self, scenario: &Scenario) -> Quantity {

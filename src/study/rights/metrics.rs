@@ -5,6 +5,7 @@ use super::staging::{Ways, stage, way_to_leave, ways_to_refuse};
 use super::{Side, SideRole};
 use crate::command_line::Edit;
 use crate::runs::{Run, Status, Worker};
+use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
 use std::sync::OnceLock;
 use std::sync::atomic::AtomicBool;
@@ -53,11 +54,11 @@ pub struct DisputeMetrics<'s> {
 /// Returns who does what in the metric with this id.
 pub(super) fn parse(id: &str) -> Option<(Action, SideRole)> {
     Some(match id {
-        "stop_share_funders" => (Action::Refuse, SideRole::Funders),
-        "stop_share_lead" => (Action::Refuse, SideRole::Lead),
-        "stop_share_staff" => (Action::Refuse, SideRole::Staff),
-        "leave_share_funders" => (Action::Leave, SideRole::Funders),
-        "leave_share_lead" => (Action::Leave, SideRole::Lead),
+        id::STOP_SHARE_FUNDERS => (Action::Refuse, SideRole::Funders),
+        id::STOP_SHARE_LEAD => (Action::Refuse, SideRole::Lead),
+        id::STOP_SHARE_STAFF => (Action::Refuse, SideRole::Staff),
+        id::LEAVE_SHARE_FUNDERS => (Action::Leave, SideRole::Funders),
+        id::LEAVE_SHARE_LEAD => (Action::Leave, SideRole::Lead),
         _ => return None,
     })
 }

@@ -10,6 +10,7 @@ use folkmoot_base::format::whole_percent;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::stats::mean;
 use folkmoot_base::text::counted;
+use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
 
 const MAX_SIDES_IN_SENTENCE: usize = 2;
@@ -115,7 +116,7 @@ impl SidePower {
         let verb = leaving_verb(sets);
         let sum = |set: usize| {
             let money = self.by_rule_set[set].leave_money?;
-            Some(Quantity::of("money_paid_in", sets[set]).level(money, None))
+            Some(Quantity::of(id::MONEY_PAID_IN, sets[set]).level(money, None))
         };
 
         let mut by_rule_set = Vec::new();

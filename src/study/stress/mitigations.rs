@@ -7,6 +7,7 @@ use crate::amendments::Amendment;
 use crate::comparison::finding::Findings;
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::Kind;
+use folkmoot_model::metrics::id;
 use serde::Serialize;
 
 /// Share of the value of honest work that a change must keep.
@@ -174,41 +175,42 @@ pub struct Burden {
 impl Burden {
     /// The metrics of its fields.
     pub(super) const METRICS: [&str; 15] = [
-        "delay_median_censored_days",
-        "delay_p90_censored_days",
-        "good_blocked_share",
-        "harm_passed_share",
-        "open_at_horizon_share",
-        "unfunded_share",
-        "delivered_value_per_month",
-        "delivery_delay_median_days",
-        "control_cost",
-        "dismissed_honest",
-        "suspended_days_honest",
-        "dismissed_innocent",
-        "suspended_days_innocent",
-        "wait_by_money_days",
-        "good_blocked_by_money_share",
+        id::DELAY_MEDIAN_CENSORED_DAYS,
+        id::DELAY_P90_CENSORED_DAYS,
+        id::GOOD_BLOCKED_SHARE,
+        id::HARM_PASSED_SHARE,
+        id::OPEN_AT_HORIZON_SHARE,
+        id::UNFUNDED_SHARE,
+        id::DELIVERED_VALUE_PER_MONTH,
+        id::DELIVERY_DELAY_MEDIAN_DAYS,
+        id::CONTROL_COST,
+        id::DISMISSED_HONEST,
+        id::SUSPENDED_DAYS_HONEST,
+        id::DISMISSED_INNOCENT,
+        id::SUSPENDED_DAYS_INNOCENT,
+        // Screens show `request_wait_days`, but the tables of remedies are released with this metric.
+        id::WAIT_BY_MONEY_DAYS,
+        id::GOOD_BLOCKED_BY_MONEY_SHARE,
     ];
 
     pub(super) fn of(sample: &Sample) -> Burden {
         let mean = |id, kind| Mean::of(&sample.values(id), kind);
         Burden {
-            delay_median_censored_days: mean("delay_median_censored_days", Kind::Amount),
-            delay_p90_censored_days: mean("delay_p90_censored_days", Kind::Amount),
-            good_blocked_share: mean("good_blocked_share", Kind::Share),
-            harm_passed_share: mean("harm_passed_share", Kind::Share),
-            open_at_horizon_share: mean("open_at_horizon_share", Kind::Share),
-            unfunded_share: mean("unfunded_share", Kind::Share),
-            delivered_value_per_month: mean("delivered_value_per_month", Kind::Mean),
-            delivery_delay_median_days: mean("delivery_delay_median_days", Kind::Amount),
-            control_cost: mean("control_cost", Kind::Amount),
-            dismissed_honest: mean("dismissed_honest", Kind::Amount),
-            suspended_days_honest: mean("suspended_days_honest", Kind::Amount),
-            dismissed_innocent: mean("dismissed_innocent", Kind::Amount),
-            suspended_days_innocent: mean("suspended_days_innocent", Kind::Amount),
-            wait_by_money_days: mean("wait_by_money_days", Kind::Amount),
-            good_blocked_by_money_share: mean("good_blocked_by_money_share", Kind::Share),
+            delay_median_censored_days: mean(id::DELAY_MEDIAN_CENSORED_DAYS, Kind::Amount),
+            delay_p90_censored_days: mean(id::DELAY_P90_CENSORED_DAYS, Kind::Amount),
+            good_blocked_share: mean(id::GOOD_BLOCKED_SHARE, Kind::Share),
+            harm_passed_share: mean(id::HARM_PASSED_SHARE, Kind::Share),
+            open_at_horizon_share: mean(id::OPEN_AT_HORIZON_SHARE, Kind::Share),
+            unfunded_share: mean(id::UNFUNDED_SHARE, Kind::Share),
+            delivered_value_per_month: mean(id::DELIVERED_VALUE_PER_MONTH, Kind::Mean),
+            delivery_delay_median_days: mean(id::DELIVERY_DELAY_MEDIAN_DAYS, Kind::Amount),
+            control_cost: mean(id::CONTROL_COST, Kind::Amount),
+            dismissed_honest: mean(id::DISMISSED_HONEST, Kind::Amount),
+            suspended_days_honest: mean(id::SUSPENDED_DAYS_HONEST, Kind::Amount),
+            dismissed_innocent: mean(id::DISMISSED_INNOCENT, Kind::Amount),
+            suspended_days_innocent: mean(id::SUSPENDED_DAYS_INNOCENT, Kind::Amount),
+            wait_by_money_days: mean(id::WAIT_BY_MONEY_DAYS, Kind::Amount),
+            good_blocked_by_money_share: mean(id::GOOD_BLOCKED_BY_MONEY_SHARE, Kind::Share),
         }
     }
 

@@ -2,8 +2,8 @@
 
 use folkmoot_base::units::{BodyId, Money};
 use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::metrics::Recorder;
 use folkmoot_model::metrics::report_scope::{ReportScope, ScopeMetric};
+use folkmoot_model::metrics::{Recorder, id};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::AuthorityTable;
 use folkmoot_model::world::World;
@@ -109,7 +109,7 @@ pub(crate) fn run_trials(
     let trials = Trials::of_runs(scenario, &mut |metrics| {
         let ids = [
             metrics,
-            &["money_uncommitted", "money_committed", "money_withdrawn", "money_spent"]
+            &[id::MONEY_UNCOMMITTED, id::MONEY_COMMITTED, id::MONEY_WITHDRAWN, id::MONEY_SPENT]
                 .map(str::to_owned),
         ]
         .concat();

@@ -5,8 +5,8 @@
 //! part over the criteria. By the union bound, the chance that a draft without any effect is ever
 //! given a finding is at most 5 %, as far as Student's p values hold.
 
-use folkmoot_model::metrics::NET_LOSS;
 use folkmoot_model::metrics::report_scope::ScopeMetric;
+use folkmoot_model::metrics::{NET_LOSS, id};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::experiment::brief::{Criterion, Trials};
 use folkmoot_study::experiment::finding::{AUDIT_FEES, Finding, Findings, Role, Theme};
@@ -24,8 +24,6 @@ pub(crate) const MIN_TRIALS: usize = 50;
 /// and that of the last.
 const INTERIM_LEVEL: f64 = 0.0025;
 const FINAL_LEVEL: f64 = 0.04;
-
-const STOLEN_SUM: &str = "money_diverted";
 
 /// Returns the findings of `compare` from the baseline to the draft, at the level of this look.
 pub(crate) fn findings_of(
@@ -52,7 +50,7 @@ pub(crate) fn findings_of(
 /// Returns the finding on the money stolen, as a sum unless some of it is recovered.
 pub(crate) fn theft_of(findings: &Findings) -> Option<&Finding> {
     let theft = findings.theft()?;
-    if theft.quantity.id == NET_LOSS { Some(theft) } else { findings.get(STOLEN_SUM) }
+    if theft.quantity.id == NET_LOSS { Some(theft) } else { findings.get(id::MONEY_DIVERTED) }
 }
 
 /// Returns the finding on a criterion: that on the scope, if one takes its place.
@@ -65,7 +63,7 @@ pub(crate) fn finding_on(findings: &Findings, row: Criterion) -> Option<&Finding
 /// Returns the criterion of a finding, or the one whose place it takes; `None` for any other.
 pub(crate) fn row_of(finding: &Finding) -> Option<Criterion> {
     let id = &finding.quantity.id;
-    if finding.quantity.is_theft() || id == STOLEN_SUM || id == AUDIT_FEES {
+    if finding.quantity.is_theft() || id == id::MONEY_DIVERTED || id == AUDIT_FEES {
         return Some(Criterion::Taken);
     }
 

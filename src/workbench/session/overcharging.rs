@@ -4,6 +4,7 @@ use super::Side;
 use crate::edit::quoted;
 use crate::roles::{committee, groups_of, in_sentence, main_kind, pledged, usual_steps};
 use folkmoot_base::format;
+use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::{Group, Scenario};
 use folkmoot_study::command_line::Edit;
 use folkmoot_study::runs::Worker;
@@ -84,7 +85,7 @@ impl Side {
     /// Returns the plan that takes most from these rules; of equals, the first.
     pub(crate) fn worst_plan(&self) -> Option<&Plan> {
         let never = AtomicBool::new(false);
-        let metrics = ["money_diverted".to_owned()];
+        let metrics = [id::MONEY_DIVERTED.to_owned()];
         let with_takings = |plan: Plan| {
             let (attacked, _) =
                 Scenario::parse_with(&self.scenario.name, &self.scenario.resolved, &plan.edits)

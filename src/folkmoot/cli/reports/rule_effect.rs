@@ -4,6 +4,7 @@ use super::run_text::metric_mean;
 use crate::cli::trace_text::wrapped;
 use crate::experiment::compare::LEVEL;
 use crate::export::brief::alerts::describe_alerts_of;
+use crate::metrics::id;
 use crate::report::RunReport;
 use crate::scenario::Scenario;
 use crate::stats::{Paired, holm};
@@ -15,7 +16,7 @@ use folkmoot_study::experiment::finding::{
 
 /// Returns the findings that screens show in a table of differences, with Holm's adjustment.
 fn findings(differences: &[(String, Paired)], report: &RunReport, scenario: &Scenario) -> Findings {
-    let paid_in = metric_mean(&report.results.findings, "money_paid_in").unwrap_or(0.0);
+    let paid_in = metric_mean(&report.results.findings, id::MONEY_PAID_IN).unwrap_or(0.0);
     let finding = |(id, paired): &(String, Paired)| {
         Finding::new(id, &[scenario], *paired, paid_in).for_readers(scenario)
     };
@@ -81,13 +82,17 @@ pub(super) fn render_attack(report: &RunReport, scenario: &Scenario, most: usize
     let loss = loss_metric(&[scenario]);
     let mean = |id: &str| metric_mean(&results.findings, id);
     let level = |id: &str| Quantity::of(id, scenario).level(mean(id).unwrap_or(0.0), None);
-    let taken = match (mean("drained_share") > Some(0.0), mean("harm_passed_share_adversary")) {
-        (true, _) if loss == "drained_share" => {
-            format!("{} is stolen, {} of the money paid in.", level("money_diverted"), level(loss))
+    let taken = match (mean(id::DRAINED_SHARE) > Some(0.0), mean(id::HARM_PASSED_SHARE_ADVERSARY)) {
+        (true, _) if loss == id::DRAINED_SHARE => {
+            format!(
+                "{} is stolen, {} of the money paid in.",
+                level(id::MONEY_DIVERTED),
+                level(loss)
+            )
         }
         (true, _) => format!(
             "{} is stolen; {} of the money paid in is not recovered.",
-            level("money_diverted"),
+            level(id::MONEY_DIVERTED),
             level(loss)
         ),
         (false, Some(_)) => {
@@ -98,11 +103,11 @@ pub(super) fn render_attack(report: &RunReport, scenario: &Scenario, most: usize
                 .to_owned()
         }
     };
-    let captured = (mean("drained_share") <= Some(0.0) && mean("captured") > Some(0.0))
-        .then(|| format!("The organisation is captured in {} of runs.", level("captured")));
+    let captured = (mean(id::DRAINED_SHARE) <= Some(0.0) && mean(id::CAPTURED) > Some(0.0))
+        .then(|| format!("The organisation is captured in {} of runs.", level(id::CAPTURED)));
     let alerts = describe_alerts_of(&[scenario], &[], false, &|_, id| mean(id));
     let mut differences = results.attack_differences.clone();
-    differences.retain(|(id, _)| alerts.is_empty() || id != "ended_without_money");
+    differences.retain(|(id, _)| alerts.is_empty() || id != id::ENDED_WITHOUT_MONEY);
     let effects = describe_effects(&findings(&differences, report, scenario), most);
     let of_rule = findings(&results.differences, report, scenario);
     let of_rule = of_rule.get(loss).filter(|it| it.paired.a.max(it.paired.b) > 0.0).map(|it| {

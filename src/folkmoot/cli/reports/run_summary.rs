@@ -6,7 +6,7 @@ use super::{authority_text, balance_text, rights_text, rule_effect};
 use crate::cli::trace_text::wrapped;
 use crate::export::brief::alerts::describe_alerts_of;
 use crate::export::brief::numbers::duration_words;
-use crate::metrics::{DECIDED_PER_YEAR, PowerBalance, REQUEST_WAIT};
+use crate::metrics::{DECIDED_PER_YEAR, PowerBalance, REQUEST_WAIT, id};
 use crate::report::RunReport;
 use crate::scenario::Scenario;
 use crate::text::message_line;
@@ -70,7 +70,7 @@ impl Levels<'_> {
     /// Renders the name of the rule set, the answer on power and throughput, and its caveats.
     pub(super) fn opening(&self) -> String {
         let has_power =
-            self.report.results.findings.iter().any(|it| it.metric.id == "formal_power_top");
+            self.report.results.findings.iter().any(|it| it.metric.id == id::FORMAL_POWER_TOP);
         let by_group =
             || if has_power { self.balance().headline() } else { WITHOUT_POWER.to_owned() };
         let power = self
@@ -120,10 +120,10 @@ fn throughput(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) -> Option
     let rate = mean(DECIDED_PER_YEAR)?;
     let rate = with_noun(trimmed(rate, usize::from(rate < 0.95)), "decision");
     let spent =
-        mean("money_spent").filter(|spent| *spent > 0.0).map_or_else(String::new, |spent| {
+        mean(id::MONEY_SPENT).filter(|spent| *spent > 0.0).map_or_else(String::new, |spent| {
             format!(
                 ", spends {} on work in all",
-                Quantity::of("money_spent", scenario).level(spent, None)
+                Quantity::of(id::MONEY_SPENT, scenario).level(spent, None)
             )
         });
     let weight = if asks_for_money(scenario) { ", weighted by amount" } else { "" };

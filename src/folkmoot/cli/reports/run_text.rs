@@ -12,7 +12,7 @@ use crate::cli::trace_text::wrapped;
 use crate::experiment::RunResults;
 
 use crate::folder::Finding;
-use crate::metrics::{Column, Topic, Unit, is_formal_power};
+use crate::metrics::{Column, Topic, Unit, id, is_formal_power};
 use crate::report::RunReport;
 use crate::scenario::Scenario;
 use crate::stats::{Interval, Method, Summary};
@@ -26,21 +26,21 @@ use folkmoot_base::units::GroupId;
 /// each cause.
 const CAUSE_BREAKDOWNS: [(&str, &str, [(&str, &str); 3]); 2] = [
     (
-        "captured",
+        id::CAPTURED,
         "By",
         [
-            ("captured_by_harm", "harm"),
-            ("captured_by_control", "control"),
-            ("captured_by_drain", "drain"),
+            (id::CAPTURED_BY_HARM, "harm"),
+            (id::CAPTURED_BY_CONTROL, "control"),
+            (id::CAPTURED_BY_DRAIN, "drain"),
         ],
     ),
     (
-        "survived",
+        id::SURVIVED,
         "Missing at the end:",
         [
-            ("ended_without_money", "money"),
-            ("ended_without_members", "members"),
-            ("ended_without_decisions", "decisions"),
+            (id::ENDED_WITHOUT_MONEY, "money"),
+            (id::ENDED_WITHOUT_MEMBERS, "members"),
+            (id::ENDED_WITHOUT_DECISIONS, "decisions"),
         ],
     ),
 ];
@@ -105,7 +105,7 @@ pub(super) fn caveats(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -
     let undecided = notable(crate::metrics::OVERDUE_SHARE).map(|share| {
         share + " of all requests are never decided, which can make waits and errors look better."
     });
-    let no_quorum = notable("missed_quorum_share")
+    let no_quorum = notable(id::MISSED_QUORUM_SHARE)
         .filter(|_| undecided.is_some())
         .map(|share| format!("One body missed a quorum at {share} of its meetings."));
     let has_limit = scenario.kinds.iter().any(|kind| kind.limit.is_some())
@@ -117,7 +117,7 @@ pub(super) fn caveats(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) -
     let unfunded = unfunded.map(|share| {
         format!("{} of all requests fail for lack of money{or_limit}.", whole_percent(share))
     });
-    let locked = mean("ended_locked").filter(|share| *share > 0.0).map(|share| {
+    let locked = mean(id::ENDED_LOCKED).filter(|share| *share > 0.0).map(|share| {
         format!(
             "In {} of runs a step ended up locked: too few members or votes were left for anything to pass. Its automatic \
              rejections do not count as decisions. `folkmoot trace` names the step and the day.", whole_percent(share)
@@ -238,7 +238,7 @@ fn metric_row(finding: &Finding, finished: &RunResults, scenario: &Scenario) -> 
 fn name_stage(id: &str, scenario: &Scenario) -> Option<String> {
     let (source, stage) = scenario
         .weighed_stage()
-        .filter(|_| ["gini_weight", "hhi_weight", "theil_weight"].contains(&id))?;
+        .filter(|_| [id::GINI_WEIGHT, id::HHI_WEIGHT, id::THEIL_WEIGHT].contains(&id))?;
     let kind = &scenario.kinds[scenario.sources[source.idx()].kind.idx()];
     let when = if scenario.live_changes().is_empty() { "Here" } else { "On day 0" };
     Some(format!(" {when}: step `{}` of `{}`.", kind.route[stage.idx()].name, kind.name))

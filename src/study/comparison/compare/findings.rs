@@ -6,10 +6,11 @@ use crate::comparison::finding::{AUDIT_FEES, Finding, Findings, Role, loss_metri
 use crate::comparison::metrics::DELIVERY_DELAY;
 use crate::comparison::significance::SignificanceTest;
 use crate::rights::differ_in_time_to_retract;
+use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
 
 /// The metrics of how many leave.
-const DEPARTURES: [&str; 2] = ["exits", "funders_left_share"];
+const DEPARTURES: [&str; 2] = [id::EXITS, id::FUNDERS_LEFT_SHARE];
 
 impl Comparison {
     /// Returns the findings on a pair of its rule sets, whose scenarios these are.

@@ -35,7 +35,7 @@ use crate::rights::Rights;
 use crate::runs::variants::{Halt, Sample, holm_adjusted, unless_interrupted};
 use crate::runs::{Pool, Run, Status, Worker, in_order};
 use folkmoot_base::stats::{self, Paired, Summary};
-use folkmoot_model::metrics::{Column, Columns, PowerBalance, is_formal_power};
+use folkmoot_model::metrics::{Column, Columns, PowerBalance, id, is_formal_power};
 use folkmoot_model::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -171,7 +171,7 @@ impl Comparison {
 
     /// Returns the larger mean of the money paid in under two rule sets, if it was measured.
     pub(super) fn paid_in(&self, pair: [usize; 2]) -> Option<f64> {
-        pair.into_iter().filter_map(|set| self.mean(set, "money_paid_in")).reduce(f64::max)
+        pair.into_iter().filter_map(|set| self.mean(set, id::MONEY_PAID_IN)).reduce(f64::max)
     }
 
     /// Returns who decides what under its rule sets, of which each had so many runs.

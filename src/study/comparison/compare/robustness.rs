@@ -8,6 +8,7 @@ use crate::comparison::significance::SignificanceTest;
 use crate::error::Error;
 use crate::runs::variants::{Evaluator, Halt, unless_interrupted};
 use folkmoot_base::stats::mean;
+use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
@@ -126,7 +127,7 @@ impl Comparison {
 
 /// Returns the largest mean of the money paid in.
 fn money_paid_in(request: &CompareRequest, stop: &AtomicBool) -> Result<f64, Halt> {
-    let metrics = ["money_paid_in".to_owned()];
+    let metrics = [id::MONEY_PAID_IN.to_owned()];
     let evaluator = Evaluator { metrics: &metrics, threads: request.threads, stop };
     let samples = evaluator.run(request.scenarios.iter().collect(), 0..N_RUNS_FOR_MONEY, || ())?;
     Ok(samples.iter().filter_map(|sample| mean(&sample.values(&metrics[0]))).fold(0.0, f64::max))

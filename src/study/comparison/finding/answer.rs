@@ -4,7 +4,7 @@ use super::{AUDIT_FEES, Finding, Role, STANDSTILL, Theme};
 use crate::comparison::robustness::{FirstQuestion, Verdict};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::REQUEST_WAIT;
+use folkmoot_model::metrics::{REQUEST_WAIT, id};
 
 /// A loss of so many thresholds of useful work, which is a fifth of it, comes before any gain.
 const COLLAPSE_OF_WORK: f64 = 4.0;
@@ -51,8 +51,8 @@ impl Finding {
     /// Returns whether the second rule set works so much worse that nothing makes up for it.
     fn is_collapse(&self) -> bool {
         let is_grave = match self.quantity.id.as_str() {
-            "delivered_value_per_month" => self.size() > COLLAPSE_OF_WORK,
-            id => [STANDSTILL, "missed_quorum_share"].contains(&id),
+            id::DELIVERED_VALUE_PER_MONTH => self.size() > COLLAPSE_OF_WORK,
+            id => [STANDSTILL, id::MISSED_QUORUM_SHARE].contains(&id),
         };
         is_grave && self.is_gain() == Some(false)
     }
@@ -173,7 +173,7 @@ impl Findings {
             let mut all = self.quotable().filter(|it| it.is_gain() == Some(is_gain));
             // Missed quorums are told through the wait that they cause.
             let is_new = |it: &&Finding| {
-                Some(it.quantity.theme) != is_told && it.quantity.id != "missed_quorum_share"
+                Some(it.quantity.theme) != is_told && it.quantity.id != id::MISSED_QUORUM_SHARE
             };
             all.find(is_new).or_else(|| self.largest(is_gain))
         };
@@ -244,9 +244,9 @@ impl Findings {
         let has = |id: &str| self.get(id).is_some();
 
         // Every chosen metric is a headline.
-        let has_others = has("delivered_value_per_month")
+        let has_others = has(id::DELIVERED_VALUE_PER_MONTH)
             || self.iter().any(|it| it.quantity.role != Role::Headline);
-        let is_usual = has("scope_wait_days") || has(REQUEST_WAIT) && has_others;
+        let is_usual = has(id::SCOPE_WAIT_DAYS) || has(REQUEST_WAIT) && has_others;
         is_usual && self.iter().all(|it| it.attack.is_none())
     }
 

@@ -20,6 +20,7 @@ pub use crate::quantity::{
 pub use answer::{Answer, Findings};
 pub use beneficiaries::benefit_metrics;
 use folkmoot_base::units::share_of;
+use folkmoot_model::metrics::id;
 use folkmoot_model::metrics::report_scope::{RowSum, ScopeMetric};
 pub use remark::Remark;
 use serde::{Serialize, Serializer};
@@ -31,7 +32,7 @@ use folkmoot_base::stats::{Interval, Paired};
 use folkmoot_model::scenario::Scenario;
 
 /// The id of what audits cost.
-pub const AUDIT_FEES: &str = "control_cost";
+pub const AUDIT_FEES: &str = id::CONTROL_COST;
 
 /// A quantity under two rule sets, and what the difference is worth.
 #[derive(Clone, Debug)]
@@ -84,7 +85,7 @@ impl Finding {
     pub fn for_readers(self, scenario: &Scenario) -> Finding {
         let Paired { a, b, .. } = self.paired;
         match self.quantity.id.as_str() {
-            "survived" => Finding {
+            id::SURVIVED => Finding {
                 quantity: Quantity::of(STANDSTILL, scenario),
                 ..self.negated([1.0 - a, 1.0 - b])
             },
@@ -176,7 +177,7 @@ impl Finding {
     /// Returns whether one side gives a power that the other gives not at all. Other assumptions then
     /// change only how much.
     fn is_by_rule(&self) -> bool {
-        self.quantity.id == "team_autonomy_share"
+        self.quantity.id == id::TEAM_AUTONOMY_SHARE
             && self.paired.a.min(self.paired.b) <= 0.0
             && self.verdict() == Some(Verdict::MayVanish)
     }

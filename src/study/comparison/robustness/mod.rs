@@ -31,7 +31,7 @@ use crate::runs::{Pool, in_order};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::sensitivity::{correlations, ranks};
 use folkmoot_base::stats::{Kind, Paired, paired};
-use folkmoot_model::metrics::LATE_VALUE_ID;
+use folkmoot_model::metrics::{LATE_VALUE_ID, id};
 use folkmoot_model::scenario::{Problems, Scenario};
 use span::Position;
 use std::ops::Range;
@@ -42,7 +42,7 @@ use verdict::Gap;
 const FIRST_REPLICATE: u64 = 1 << 40;
 
 /// The metric whose leads must outlast the start of a run.
-const VALUE: &str = "delivered_value_per_month";
+const VALUE: &str = id::DELIVERED_VALUE_PER_MONTH;
 
 /// The most assumptions that are named for a finding.
 const MAX_CAUSES: usize = 3;

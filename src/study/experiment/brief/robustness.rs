@@ -3,7 +3,7 @@
 use super::trial_runner::TrialRunner;
 use super::trials::{PowerDetail, Trials};
 use super::{Criterion, LEVEL, Priorities};
-use crate::comparison::COST_THRESHOLDS;
+use crate::comparison::COSTS;
 use crate::comparison::robustness::{
     Batch, Checker, Coverage, Robustness, SampleSize, StatedDifference, Threshold, Verdict, Worlds,
 };
@@ -166,7 +166,7 @@ impl Trials {
         let ids = Criterion::EVERY
             .iter()
             .map(|row| row.metric_id())
-            .chain(COST_THRESHOLDS.map(|(id, _)| id))
+            .chain(COSTS)
             .chain([HOURS])
             .chain(self.scope_ids());
         let pairs = || (0..self.sets()).flat_map(|b| (0..b).map(move |a| [a, b]));

@@ -19,7 +19,7 @@ use folkmoot_base::text::snake_case;
 use folkmoot_model::attack;
 use folkmoot_model::metrics::is_formal_power;
 use folkmoot_model::metrics::{
-    BEGAN_DAY_OF, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, PowerBalance, waits_by_kind,
+    BEGAN_DAY_OF, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, PowerBalance, id, waits_by_kind,
 };
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeSet;
@@ -28,15 +28,15 @@ use std::sync::atomic::AtomicBool;
 
 /// What an attack takes, and what it costs in people.
 const THEFT_METRICS: [&str; 9] = [
-    "exits",
-    "money_diverted",
-    "harm_passed_share_adversary",
-    "money_recovered",
-    "control_cost",
-    "dismissed_honest",
-    "suspended_days_honest",
-    "dismissed_innocent",
-    "suspended_days_innocent",
+    id::EXITS,
+    id::MONEY_DIVERTED,
+    id::HARM_PASSED_SHARE_ADVERSARY,
+    id::MONEY_RECOVERED,
+    id::CONTROL_COST,
+    id::DISMISSED_HONEST,
+    id::SUSPENDED_DAYS_HONEST,
+    id::DISMISSED_INNOCENT,
+    id::SUSPENDED_DAYS_INNOCENT,
 ];
 
 /// How the trials of some rule sets are measured.
@@ -374,7 +374,8 @@ fn decisive_metric_ids(scenario: &Scenario) -> Vec<String> {
 /// values that [`Criterion`] describes.
 fn convert_to_rows(sample: &mut Sample, wait: Option<&(String, String)>) {
     let wait_index = wait.map_or(Criterion::Wait as usize, |(_, id)| sample.index(id));
-    let [recovered, audit_fees] = ["money_recovered", "control_cost"].map(|id| sample.index(id));
+    let [recovered, audit_fees] =
+        [id::MONEY_RECOVERED, id::CONTROL_COST].map(|id| sample.index(id));
     for (_, values) in &mut sample.runs {
         let adjustment = values[audit_fees].unwrap_or(0.0) - values[recovered].unwrap_or(0.0);
         values[Criterion::Taken as usize] =

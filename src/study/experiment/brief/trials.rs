@@ -13,7 +13,7 @@ use crate::runs::variants::{Halt, Sample, unless_interrupted};
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{Kind, Paired, mean, quantile};
 use folkmoot_model::metrics::{
-    MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, Milestone, PowerBalance, timeline,
+    MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, Milestone, PowerBalance, id, timeline,
 };
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
@@ -67,18 +67,18 @@ pub(crate) enum PowerDetail {
 }
 
 /// The metric of the money that was paid in.
-pub(super) const PAID_IN_METRIC: &str = "money_paid_in";
+pub(super) const PAID_IN_METRIC: &str = id::MONEY_PAID_IN;
 
 /// The metrics of recovery and of what controls and decisions cost, which every trial measures besides the rows.
 pub(super) const CONTROL_METRICS: [&str; 9] = [
-    "money_recovered",
-    "control_cost",
-    "dismissed_honest",
-    "suspended_days_honest",
-    "delivery_delay_median_days",
-    "dismissed_innocent",
-    "suspended_days_innocent",
-    "exits",
+    id::MONEY_RECOVERED,
+    id::CONTROL_COST,
+    id::DISMISSED_HONEST,
+    id::SUSPENDED_DAYS_HONEST,
+    id::DELIVERY_DELAY_MEDIAN_DAYS,
+    id::DISMISSED_INNOCENT,
+    id::SUSPENDED_DAYS_INNOCENT,
+    id::EXITS,
     HOURS,
 ];
 

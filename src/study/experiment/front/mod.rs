@@ -27,19 +27,20 @@ use candidates::{Candidate, front};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Paired, Summary, mean};
 use folkmoot_model::metrics::LATE_VALUE_ID;
-use folkmoot_model::metrics::{Column, Columns, NET_LOSS, PowerBalance};
+use folkmoot_model::metrics::{Column, Columns, NET_LOSS, PowerBalance, id};
 use folkmoot_model::scenario::{NONE, Scenario, knobs};
 use screening::{MAX_CANDIDATES, Screening};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
 
-const POWER: &str = "formal_power_top";
-const VALUE: &str = "delivered_value_per_month";
-const WAIT: &str = "wait_by_money_days";
-const OPEN: &str = "open_at_horizon_share";
-pub const LONG_WAIT: &str = "delay_p90_days";
-pub const HOURS: &str = "governance_hours_per_decision";
+const POWER: &str = id::FORMAL_POWER_TOP;
+const VALUE: &str = id::DELIVERED_VALUE_PER_MONTH;
+/// Screens show `request_wait_days`, but the output of `--front` is released with this metric.
+const WAIT: &str = id::WAIT_BY_MONEY_DAYS;
+const OPEN: &str = id::OPEN_AT_HORIZON_SHARE;
+pub const LONG_WAIT: &str = id::DELAY_P90_DAYS;
+pub const HOURS: &str = id::GOVERNANCE_HOURS_PER_DECISION;
 
 const MAX_FINALISTS: usize = 8;
 /// Runs of each finalist.
@@ -215,10 +216,10 @@ fn confirm(
             [
                 LONG_WAIT,
                 HOURS,
-                "wait_by_money_days",
-                "ended_without_money",
-                "money_runs_out_month",
-                "missed_quorum_share",
+                id::WAIT_BY_MONEY_DAYS,
+                id::ENDED_WITHOUT_MONEY,
+                id::MONEY_RUNS_OUT_MONTH,
+                id::MISSED_QUORUM_SHARE,
             ]
             .map(str::to_owned)
             .to_vec(),

@@ -9,6 +9,7 @@ use crate::stress::{ComparedRow, Halt, LineComparison, Row, TheftLine, two_digit
 use folkmoot_base::format;
 use folkmoot_base::stats::paired;
 use folkmoot_base::text::{capital, count};
+use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
@@ -62,7 +63,7 @@ impl<'s> Thefts<'s> {
         let [before, after] = attacks.map(|it| it.map_or(&nothing, |it| &it.taken_by_run));
         let scenarios = pair.map(|set| &self.scenarios[set]);
         let paired = paired(before, after, LEVEL)?;
-        let finding = Finding::new("money_diverted", &scenarios, paired, self.lines.at_stake);
+        let finding = Finding::new(id::MONEY_DIVERTED, &scenarios, paired, self.lines.at_stake);
         let threshold = finding.threshold.max(MIN_DIFFERENCE * paired.a.max(paired.b));
         Some(Finding { attack: None, threshold, ..finding })
     }

@@ -18,9 +18,7 @@ use super::titles;
 use super::{Story, error_rates, ribbon};
 use folkmoot_base::stats::{Kind, Summary};
 use folkmoot_base::text::{capital, snake_case};
-use folkmoot_model::metrics::WAIT_OF_KIND;
-
-const BACKLOG_METRIC: &str = "backlog";
+use folkmoot_model::metrics::{WAIT_OF_KIND, id};
 
 /// Heights of the two lower panels.
 const PANEL_HEIGHTS: [f64; 2] = [190.0, 90.0];
@@ -70,7 +68,7 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
             let entries =
                 [LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most].map(LegendEntry::new);
             legend::draw_right_aligned(canvas, (frame.right, frame.top - 25.0), &entries);
-            ribbon::draw(canvas, frame, story.series(BACKLOG_METRIC), "no reporting date", &[]);
+            ribbon::draw(canvas, frame, story.series(id::BACKLOG), "no reporting date", &[]);
         }),
     }
 }
@@ -95,7 +93,7 @@ fn waits_by_kind(story: &Story) -> Vec<Span> {
     let span = |name: &str| {
         let own = story.summary(&format!("{WAIT_OF_KIND}{}", snake_case(name)));
         let summary =
-            own.or_else(|| story.summary("delay_median_days").filter(|_| kinds.len() == 1))?;
+            own.or_else(|| story.summary(id::DELAY_MEDIAN_DAYS).filter(|_| kinds.len() == 1))?;
         Some(Span {
             label: capital(&story.scenario.called(name)),
             summary: Some(*summary),

@@ -8,6 +8,7 @@ use super::canvas::Canvas;
 use super::frame::Frame;
 use super::labels::{self, Label};
 use crate::quantity::attack_clause;
+use folkmoot_model::metrics::id;
 
 use super::number::amount;
 use super::over_time::{TimeAxes, empty_reason, last_day};
@@ -27,21 +28,18 @@ const PANEL_HEIGHT: f64 = 260.0;
 
 /// What can still be decided on lies at the bottom; what is gone lies on top.
 const STACKED_AREAS: [(&str, &str, LineStyle); 5] = [
-    ("money_uncommitted", "free", LineStyle { ink: TEAL, dash: &[] }),
-    ("money_committed", "promised", LineStyle { ink: SKY, dash: &[] }),
-    ("money_spent", "spent on work", LineStyle { ink: GREEN, dash: &[] }),
-    ("money_diverted", "stolen", LineStyle { ink: AMBER, dash: &[] }),
-    ("money_withdrawn", "taken by leavers", LineStyle { ink: ORANGE, dash: &[] }),
+    (id::MONEY_UNCOMMITTED, "free", LineStyle { ink: TEAL, dash: &[] }),
+    (id::MONEY_COMMITTED, "promised", LineStyle { ink: SKY, dash: &[] }),
+    (id::MONEY_SPENT, "spent on work", LineStyle { ink: GREEN, dash: &[] }),
+    (id::MONEY_DIVERTED, "stolen", LineStyle { ink: AMBER, dash: &[] }),
+    (id::MONEY_WITHDRAWN, "taken by leavers", LineStyle { ink: ORANGE, dash: &[] }),
 ];
 const COSTS_AREA: (&str, &str, LineStyle) =
-    ("costs_paid", "fixed costs", LineStyle { ink: GREY, dash: &[] });
+    (id::COSTS_PAID, "fixed costs", LineStyle { ink: GREY, dash: &[] });
 const AUDITS_AREA: (&str, &str, LineStyle) =
-    ("control_cost", "paid for audits", LineStyle { ink: PURPLE, dash: &[] });
+    (id::CONTROL_COST, "paid for audits", LineStyle { ink: PURPLE, dash: &[] });
 const LOST_AREA: (&str, &str, LineStyle) =
-    ("money_lost", "lost in shocks", LineStyle { ink: PALE, dash: &[] });
-const RECOVERED_METRIC: &str = "money_recovered";
-const PAID_IN_METRIC: &str = "money_paid_in";
-const PLEDGED_METRIC: &str = "money_pledged";
+    (id::MONEY_LOST, "lost in shocks", LineStyle { ink: PALE, dash: &[] });
 
 /// An amount over time: an area, or the line of a sum.
 struct MoneySeries {
@@ -100,10 +98,10 @@ fn stacked_series(story: &Story) -> Vec<MoneySeries> {
     let optional = [COSTS_AREA, AUDITS_AREA, LOST_AREA].into_iter().filter(|(id, ..)| is_used(id));
     let area = |spec: (&str, _, _)| {
         let mut area = series(spec);
-        if spec.0 == "money_diverted" && is_used(RECOVERED_METRIC) {
+        if spec.0 == id::MONEY_DIVERTED && is_used(id::MONEY_RECOVERED) {
             area.label = "stolen, not recovered";
             for (date, recovered) in
-                area.values_by_date.iter_mut().zip(story.series(RECOVERED_METRIC))
+                area.values_by_date.iter_mut().zip(story.series(id::MONEY_RECOVERED))
             {
                 date.mean = date.mean.map(|stolen| stolen - recovered.mean.unwrap_or(0.0));
             }
@@ -115,8 +113,8 @@ fn stacked_series(story: &Story) -> Vec<MoneySeries> {
 
 /// One line where as much was paid in as is pledged, else two.
 fn total_series(story: &Story) -> Vec<MoneySeries> {
-    let paid_in = story.series(PAID_IN_METRIC);
-    let pledged = story.series(PLEDGED_METRIC);
+    let paid_in = story.series(id::MONEY_PAID_IN);
+    let pledged = story.series(id::MONEY_PLEDGED);
     let differs =
         paid_in.iter().zip(pledged).any(|(paid_in, pledged)| match (paid_in.mean, pledged.mean) {
             (Some(paid_in), Some(pledged)) => (paid_in - pledged).abs() > 1e-6 * pledged.abs(),

@@ -2,6 +2,7 @@
 
 use super::canvas::Canvas;
 use super::frame::Frame;
+use folkmoot_model::metrics::id;
 
 use super::interval_rows::{self, Span, ValueAxis};
 use super::number::Notation;
@@ -11,8 +12,6 @@ use super::scenario_page::Page;
 use super::style::{AMBER, TEAL};
 use super::{Story, titles};
 use folkmoot_base::stats::Summary;
-
-const EXITS_METRIC: &str = "exits";
 
 /// The picture of a story.
 pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
@@ -31,7 +30,7 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
             + others,
         rows: vec![panel::row(interval_rows::height(spans.len()))],
         draw: Box::new(move |canvas, rows| {
-            let note = match story.summary("joined") {
+            let note = match story.summary(id::JOINED) {
                 Some(_) => {
                     "members that left, without turnover; in brackets how many a group has at the end, on average"
                 }
@@ -79,7 +78,7 @@ fn exits_by_group(story: &Story) -> Vec<Span> {
                 |members| folkmoot_base::format::trimmed(members.mean, 1),
             )
         });
-    let mut spans: Vec<Span> = counts.zip(story.groups(EXITS_METRIC)).map(span).collect();
+    let mut spans: Vec<Span> = counts.zip(story.groups(id::EXITS)).map(span).collect();
 
     let most = spans.iter().map(mean_of).fold(0.0, f64::max);
     spans.retain(|span| mean_of(span) >= MIN_PART_OF_MOST * most.min(1.0));

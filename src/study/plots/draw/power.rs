@@ -15,9 +15,7 @@ use crate::plots::RuleSetSummary;
 use folkmoot_base::format;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::{capital, verb_ending_after};
-use folkmoot_model::metrics;
-
-const SHORTFALL: &str = "funder_shortfall";
+use folkmoot_model::metrics::{self, id};
 
 /// Height of the panel over time.
 const PLOT_HEIGHT: f64 = 150.0;
@@ -95,8 +93,8 @@ pub(crate) fn side_by_side(sets: &[RuleSetSummary]) -> Page<'static> {
         let facts = [
             ("top member".to_owned(), set.power.top_member),
             (
-                metrics::name(SHORTFALL),
-                set.mean(SHORTFALL).filter(|_| MONEY.largest(set).is_some()),
+                metrics::name(id::FUNDER_SHORTFALL),
+                set.mean(id::FUNDER_SHORTFALL).filter(|_| MONEY.largest(set).is_some()),
             ),
         ];
         let facts: Vec<String> = facts
@@ -151,10 +149,10 @@ fn key_facts(set: &RuleSetSummary) -> impl Iterator<Item = String> {
         .power
         .top_member
         .map(|share| format!("The strongest member has {} of the voting power.", percent(share)));
-    let shortfall = set.mean(SHORTFALL).map(|share| {
+    let shortfall = set.mean(id::FUNDER_SHORTFALL).map(|share| {
         format!(
             "{}: {} of the spending planned until the end of the run.",
-            capital(&metrics::name(SHORTFALL)),
+            capital(&metrics::name(id::FUNDER_SHORTFALL)),
             percent(share)
         )
     });

@@ -16,6 +16,7 @@ use crate::plots::RuleSetSummary;
 use folkmoot_base::format;
 use folkmoot_base::math::{exp, ln};
 use folkmoot_base::text::capital;
+use folkmoot_model::metrics::id;
 use std::f64::consts::LN_2;
 
 /// The widest name of a rule set and of a group, and the height of a line of a label.
@@ -29,7 +30,7 @@ const MAX_POINTS_FROM_ZERO: usize = 4;
 const MIN_LOG_SHARE: f64 = 1e-4;
 
 /// The metric that stands in for power balance in results that lack it.
-const DECISIVE: &str = "decisive_share_top";
+const DECISIVE: &str = id::DECISIVE_SHARE_TOP;
 
 struct Point<'s> {
     set: &'s RuleSetSummary,

@@ -13,7 +13,7 @@ use super::style::{
 use crate::plots::RuleSetSummary;
 use folkmoot_base::format;
 use folkmoot_base::text::{capital, snake_case};
-use folkmoot_model::metrics::{GroupBalance, PowerBalance};
+use folkmoot_model::metrics::{GroupBalance, PowerBalance, id};
 
 /// Height of a row, of the column headings and of the axis.
 const ROW_HEIGHT: f64 = 24.0;
@@ -120,7 +120,7 @@ impl Measure {
     pub(crate) fn available(sets: &[RuleSetSummary]) -> Vec<Measure> {
         let n_sets =
             |measure: &Measure| sets.iter().filter(|set| measure.largest(set).is_some()).count();
-        let is_complete = sets.iter().all(|set| set.metrics.contains_key("funder_dependence"));
+        let is_complete = sets.iter().all(|set| set.metrics.contains_key(id::FUNDER_DEPENDENCE));
         let either = |new: Measure, old: Measure| {
             if !is_complete && n_sets(&old) > n_sets(&new) { old } else { new }
         };

@@ -12,7 +12,7 @@ use crate::rights::Rights;
 use folkmoot_base::format::with_noun;
 use folkmoot_base::stats::Summary;
 use folkmoot_base::text::snake_case;
-use folkmoot_model::metrics::{Column, Milestone, timeline};
+use folkmoot_model::metrics::{Column, Milestone, id, timeline};
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
 
@@ -160,7 +160,7 @@ fn metric_id(family: &str, name: &str) -> String {
 
 /// Harmful requests passed and good ones rejected, which are drawn run by run.
 pub(super) const ERROR_METRICS: [&str; 2] =
-    ["harm_passed_share_honest", "good_blocked_by_money_share"];
+    [id::HARM_PASSED_SHARE_HONEST, id::GOOD_BLOCKED_BY_MONEY_SHARE];
 
 /// One value per replicate of the metrics that are drawn run by run.
 #[derive(Default)]

@@ -2,6 +2,7 @@
 
 use super::frame::Frame;
 use super::legend::{self, LegendEntry, LegendSymbol};
+use folkmoot_model::metrics::id;
 
 use super::panel::{self, add_heading};
 use super::scenario_page::Page;
@@ -15,12 +16,12 @@ const Y_LABEL_WIDTH: f64 = 62.0;
 /// Returns the page of one scenario.
 pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
     let waits = &story.waits;
-    let (id, heading, note) = if story.summary("money_spent").is_some_and(|spent| spent.mean > 0.0)
-    {
-        ("money_spent", "How much is spent on work?", "in all, since the start")
-    } else {
-        ("decisions_per_month", "How much is decided?", "decisions in the previous 30 days")
-    };
+    let (id, heading, note) =
+        if story.summary(id::MONEY_SPENT).is_some_and(|spent| spent.mean > 0.0) {
+            (id::MONEY_SPENT, "How much is spent on work?", "in all, since the start")
+        } else {
+            (id::DECISIONS_PER_MONTH, "How much is decided?", "decisions in the previous 30 days")
+        };
     let timeline = story.timeline();
     let marks = phases::marks(&timeline);
     let page = Page {
@@ -40,7 +41,7 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
             } else {
                 wait_parts::draw_panel(canvas, room, waits);
             }
-            let sign = if id == "money_spent" { story.scenario.currency.as_str() } else { "" };
+            let sign = if id == id::MONEY_SPENT { story.scenario.currency.as_str() } else { "" };
             let unit = if sign.is_empty() { String::new() } else { format!(", in {sign}") };
             let room = add_heading(canvas, rows[0], heading, &format!("{note}{unit}"));
             let entries =

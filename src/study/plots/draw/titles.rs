@@ -7,7 +7,7 @@ use crate::quantity::Quantity;
 use crate::quantity::duration_words;
 use folkmoot_base::format::{short, with_currency};
 use folkmoot_base::text::verb_ending_after;
-use folkmoot_model::metrics::REQUEST_WAIT;
+use folkmoot_model::metrics::{REQUEST_WAIT, id};
 
 /// The last mean of a metric that has dates.
 pub(crate) fn last_mean(story: &Story, id: &str) -> Option<f64> {
@@ -27,17 +27,20 @@ fn level(story: &Story, id: &str) -> Option<String> {
 
 /// Formats the wait. Older folders have only that within the run.
 fn wait(story: &Story) -> Option<String> {
-    level(story, REQUEST_WAIT).or_else(|| level(story, "wait_by_money_days"))
+    level(story, REQUEST_WAIT).or_else(|| level(story, id::WAIT_BY_MONEY_DAYS))
 }
 
 /// How much gets done, and how long a request waits.
 pub(crate) fn throughput(story: &Story) -> Option<String> {
     let time = duration_words(story.days());
     let wait = wait(story)?;
-    let done = if story.summary("money_spent").is_some_and(|spent| spent.mean > 0.0) {
-        format!("{} is spent on work in {time}", level(story, "money_spent")?)
+    let done = if story.summary(id::MONEY_SPENT).is_some_and(|spent| spent.mean > 0.0) {
+        format!("{} is spent on work in {time}", level(story, id::MONEY_SPENT)?)
     } else {
-        format!("{} decisions are taken a month", short(story.summary("decisions_per_month")?.mean))
+        format!(
+            "{} decisions are taken a month",
+            short(story.summary(id::DECISIONS_PER_MONTH)?.mean)
+        )
     };
     Some(format!(
         "{done}, and the wait for a decision is {wait}{}",
@@ -51,24 +54,24 @@ pub(crate) fn errors(story: &Story) -> Option<String> {
     Some(format!(
         "The wait for a decision is {}, and {} of good requests are not approved",
         wait(story)?,
-        level(story, "good_blocked_by_money_share")?
+        level(story, id::GOOD_BLOCKED_BY_MONEY_SHARE)?
     ))
 }
 
 /// What became of the money.
 pub(crate) fn money(story: &Story) -> Option<String> {
     let sign = &story.scenario.currency;
-    let paid_in = last_mean(story, "money_paid_in").filter(|paid_in| *paid_in > 0.0)?;
-    let spent = last_mean(story, "money_spent").map(|money| money / paid_in);
+    let paid_in = last_mean(story, id::MONEY_PAID_IN).filter(|paid_in| *paid_in > 0.0)?;
+    let spent = last_mean(story, id::MONEY_SPENT).map(|money| money / paid_in);
     let attacked = story.attacked.as_deref().unwrap_or(story);
     let of_attack =
-        |id: &str| Some(last_mean(attacked, id)? / last_mean(attacked, "money_paid_in")?);
-    let taken = of_attack("money_diverted");
+        |id: &str| Some(last_mean(attacked, id)? / last_mean(attacked, id::MONEY_PAID_IN)?);
+    let taken = of_attack(id::MONEY_DIVERTED);
     let part = |share: f64| match format_per_hundred(share).strip_prefix("under ") {
         Some(number) => format!("under {}", with_currency(sign, number)),
         None => with_currency(sign, &format_per_hundred(share)),
     };
-    let recovered = of_attack("money_recovered").unwrap_or(0.0);
+    let recovered = of_attack(id::MONEY_RECOVERED).unwrap_or(0.0);
     let for_good = if recovered > 0.0 { " and not recovered" } else { "" };
     let taken = taken.filter(|taken| *taken > 0.0).map(|taken| part((taken - recovered).max(0.0)));
     let taken = taken.map_or_else(String::new, |taken| {
@@ -83,15 +86,15 @@ pub(crate) fn money(story: &Story) -> Option<String> {
 
 /// How many leave.
 pub(crate) fn people(story: &Story) -> Option<String> {
-    let exits = story.summary("exits")?.mean;
+    let exits = story.summary(id::EXITS)?.mean;
     let all = story.scenario.groups.iter().map(|group| group.count).sum::<u32>();
-    if let Some(joined) = story.summary("joined") {
+    if let Some(joined) = story.summary(id::JOINED) {
         let [joined, exits] = [joined.mean, exits].map(short);
         return Some(format!(
             "Members who join, on average: {joined}; who leave other than by turnover: {exits}"
         ));
     }
-    let groups = story.groups("exits").into_iter().zip(&story.scenario.groups);
+    let groups = story.groups(id::EXITS).into_iter().zip(&story.scenario.groups);
     let groups = groups
         .filter_map(|((name, id), group)| Some((name, group.count, story.summary(&id)?.mean)));
     Some(match groups.max_by(|one, other| one.2.total_cmp(&other.2)) {

@@ -7,14 +7,11 @@ use crate::rights::{describe_sides, do_only_funders_decide, exit_caveats};
 use folkmoot_base::format::{distinct, list, whole_percent};
 use folkmoot_base::stats::mean;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, Unit};
+use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, Unit, id};
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
 
-const PAID_IN: &str = "money_paid_in";
-const WORK: &str = "delivered_value_per_month";
-const STOPS: [&str; 3] = ["stop_share_funders", "stop_share_lead", "stop_share_staff"];
-const SPENT: &str = "money_spent";
+const STOPS: [&str; 3] = [id::STOP_SHARE_FUNDERS, id::STOP_SHARE_LEAD, id::STOP_SHARE_STAFF];
 
 /// A setting that spends less than this share of what another does pays hardly anything.
 const MIN_SPENDING_RATIO: f64 = 0.1;
@@ -47,9 +44,9 @@ impl SweepContext {
         MISSED_QUORUM,
         MONEY_GAP_SHARE,
         MONEY_RUNS_OUT_MONTH,
-        PAID_IN,
-        SPENT,
-        WORK,
+        id::MONEY_PAID_IN,
+        id::MONEY_SPENT,
+        id::DELIVERED_VALUE_PER_MONTH,
         STOPS[0],
         STOPS[1],
         STOPS[2],
@@ -73,7 +70,7 @@ impl SweepContext {
         };
 
         let paid_in: Vec<f64> =
-            (0..plan.points.len()).filter_map(|at| mean_at(at, PAID_IN)).collect();
+            (0..plan.points.len()).filter_map(|at| mean_at(at, id::MONEY_PAID_IN)).collect();
         let alerts = [
             describe_lack_of_opponents(plan),
             describe_lack_of_spending(plan, mean_at),
@@ -143,7 +140,7 @@ fn attacked_kinds(scenario: &Scenario) -> impl Iterator<Item = String> {
 }
 
 fn describe_lack_of_opponents(plan: &Plan) -> Option<String> {
-    plan.column("stop_share_funders")?;
+    plan.column(id::STOP_SHARE_FUNDERS)?;
     let sentence = "All who decide also pay, so the funders are the whole of those bodies. What they can stop together says \
                     nothing about power among them.";
     plan.points
@@ -163,7 +160,8 @@ fn means_by_setting(plan: &Plan, mean_at: MeanOf, id: &str) -> BTreeMap<usize, f
 
 /// Says where less spending makes another figure mislead.
 fn describe_lack_of_spending(plan: &Plan, mean_at: MeanOf) -> Option<String> {
-    let [spent, work] = [SPENT, WORK].map(|id| means_by_setting(plan, mean_at, id));
+    let [spent, work] = [id::MONEY_SPENT, id::DELIVERED_VALUE_PER_MONTH]
+        .map(|id| means_by_setting(plan, mean_at, id));
     let [most, most_work] =
         [&spent, &work].map(|means| means.values().copied().fold(0.0, f64::max));
     let least = spent.values().copied().fold(most, f64::min);

@@ -6,7 +6,7 @@ use crate::stress::attack_summary::LEVEL;
 use crate::stress::{Episode, Halt, Mean, PlanEvaluator};
 use folkmoot_base::random::Key;
 use folkmoot_base::stats::{Paired, mean, paired};
-use folkmoot_model::metrics::benefit_id;
+use folkmoot_model::metrics::{benefit_id, id};
 use folkmoot_model::scenario::Scenario;
 use std::ops::Range;
 
@@ -32,7 +32,7 @@ impl Payoffs {
     ) -> Result<Vec<Payoffs>, Halt> {
         let benefits = rules.groups.iter().map(|group| benefit_id(&group.name));
         let metrics: Vec<_> = benefits
-            .chain(["delivered_value_per_month", "wait_by_money_days"].map(str::to_owned))
+            .chain([id::DELIVERED_VALUE_PER_MONTH, id::WAIT_BY_MONEY_DAYS].map(str::to_owned))
             .collect();
         let mut all = Vec::new();
         for edits in edits.chunks(MAX_PREPARED) {

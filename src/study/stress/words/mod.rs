@@ -15,6 +15,7 @@ use crate::comparison::finding::{Finding, Findings};
 use folkmoot_base::format::{self, list, percent, short, whole_percent};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
+use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
 
 /// An attack that works in fewer runs is told with how often it does.
@@ -127,7 +128,7 @@ pub fn row_label(row: Row) -> &'static str {
 fn largest_drawbacks(findings: &Findings) -> impl Iterator<Item = &Finding> {
     // Missed quorums are told through the wait that they cause.
     let is_price =
-        |it: &&Finding| it.is_gain() == Some(false) && it.quantity.id != "missed_quorum_share";
+        |it: &&Finding| it.is_gain() == Some(false) && it.quantity.id != id::MISSED_QUORUM_SHARE;
     findings.quotable().filter(is_price).take(MAX_PRICES)
 }
 

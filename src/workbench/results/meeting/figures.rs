@@ -5,6 +5,7 @@ use crate::results::course::Course;
 use crate::results::findings::{finding_on, is_outcome, label_of, row_of};
 use folkmoot_base::format;
 use folkmoot_base::text::capital;
+use folkmoot_model::metrics::id;
 use folkmoot_study::experiment::brief::Criterion;
 use serde::Serialize;
 
@@ -71,7 +72,7 @@ impl Look<'_> {
 
         let side =
             |side| (found.estimate(side, |it| it.spent).map(|it| it.0), found.spent_text(side));
-        Figure::new("money_spent", "Spent on work", (0..self.n_sides()).map(side).collect(), note)
+        Figure::new(id::MONEY_SPENT, "Spent on work", (0..self.n_sides()).map(side).collect(), note)
     }
 
     fn accepted(&self) -> Figure {

@@ -9,6 +9,7 @@ use crate::results::findings::{answer, finding_on, is_outcome, row_of, theft_of}
 use crate::roles::is_plural;
 use folkmoot_base::format::{fixed, whole_percent};
 use folkmoot_base::text::capital;
+use folkmoot_model::metrics::id;
 use folkmoot_model::story::indirect_leader;
 use folkmoot_study::experiment::brief::Criterion;
 use folkmoot_study::experiment::finding::{Finding, Findings, Quantity, Scale, quoted};
@@ -176,7 +177,7 @@ fn describe_missing_money(event: &Comparison, min_share: f64) -> Option<String> 
     }
 
     let scenario = event.scenarios[1];
-    let sum = Quantity::of("money_paid_in", scenario).level(without - with, None);
+    let sum = Quantity::of(id::MONEY_PAID_IN, scenario).level(without - with, None);
     let time = duration_words(scenario.clock.days(scenario.horizon));
     Some(format!("there is {sum} less to spend within {time}"))
 }
@@ -190,7 +191,7 @@ fn describe_saved_money(look: &Look) -> Option<String> {
         return None;
     }
 
-    let sum = Quantity::of("money_paid_in", proposal.scenarios[1]).level(gap, None);
+    let sum = Quantity::of(id::MONEY_PAID_IN, proposal.scenarios[1]).level(gap, None);
     let way = if then > now { "smaller" } else { "larger" };
     let mut kept = look.task.named.iter().zip(&look.named);
     let same = kept.find(|(_, found)| (money_to_spend(found)[1] - then).abs() < 1.0);

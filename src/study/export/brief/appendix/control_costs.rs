@@ -1,13 +1,14 @@
 //! What decisions, sanctions, audits and instalments cost, as rows of the table of criteria.
 
 use super::criteria::ticks;
-use crate::comparison::COST_THRESHOLDS;
+use crate::comparison::COSTS;
 use crate::comparison::finding::Finding;
 use crate::export::brief::context::Context;
 use crate::export::brief::{Aspect, Cell, robustness};
 use crate::quantity::{HOURS, Quantity};
 use folkmoot_base::stats::mean;
 use folkmoot_base::text::capital;
+use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
 
 /// Returns the ids of the costs that these rule sets have. The wait until work is done is one only if
@@ -16,10 +17,11 @@ fn costs<'c>(context: &'c Context) -> impl Iterator<Item = &'static str> + 'c {
     let instalments = |it: &'c Scenario| it.kinds.iter().map(|kind| &kind.instalments);
     let pay_alike =
         context.scenarios.iter().all(|it| instalments(it).eq(instalments(&context.scenarios[0])));
-    let all = COST_THRESHOLDS.into_iter().map(|(id, _)| id).chain([HOURS]);
+    let all = COSTS.into_iter().chain([HOURS]);
     all.filter(move |id| {
-        ["exits", HOURS].contains(id)
-            || context.controls.contains(id) && !(pay_alike && *id == "delivery_delay_median_days")
+        [id::EXITS, HOURS].contains(id)
+            || context.controls.contains(id)
+                && !(pay_alike && *id == id::DELIVERY_DELAY_MEDIAN_DAYS)
     })
 }
 

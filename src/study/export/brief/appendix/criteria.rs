@@ -6,7 +6,7 @@ use crate::export::brief::context::Context;
 use crate::export::brief::numbers::describe_shortfall_period;
 use crate::quantity::loss_metric;
 use folkmoot_base::format;
-use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, NET_LOSS};
+use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, NET_LOSS, id};
 
 /// Returns every criterion by priority: those that it applies in their order, then those that it
 /// only reports.
@@ -63,7 +63,7 @@ pub(crate) fn note(context: &Context, row: Criterion) -> String {
             let parts = [
                 (true, "in the attack test"),
                 (recovers, "after recovery"),
-                (context.controls.contains(&"control_cost"), "with the cost of audits"),
+                (context.controls.contains(&id::CONTROL_COST), "with the cost of audits"),
             ];
             parts
                 .into_iter()

@@ -8,6 +8,7 @@ use crate::export::brief::context::Context;
 use crate::export::brief::{Appendix, RuleSet};
 use crate::folder::csv_table;
 use crate::quantity::Scale;
+use folkmoot_model::metrics::id;
 
 /// Returns a criterion's name, the metrics from which it is computed and its unit.
 fn labels_in(context: &Context, row: Criterion) -> [String; 3] {
@@ -176,7 +177,7 @@ pub(crate) fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
 }
 
 /// The metrics by which the money lost differs from the money stolen.
-const ADJUSTMENTS: [&str; 2] = ["money_recovered", "control_cost"];
+const ADJUSTMENTS: [&str; 2] = [id::MONEY_RECOVERED, id::CONTROL_COST];
 
 /// Returns a CSV table with one row per run and rule set.
 pub(crate) fn trials_csv(trials: &Trials, sets: &[RuleSet]) -> Vec<u8> {

@@ -5,6 +5,7 @@ use folkmoot_base::format;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::{DAYS_PER_CALENDAR_MONTH, Money, Tick};
+use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::{Pays, Scenario};
 use folkmoot_study::quantity::Quantity;
 use folkmoot_study::requests::{End, LoggedRun, Request, Selection, Waits};
@@ -79,7 +80,7 @@ impl<'r> ShownRun<'r> {
     ) -> Self {
         let requests =
             log.requests.iter().filter(|it| selection.row_of(scenario, it).is_some()).collect();
-        ShownRun { scenario, log, requests, waits, sum: Quantity::of("money_spent", scenario) }
+        ShownRun { scenario, log, requests, waits, sum: Quantity::of(id::MONEY_SPENT, scenario) }
     }
 
     pub(super) fn day(&self, tick: Tick) -> f64 {
