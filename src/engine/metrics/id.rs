@@ -115,3 +115,6 @@ pub const TEAM_AUTONOMY_SHARE: &str = "team_autonomy_share";
 pub const THEIL_WEIGHT: &str = "theil_weight";
 pub const UNFUNDED_SHARE: &str = "unfunded_share";
 pub const WAIT_BY_MONEY_DAYS: &str = "wait_by_money_days";
+pub const WITHDRAW_SHARE_FUNDERS: &str = "withdraw_share_funders";
+pub const WITHDRAW_SHARE_LEAD: &str = "withdraw_share_lead";
+pub const WORK_AFTER_EXIT_SHARE: &str = "work_after_exit_share";
