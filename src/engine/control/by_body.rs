@@ -22,6 +22,8 @@ pub struct UsedPower {
     pub share: f64,
     /// The share of the requests that the member can stop alone, on the routes of that body.
     pub veto: f64,
+    /// The share of the requests that the member can stop alone through all of its seats.
+    pub veto_by_all_seats: f64,
 }
 
 /// By body and member. Power without a body comes from the right to ask.
@@ -39,18 +41,25 @@ pub fn power_by_body(world: &World, scope: Option<&ReportScope>) -> PowerByBody 
     let mut used = PowerByBody::new();
     let mut known = KnownGames::precise();
     let mut total = 0.0;
+    let mut vetoes = Vec::new();
     for (case, weight) in distinct_routes(world, &weighted(world, flows.iter())) {
         if let Some(power) =
             MemberPower::of(world, &[(case, 1.0)], Representation::InOffice, &mut known)
         {
             add_route(&mut used, &case, &power, weight);
             total += weight;
+
+            vetoes.resize(power.vetoes.len(), 0.0);
+            for (sum, veto) in vetoes.iter_mut().zip(&power.vetoes) {
+                *sum += weight * veto;
+            }
         }
     }
 
-    for power in used.values_mut() {
+    for ((_, party), power) in &mut used {
         power.share /= total;
         power.veto /= total;
+        power.veto_by_all_seats = vetoes[party.idx()] / total;
     }
     used
 }

@@ -62,8 +62,9 @@ impl ComparedRuleSets<'_> {
                 .rev()
                 .find_map(|set| authority.describe_unapproved(*set, self.scenarios[*set]));
             let line = self.stated.rights.opening_line(pair[1]);
-            let is_of_a_side = line
-                .is_some_and(|it| matches!(it.measure, Measure::StopShare | Measure::LeaveShare));
+            let is_of_a_side = line.is_some_and(|it| {
+                matches!(it.measure, Measure::StopShare | Measure::WithdrawShare)
+            });
             let shift = match (shift, unapproved) {
                 (Some(shift), Some(unapproved)) if is_of_a_side => {
                     Some(format!("{shift} {unapproved}"))

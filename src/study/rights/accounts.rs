@@ -2,6 +2,7 @@
 
 use crate::runs::{Run, Status, Worker};
 use folkmoot_base::units::share_of;
+use folkmoot_model::control::bands;
 use folkmoot_model::event::{Event, Outcome};
 use folkmoot_model::scenario::Pays;
 use folkmoot_model::world::World;
@@ -10,12 +11,45 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The stream of a request and its place there, which are the same under any behaviour.
 type RequestId = (usize, u32);
 
+/// A row of who decides what: the place of a kind of decision, and of a band of cost in its route.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct RowId {
+    pub kind: usize,
+    pub band: usize,
+}
+
+/// The money of the work and purchases of one row, in major units.
+#[derive(Default)]
+struct RowAccounts {
+    requested: f64,
+    /// What was paid for each request that was carried out.
+    carried_out: BTreeMap<RequestId, f64>,
+}
+
+/// What a side stops of one row in one replicate.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct RowShare {
+    pub row: RowId,
+    /// The row's share of the money requested in the calm run.
+    pub weight: f64,
+    /// The share of the row that is stopped.
+    pub stopped: f64,
+}
+
+/// Returns the share of all money requested that is stopped; `None` without rows.
+pub(super) fn total_stopped(rows: &[RowShare]) -> Option<f64> {
+    // The weights add up to 1 but for rounding, which must not keep a full veto from being 1.
+    let stopped = rows.iter().fold(0.0, |sum, row| sum + row.weight * row.stopped);
+    share_of(stopped, rows.iter().map(|row| row.weight).sum())
+}
+
 /// What became of the money in one run, in major units.
 #[derive(Default)]
 pub(super) struct Accounts {
-    /// The cost of each piece of work and each purchase that was carried out.
-    carried_out: BTreeMap<RequestId, f64>,
-    /// Those that were rejected, lapsed, were withdrawn or are still open.
+    rows: BTreeMap<RowId, RowAccounts>,
+    /// The useful work, if that is the metric that the run has measured.
+    work: Option<f64>,
+    /// The requests that were rejected, lapsed, were withdrawn or are still open.
     refused: BTreeSet<RequestId>,
     paid_in: f64,
     /// By group.
@@ -28,6 +62,7 @@ impl Accounts {
         let mut accounts = Accounts::default();
         let run =
             worker.run_watched(replicate, &mut |world, events| accounts.observe(world, events))?;
+        accounts.work = run.metrics.first().copied().flatten();
         Some(if run.status == Status::Ok { Ok(accounts) } else { Err(run) })
     }
 
@@ -47,6 +82,9 @@ impl Accounts {
     fn close(&mut self, world: &World) {
         self.paid_in = world.treasury().paid_in().major();
 
+        let kinds = &world.scenario().kinds;
+        let bands: Vec<_> = kinds.iter().map(|kind| bands(&kind.route)).collect();
+
         let table = world.proposals();
         for at in 0..table.count() {
             let id = (table.source()[at].idx(), table.arrival()[at]);
@@ -55,27 +93,64 @@ impl Accounts {
                 continue;
             }
 
+            let cost = table.cost()[at];
+            let kind = source.kind.idx();
+            let band = bands[kind]
+                .iter()
+                .position(|band| band.contains(cost))
+                .expect("every cost has a band");
+            let row = self.rows.entry(RowId { kind, band }).or_default();
+            row.requested += cost.major();
+
             match table.outcome()[at] {
                 Some(Outcome::Executed) => {
-                    let paid = table.cost()[at].major() - table.withheld()[at].major();
-                    *self.carried_out.entry(id).or_default() += paid;
+                    let paid = cost.major() - table.withheld()[at].major();
+                    *row.carried_out.entry(id).or_default() += paid;
                 }
                 Some(Outcome::Unfunded) => {}
                 _ => _ = self.refused.insert(id),
             }
         }
-        self.refused.retain(|id| !self.carried_out.contains_key(id));
+
+        self.rows.retain(|_, row| row.requested > 0.0);
+        self.refused.retain(|id| self.rows.values().all(|row| !row.carried_out.contains_key(id)));
     }
 
-    /// Returns the share of this run's spending that another run stops; `None` without spending.
-    pub(super) fn share_stopped_in(&self, staged: &Accounts) -> Option<f64> {
-        let spent: f64 = self.carried_out.values().sum();
+    /// Returns what a staged run stops of each row of this calm run. Where the calm run pays nothing
+    /// for a row, `can_block` says whether the side could stop it by the rules.
+    pub(super) fn stopped_in(
+        &self,
+        staged: &Accounts,
+        can_block: &dyn Fn(RowId) -> bool,
+    ) -> Vec<RowShare> {
+        let requested: f64 = self.rows.values().map(|row| row.requested).sum();
 
-        // Where money is short, other requests take the place of refused ones, and nothing falls. A
-        // refused budget or a cancelled instalment shows only in the fall.
-        let refused = staged.refused.iter().filter_map(|id| self.carried_out.get(id));
-        let fall = spent - staged.carried_out.values().sum::<f64>();
-        share_of(refused.fold(0.0, |sum, cost| sum + cost).max(fall), spent)
+        let mut shares = Vec::new();
+        for (&row, calm) in &self.rows {
+            let spent: f64 = calm.carried_out.values().sum();
+            let still_spent: f64 =
+                staged.rows.get(&row).map_or(0.0, |it| it.carried_out.values().sum());
+            let refused = staged.refused.iter().filter_map(|id| calm.carried_out.get(id));
+
+            // Where money is short, other requests take the place of refused ones, and nothing
+            // falls. A refused budget or a cancelled instalment shows only in the fall.
+            let lost = refused.fold(0.0, |sum, cost| sum + cost).max(spent - still_spent);
+            let stopped = share_of(lost, spent).unwrap_or_else(|| f64::from(can_block(row)));
+            shares.push(RowShare { row, weight: calm.requested / requested, stopped });
+        }
+        shares
+    }
+
+    /// Returns the rows of this calm run with nothing stopped.
+    pub(super) fn unopposed(&self) -> Vec<RowShare> {
+        self.stopped_in(self, &|_| false)
+    }
+
+    /// Returns the useful work of a staged run over that of this calm run; `None` unless the
+    /// latter is positive.
+    pub(super) fn work_kept_in(&self, staged: &Accounts) -> Option<f64> {
+        let calm = self.work?;
+        (calm > 0.0).then_some(staged.work? / calm)
     }
 
     /// Returns the refunds of some groups in another run, and what is no longer paid in there.
@@ -94,11 +169,31 @@ impl Accounts {
 mod tests {
     use super::*;
 
+    fn row(band: usize, requested: f64, carried_out: &[(u32, f64)]) -> (RowId, RowAccounts) {
+        let carried_out = carried_out.iter().map(|(at, cost)| ((0, *at), *cost)).collect();
+        (RowId { kind: 0, band }, RowAccounts { requested, carried_out })
+    }
+
     fn accounts(carried_out: &[(u32, f64)], refused: &[u32]) -> Accounts {
         Accounts {
-            carried_out: carried_out.iter().map(|(at, cost)| ((0, *at), *cost)).collect(),
+            rows: [row(0, 140.0, carried_out)].into(),
             refused: refused.iter().map(|at| (0, *at)).collect(),
             ..Accounts::default()
+        }
+    }
+
+    #[test]
+    fn a_row_weighs_what_is_requested_there_however_little_of_that_passes() {
+        let staged = accounts(&[(0, 140.0)], &[1]);
+        for (passed, can_block, share) in [
+            (&[(1, 420.0)][..], false, 0.75),
+            (&[(1, 1.0)], false, 0.75),
+            (&[], true, 0.75),
+            (&[], false, 0.0),
+        ] {
+            let mut calm = accounts(&[(0, 140.0)], &[]);
+            calm.rows.extend([row(1, 420.0, passed)]);
+            assert_eq!(total_stopped(&calm.stopped_in(&staged, &|_| can_block)), Some(share));
         }
     }
 
@@ -112,8 +207,8 @@ mod tests {
             ("an instalment is cancelled", accounts(&[(0, 25.0), (1, 25.0)], &[]), 0.5),
             ("all are refused", accounts(&[], &[0, 1, 2]), 1.0),
         ] {
-            assert_eq!(calm.share_stopped_in(&staged), Some(share), "{case}");
+            assert_eq!(total_stopped(&calm.stopped_in(&staged, &|_| false)), Some(share), "{case}");
         }
-        assert_eq!(Accounts::default().share_stopped_in(&calm), None);
+        assert_eq!(total_stopped(&Accounts::default().unopposed()), None);
     }
 }

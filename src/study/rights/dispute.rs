@@ -1,8 +1,10 @@
 //! Stages a dispute: a side refuses every request, or leaves, and each run is compared with the calm
 //! run of the same replicate.
 
-use super::accounts::Accounts;
-use super::staging::{group_edit, stage, way_to_leave, ways_to_refuse};
+use super::accounts::{Accounts, RowShare, total_stopped};
+use super::blocking::BlockingGames;
+use super::staging::{Leavers, group_edit, stage, way_to_leave, ways_to_refuse, ways_to_withdraw};
+use super::working::mean_rows;
 use super::{Side, SideFigures, SideRole};
 use crate::command_line::Edit;
 use crate::runs::variants::Halt;
@@ -32,6 +34,7 @@ pub struct DisputeRunner<'a> {
 /// A rule set with its calm runs; `None` stands for a run that failed.
 struct Dispute<'a> {
     scenario: &'a Scenario,
+    games: BlockingGames<'a>,
     calm_runs: Vec<Option<Accounts>>,
     n_replicates: u64,
     pool: Pool<'a>,
@@ -61,6 +64,7 @@ impl DisputeRunner<'_> {
         let n_replicates = enough.min(self.max_replicates);
         let mut dispute = Dispute {
             scenario,
+            games: BlockingGames::new(scenario),
             calm_runs: Vec::new(),
             n_replicates,
             pool: Pool::start(self.threads, n_replicates, scenario.demand.bytes(), self.stop)?,
@@ -83,28 +87,49 @@ impl DisputeRunner<'_> {
 impl Dispute<'_> {
     /// Runs the calm scenario with further edits; there are no runs if they make it invalid.
     fn run(&self, edits: &[Edit]) -> Result<Vec<Option<Accounts>>, Halt> {
-        let Some(staged) = stage(self.scenario, edits) else { return Ok(Vec::new()) };
-
-        let new_worker = || {
-            let mut worker = Worker::for_metrics(&staged, &[], self.stop);
-            move |replicate| Some(Accounts::of(&mut worker, replicate)?.ok())
-        };
-        self.pool.answers(self.n_replicates, new_worker).ok_or(Halt::Interruption)
+        self.run_in_turn(&[edits.to_vec()], self.n_replicates)
     }
 
-    /// Returns by replicate the larger of a known share and the share that these edits stop.
+    /// Runs the calm scenario with lists of edits that the runs take in turn, as they do the replicates.
+    fn run_in_turn(&self, turns: &[Vec<Edit>], n_runs: u64) -> Result<Vec<Option<Accounts>>, Halt> {
+        let staged: Option<Vec<Scenario>> =
+            turns.iter().map(|edits| stage(self.scenario, edits)).collect();
+        let Some(staged) = staged else { return Ok(Vec::new()) };
+
+        let new_worker = || {
+            |run: u64| {
+                let scenario = &staged[run as usize % turns.len()];
+                let mut worker = Worker::for_metrics(scenario, &[], self.stop);
+                Some(Accounts::of(&mut worker, run % self.n_replicates)?.ok())
+            }
+        };
+        self.pool.answers(n_runs, new_worker).ok_or(Halt::Interruption)
+    }
+
+    /// Returns by replicate the rows of the better way to refuse: a known one, or that of these
+    /// edits. A replicate in which a run failed has no rows.
     fn stop_more(
         &self,
+        side: &Side,
         calm: &[Option<Accounts>],
-        known: &[Option<f64>],
+        known: &[Vec<RowShare>],
         edits: &[Edit],
-    ) -> Result<Vec<Option<f64>>, Halt> {
-        if known.iter().flatten().all(|share| *share >= 1.0) {
+    ) -> Result<Vec<Vec<RowShare>>, Halt> {
+        if totals(known).iter().flatten().all(|share| *share >= 1.0) {
             return Ok(known.to_vec());
         }
 
-        let found = compare(calm, &self.run(edits)?, &Accounts::share_stopped_in);
-        Ok(known.iter().zip(found).map(|(known, found)| Some(found?.max((*known)?))).collect())
+        let mut better = Vec::new();
+        for ((calm, staged), known) in calm.iter().zip(self.run(edits)?).zip(known) {
+            better.push(match (calm, staged) {
+                (Some(calm), Some(staged)) if !known.is_empty() => {
+                    let found = calm.stopped_in(&staged, &|row| self.games.can_block(side, row));
+                    if total_stopped(&found) > total_stopped(known) { found } else { known.clone() }
+                }
+                _ => Vec::new(),
+            });
+        }
+        Ok(better)
     }
 
     fn refuse(&self, side: &Side, figures: &mut SideFigures) -> Result<(), Halt> {
@@ -114,12 +139,16 @@ impl Dispute<'_> {
         let own_runs = if ways.calm.is_empty() { None } else { Some(self.run(&ways.calm)?) };
         let calm = own_runs.as_ref().unwrap_or(&self.calm_runs);
 
-        // A calm run stops nothing, and has no share at all if it spends nothing.
-        let mut shares = compare(calm, calm, &Accounts::share_stopped_in);
+        let mut shares: Vec<Vec<RowShare>> = calm
+            .iter()
+            .map(|run| run.as_ref().map(Accounts::unopposed).unwrap_or_default())
+            .collect();
         for way in &ways.staged {
-            shares = self.stop_more(calm, &shares, way)?;
+            shares = self.stop_more(side, calm, &shares, way)?;
         }
-        figures.stop_share = mean_of(&shares);
+        figures.stop_by_replicate = totals(&shares);
+        figures.stop_share = mean_of(&figures.stop_by_replicate);
+        figures.rows = mean_rows(self.scenario, side, &shares);
 
         let notable = figures.stop_share.unwrap_or(1.0) + MIN_GAIN_OF_TURNOUT;
         if let Some(voting_against) = ways.staged.first()
@@ -127,22 +156,28 @@ impl Dispute<'_> {
         {
             let mut edits = voting_against.clone();
             edits.extend(groups.iter().map(|group| group_edit(group, "turnout", "100%")));
-            let share = mean_of(&self.stop_more(calm, &shares, &edits)?);
+            let share = mean_of(&totals(&self.stop_more(side, calm, &shares, &edits)?));
             figures.stop_share_full_turnout = share.filter(|share| *share >= notable);
         }
-        figures.stop_by_replicate = shares;
         Ok(())
     }
 
     fn leave(&self, side: &Side, figures: &mut SideFigures) -> Result<(), Halt> {
         let groups = side.groups_in(self.scenario);
-        let runs = self.run(&[way_to_leave(self.scenario, side)])?;
-
-        let sum = |calm: &Accounts, staged: &Accounts| calm.money_withdrawn_in(staged, &groups);
+        let sum =
+            |calm: &Accounts, staged: &Accounts| Some(calm.money_withdrawn_in(staged, &groups));
         let share = |calm: &Accounts, staged: &Accounts| calm.share_withdrawn_in(staged, &groups);
-        figures.leave_money =
-            mean_of(&compare(&self.calm_runs, &runs, &|calm, it| Some(sum(calm, it))));
-        figures.leave_share = mean_of(&compare(&self.calm_runs, &runs, &share));
+
+        let on_day_1 = self.run(&[way_to_leave(self.scenario, side)])?;
+        figures.leave_money = mean_of(&compare(&self.calm_runs, &on_day_1, &sum));
+        figures.leave_share = mean_of(&compare(&self.calm_runs, &on_day_1, &share));
+
+        // Every day must count alike, so there are whole turns, if need be with repeated replicates.
+        let days = ways_to_withdraw(self.scenario, &groups, Leavers::All);
+        let n_days = days.len() as u64;
+        let later = self.run_in_turn(&days, (self.n_replicates / n_days).max(1) * n_days)?;
+        figures.withdraw_money = mean_of(&compare(&self.calm_runs, &later, &sum));
+        figures.withdraw_share = mean_of(&compare(&self.calm_runs, &later, &share));
         Ok(())
     }
 }
@@ -153,8 +188,13 @@ fn compare(
     staged: &[Option<Accounts>],
     figure: &dyn Fn(&Accounts, &Accounts) -> Option<f64>,
 ) -> Vec<Option<f64>> {
-    let pairs = calm.iter().zip(staged);
+    let pairs = calm.iter().cycle().zip(staged);
     pairs.map(|(calm, staged)| figure(calm.as_ref()?, staged.as_ref()?)).collect()
+}
+
+/// Returns the share that is stopped in each replicate.
+fn totals(replicates: &[Vec<RowShare>]) -> Vec<Option<f64>> {
+    replicates.iter().map(|rows| total_stopped(rows)).collect()
 }
 
 fn mean_of(values: &[Option<f64>]) -> Option<f64> {

@@ -12,8 +12,14 @@ impl Rights {
         let mut rows: Vec<Vec<String>> = vec![column_names(OF_SIDES).collect()];
         for SidePower { side, by_rule_set } in &self.sides {
             let own = &by_rule_set[0];
-            let figures =
-                [own.stop_share, own.stop_share_full_turnout, own.leave_share, own.leave_money];
+            let figures = [
+                own.stop_share,
+                own.stop_share_full_turnout,
+                own.leave_share,
+                own.leave_money,
+                own.withdraw_share,
+                own.withdraw_money,
+            ];
 
             let mut row = vec![side.role.key().to_owned(), side.name.clone()];
             row.extend(figures.map(cell));
@@ -44,7 +50,9 @@ impl Rights {
                 stop_share_full_turnout: number(3),
                 leave_share: number(4),
                 leave_money: number(5),
-                stop_by_replicate: Vec::new(),
+                withdraw_share: number(6),
+                withdraw_money: number(7),
+                ..SideFigures::default()
             };
             if let Some(side) = sides.iter().find(|side| row.get(0) == Some(side.role.key())) {
                 rights.sides.push(SidePower { side: side.clone(), by_rule_set: vec![figures] });

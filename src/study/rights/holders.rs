@@ -1,8 +1,9 @@
 //! Names those who pay and those who decide, and gives each a colour.
 
+use super::lines::MIN_SHIFT;
 use super::sides::has_seat;
 use crate::authority::others_of;
-use folkmoot_base::format::distinct;
+use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::units::{BodyId, GroupId, PartyId};
 use folkmoot_model::control::by_body::{PowerByBody, money_by_group};
 use folkmoot_model::scenario::{Body, Scenario};
@@ -177,12 +178,11 @@ impl<'a> SeatNamer<'a> {
 
         let name = body_name(sets, scenario, &scenario.bodies[id.idx()]);
         if let Some(party) = outstanding_member(power, id) {
-            let group = scenario.group_of(party);
             let n_seats = power.keys().filter(|(_, own)| *own == party).count();
-            let own_name = match (scenario.groups[group].count, n_seats) {
-                (1, 1) => scenario.people(group),
-                (1, _) => format!("{} in the {name}", scenario.people(group)),
-                _ => format!("strongest member of the {name}"),
+            let own_name = match (member_name(scenario, party), n_seats) {
+                (Some(own), 1) => own,
+                (Some(own), _) => format!("{own} in the {name}"),
+                (None, _) => format!("strongest member of the {name}"),
             };
             namer.strongest = Some((party, own_name));
         }
@@ -224,6 +224,36 @@ fn body_name(sets: &[&Scenario], scenario: &Scenario, body: &Body) -> String {
         [Some(name)] => name.clone(),
         _ => scenario.called(&body.name),
     }
+}
+
+/// Returns what people call a member who is a group of its own, or has a name in a table.
+pub(super) fn member_name(scenario: &Scenario, party: PartyId) -> Option<String> {
+    let at = scenario.group_of(party);
+    let group = &scenario.groups[at];
+    if group.count == 1 {
+        return Some(scenario.people(at));
+    }
+
+    let listed = group.members.get(group.place_of(party) as usize)?;
+    (!listed.name.is_empty()).then(|| listed.name.clone())
+}
+
+/// Says what a member can stop through several seats, where no single body's row shows as much.
+pub(super) fn describe_several_offices(scenario: &Scenario, power: &PowerByBody) -> Option<String> {
+    let in_one_body = power.values().map(|used| used.veto).fold(0.0, f64::max);
+    let ((_, party), used) =
+        power.iter().max_by(|a, b| a.1.veto_by_all_seats.total_cmp(&b.1.veto_by_all_seats))?;
+    if used.veto_by_all_seats < in_one_body + MIN_SHIFT {
+        return None;
+    }
+
+    let group = scenario.group_of(*party);
+    let one_of = if scenario.groups[group].count > 1 { "one of " } else { "" };
+    let share = whole_percent(used.veto_by_all_seats);
+    Some(format!(
+        "Through several seats, {one_of}the {} can stop {share} alone.",
+        scenario.people(group)
+    ))
 }
 
 fn outstanding_member(power: &PowerByBody, body: BodyId) -> Option<PartyId> {

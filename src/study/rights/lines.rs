@@ -1,7 +1,9 @@
 //! The lines of the block on power, and the one order in which every report tells them.
 
+use super::StoppedRow;
 use super::{Rights, SideRole, side_lines};
 use folkmoot_base::format::{distinct, whole_percent};
+use folkmoot_model::scenario::Scenario;
 use serde::Serialize;
 
 const MAX_LINES: usize = 4;
@@ -21,6 +23,7 @@ pub(super) const NO_VALUE: &str = "\u{2013}";
 #[serde(rename_all = "snake_case")]
 pub enum Measure {
     StopShare,
+    /// What notice on day 1 withdraws. Only programs get this line.
     LeaveShare,
     GroupVotingPower,
     BodyVotingPower,
@@ -28,6 +31,7 @@ pub enum Measure {
     FewestToApprove,
     FewestAbsentees,
     UnopposedShare,
+    WithdrawShare,
 }
 
 /// Whose power a line is about.
@@ -166,8 +170,11 @@ impl PowerLine {
 impl Rights {
     /// Takes one line of each rank, then further ones from the top, and returns them by rank.
     fn leading_lines(&self, sets: &[usize]) -> Vec<&PowerLine> {
-        let mut lines: Vec<&PowerLine> = self.lines.iter().collect();
-        lines.sort_by_key(|line| line.rank(sets));
+        let mut lines: Vec<&PowerLine> =
+            self.lines.iter().filter(|line| line.measure != Measure::LeaveShare).collect();
+        let is_of_side =
+            |line: &PowerLine| matches!(line.measure, Measure::StopShare | Measure::WithdrawShare);
+        lines.sort_by_key(|line| (line.rank(sets), !is_of_side(line)));
 
         match lines.first().map(|line| line.rank(sets)) {
             None | Some(Rank::Unchanged) => {
@@ -212,6 +219,48 @@ impl Rights {
             note: notes.join(" "),
             lines: lines.iter().map(|line| line.shown(sets)).collect(),
         }
+    }
+
+    /// Adds the rows of a side below the first line of the block of two rule sets, if that line is on
+    /// what the side can stop. Later lines give way, so that the block still fits a slide.
+    pub fn add_working(&self, block: &mut PowerBlock, proposed: &Scenario) {
+        let Some(PowerLine {
+            measure: Measure::StopShare, subject: PowerSubject::Side(role), ..
+        }) = self.opening_line(1)
+        else {
+            return;
+        };
+        let Some(power) = self.side(*role) else { return };
+        if let Some(assumed) = power.side.describe_taking_part(proposed) {
+            block.note = format!("{} {assumed}", block.note).trim_start().to_owned();
+        }
+
+        // A single row would only repeat the line above it.
+        let divided = power.by_rule_set.iter().filter(|figures| figures.rows.len() > 1);
+        let labels = distinct(divided.flat_map(|figures| &figures.rows).map(|row| &row.label));
+        if labels.len() > MAX_LINES {
+            return;
+        }
+
+        let lines = labels.iter().map(|label| {
+            let rows =
+                power.by_rule_set.iter().map(|it| it.rows.iter().find(|row| row.label == **label));
+            let weight = |row: &StoppedRow| {
+                format!("of {} of the money requested", whole_percent(row.weight))
+            };
+            ShownPowerLine {
+                label: format!("\u{2013} {label}"),
+                texts: rows
+                    .clone()
+                    .map(|row| PowerLevel::of_share(row.map(|it| it.stopped)).text)
+                    .collect(),
+                full_turnout: vec![None; rows.len()],
+                bars: vec![None; rows.len()],
+                notes: rows.map(|row| row.map(weight).unwrap_or_default()).collect(),
+            }
+        });
+        block.lines.splice(1..1, lines);
+        block.lines.truncate(MAX_LINES.max(1 + labels.len()));
     }
 
     /// Returns the line that an opening tells; `None` if none differs from the first rule set.

@@ -3,7 +3,7 @@
 use super::metrics::{Action, parse};
 use super::sides::group_name;
 use super::{DisputeRunner, Side, SidePower, SideRole};
-use folkmoot_base::format::{count_of, distinct, list};
+use folkmoot_base::format::{count_of, distinct, list, whole_percent};
 use folkmoot_model::scenario::Scenario;
 
 const MAX_NAMED_GROUPS: usize = 4;
@@ -31,6 +31,43 @@ pub fn describe_full_turnout(
             sentences
                 .push(format!("Under the present rules, the {} can stop {more}.", power.side.name));
         }
+    }
+    sentences
+}
+
+/// Says from the rows why the power of the funders, or else of the next side, is fixed under the
+/// present rules: they can stop all of the requests that reach them, or have no seat.
+pub fn describe_fixed_power(scenario: &Scenario, runner: &DisputeRunner) -> Vec<String> {
+    const NEARLY_ALL: f64 = 0.95;
+
+    let mut sides = [SideRole::Funders, SideRole::Objectors, SideRole::Staff]
+        .into_iter()
+        .map(|role| Side::new(&[scenario], role));
+    let Some(side) = sides.find(|side| !side.groups.is_empty()) else { return Vec::new() };
+    let name = side.name.clone();
+    if !side.has_deciding_seat(scenario, &[]) {
+        return vec![format!("No step that can stop spending includes the {name}.")];
+    }
+
+    let mut sentences = Vec::new();
+    for figures in runner.measure(scenario, &[side]).unwrap_or_default() {
+        let vetoed = figures.rows.iter().filter(|row| row.stopped >= NEARLY_ALL);
+        let bodies =
+            distinct(vetoed.clone().filter_map(|row| Some(format!("the {}", row.bodies.first()?))));
+        let weight: f64 = vetoed.map(|row| row.weight).sum();
+        if bodies.is_empty() {
+            continue;
+        }
+
+        let place = list(&bodies);
+        sentences.push(if weight >= NEARLY_ALL {
+            format!("The {name} can stop everything at {place} anyway.")
+        } else {
+            format!(
+                "The {name} can stop all that reaches {place} anyway: {} of the money requested.",
+                whole_percent(weight)
+            )
+        });
     }
     sentences
 }

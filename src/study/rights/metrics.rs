@@ -1,7 +1,9 @@
 //! What each side can stop or withdraw, as metrics of a single replicate: the form that sweeps need.
 
-use super::accounts::Accounts;
-use super::staging::{Ways, stage, way_to_leave, ways_to_refuse};
+use super::accounts::{Accounts, total_stopped};
+use super::blocking::BlockingGames;
+use super::largest_funder::LargestFunder;
+use super::staging::{Leavers, Ways, stage, way_to_leave, ways_to_refuse, ways_to_withdraw};
 use super::{Side, SideRole};
 use crate::command_line::Edit;
 use crate::runs::{Run, Status, Worker};
@@ -11,10 +13,16 @@ use std::sync::OnceLock;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
-#[derive(Clone, Copy)]
+/// What a side does in the staged runs of a metric, and what is measured there.
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Action {
     Refuse,
+    /// It gives notice on day 1.
     Leave,
+    /// It decides to leave on an ordinary day; the measure is the money.
+    Withdraw,
+    /// It decides to leave on an ordinary day; the measure is the useful work that remains.
+    LeaveWork,
 }
 
 /// One metric of one scenario.
@@ -23,7 +31,7 @@ struct DisputeMetric {
     column: usize,
     action: Action,
     side: Side,
-    /// Each way to act takes a run, and the largest share counts.
+    /// A replicate tries every way to refuse, but only one of the days to leave.
     ways: Vec<StagedScenario>,
     /// Its calm run, unless that is the usual one.
     own_calm: Option<StagedScenario>,
@@ -45,6 +53,7 @@ enum Abort {
 /// Fills in those metrics of a scenario's runs that need a staged dispute.
 pub struct DisputeMetrics<'s> {
     scenario: &'s Scenario,
+    games: BlockingGames<'s>,
     calm: StagedScenario,
     metrics: Vec<DisputeMetric>,
     stop: &'s AtomicBool,
@@ -59,6 +68,9 @@ pub(super) fn parse(id: &str) -> Option<(Action, SideRole)> {
         id::STOP_SHARE_STAFF => (Action::Refuse, SideRole::Staff),
         id::LEAVE_SHARE_FUNDERS => (Action::Leave, SideRole::Funders),
         id::LEAVE_SHARE_LEAD => (Action::Leave, SideRole::Lead),
+        id::WITHDRAW_SHARE_FUNDERS => (Action::Withdraw, SideRole::Funders),
+        id::WITHDRAW_SHARE_LEAD => (Action::Withdraw, SideRole::Lead),
+        id::WORK_AFTER_EXIT_SHARE => (Action::LeaveWork, SideRole::Lead),
         _ => return None,
     })
 }
@@ -74,8 +86,17 @@ impl DisputeMetric {
     fn new(scenario: &Scenario, column: usize, id: &str) -> Option<DisputeMetric> {
         let (action, role) = parse(id)?;
 
+        let mut side = Side::new(&[scenario], role);
+        let mut leavers = Leavers::All;
+
+        // The largest funder leaves however small its share is, so that every fund has this figure.
+        if role == SideRole::Lead && matches!(action, Action::Withdraw | Action::LeaveWork) {
+            let largest = LargestFunder::of(scenario).filter(|it| it.listed.is_none())?;
+            side.groups = vec![largest.group.name.clone()];
+            leavers = Leavers::OneMember;
+        }
+
         // Where only funders decide, the others stop nothing, which is a finding.
-        let side = Side::new(&[scenario], role);
         if side.groups.is_empty() && role != SideRole::Staff {
             return None;
         }
@@ -84,6 +105,9 @@ impl DisputeMetric {
             Action::Refuse => ways_to_refuse(scenario, &side)?,
             Action::Leave => {
                 Ways { calm: Vec::new(), staged: vec![vec![way_to_leave(scenario, &side)]] }
+            }
+            Action::Withdraw | Action::LeaveWork => {
+                Ways { calm: Vec::new(), staged: ways_to_withdraw(scenario, &side.groups, leavers) }
             }
         };
         let own_calm = (!ways.calm.is_empty()).then(|| StagedScenario::new(ways.calm));
@@ -103,6 +127,7 @@ impl<'s> DisputeMetrics<'s> {
         let metrics = columns.filter_map(|(at, id)| DisputeMetric::new(scenario, at, id)).collect();
         DisputeMetrics {
             scenario,
+            games: BlockingGames::new(scenario),
             calm: StagedScenario::new(Vec::new()),
             metrics,
             stop,
@@ -115,10 +140,13 @@ impl<'s> DisputeMetrics<'s> {
         DisputeMetrics { time_limit, ..self }
     }
 
-    /// Returns how many further runs a replicate takes.
+    /// Returns how many further runs a replicate takes at most.
     pub(crate) fn n_runs(&self) -> usize {
         let n_calm = usize::from(!self.metrics.is_empty());
-        let n_own = |it: &DisputeMetric| it.ways.len() + usize::from(it.own_calm.is_some());
+        let n_own = |it: &DisputeMetric| match it.action {
+            Action::Refuse => it.ways.len() + usize::from(it.own_calm.is_some()),
+            Action::Leave | Action::Withdraw | Action::LeaveWork => 1,
+        };
         n_calm + self.metrics.iter().map(n_own).sum::<usize>()
     }
 
@@ -163,31 +191,52 @@ impl<'s> DisputeMetrics<'s> {
         calm: &Accounts,
         replicate: u64,
     ) -> Result<Option<f64>, Abort> {
-        let mut largest = match metric.action {
-            // Without a way to refuse, this is 0, or no share at all if nothing is spent.
-            Action::Refuse => calm.share_stopped_in(calm),
-            Action::Leave => None,
+        let share = if metric.action == Action::Refuse {
+            self.share_stopped(metric, calm, replicate)?
+        } else {
+            let day = &metric.ways[replicate as usize % metric.ways.len()];
+            match self.accounts(day, replicate)? {
+                Some(staged) if metric.action == Action::LeaveWork => calm.work_kept_in(&staged),
+                Some(staged) => calm.share_withdrawn_in(&staged, &metric.side.groups),
+                None => None,
+            }
         };
 
+        // Tables would print a negative zero.
+        Ok(share.map(|share| share + 0.0))
+    }
+
+    /// Returns what the better way to refuse stops: 0 without any, and `None` if nothing is requested.
+    fn share_stopped(
+        &self,
+        metric: &DisputeMetric,
+        calm: &Accounts,
+        replicate: u64,
+    ) -> Result<Option<f64>, Abort> {
+        let can_block = |row| self.games.can_block(&metric.side, row);
+
+        let mut largest = total_stopped(&calm.unopposed());
         for way in &metric.ways {
+            if largest >= Some(1.0) {
+                break;
+            }
+
             let Some(staged) = self.accounts(way, replicate)? else { return Ok(None) };
-            let share = match metric.action {
-                Action::Refuse => calm.share_stopped_in(&staged),
-                Action::Leave => calm.share_withdrawn_in(&staged, &metric.side.groups),
-            };
+            let share = total_stopped(&calm.stopped_in(&staged, &can_block));
             if share > largest {
                 largest = share;
             }
         }
-        // Tables would print a negative zero.
-        Ok(largest.map(|share| share + 0.0))
+        Ok(largest)
     }
 
     fn accounts(&self, staged: &StagedScenario, replicate: u64) -> Result<Option<Accounts>, Abort> {
         let scenario = staged.scenario.get_or_init(|| stage(self.scenario, &staged.edits));
         let Some(scenario) = scenario else { return Ok(None) };
 
-        let mut worker = Worker::for_metrics(scenario, &[], self.stop).with_limit(self.time_limit);
+        let work = [id::DELIVERED_VALUE_PER_MONTH.to_owned()];
+        let mut worker =
+            Worker::for_metrics(scenario, &work, self.stop).with_limit(self.time_limit);
         let ended = Accounts::of(&mut worker, replicate).ok_or(Abort::Interruption)?;
         ended.map(Some).map_err(|run| Abort::Failure(Box::new(run)))
     }

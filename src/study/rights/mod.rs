@@ -13,11 +13,13 @@
 
 pub(crate) mod absence;
 mod accounts;
+mod blocking;
 mod coalitions;
 pub(crate) mod demand;
 mod dispute;
 mod file;
 mod holders;
+mod largest_funder;
 mod lines;
 mod metric_notes;
 mod metrics;
@@ -28,18 +30,22 @@ mod sides;
 mod silence;
 mod staging;
 mod voting_power;
+mod working;
 
 pub use dispute::DisputeRunner;
 pub use holders::{Holder, N_COLOURS};
+pub use largest_funder::explain_missing_lead;
 pub use lines::{Measure, PowerBlock, PowerLine, ShownPowerLine};
-pub use metric_notes::describe_full_turnout;
+pub use metric_notes::{describe_fixed_power, describe_full_turnout};
 pub(crate) use metric_notes::{describe_sides, do_only_funders_decide};
 pub use metrics::DisputeMetrics;
-pub use side_lines::leaving_verb;
+pub use side_lines::{describe_time_to_decide, leaving_verb};
 pub(crate) use side_lines::{differ_in_time_to_retract, exit_caveats};
+pub(crate) use sides::only_advises;
 pub use sides::{Side, SideRole};
 pub use staging::leaving_edit;
 pub use voting_power::VotingPower;
+pub use working::{StoppedRow, describe_blocked_budgets};
 
 use crate::runs::variants::Halt;
 use folkmoot_model::scenario::Scenario;
@@ -67,13 +73,20 @@ pub struct SidePower {
 /// What a side can do under one rule set, as means over the staged disputes. `None` is not measured.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SideFigures {
-    /// The share of the spending that it can stop.
+    /// The share of the money requested that it can stop.
     pub stop_share: Option<f64>,
     /// The same if its members always take part; `None` unless that adds five points.
     pub stop_share_full_turnout: Option<f64>,
-    /// The share of the money paid in that it takes along or withholds by leaving, and that sum.
+    /// The share of the money paid in that it takes along or withholds by giving notice on day 1,
+    /// and that sum. Only programs get these two.
     pub leave_share: Option<f64>,
     pub leave_money: Option<f64>,
+    /// That share and that sum if it decides to leave on an ordinary day of the first year.
+    pub withdraw_share: Option<f64>,
+    pub withdraw_money: Option<f64>,
+    /// The working behind `stop_share`. A result folder does not keep it.
+    #[serde(skip)]
+    pub rows: Vec<StoppedRow>,
     /// The values behind `stop_share`, for a paired test. A result folder does not keep them.
     #[serde(skip)]
     stop_by_replicate: Vec<Option<f64>>,
@@ -116,6 +129,9 @@ impl Rights {
 
         if scenarios.len() > 1 {
             self.lines.splice(..0, side_lines::lines(scenarios, &self.sides));
+            let funders = self.side(SideRole::Funders);
+            let withdrawal = funders.and_then(|it| it.withdraw_line(scenarios));
+            self.lines.extend(withdrawal);
         }
         Ok(self)
     }

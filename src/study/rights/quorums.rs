@@ -58,7 +58,8 @@ fn quorums(scenario: &Scenario) -> Vec<StageQuorum> {
             continue;
         };
 
-        for (at, stage) in kind.route.iter().enumerate() {
+        for (at, stage) in kind.route.iter().enumerate().filter(|(_, it)| !super::only_advises(it))
+        {
             let Decider::Body(body) = stage.decider else { continue };
             let n_earlier =
                 kind.route[..at].iter().filter(|it| it.decider == stage.decider).count();

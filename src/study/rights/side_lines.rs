@@ -3,7 +3,8 @@
 use super::lines::{
     LARGE_SHIFT, MIN_SHIFT, Measure, PowerLevel, PowerLine, PowerSubject, Rank, distance,
 };
-use super::{Rights, SideFigures, SidePower, SideRole};
+use super::staging::days_to_decide;
+use super::{Rights, SideFigures, SidePower, SideRole, describe_blocked_budgets};
 use crate::authority::Authority;
 use crate::quantity::{Quantity, duration_words};
 use folkmoot_base::format::whole_percent;
@@ -17,8 +18,6 @@ const MAX_SIDES_IN_SENTENCE: usize = 2;
 
 const REFUND_CAVEAT: &str = "In this model, a larger refund tempts nobody to leave.";
 const HORIZON_CAVEAT: &str = "Leaving after the simulated years does not count.";
-const DAY_CAVEAT: &str =
-    "The sums are for notice on day 1; on another day, they can differ by one payment of dues.";
 const RETRACTION_CAVEAT: &str =
     "Some who give notice are assumed to withdraw it, and a longer notice gives them more time.";
 const DUES_CAVEAT: &str = "The sum includes dues that are no longer paid.";
@@ -56,9 +55,6 @@ pub(crate) fn exit_caveats(present: &Scenario, other: &Scenario) -> Vec<&'static
         caveats.push(DUES_CAVEAT);
     }
 
-    if old.notice.length != new.notice.length && has_dues {
-        caveats.push(DAY_CAVEAT);
-    }
     if differ_in_time_to_retract([present, other]) {
         caveats.push(RETRACTION_CAVEAT);
     }
@@ -111,27 +107,49 @@ impl SidePower {
         }
     }
 
+    /// Returns the released line on what notice on day 1 withdraws.
     fn leave_line(&self, sets: &[&Scenario]) -> Option<PowerLine> {
+        let mut by_rule_set = Vec::new();
+        for (set, figures) in sets.iter().zip(&self.by_rule_set) {
+            let sum = Quantity::of(id::MONEY_PAID_IN, set).level(figures.leave_money?, None);
+            let text = format!("{sum} ({})", whole_percent(figures.leave_share?));
+            by_rule_set.push(PowerLevel::new(figures.leave_share, text));
+        }
+
+        Some(PowerLine {
+            measure: Measure::LeaveShare,
+            label: format!("money the {} can {} on day 1", self.side.name, leaving_verb(sets)),
+            by_rule_set,
+            rows: Vec::new(),
+            subject: PowerSubject::Side(self.side.role),
+        })
+    }
+
+    /// Returns the line on what it withdraws if it decides to leave on an ordinary day.
+    pub(super) fn withdraw_line(&self, sets: &[&Scenario]) -> Option<PowerLine> {
         let name = &self.side.name;
         let verb = leaving_verb(sets);
         let sum = |set: usize| {
-            let money = self.by_rule_set[set].leave_money?;
+            let money = self.by_rule_set[set].withdraw_money?;
             Some(Quantity::of(id::MONEY_PAID_IN, sets[set]).level(money, None))
         };
 
         let mut by_rule_set = Vec::new();
         for (set, figures) in self.by_rule_set.iter().enumerate() {
             let [now, then] = [sum(0)?, sum(set)?];
-            let text = format!("{then} ({})", whole_percent(figures.leave_share?));
-            let mut level = PowerLevel::new(figures.leave_share, text);
-            level.sentence = format!("By leaving, the {name} could {verb} {then} (now {now})");
+            let text = format!("{then} ({})", whole_percent(figures.withdraw_share?));
+            let mut level = PowerLevel::new(figures.withdraw_share, text);
+            level.sentence = format!(
+                "By deciding to leave {}, the {name} could {verb} {then} (now {now})",
+                describe_time_to_decide(sets[0])
+            );
 
             let [old, new] = [0, set].map(|set| &sets[set].organisation.exit);
-            let shift = distance(self.by_rule_set[0].leave_share, figures.leave_share);
+            let shift = distance(self.by_rule_set[0].withdraw_share, figures.withdraw_share);
             if old != new || shift >= LARGE_SHIFT {
                 level.rank = if now == then { Rank::Equal } else { Rank::Leaving };
             }
-            // Notice on the first day can cost the same, although it binds for longer.
+            // Leaving can cost the same, although it binds for longer.
             if now == then && old.notice.length != new.notice.length {
                 level.rank = Rank::Leaving;
                 level.sentence = format!(
@@ -146,7 +164,7 @@ impl SidePower {
 
         let label = format!("money the {name} can {verb}");
         Some(PowerLine {
-            measure: Measure::LeaveShare,
+            measure: Measure::WithdrawShare,
             label,
             by_rule_set,
             rows: Vec::new(),
@@ -167,14 +185,22 @@ impl SidePower {
 
     /// Says what leaving does under a single rule set, to follow "can".
     pub fn describe_leaving(&self, scenario: &Scenario) -> Option<String> {
-        let share = whole_percent(self.by_rule_set[0].leave_share?);
+        let share = whole_percent(self.by_rule_set[0].withdraw_share?);
         let mut text = format!("{} {share} of the money", leaving_verb(&[scenario]));
 
         // Dues weigh more in a longer run.
         if !has_refund(scenario) {
             text += &format!(" of {}", duration_words(scenario.clock.days(scenario.horizon)));
         }
-        Some(text)
+        Some(format!("{text} by deciding to leave {}", describe_time_to_decide(scenario)))
+    }
+}
+
+/// Says when funders decide to leave in a staged dispute: `during the first year`.
+pub fn describe_time_to_decide(scenario: &Scenario) -> String {
+    match days_to_decide(scenario) {
+        365.0.. => "during the first year".to_owned(),
+        days => format!("within {}", duration_words(days)),
     }
 }
 
@@ -195,7 +221,9 @@ pub fn leaving_verb(sets: &[&Scenario]) -> &'static str {
 
 fn outlasts_the_run(scenario: &Scenario) -> bool {
     let exit = &scenario.organisation.exit;
-    exit.lock_up.0.max(1).saturating_add(exit.notice.length.0) >= scenario.horizon.0
+    let last_decision = (days_to_decide(scenario) / scenario.clock.days_per_tick()) as u32;
+    exit.lock_up.0.max(last_decision.saturating_sub(1)).saturating_add(exit.notice.length.0)
+        >= scenario.horizon.0
 }
 
 pub(super) fn lines(sets: &[&Scenario], sides: &[SidePower]) -> Vec<PowerLine> {
@@ -206,6 +234,7 @@ pub(super) fn lines(sets: &[&Scenario], sides: &[SidePower]) -> Vec<PowerLine> {
         let offices = power.side.describe_offices(sets);
         for level in &mut line.by_rule_set {
             level.caveats.extend(offices.clone());
+            level.caveats.extend(describe_blocked_budgets(sets).map(str::to_owned));
         }
         lines.push(line);
     }
@@ -244,7 +273,7 @@ impl Rights {
     /// has no sides.
     pub fn describe_dispute(&self, scenario: &Scenario) -> Option<String> {
         let mut sentences = Vec::new();
-        for power in self.sides.iter().take(MAX_SIDES_IN_SENTENCE) {
+        for power in self.sides.iter().filter(|it| it.side.refuses).take(MAX_SIDES_IN_SENTENCE) {
             let is_first = sentences.is_empty();
             let start = if is_first { "In a dispute, the" } else { "The" };
             let alone = if power.side.role == SideRole::Lead { " alone" } else { "" };

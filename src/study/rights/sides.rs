@@ -1,17 +1,15 @@
 //! Divides the groups into the sides of a dispute.
 
 use super::VotingPower;
+use super::largest_funder::LargestFunder;
 use folkmoot_base::format::distinct;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::exit::Takes;
-use folkmoot_base::rules::route::{Decider, Judge};
+use folkmoot_base::rules::route::{Decider, Judge, Next, Stage};
 use folkmoot_base::units::{BodyId, GroupId};
 use folkmoot_model::control::by_body::money_by_group;
 use folkmoot_model::scenario::{Group, Pays, Scenario, Source};
 use serde::Serialize;
-
-/// The lead funder pays at least this share.
-const MIN_LEAD_SHARE: f64 = 0.25;
 
 /// Funders with more of the voting power than this have nobody to dispute with.
 const MAX_CONTESTED_POWER: f64 = 0.99;
@@ -87,6 +85,14 @@ impl Side {
         let is_new = sides.iter().all(|it| !it.refuses || !are_same(&it.groups, &objectors.groups));
         if sets.len() > 1 && is_new {
             sides.push(objectors);
+        } else if !has_dispute
+            && !objectors.groups.is_empty()
+            && sets[0].organisation.protest.is_none()
+        {
+            // Voting power would give nearly everything to a large body that may only object.
+            let mut approvers = groups_with_role(sets, SideRole::Staff);
+            approvers.retain(|group| !objectors.groups.contains(group));
+            sides.extend([Side::of_groups(sets, SideRole::Staff, approvers), objectors]);
         }
 
         sides.retain(|side| !side.groups.is_empty());
@@ -96,7 +102,10 @@ impl Side {
 
     /// Returns the side with a role, which may have no groups.
     pub(super) fn new(sets: &[&Scenario], role: SideRole) -> Side {
-        let groups = groups_with_role(sets, role);
+        Side::of_groups(sets, role, groups_with_role(sets, role))
+    }
+
+    fn of_groups(sets: &[&Scenario], role: SideRole, groups: Vec<String>) -> Side {
         let find =
             |name: &String| sets.iter().flat_map(|it| &it.groups).find(|it| it.name == *name);
         let members = groups.iter().filter_map(find).map(|group| group.count).sum();
@@ -108,6 +117,9 @@ impl Side {
             (_, SideRole::Funders) => "funders".to_owned(),
             (_, SideRole::Objectors) => {
                 filled_body(sets, &groups).unwrap_or("objectors".to_owned())
+            }
+            _ if sets.iter().all(|set| paying_groups(set).is_empty()) => {
+                filled_body(sets, &groups).unwrap_or("approvers".to_owned())
             }
             _ => filled_body(sets, &groups).unwrap_or("non-funders who decide".to_owned()),
         };
@@ -187,14 +199,8 @@ fn paying_groups(scenario: &Scenario) -> Vec<String> {
 }
 
 fn lead_funder(scenario: &Scenario) -> Option<String> {
-    let money = money_by_group(scenario);
-    let total: f64 = money.iter().sum();
-
-    // Of equals, the first.
-    let (group, most) =
-        scenario.groups.iter().zip(&money).rev().max_by(|a, b| a.1.total_cmp(b.1))?;
-    let is_lead = group.count == 1 && *most < total && *most >= MIN_LEAD_SHARE * total;
-    is_lead.then(|| group.name.clone())
+    let largest = LargestFunder::of(scenario)?;
+    largest.is_lead().then(|| largest.group.name.clone())
 }
 
 /// Returns whether a report without a dispute still tells what the funders can withdraw.
@@ -241,6 +247,11 @@ pub(super) fn deciding_body_ids(scenario: &Scenario) -> impl Iterator<Item = Bod
     deciding_bodies(scenario).into_iter().map(|body| body.id)
 }
 
+/// Returns whether a request goes on alike after a stage has passed it or blocked it.
+pub(crate) fn only_advises(stage: &Stage) -> bool {
+    stage.on_block == Next::Continue && stage.on_pass == Next::Continue
+}
+
 fn deciding_bodies(scenario: &Scenario) -> Vec<DecidingBody> {
     let spends =
         |it: &&Source| !it.is_attack() && (it.pays != Pays::Nothing || it.refills.is_some());
@@ -249,7 +260,9 @@ fn deciding_bodies(scenario: &Scenario) -> Vec<DecidingBody> {
     let mut bodies = Vec::new();
     let mut add = |id, may_object| bodies.push(DecidingBody { id, may_object });
     for source in scenario.sources.iter().filter(spends) {
-        for (_, stage) in stages.iter().filter(|(kind, _)| *kind == source.kind) {
+        for (_, stage) in
+            stages.iter().filter(|(kind, stage)| *kind == source.kind && !only_advises(stage))
+        {
             match stage.decider {
                 Decider::Body(id) => add(id, stage.mechanism.asks() == Asks::Objection),
                 Decider::OwnCell => add(source.own_body, false),

@@ -1,5 +1,6 @@
 //! Where silence approves: the steps that pass a request unless members object.
 
+use super::sides::only_advises;
 use crate::requests::{Place, Selection};
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::rules::Asks;
@@ -38,6 +39,6 @@ fn approvers(scenario: &Scenario, row: &Row) -> Vec<Place> {
 
 /// Returns those on the way of a row who are asked for something that `is_wanted`.
 fn deciders(scenario: &Scenario, row: &Row, is_wanted: &dyn Fn(Asks) -> bool) -> Vec<Place> {
-    let way = Selection::way(scenario, row).into_iter();
+    let way = Selection::way(scenario, row).into_iter().filter(|(_, stage)| !only_advises(stage));
     distinct(way.filter(|(_, stage)| is_wanted(stage.mechanism.asks())).map(|(place, _)| place))
 }

@@ -2,11 +2,26 @@
 
 use super::Side;
 use super::offices::ContestedOffices;
+use super::sides::only_advises;
 use crate::command_line::{Edit, honest_edits};
+use folkmoot_base::rules::route::{Decider, Next};
+use folkmoot_base::units::Ticks;
+use folkmoot_base::written::Length;
 use folkmoot_model::scenario::Scenario;
 
 /// A level of satisfaction that no member falls to.
 const NEVER_REACHED: &str = "-99";
+
+/// Funders decide to leave on one of so many days, which are spread over a year.
+const N_DAYS_TO_LEAVE: u32 = 4;
+const DAYS_PER_YEAR: f64 = 365.0;
+
+/// Who of some groups gives notice.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Leavers {
+    All,
+    OneMember,
+}
 
 /// The runs that show what a side can do.
 #[derive(Default)]
@@ -24,7 +39,23 @@ pub(super) fn stage(scenario: &Scenario, edits: &[Edit]) -> Option<Scenario> {
     for bloc in &mut staged.organisation.blocs {
         bloc.opposes_own = true;
     }
+    end_boycotted_advice(&mut staged);
     Some(staged)
+}
+
+/// Lets requests go on without advice that is boycotted. They would wait for ever, and count as stopped.
+fn end_boycotted_advice(staged: &mut Scenario) {
+    let Some(bloc) = staged.organisation.blocs.iter().find(|bloc| bloc.boycotts) else { return };
+
+    for stage in staged.kinds.iter_mut().flat_map(|kind| &mut kind.route) {
+        if only_advises(stage)
+            && let Decider::Body(body) = stage.decider
+            && staged.bodies[body.idx()].groups.iter().any(|group| bloc.groups.contains(group))
+        {
+            stage.lapses_after = Some(Ticks(1));
+            stage.on_lapse = Next::Continue;
+        }
+    }
 }
 
 /// Returns how a side can refuse; `None` where members may protest. A bloc does not, so its figure would
@@ -47,6 +78,33 @@ pub(super) fn ways_to_refuse(scenario: &Scenario, side: &Side) -> Option<Ways> {
 /// Returns the edit by which a side gives notice at once.
 pub(super) fn way_to_leave(scenario: &Scenario, side: &Side) -> Edit {
     leaving_edit(scenario, &side.groups_in(scenario), "1 day")
+}
+
+/// Returns the days within which funders decide to leave: a year, or half the run if that is shorter.
+pub(super) fn days_to_decide(scenario: &Scenario) -> f64 {
+    DAYS_PER_YEAR.min(scenario.clock.days(scenario.horizon) / 2.0)
+}
+
+/// Returns an edit for each ordinary day on which funders decide to leave. Replicates take them in turn.
+pub(super) fn ways_to_withdraw(
+    scenario: &Scenario,
+    groups: &[String],
+    who: Leavers,
+) -> Vec<Vec<Edit>> {
+    let clock = scenario.clock;
+    let spacing = days_to_decide(scenario) / clock.days_per_tick() / f64::from(N_DAYS_TO_LEAVE);
+
+    let mut ways = Vec::new();
+    for turn in 0..N_DAYS_TO_LEAVE {
+        let tick = ((f64::from(turn) + 0.5) * spacing).round().max(1.0) as u64;
+        ways.push(vec![notice_edit(
+            scenario,
+            groups,
+            who,
+            &Length(tick * clock.tick_ms).to_string(),
+        )]);
+    }
+    ways
 }
 
 pub(super) fn group_edit(group: &str, key: &str, value: &str) -> Edit {
@@ -76,14 +134,19 @@ fn bloc_edit(groups: &[String], boycotts: bool) -> Edit {
 
 /// Returns the edit by which some groups give notice, a length of time after the start.
 pub fn leaving_edit(scenario: &Scenario, groups: &[String], after: &str) -> Edit {
+    notice_edit(scenario, groups, Leavers::All, after)
+}
+
+fn notice_edit(scenario: &Scenario, groups: &[String], who: Leavers, after: &str) -> Edit {
     let mut name = "what_if".to_owned();
     while scenario.changes.iter().any(|change| change.name == name) {
         name += "_too";
     }
 
+    let count = if who == Leavers::OneMember { ", count = 1" } else { "" };
     let groups = groups.iter().map(|group| toml::Value::from(group.as_str()));
     let effects: Vec<String> = groups
-        .map(|group| format!("{{ leaves = {{ group = {group}, notice = true }} }}"))
+        .map(|group| format!("{{ leaves = {{ group = {group}{count}, notice = true }} }}"))
         .collect();
     (format!("changes.{name}"), format!("{{ at = \"{after}\", does = [{}] }}", effects.join(", ")))
 }

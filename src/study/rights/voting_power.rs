@@ -1,7 +1,10 @@
 //! Who pays and who decides on day 0: money by the groups that pay it, and voting power by the body in
 //! which it is used.
 
-use super::holders::{Holder, MIN_SHOWN_SHARE, N_COLOURS, assign_colours, holders_of};
+use super::holders::{
+    Holder, MIN_SHOWN_SHARE, N_COLOURS, assign_colours, describe_several_offices, holders_of,
+};
+use super::largest_funder::describe_listed_lead;
 use super::lines::{
     LARGE_SHIFT, MIN_SHIFT, Measure, PowerLevel, PowerLine, PowerSubject, Rank, distance,
 };
@@ -32,6 +35,12 @@ pub struct VotingPower {
     /// Whether a notable part of it is only the right to ask, under the first rule set.
     #[serde(skip)]
     pub counts_right_to_ask: bool,
+    /// A sentence on a member who can stop more through several seats than through any one.
+    #[serde(skip)]
+    pub several_offices: Option<String>,
+    /// A sentence on a lead funder who is one row of a table, and therefore no side.
+    #[serde(skip)]
+    pub listed_lead: Option<String>,
 }
 
 impl VotingPower {
@@ -61,6 +70,8 @@ impl VotingPower {
             groups: shares_by_group(sets, &whole),
             groups_in_scope: shares_by_group(sets, &scoped),
             counts_right_to_ask: of_askers.map(|(_, used)| used.share).sum::<f64>() >= MIN_SHIFT,
+            several_offices: describe_several_offices(sets[0], &whole[0]),
+            listed_lead: describe_listed_lead(sets[0], &whole[0]),
         }
     }
 

@@ -7,7 +7,10 @@ use crate::scenario::Scenario;
 use crate::text::{message_line, name, shortened, width};
 use folkmoot_base::format::{count, distinct, whole_percent};
 use folkmoot_base::text::verb_ending_after;
-use folkmoot_study::rights::{Holder, PowerBlock, Rights, ShownPowerLine, SideRole, leaving_verb};
+use folkmoot_study::rights::{
+    Holder, PowerBlock, Rights, ShownPowerLine, SidePower, SideRole, describe_blocked_budgets,
+    leaving_verb,
+};
 
 const HEADING: &str = "Power balance";
 const FULL_TURNOUT: &str = "if they always take part";
@@ -35,8 +38,62 @@ fn share(value: Option<f64>) -> String {
 
 /// Renders the block of one rule set: its sides, or else up to so many groups and bodies.
 pub(crate) fn render(rights: &Rights, scenario: &Scenario, max_rows: usize) -> String {
+    render_block(rights, scenario, max_rows, Detail::FirstScreen)
+}
+
+/// Renders the block with the voting power of the sides, and the rows behind what each can stop.
+pub(crate) fn render_with_working(rights: &Rights, scenario: &Scenario, max_rows: usize) -> String {
+    let mut text = render_block(rights, scenario, max_rows, Detail::WithVotingPower);
+    text.extend(rights.sides.iter().filter_map(|power| render_working(power, scenario)));
+    if rights.has_dispute() {
+        text.extend(describe_blocked_budgets(&[scenario]).map(|note| wrapped(note, "  ")));
+    }
+    text
+}
+
+/// Whether the table of sides has the index of voting power.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Detail {
+    FirstScreen,
+    WithVotingPower,
+}
+
+/// Renders the rows behind what a side can stop; `None` if that was not measured.
+fn render_working(power: &SidePower, scenario: &Scenario) -> Option<String> {
+    const STEPS_WIDTH: usize = 34;
+
+    let figures = &power.by_rule_set[0];
+    let total = figures.stop_share?;
+    let heading = message_line(&format!("What the {} can stop", power.side.name));
+
+    let mut rows = vec![["", "money requested", "stopped", "where"].map(str::to_owned).to_vec()];
+    for row in &figures.rows {
+        let mut cells = vec![
+            label(&row.label, 1, MAX_LABEL_WIDTH),
+            whole_percent(row.weight),
+            whole_percent(row.stopped),
+        ];
+        for line in lines_of(&row.steps, STEPS_WIDTH) {
+            cells.push(line);
+            rows.push(std::mem::replace(&mut cells, vec![String::new(); 3]));
+        }
+    }
+    if figures.rows.len() > 1 {
+        rows.push(vec!["  all requests".to_owned(), String::new(), whole_percent(total)]);
+    }
+
+    let assumed = power.side.describe_taking_part(scenario).map(|it| wrapped(&it, "  "));
+    Some(format!(
+        "\n{}{}{}",
+        wrapped(&heading, ""),
+        aligned_table(rows),
+        assumed.unwrap_or_default()
+    ))
+}
+
+fn render_block(rights: &Rights, scenario: &Scenario, max_rows: usize, detail: Detail) -> String {
     let table = if rights.has_dispute() {
-        render_sides(rights, scenario)
+        render_sides(rights, scenario, detail)
     } else {
         render_holders(&rights.voting_power.holders, max_rows)
     };
@@ -57,12 +114,16 @@ pub(crate) fn render(rights: &Rights, scenario: &Scenario, max_rows: usize) -> S
         && let Some(funders) = rights.side(SideRole::Funders)
     {
         let who = name(&funders.side.name);
-        notes.extend(
-            funders.describe_leaving(scenario).map(|it| format!("By leaving, the {who} can {it}.")),
-        );
+        notes.extend(funders.describe_leaving(scenario).map(|it| format!("The {who} can {it}.")));
     }
     notes.extend(describe_election(scenario));
-    if rights.voting_power.counts_right_to_ask {
+    notes.extend(rights.voting_power.listed_lead.as_deref().map(message_line));
+    if !rights.has_dispute() {
+        notes.extend(rights.voting_power.several_offices.as_deref().map(message_line));
+    }
+
+    let shows_voting_power = !rights.has_dispute() || detail == Detail::WithVotingPower;
+    if shows_voting_power && rights.voting_power.counts_right_to_ask {
         notes.push("The right to ask counts as voting power here.".to_owned());
     }
     if notes.is_empty() { table } else { table + &wrapped(&distinct(notes).join(" "), "  ") }
@@ -78,7 +139,9 @@ fn describe_election(scenario: &Scenario) -> Option<String> {
     Some(format!("The {electors} elect{} the {body}.", verb_ending_after(&electors)))
 }
 
-fn render_sides(rights: &Rights, scenario: &Scenario) -> String {
+fn render_sides(rights: &Rights, scenario: &Scenario, detail: Detail) -> String {
+    const VOTING_POWER_COLUMN: usize = 2;
+
     let leaving = format!("money it can {}", leaving_verb(&[scenario]));
     let headings = [HEADING, "pays", "voting power", "spending it can stop", &leaving];
     let mut rows = vec![headings.map(str::to_owned).to_vec()];
@@ -91,8 +154,15 @@ fn render_sides(rights: &Rights, scenario: &Scenario) -> String {
             whole_percent(side.money_share(scenario)),
             share(rights.voting_power.of_groups(0, &side.groups)),
             share(power.by_rule_set[0].stop_share),
-            share(power.by_rule_set[0].leave_share),
+            share(power.by_rule_set[0].withdraw_share),
         ]);
+    }
+
+    if detail == Detail::FirstScreen {
+        for row in &mut rows {
+            row.remove(VOTING_POWER_COLUMN);
+        }
+        return aligned_table(rows);
     }
 
     for holder in &rights.voting_power.holders {

@@ -273,12 +273,12 @@ pub(crate) const OF_SAY: &[Definition] = &[
 
 /// What each side can do, as means over the staged disputes.
 pub(crate) const OF_SIDES: &[Definition] = &[
-    key_column("role", TEXT_UNIT_RANGE, "`staff`, `funders` or `lead`."),
+    key_column("role", TEXT_UNIT_RANGE, "`staff`, `funders`, `objectors` or `lead`."),
     note_column("name", "What people call the side."),
     statistic(
         "stop_share",
         SHARE,
-        "Share of the spending that it stops by refusing every request.",
+        "Share of the money requested that it stops by refusing every request.",
     ),
     statistic(
         "stop_share_full_turnout",
@@ -288,9 +288,15 @@ pub(crate) const OF_SIDES: &[Definition] = &[
     statistic(
         "leave_share",
         SHARE,
-        "Share of the money paid in that it takes along or withholds by leaving; empty for the staff.",
+        "Share of the money paid in that it takes along or withholds by giving notice on day 1; empty for the staff.",
     ),
     statistic("leave_money", MONEY, "That sum."),
+    statistic(
+        "withdraw_share",
+        SHARE,
+        "As `leave_share`, if it decides to leave during the first year, or the first half of a shorter run than two years.",
+    ),
+    statistic("withdraw_money", MONEY, "The sum of `withdraw_share`."),
 ];
 
 /// What a setting may come to, whatever the world.

@@ -10,7 +10,7 @@ use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::capital;
 
 pub(super) const CAPTION: &str = "Can stop: the side refuses every request; the palest part and the higher figure apply if it always takes \
-    part. Can withdraw: it gives notice on the first day. The share of any lead funder is darkest.";
+    part. Can withdraw: it decides to leave within a year, or half of a short run. The share of any lead funder is darkest.";
 
 const HEADING_HEIGHT: f64 = 36.0;
 const BAR_HEIGHT: f64 = 14.0;
@@ -45,7 +45,7 @@ fn columns(rights: &Rights) -> Vec<SideColumn<'_>> {
     let leaves = rights.side(SideRole::Funders).map(|power| SideColumn {
         power,
         what: "money they can withdraw",
-        shares: |it| [it.leave_share, None],
+        shares: |it| [it.withdraw_share, None],
     });
 
     let mut all: Vec<SideColumn> = stops.chain(leaves).collect();
@@ -69,7 +69,7 @@ pub(super) fn height(rights: &Rights) -> f64 {
     }
 }
 
-fn describe(shares: [Option<f64>; 2]) -> String {
+pub(super) fn describe(shares: [Option<f64>; 2]) -> String {
     shares.into_iter().flatten().map(whole_percent).collect::<Vec<String>>().join(" to ")
 }
 

@@ -9,7 +9,7 @@ const BUDGETS: &str = include_str!("../../../../scenarios/partnership_budgets.to
 const FUNDER_CONTROL: &str = include_str!("../../../../scenarios/funder_control.toml");
 
 fn figures(text: &str, edits: Edits, role: SideRole) -> SideFigures {
-    measure(text, &[edits], 3).side(role).expect("it has that side").by_rule_set[0].clone()
+    super::figures_of(role, text, edits, 3)
 }
 
 #[track_caller]

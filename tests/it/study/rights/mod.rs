@@ -4,11 +4,15 @@ mod findings;
 mod levers;
 mod lines;
 mod offices;
+mod rows;
+mod sides;
 mod subjects;
+mod withdrawal;
 
-use crate::support::edited;
+use crate::support::{Place, edited};
+use folkmoot::runs::Worker;
 use folkmoot::scenario::Scenario;
-use folkmoot_study::rights::{DisputeRunner, Rights};
+use folkmoot_study::rights::{DisputeMetrics, DisputeRunner, Rights, SideFigures, SideRole};
 use std::sync::atomic::AtomicBool;
 
 type Edits<'a> = &'a [(&'a str, &'a str)];
@@ -26,4 +30,30 @@ fn measure(text: &str, rule_sets: &[Edits], max_replicates: u64) -> Rights {
     let scenarios: Vec<Scenario> = rule_sets.iter().map(|edits| edited(text, edits)).collect();
     let runner = DisputeRunner { max_replicates, threads: 1, stop: &AtomicBool::new(false) };
     Rights::measure(&Vec::from_iter(&scenarios), &runner).expect("nothing stops it")
+}
+
+/// Returns the figures of a side under one rule set.
+fn figures_of(role: SideRole, text: &str, edits: Edits, max_replicates: u64) -> SideFigures {
+    let rights = measure(text, &[edits], max_replicates);
+    rights.side(role).expect("it has that side").by_rule_set[0].clone()
+}
+
+/// Returns the mean of a metric over four replicates, as a sweep measures it.
+fn swept(id: &str, text: &str, edits: Edits) -> Option<f64> {
+    let scenario = edited(text, edits);
+    let ids = [id.to_owned()];
+    let stop = AtomicBool::new(false);
+    let disputes = DisputeMetrics::new(&scenario, &ids, &stop);
+    let mut worker = Worker::new(&scenario, &stop).with_metrics(&ids);
+
+    let values = (0..4).map(|replicate| disputes.complete(worker.run(replicate)?)?.metrics[0]);
+    Some(values.sum::<Option<f64>>()? / 4.0)
+}
+
+/// Returns what a command prints for a rule set, on one line.
+fn screen(command: &str, text: &str, edits: Edits) -> String {
+    let place = Place::new().with_plots("none");
+    place.write("rules.toml", edited(text, edits).resolved);
+    let printed = place.printed(&[command, "rules.toml", "--replicates", "4"]);
+    printed.split_whitespace().collect::<Vec<_>>().join(" ")
 }

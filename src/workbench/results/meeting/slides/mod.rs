@@ -278,6 +278,7 @@ impl Look<'_> {
             if let Some(weakened) = self.describe_weakened_seats() {
                 block.note = format!("{weakened} {}", block.note).trim_end().to_owned();
             }
+            self.rights.add_working(&mut block, found.scenarios[1]);
             slide.rights = Some(block);
         } else if told.is_empty() {
             let outcomes: Findings =

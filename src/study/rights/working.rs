@@ -1,0 +1,240 @@
+//! The working behind what a side can stop: its rows, the steps that it uses, and what it assumes.
+
+use super::accounts::{RowId, RowShare};
+use super::{Side, only_advises};
+use folkmoot_base::format::{distinct, list, trimmed, whole_percent};
+use folkmoot_base::rules::{Asks, Stage};
+use folkmoot_base::text::capital;
+use folkmoot_base::units::{BodyId, GroupId};
+use folkmoot_model::control::{CostBand, bands};
+use folkmoot_model::scenario::{Body, Pays, Scenario, Source, has_deadline};
+use folkmoot_model::story::authority::{describe_band, describe_rule, main_stages};
+use std::collections::BTreeMap;
+
+/// What a side can stop of some requests, as a mean over the staged disputes. Over all rows, the
+/// products of `weight` and `stopped` add up to the side's figure.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StoppedRow {
+    /// The kind of decision and the band of cost.
+    pub label: String,
+    /// The share of all money requested.
+    pub weight: f64,
+    /// The share of these requests that the side stops.
+    pub stopped: f64,
+    /// The steps in which the side sits, in words.
+    pub steps: String,
+    /// What people call the bodies of those steps.
+    pub(super) bodies: Vec<String>,
+}
+
+/// Neighbouring rows in which a side has the same steps, with their sums over the replicates.
+struct MergedRows<'s> {
+    kind: usize,
+    band: CostBand,
+    seats: Vec<Seat<'s>>,
+    weight: f64,
+    stopped_weight: f64,
+}
+
+/// A stage that can stop a request, and its body, in which a side sits.
+#[derive(Clone, Copy, PartialEq)]
+struct Seat<'s> {
+    stage: &'s Stage,
+    body: BodyId,
+}
+
+/// Returns the mean rows of a side, from the rows of each replicate.
+pub(super) fn mean_rows(
+    scenario: &Scenario,
+    side: &Side,
+    replicates: &[Vec<RowShare>],
+) -> Vec<StoppedRow> {
+    let mut by_row: BTreeMap<RowId, Vec<&RowShare>> = BTreeMap::new();
+    for share in replicates.iter().flatten() {
+        by_row.entry(share.row).or_default().push(share);
+    }
+
+    let mut merged: Vec<MergedRows> = Vec::new();
+    for (RowId { kind, band }, shares) in by_row {
+        let band = bands(&scenario.kinds[kind].route)[band];
+        let seats = seats_of(scenario, side, kind, band);
+        let weight = shares.iter().map(|it| it.weight).sum();
+        let stopped_weight = shares.iter().map(|it| it.weight * it.stopped).sum();
+
+        match merged.last_mut() {
+            Some(last) if last.kind == kind && last.seats == seats => {
+                last.band.at_most = band.at_most;
+                last.weight += weight;
+                last.stopped_weight += stopped_weight;
+            }
+            _ => merged.push(MergedRows { kind, band, seats, weight, stopped_weight }),
+        }
+    }
+
+    let total = merged.iter().map(|rows| rows.weight).sum();
+    merged.iter().map(|rows| rows.to_row(scenario, side, total)).collect()
+}
+
+impl MergedRows<'_> {
+    fn to_row(&self, scenario: &Scenario, side: &Side, total_weight: f64) -> StoppedRow {
+        let kind = &scenario.kinds[self.kind];
+        let called = |body: BodyId| scenario.called(&scenario.bodies[body.idx()].name);
+
+        let mut steps: Vec<String> = self
+            .seats
+            .iter()
+            .map(|seat| format!("{}: {}", called(seat.body), describe_rule(scenario, seat.stage)))
+            .collect();
+        if let Some(body) = kind.instalments.and_then(|terms| terms.reviewed_by)
+            && !groups_in(scenario, side, body).is_empty()
+        {
+            steps.push(format!("{}: reviews instalments", called(body)));
+        }
+        if steps.is_empty() {
+            let sets_budgets = scenario
+                .sources
+                .iter()
+                .filter(|it| is_budget(it))
+                .any(|it| !all_seats(scenario, side, it).is_empty());
+            steps.push(if sets_budgets { "only through budgets" } else { "no seat" }.to_owned());
+        }
+
+        let name = capital(&scenario.called(&kind.name));
+        let costs = describe_band(scenario, self.band);
+        StoppedRow {
+            label: if costs.is_empty() { name } else { format!("{name}, {costs}") },
+            weight: self.weight / total_weight,
+            stopped: self.stopped_weight / self.weight,
+            steps: steps.join("; "),
+            bodies: self.seats.iter().map(|seat| called(seat.body)).collect(),
+        }
+    }
+}
+
+/// Returns the groups of a side that sit in a body.
+fn groups_in(scenario: &Scenario, side: &Side, body: BodyId) -> Vec<GroupId> {
+    let seated = scenario.bodies[body.idx()].groups.iter().copied();
+    seated.filter(|id| side.groups.contains(&scenario.groups[id.idx()].name)).collect()
+}
+
+/// Returns the seats of a side on the way of a row, under the rules of day 0.
+fn seats_of<'s>(scenario: &'s Scenario, side: &Side, kind: usize, band: CostBand) -> Vec<Seat<'s>> {
+    let route = &scenario.kinds[kind].route;
+    let sources = scenario.sources.iter().filter(|it| it.kind.idx() == kind && !it.is_attack());
+
+    let mut seats = Vec::new();
+    for stage in main_stages(route, band.cost()).into_iter().map(|id| &route[id.idx()]) {
+        if stage.mechanism.asks() == Asks::Nothing || only_advises(stage) {
+            continue;
+        }
+        for body in distinct(sources.clone().filter_map(|it| stage.decider.body(it.own_body))) {
+            if !groups_in(scenario, side, body).is_empty() {
+                seats.push(Seat { stage, body });
+            }
+        }
+    }
+    seats
+}
+
+/// Returns the seats of a side on the ways of a stream, at any cost.
+fn all_seats<'s>(scenario: &'s Scenario, side: &Side, source: &Source) -> Vec<Seat<'s>> {
+    let kind = source.kind.idx();
+    let bands = bands(&scenario.kinds[kind].route).into_iter();
+    bands.flat_map(|band| seats_of(scenario, side, kind, band)).collect()
+}
+
+fn is_budget(source: &Source) -> bool {
+    source.pays == Pays::Budgets || source.refills.is_some()
+}
+
+/// Returns the note that a strict rule for budgets lowers what a side can stop; `None` unless a
+/// rule set decides on budgets.
+pub fn describe_blocked_budgets(sets: &[&Scenario]) -> Option<&'static str> {
+    let has_budgets = sets.iter().flat_map(|set| &set.sources).any(is_budget);
+    has_budgets.then_some("A budget that is blocked anyway leaves a side less to stop.")
+}
+
+/// The inputs that decide whether the members of a side take part in its steps.
+#[derive(Default)]
+struct TakingPart {
+    attendances: Vec<f64>,
+    turnouts: Vec<f64>,
+    diligences: Vec<f64>,
+    days_per_reading: Vec<f64>,
+}
+
+impl TakingPart {
+    fn add(&mut self, scenario: &Scenario, stage: &Stage, body: &Body, id: GroupId) {
+        let group = &scenario.groups[id.idx()];
+        if stage.at_meeting {
+            self.attendances
+                .extend(body.meets.as_ref().map(|it| group.attendance(body, it).value()));
+            return;
+        }
+        // A step without a period waits for its members, however slowly they answer.
+        if !has_deadline(stage) {
+            return;
+        }
+        if let Some(turnout) = group.turnout {
+            self.turnouts.push(turnout.value());
+            return;
+        }
+
+        let usual = group.attention.median();
+        let listed = group.members.iter().map(|member| member.attention.unwrap_or(usual));
+        for per_day in listed.chain(group.members.is_empty().then_some(usual)) {
+            if per_day > 0.0 {
+                self.days_per_reading.push(1.0 / per_day);
+            }
+        }
+        if group.diligence > 0.0 && scenario.has_duty_to_vote(id, stage) {
+            self.diligences.push(group.diligence);
+        }
+    }
+}
+
+/// Words the least and the largest of some values; `None` without any.
+fn describe_range(values: &[f64], word: &dyn Fn(f64) -> String) -> Option<String> {
+    let ends = [values.iter().copied().reduce(f64::min)?, values.iter().copied().reduce(f64::max)?];
+    Some(distinct(ends.map(word)).join(" to "))
+}
+
+impl Side {
+    /// Names the attendance, turnout or attention that its steps use; `None` if they use none.
+    pub fn describe_taking_part(&self, scenario: &Scenario) -> Option<String> {
+        let mut inputs = TakingPart::default();
+        for source in scenario
+            .sources
+            .iter()
+            .filter(|it| !it.is_attack() && (it.pays != Pays::Nothing || is_budget(it)))
+        {
+            for Seat { stage, body } in all_seats(scenario, self, source) {
+                for group in groups_in(scenario, self, body) {
+                    inputs.add(scenario, stage, &scenario.bodies[body.idx()], group);
+                }
+            }
+        }
+
+        let shares = |values: &[f64]| describe_range(values, &whole_percent);
+        let reading = describe_range(&inputs.days_per_reading, &|days| trimmed(days, 1));
+        let clauses: Vec<String> = [
+            shares(&inputs.attendances).map(|it| format!("attends {it} of the meetings")),
+            shares(&inputs.turnouts).map(|it| format!("takes part {it} of the time")),
+            reading.map(|it| {
+                if it == "1" {
+                    "reads a request a day".to_owned()
+                } else {
+                    format!("reads a request every {it} days")
+                }
+            }),
+            shares(&inputs.diligences)
+                .map(|it| format!("answers {it} of written votes out of duty")),
+        ]
+        .into_iter()
+        .flatten()
+        .collect();
+
+        let who = if self.members > 1 { "each member" } else { "it" };
+        (!clauses.is_empty()).then(|| format!("Assumed: {who} {}.", list(&clauses)))
+    }
+}
