@@ -55,7 +55,15 @@ pub(super) fn set_rule(session: &mut Session, path: &str, rule: BodyRule) -> Res
             BodyRule::AllAgree => format!("consent = {{ body = {} }}", quoted(key)),
             BodyRule::CanObject => objection_rule(&side.scenario, body),
             BodyRule::Advises => {
-                vote_rule(body) + r#", on_block = "continue", on_lapse = "continue""#
+                let mut rule =
+                    vote_rule(body) + r#", on_block = "continue", on_lapse = "continue""#;
+                if let Some(meets) = &body.meets {
+                    let time = super::guesses::time_to_advise(
+                        2.0 * meets.mean_wait_days(side.scenario.clock),
+                    );
+                    rule += &format!(", lapses_after = \"{time}\"");
+                }
+                rule
             }
         };
         replace_rule(side, step, &written)

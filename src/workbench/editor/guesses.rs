@@ -5,7 +5,9 @@ use crate::roles::{funders, is_known, usual_steps, with_article};
 use crate::session::Side;
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::rules::exit::Takes;
+use folkmoot_base::rules::{Next, Stage};
 use folkmoot_base::text::capital;
+use folkmoot_base::written::Length;
 use folkmoot_model::scenario::Body;
 use serde::Serialize;
 
@@ -33,11 +35,29 @@ pub(super) fn guesses(side: &Side, has_written: bool) -> Vec<Guess> {
         let text = format!("Whoever must sign looks within {time}; change that under Details.");
         guesses.push(Guess { text, path: None });
     }
+    guesses.extend(usual_steps(scenario).filter_map(|(stage, body)| of_advice(side, stage, body)));
     if funders(scenario).next().is_some() && scenario.organisation.exit.takes != Takes::Nothing {
         let text = "Funders who are unhappy leave of their own accord.".to_owned();
         guesses.push(Guess { text, path: None });
     }
     guesses
+}
+
+/// Returns the time after which a request goes on without advice, for a body that meets every so
+/// many days: one meeting, and half as long again.
+pub(super) fn time_to_advise(days_between_meetings: f64) -> Length {
+    Length::days((1.5 * days_between_meetings).ceil() as u64)
+}
+
+fn of_advice(side: &Side, stage: &Stage, body: &Body) -> Option<Guess> {
+    let scenario = &side.scenario;
+    let days = scenario.clock.days(stage.lapses_after?);
+    let name = with_article(&scenario.called(&body.name));
+    let text = format!(
+        "A request waits at most {} for the advice of {name}; change that under Details.",
+        Length::days(days.ceil() as u64)
+    );
+    (stage.on_block == Next::Continue).then_some(Guess { text, path: None })
 }
 
 fn of_meetings(side: &Side, body: &Body, has_written: bool) -> Option<Guess> {

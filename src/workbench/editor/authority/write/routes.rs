@@ -5,10 +5,13 @@ use super::{USUAL_PERIOD, Writer, as_toml};
 use crate::edit::{Tree, join, key_of, quoted};
 use crate::editor::authority::stages::{Costs, OWN_CELL, body_of, columns_of, route_of};
 use crate::editor::authority::tables::{Field, Kind, OWN_TEAM, Row};
+use crate::editor::authority::values::Manner;
 use crate::editor::authority::word::{Rule, Word, mechanism_of, window_of};
+use crate::editor::guesses::time_to_advise;
 use crate::editor::operations::remove_stage;
 use folkmoot_base::format::distinct;
 use folkmoot_base::units::Money;
+use folkmoot_base::written::Length;
 
 /// The time after which signatures are no longer awaited; assumed.
 const SIGNING_TIME: &str = "30 days";
@@ -295,4 +298,32 @@ fn write_rule(stage: &mut Tree, rule: &Rule, key: &str, body: Option<&Row>) {
             stage.put(key, None);
         }
     }
+
+    // Advice at a meeting that lacks its quorum would otherwise hold a request up for ever.
+    if *rule == Rule::Advises
+        && stage.at("vote.period").is_none()
+        && stage.child("lapses_after").is_none()
+    {
+        stage
+            .set("lapses_after", &quoted(&time_to_advise(days_between_meetings(body)).to_string()));
+    } else if was_advice && *rule != Rule::Advises && is_same_mechanism {
+        stage.put("lapses_after", None);
+    }
+}
+
+/// Returns the mean days between a body's regular meetings, or a month if it has none.
+fn days_between_meetings(body: Option<&Row>) -> f64 {
+    const DAYS_PER_MONTH: f64 = 30.0;
+    const DAYS_PER_YEAR: f64 = 365.0;
+
+    let Some(Manner::Meets(meets)) = body.and_then(|row| Manner::read(row.get(Field::Decides)))
+    else {
+        return DAYS_PER_MONTH;
+    };
+    if !meets.months.is_empty() {
+        return DAYS_PER_YEAR / meets.months.len() as f64;
+    }
+
+    let every = meets.every.and_then(|text| Length::parse(&text));
+    every.map_or(DAYS_PER_MONTH, |every| every.in_days())
 }
