@@ -24,6 +24,9 @@ pub(super) const VECTOR_KINDS: &[Kind] = &[
         .simulated_by(simulation::escalated),
     Kind::engine("quorum.poisson_binomial", quorum_closed_form).simulated_by(simulation::quorum),
     Kind::engine("jury.condorcet", condorcet_closed_form).simulated_by(simulation::jury),
+    Kind::engine("stop_share.objections", stopped_by_objections)
+        .simulated_by(simulation::objectors),
+    Kind::engine("stop_share.one_voter", stopped_by_one_voter).simulated_by(simulation::one_voter),
     Kind::engine("behaviour.bounded_attention", bounded_attention)
         .simulated_by(simulation::bounded_attention),
     Kind::engine("capture.sortition_panel", sortition_panel)
@@ -131,6 +134,25 @@ fn condorcet_closed_form(given: &Input) -> Result<Value, VectorError> {
     Ok(
         json!({ "p_majority_correct": binomial::at_least(n, given.get("p")?.probability()?, n / 2 + 1) }),
     )
+}
+
+/// Returns the chance that enough members of a side turn out to object: a binomial tail.
+fn stopped_by_objections(given: &Input) -> Result<Value, VectorError> {
+    let count = |key: &str| given.get(key)?.count();
+    let turnout = given.get("turnout")?.probability()?;
+    Ok(json!({ "stop_share": binomial::at_least(count("n")?, turnout, count("needed")?) }))
+}
+
+/// Returns Coleman's power to prevent action of one of `n` voters who toss coins, under a majority.
+fn stopped_by_one_voter(given: &Input) -> Result<Value, VectorError> {
+    let voters = given.get("n")?;
+    let n = voters.count()?;
+    if n == 0 {
+        return Err(voters.refused("at least one voter", "write 3"));
+    }
+
+    let passes = |n_tossing| binomial::at_least(n_tossing, 0.5, n / 2 + 1);
+    Ok(json!({ "stop_share": 1.0 - passes(n - 1) / passes(n) }))
 }
 
 fn bounded_attention(given: &Input) -> Result<Value, VectorError> {

@@ -7,12 +7,14 @@
 
 mod decisions;
 mod queues;
+mod staged_disputes;
 mod writer;
 
 pub(crate) use decisions::{
     active, bounded_attention, escalated, jury, optimistic, quorum, sortition_panel,
 };
 pub(crate) use queues::{md1, mmc, periodic_meeting, review_window, slotted_capacity};
+pub(crate) use staged_disputes::{objectors, one_voter};
 
 use super::VectorError;
 use super::input::Input;
@@ -131,6 +133,14 @@ fn whole_days(length: f64) -> Option<u32> {
     (1..=60).find(|days| (f64::from(*days) - length).abs() < 1e-9)
 }
 
+/// Reads the scenario that was written from the inputs of a vector.
+fn parse(given: &Input, text: &str) -> Result<Scenario, VectorError> {
+    let unfit = |problems: Problems| {
+        given.refused("inputs that form a valid scenario", &problems.render(false))
+    };
+    Scenario::parse("validate", text).map_err(unfit)
+}
+
 /// Runs a scenario; counts what was submitted early enough to be decided within `longest` ticks.
 fn run_and_count(
     given: &Input,
@@ -138,10 +148,7 @@ fn run_and_count(
     longest: u32,
     plan: Plan,
 ) -> Result<DecisionStats, VectorError> {
-    let unfit = |problems: Problems| {
-        given.refused("inputs that form a valid scenario", &problems.render(false))
-    };
-    let scenario = Scenario::parse("validate", text).map_err(unfit)?;
+    let scenario = parse(given, text)?;
     let mut seen = DecisionStats::default();
     let mut sim = Simulation::new(&scenario, 0);
     for replicate in 0..plan.replicates {

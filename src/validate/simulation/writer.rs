@@ -113,11 +113,16 @@ pub(super) fn stage_toml(keys: &str) -> String {
     format!("\n[[decisions.operational.route]]\n{keys}\n")
 }
 
-fn body_table_toml(name: &str) -> String {
+pub(super) fn body_table_toml(name: &str) -> String {
     format!("[bodies.{name}]\nkind = \"community\"\n")
 }
 
-fn group_table_toml(group: &str, body: &str, members: &[Member], inclined: f64) -> String {
+pub(super) fn group_table_toml(
+    group: &str,
+    body: &str,
+    members: &[Member],
+    inclined: f64,
+) -> String {
     let rows = members.iter().enumerate().map(|(idx, member)| {
         let Member { tokens, attention, theta } = member;
         format!(

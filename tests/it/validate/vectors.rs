@@ -33,7 +33,7 @@ fn every_published_number_comes_out() {
     let not_covered: Vec<&str> =
         fared.iter().filter(|kind| kind.n_not_covered > 0).map(|kind| kind.kind.as_str()).collect();
     assert_eq!(not_covered, ["empirical.fact"]);
-    assert_eq!(fared.iter().map(|kind| kind.n_passed).sum::<usize>(), 160);
+    assert_eq!(fared.iter().map(|kind| kind.n_passed).sum::<usize>(), 164);
 }
 
 #[test]
