@@ -33,17 +33,14 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
             waits_by_kind(story),
             "half of the requests of each kind wait longer; bands show how runs differ",
         ),
-        rows => {
-            (rows, "the mean for each kind and size of request; the title weighs them by amount")
-        }
+        rows => (rows, "the mean for each kind and size of request"),
     };
     Page {
         finding: titles::errors(story),
         subject: "waits and wrong decisions",
         signs: Vec::new(),
         notes: format!(
-            "Dots are {dots}. Orange: mean over runs with its 95 % interval, also in brackets. Shares leave out what was submitted \
-             too late to be decided."
+            "Dots are {dots}; orange is their mean with its 95 % interval. Shares leave out late requests."
         ),
         rows: [interval_rows::height(waits.len())]
             .into_iter()

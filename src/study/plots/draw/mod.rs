@@ -56,6 +56,7 @@ mod scatter;
 mod scenario_page;
 mod sensitivity;
 mod side_bars;
+mod side_rows;
 mod small_multiples;
 mod style;
 pub(crate) mod survey;

@@ -24,8 +24,7 @@ const NUMBER_GAP: f64 = 4.0;
 const MARK_STYLE: LineStyle = LineStyle { ink: GREY, dash: &[1.5, 2.5] };
 
 /// What the lines mean.
-pub(crate) const EXPLANATION: &str =
-    "Dotted lines: the median first day of each change that at least half of the runs reach.";
+pub(crate) const EXPLANATION: &str = "Dotted lines: median first day of a change.";
 
 /// The number of a change in the key, from 1, and its day.
 pub(crate) type Mark = (usize, f64);

@@ -10,7 +10,7 @@ use super::panel::{self, add_heading};
 use super::power_bars::{self, FORMAL, INDIRECT, MONEY, Measure, Row};
 use super::scenario_page::Page;
 use super::style::{MARGIN, NAME, WIDTH};
-use super::{phases, say_bars};
+use super::{phases, say_bars, side_rows};
 use crate::plots::RuleSetSummary;
 use folkmoot_base::format;
 use folkmoot_base::sort::StableSort;
@@ -32,6 +32,23 @@ const MAX_ROWS_WITH_SERIES: usize = 12;
 
 /// Returns the page of one scenario.
 pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
+    match story.rights {
+        Some(rights) if rights.has_dispute() => Page {
+            finding: side_rows::title(rights),
+            subject: "power balance",
+            signs: Vec::new(),
+            notes: side_rows::caption(rights, story.scenario),
+            rows: vec![side_rows::height(rights)],
+            draw: Box::new(move |canvas, frames| {
+                side_rows::draw(canvas, frames[0], rights, story.scenario)
+            }),
+        },
+        _ => page_of_voting_power(story),
+    }
+}
+
+/// Returns the page of a scenario without a staged dispute.
+fn page_of_voting_power<'s>(story: &'s Story) -> Page<'s> {
     let sets = [story.rule_set()];
     let measures = Measure::available(&sets);
     let lines = shifting_power(story);
@@ -40,12 +57,8 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
         &measures,
         if lines.is_some() { MAX_ROWS_WITH_SERIES } else { MAX_ROWS - 8 },
     );
-    let mut facts = Vec::new();
-    if story.rights.is_none_or(|rights| !rights.has_dispute()) {
-        facts.extend(
-            key_facts(&sets[0]).flat_map(|fact| wrap_text(&fact, WIDTH - 2.0 * MARGIN, NAME)),
-        );
-    }
+    let facts: Vec<String> =
+        key_facts(&sets[0]).flat_map(|fact| wrap_text(&fact, WIDTH - 2.0 * MARGIN, NAME)).collect();
 
     let timeline = if lines.is_some() { story.timeline() } else { Vec::new() };
     let marks = phases::marks(&timeline);
@@ -58,7 +71,9 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
             .or_else(|| title(&sets[0], &measures)),
         subject: "power balance",
         signs: Vec::new(),
-        notes: story.rights.map_or_else(|| caption(&sets, &measures), say_bars::caption),
+        notes: story
+            .rights
+            .map_or_else(|| caption(&sets, &measures), |_| say_bars::SHORT_CAPTION.to_owned()),
         rows: [
             story.rights.map_or(power_bars::height(rows.len()), say_bars::height),
             height_of(&facts, NAME) - 8.0,

@@ -14,6 +14,9 @@ use folkmoot_base::text::capital;
 const CAPTION: &str = "Who decides: voting power on the first day, by the body in which it is used; it includes \
     the right to ask. Who pays: pledges and dues.";
 
+pub(super) const SHORT_CAPTION: &str =
+    "Who decides: voting power on the first day. Who pays: pledges and dues.";
+
 const BAR_HEIGHT: f64 = 30.0;
 const ROW_HEIGHT: f64 = 36.0;
 const LABEL_WIDTH: f64 = 112.0;

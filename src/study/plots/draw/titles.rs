@@ -4,7 +4,6 @@ use super::Story;
 use super::number::with_places;
 
 use crate::quantity::Quantity;
-use crate::quantity::duration_words;
 use folkmoot_base::format::{short, with_currency};
 use folkmoot_base::text::verb_ending_after;
 use folkmoot_model::metrics::{REQUEST_WAIT, id};
@@ -32,28 +31,20 @@ fn wait(story: &Story) -> Option<String> {
 
 /// How much gets done, and how long a request waits.
 pub(crate) fn throughput(story: &Story) -> Option<String> {
-    let time = duration_words(story.days());
     let wait = wait(story)?;
     let done = if story.summary(id::MONEY_SPENT).is_some_and(|spent| spent.mean > 0.0) {
-        format!("{} is spent on work in {time}", level(story, id::MONEY_SPENT)?)
+        format!("{} is spent", level(story, id::MONEY_SPENT)?)
     } else {
-        format!(
-            "{} decisions are taken a month",
-            short(story.summary(id::DECISIONS_PER_MONTH)?.mean)
-        )
+        format!("{} decisions a month", short(story.summary(id::DECISIONS_PER_MONTH)?.mean))
     };
-    Some(format!(
-        "{done}, and the wait for a decision is {wait}{}",
-        story.waits.describe_main_place()
-    ))
+    Some(format!("{done}; the wait for a decision is {wait}"))
 }
 
-/// The wait, and the good requests that are not approved. How many requests are bad is assumed, so the
+/// The good requests that are not approved. How many requests are bad is assumed, so the
 /// share of them that passes makes no title.
 pub(crate) fn errors(story: &Story) -> Option<String> {
     Some(format!(
-        "The wait for a decision is {}, and {} of good requests are not approved",
-        wait(story)?,
+        "{} of good requests are not approved",
         level(story, id::GOOD_BLOCKED_BY_MONEY_SHARE)?
     ))
 }

@@ -31,8 +31,7 @@ pub(super) fn height(waits: &Waits) -> f64 {
 pub(super) fn caption(waits: &Waits) -> String {
     let n_runs = waits.sides.first().map_or(0, |side| side.wait_by_run.len());
     format!(
-        "The parts add up to the mean wait, but for rounding. Where requests wait and end is from the first {}; \
-         the shares are of all these requests.",
+        "The parts add up to the mean wait. They and the shares are of all requests of the first {}.",
         with_noun(n_runs, "run")
     )
 }
