@@ -5,7 +5,7 @@ use super::command_line::Line;
 use super::{Failure, Output, messages, result_folders};
 use crate::export::survey::SweepContext;
 use crate::folder::{Kind, refuse_results, write_outputs};
-use crate::report::stored_sweep::stored_context;
+use crate::report::stored_sweep::{stored_context, sweep_origin};
 use crate::report::{PlotReport, SkippedPlot, plot_data_in, rule_set_plots};
 use crate::tables::Tables;
 use std::path::{Path, PathBuf};
@@ -33,7 +33,7 @@ Kinds:
   time       a time series for each setting; needs `report_every` in the experiment
 
 Plots are drawn from the result tables and written to DIR/plots as SVG and PNG, replacing
-existing files. The title states the finding and the caption describes the data. Map, ribbon,
+existing files. The title is the sweep's question, and the finding is below it. Map, ribbon,
 multiples and intervals show the same means, so without --kind at most one is drawn. Metrics that do
 not fit on a page are left out. --front names two metrics, each with :up or :down if columns.csv
 gives no direction; clearly dominated settings are then grey.
@@ -101,7 +101,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// Draws the plots of one folder. A sweep passes its context, which is otherwise read from the folder.
 pub(crate) fn draw_folder(args: &Args, context: Option<SweepContext>) -> Result<ExitCode, Failure> {
     let tables = result_folders::open_tables(&args.folder, &args.worlds)?;
-    let context = context.unwrap_or_else(|| stored_context(&args.folder, &tables));
+    let context = context
+        .unwrap_or_else(|| stored_context(sweep_origin(&args.folder, &tables).as_ref(), &tables));
     let command = reproducing_command(args, &tables);
     let data =
         plot_data_in(context, &tables, [&args.metrics, &args.by], args.front.as_deref(), command)?
@@ -121,7 +122,7 @@ pub(crate) fn draw_folder(args: &Args, context: Option<SweepContext>) -> Result<
         .filter(|_| is_written)
         .map(|(name, _)| args.folder.join(name).display().to_string())
         .collect();
-    // The titles state the findings, so they are printed if the plots could not be written.
+    // The titles are printed if the plots could not be written.
     Output::new(
         args.json,
         || if is_written { String::new() } else { report.titles.join("\n") + "\n" },

@@ -6,7 +6,8 @@ use super::trade_off::{Objective, TradeOff};
 use super::{invalid, selection};
 use crate::error::Error;
 use crate::export::survey::{
-    Front, Response, SAMPLED, Survey, SweepContext, Trend, shown_settings, value_label,
+    Front, Response, SAMPLED, Survey, SweepContext, Trend, paired_intervals, shown_settings,
+    value_label, value_words,
 };
 use crate::export::{Drawing, Head, RuleSetSummary};
 use crate::folder::Kind;
@@ -138,13 +139,14 @@ pub(crate) fn plot_data_in(
 ) -> Result<Survey, Error> {
     let settings = &selection::group_settings(tables, by)?;
     let metrics = selection::select_metrics(tables, metrics)?;
+    let is_usual_front = front.is_none();
     let trade_off = match front {
         Some(text) => Some(TradeOff::parse(tables, text)?),
         None => TradeOff::usual(tables, &metrics),
     };
     let is_voting_power =
         trade_off.as_ref().map(|it| it.up.metric) == tables.metric(RuleSetSummary::BALANCE);
-    let rule_sets = if front.is_none() && is_voting_power {
+    let rule_sets = if is_usual_front && is_voting_power {
         named_rule_sets(tables, settings)?
     } else {
         Vec::new()
@@ -185,14 +187,26 @@ pub(crate) fn plot_data_in(
 
     let head = heading(tables, settings, context.days, command);
     let drawn = metrics.len();
-    Ok(Survey {
+    let mut survey = Survey {
         head,
         drawn,
         front,
         timelines,
         rule_sets,
         ..survey_of(tables, settings, responses, context)
-    })
+    };
+
+    if let Some(work) =
+        all.iter().position(|at| tables.metrics[*at].id == RuleSetSummary::THROUGHPUT)
+    {
+        let sights = &survey.metrics[work].sights;
+        survey.work_intervals =
+            paired_intervals(settings, &Column(tables, &values[work]), sights, survey.present);
+    }
+    if is_usual_front {
+        survey.choose_plotted_power();
+    }
+    Ok(survey)
 }
 
 fn heading(tables: &Tables, settings: &Settings, days: Option<f64>, command: String) -> Head {
@@ -253,7 +267,7 @@ fn named_rule_sets(tables: &Tables, settings: &Settings) -> Result<Vec<RuleSetSu
             .iter()
             .filter_map(|seen| Some((seen.measure.id.clone(), seen.sights[setting].summary?)));
         RuleSetSummary::of_setting(
-            &value_label(lever, &cells[0]),
+            &value_label(lever, &value_words(&tables.axes[*axis].path, &cells[0])),
             &tables.about.names,
             metrics.collect(),
         )

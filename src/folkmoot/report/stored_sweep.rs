@@ -7,14 +7,17 @@ use crate::tables::{Settings, Tables};
 use std::collections::BTreeMap;
 use std::path::Path;
 
-/// Returns an empty context unless the folder has a sweep's own inputs: tables are enough for everything else.
-pub(crate) fn stored_context(folder: &Path, tables: &Tables) -> SweepContext {
-    if tables.axes.is_empty() {
-        return SweepContext::default();
-    }
+/// Reads the inputs of the sweep that wrote a folder; `None` for any other tables.
+pub(crate) fn sweep_origin(folder: &Path, tables: &Tables) -> Option<Origin> {
+    if tables.axes.is_empty() { None } else { Origin::of(folder).ok() }
+}
+
+/// Returns an empty context without a sweep's own inputs: tables are enough for everything else.
+pub(crate) fn stored_context(origin: Option<&Origin>, tables: &Tables) -> SweepContext {
+    let Some(origin) = origin else { return SweepContext::default() };
     let metrics: Vec<usize> =
         SweepContext::METRICS.iter().filter_map(|id| tables.metric(id)).collect();
-    let (Ok(origin), Ok(columns)) = (Origin::of(folder), tables.values(&metrics)) else {
+    let Ok(columns) = tables.values(&metrics) else {
         return SweepContext::default();
     };
 

@@ -3,12 +3,12 @@
 use super::{invalid, selection};
 use crate::error::Error;
 use crate::export::RuleSetSummary;
-use crate::metrics::{NET_LOSS, REQUEST_WAIT, id, is_dispute_metric};
+use crate::export::survey::THEFTS;
+use crate::metrics::{REQUEST_WAIT, id, is_dispute_metric};
 use crate::tables::Tables;
 
 /// The number of decisions is no throughput: it counts lapses, refusals and thefts.
 const WAITS: [&str; 3] = [REQUEST_WAIT, id::WAIT_BY_MONEY_DAYS, id::DELAY_MEDIAN_DAYS];
-const THEFTS: [&str; 3] = [id::DRAINED_SHARE, NET_LOSS, id::MONEY_DIVERTED];
 const USUAL_POWER: [&str; 3] =
     [RuleSetSummary::BALANCE, id::DECISIVE_SHARE_TOP, id::HARM_PASSED_SHARE];
 
@@ -29,8 +29,8 @@ pub(super) struct TradeOff {
 pub(crate) fn reported_power<'i>(ids: &[&'i str]) -> Option<&'i str> {
     let has_throughput =
         ids.iter().any(|id| *id == RuleSetSummary::THROUGHPUT || WAITS[..2].contains(id));
-    let first =
-        ids.iter().find(|id| is_dispute_metric(id) || has_throughput && THEFTS.contains(id));
+    let is_right = |id: &str| is_dispute_metric(id) && id != id::WORK_AFTER_EXIT_SHARE;
+    let first = ids.iter().find(|id| is_right(id) || has_throughput && THEFTS.contains(id));
 
     // Voting power hardly sees a veto, a quorum or a right to leave, so it comes last.
     first.or(ids.iter().find(|id| has_throughput && **id == RuleSetSummary::BALANCE)).copied()
@@ -51,6 +51,14 @@ impl TradeOff {
         let along: Vec<Objective> = along.into_iter().flatten().collect();
 
         let up = power.find_map(|id| usual_objective(tables, id))?;
+
+        // The price of an exit shows only in runs in which somebody leaves.
+        if [id::WITHDRAW_SHARE_LEAD, id::WITHDRAW_SHARE_FUNDERS]
+            .contains(&tables.metrics[up.metric].id.as_str())
+            && let Some(work) = usual_objective(tables, id::WORK_AFTER_EXIT_SHARE)
+        {
+            return Some(TradeOff { along: vec![work], up });
+        }
         (!along.is_empty()).then_some(TradeOff { along, up })
     }
 

@@ -27,6 +27,7 @@ pub mod sweep;
 #[doc(hidden)]
 pub mod sweep_notices;
 pub mod tornado;
+mod vary;
 pub mod verify;
 mod worker_cache;
 

@@ -3,10 +3,10 @@
 
 use crate::facts::carried_values;
 use crate::plan::{AxisHead, Caveat, Plan};
-use crate::rights::DisputeMetrics;
+use crate::rights::{DisputeMetrics, explain_missing_lead};
 use crate::runs::{Status, Worker};
 use folkmoot_base::format::{count_of, list};
-use folkmoot_model::metrics::StageTotals;
+use folkmoot_model::metrics::{StageTotals, id};
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
@@ -70,17 +70,17 @@ pub fn missing_sides(plan: &Plan) -> Vec<Caveat> {
 
         let (reason, fix) = if id.starts_with("stop") && plan.base.organisation.protest.is_some() {
             (
-                "a staged dispute would leave out the `[protest]`",
+                "a staged dispute would leave out the `[protest]`".to_owned(),
                 "name `formal_power_top` in its place",
             )
-        } else if id.ends_with("lead") {
+        } else if [id::STOP_SHARE_LEAD, id::LEAVE_SHARE_LEAD].contains(&id.as_str()) {
             (
-                "no single member pays most, and at least a quarter",
+                explain_missing_lead(&plan.base),
                 "name the measure of all funders, which ends in `_funders`",
             )
         } else {
             (
-                "nobody pays a pledge or dues",
+                "nobody pays a pledge or dues".to_owned(),
                 "give the funders a `pledge`, or name `stop_share_staff`",
             )
         };

@@ -29,3 +29,4 @@ pub use words::{Habits, Rate};
 
 pub(crate) use dials::countable_keys;
 pub(crate) use within_facts::KnownFacts;
+pub(crate) use words::do_facts_confirm_refusals;

@@ -16,6 +16,7 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::AuthorityTable;
 use serde::Serialize;
 use std::borrow::Cow;
+use std::sync::atomic::AtomicBool;
 
 /// A share that agrees although it is further off than this needs its reason.
 const NOTABLE_GAP_OF_SHARE: f64 = 0.05;
@@ -183,6 +184,18 @@ impl Habits {
         let kind = self.rates.first().map_or("KIND", |rate| &rate.kind);
         format!("{} If your minutes differ, give their figures under [facts.{kind}].", self.assumed)
     }
+}
+
+/// Returns whether a scenario states how many requests pass or meet an objection, and its runs agree.
+pub(crate) fn do_facts_confirm_refusals(scenario: &Scenario) -> bool {
+    if scenario.facts.is_empty() || scenario.too_large.is_some() {
+        return false;
+    }
+
+    let counter = Counter { threads: 1, stop: &AtomicBool::new(false) };
+    let mut checks = Habits::of(&[scenario], u64::MAX, counter).unwrap_or_default().facts;
+    checks.retain(|it| matches!(it.of.measure, Measure::Passed | Measure::Objected));
+    !checks.is_empty() && checks.iter().all(|it| it.agrees == Some(true))
 }
 
 /// Returns the kinds whose rows an amendment changes, or else all; first the one that asks for most money.

@@ -166,7 +166,7 @@ fn find_present_setting(
         return None;
     }
 
-    let present = Identity::of(&plan.base.resolved).point;
+    let present = Identity::of(&plan.present_rules().resolved).point;
     if experiment.worlds.axes.is_empty() {
         return plan.points.iter().find(|point| point.id == present).map(|point| point.lever);
     }

@@ -59,6 +59,9 @@ pub struct Plan {
     /// Where the label of a setting is untrue, each with its fix.
     #[doc(hidden)]
     pub caveats: Vec<Caveat>,
+    /// `base` without a step or an attack that `set` adds and a lever takes out, if there is one.
+    #[doc(hidden)]
+    pub without_added_parts: Option<Scenario>,
 }
 
 impl Plan {
@@ -85,6 +88,12 @@ impl Plan {
         }
     }
 
+    /// Returns the scenario that reports call the present rules.
+    #[doc(hidden)]
+    pub fn present_rules(&self) -> &Scenario {
+        self.without_added_parts.as_ref().unwrap_or(&self.base)
+    }
+
     /// Returns whether a column has rows in `summary.csv`.
     pub(crate) fn is_summarised(&self, column: usize) -> bool {
         !self.has_short_summary || self.reported.contains(&column)
@@ -108,6 +117,7 @@ impl Plan {
             present_setting: None,
             further_scenarios: Vec::new(),
             caveats: Vec::new(),
+            without_added_parts: None,
             asked: Analysis::default(),
             hash: String::new(),
             copies: [String::new(), String::new()],

@@ -19,7 +19,7 @@ use super::replicates::Replicates;
 use super::scenario_files::{self, ScenarioFile};
 use super::section::{Section, read_section};
 use super::value::{Value, removed_part, value};
-use crate::command_line::honest_edits;
+use crate::command_line::{Line, honest_edits};
 use folkmoot_base::sort::StableSort;
 use folkmoot_model::input::read_toml;
 use folkmoot_model::metrics::{DISPUTE_METRICS, Metric};
@@ -148,7 +148,10 @@ impl<'t> Experiment<'t> {
         let mut document = Document::parse(shown, text)?;
         let has = |key: &str| document.root.contains_key(key);
         if !has("scenario") && ["people", "bodies", "decisions"].into_iter().any(has) {
-            let hint = "`folkmoot run` runs it; `folkmoot new --experiment` writes an experiment to start from";
+            let command = Line::new("sweep").words([shown]).0;
+            let hint = format!(
+                "`{command} --vary veto` varies one of its rules; so do `quorum`, `exit` and `capture`"
+            );
             return Err(document
                 .problem(None, "expected an experiment, found a scenario")
                 .hint(hint)

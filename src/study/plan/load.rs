@@ -1,5 +1,6 @@
 //! Loads a plan from an experiment file: names its axes, chooses its columns and hashes it.
 
+use super::added_parts::without_added_parts;
 use super::analysis;
 use super::caveats::{broken_limits, erased_values};
 use super::errors::{check_comparable, refuse_two_seeds};
@@ -60,31 +61,52 @@ impl Plan {
         if is_honest {
             experiment.make_honest()?;
         }
-        refuse_two_seeds(&experiment, instead)?;
+        Plan::of_experiment(&experiment, &text, instead, defaults)
+    }
+
+    /// Reads the text of an experiment as if it stood at `path`. Problems call it `shown`.
+    pub(crate) fn load_draft(
+        path: &Path,
+        shown: &str,
+        text: &str,
+        instead: Overrides,
+    ) -> Result<Plan, Problems> {
+        let experiment = Experiment::read(path, shown, text, instead)?;
+        Plan::of_experiment(&experiment, text, instead, Defaults::Shared)
+    }
+
+    fn of_experiment(
+        experiment: &Experiment,
+        text: &str,
+        instead: Overrides,
+        defaults: Defaults,
+    ) -> Result<Plan, Problems> {
+        refuse_two_seeds(experiment, instead)?;
 
         let texts = experiment.scenarios.iter().map(|file| file.text(&experiment.document));
         let texts: Vec<String> = texts.collect::<Result<_, _>>()?;
-        let (mut scenarios, warnings) = load_scenarios(&experiment)?;
-        let copies = stored_inputs::portable_copies(&text, &texts, &scenarios, &experiment)?;
+        let (mut scenarios, warnings) = load_scenarios(experiment)?;
+        let copies = stored_inputs::portable_copies(text, &texts, &scenarios, experiment)?;
         let base = scenarios[0].clone();
         let mut plan = Plan {
             name: experiment.name.clone(),
             question: experiment.top.question.clone(),
-            axes: axis_headers(&experiment, &base)?,
+            axes: axis_headers(experiment, &base)?,
             warnings: experiment.warnings().into_iter().chain(warnings).collect(),
             lists_worlds: !experiment.worlds.design.samples(),
             copies,
+            without_added_parts: without_added_parts(experiment),
             has_short_summary: experiment.top.summary == super::file::SummaryRows::Reported,
             ..Plan::without_points(base, experiment.top.replicates.clone())
         };
 
-        plan.expand_points(&experiment, (defaults == Defaults::Shared).then_some(&scenarios))?;
-        plan.caveats = broken_limits(&experiment, &scenarios, &plan.points);
-        plan.caveats.extend(erased_values(&experiment));
+        plan.expand_points(experiment, (defaults == Defaults::Shared).then_some(&scenarios))?;
+        plan.caveats = broken_limits(experiment, &scenarios, &plan.points);
+        plan.caveats.extend(erased_values(experiment));
         plan.further_scenarios = scenarios.split_off(1);
 
-        plan.choose_columns(&experiment)?;
-        plan.asked = analysis::requested_analysis(&experiment, &plan.points)?;
+        plan.choose_columns(experiment)?;
+        plan.asked = analysis::requested_analysis(experiment, &plan.points)?;
         plan.hash = plan.compute_hash();
         Ok(plan)
     }

@@ -8,6 +8,7 @@
 //! differ; other worlds use others (`world_seeds`). A point is identified by its scenario's hash,
 //! so adding points or replicates changes no existing row. Nothing here runs or writes anything.
 
+mod added_parts;
 mod analysis;
 mod axis;
 mod axis_names;
@@ -39,6 +40,7 @@ mod stored_inputs;
 mod value;
 mod world_seeds;
 
+pub(crate) use added_parts::path_of;
 pub use analysis::Analysis;
 pub use axis_names::{called, ends_in, named, short, two_words};
 pub(crate) use axis_pairs::AxisPairs;
@@ -56,6 +58,7 @@ pub use round::Job;
 pub(crate) use schedule::Schedule;
 pub use shard::Shard;
 pub use stored_inputs::{EXPERIMENT, SCENARIO};
+pub(crate) use value::removed_part;
 
 /// An experiment to start from, comments and all.
 pub const STARTER: &str = include_str!("starter.toml");

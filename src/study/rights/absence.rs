@@ -3,8 +3,9 @@
 use folkmoot_base::rules::meeting_quorum::{Attendees, Presence};
 use folkmoot_base::rules::route::Next;
 use folkmoot_base::rules::{Asks, Count, Facts, GameForm, Side, Stage, Verdict};
-use folkmoot_base::units::{Ticks, Weight};
-use folkmoot_model::scenario::Scenario;
+use folkmoot_base::units::{SourceId, StageId, Ticks, Weight};
+use folkmoot_model::engine::Simulation;
+use folkmoot_model::scenario::{Body, Scenario, split_path};
 use folkmoot_model::world::World;
 use std::cmp::Reverse;
 
@@ -41,8 +42,7 @@ pub(crate) fn absence_stops<'s>(
 ) -> impl Fn(Side) -> bool + use<'s> {
     let scenario = world.scenario();
     let seats = world.seats().row(row);
-    let lapse_stops = matches!(stage.on_lapse, Next::Reject | Next::Revise { .. });
-    let can_stop = lapse_stops && scenario.panel(stage, 0).is_none();
+    let can_stop = can_absence_stop(scenario, stage);
     let electorate = seats.electorate;
     let meets = seats.body.and_then(|body| scenario.bodies[body.idx()].meets.as_ref());
     let meets = if stage.at_meeting { meets } else { None };
@@ -63,6 +63,60 @@ pub(crate) fn absence_stops<'s>(
 /// missed one stops nothing.
 pub(crate) fn fewest_absentees(world: &World, stage: &Stage, row: usize) -> Option<u32> {
     fewest_members(world, row, &absence_stops(world, stage, row))
+}
+
+/// Returns the body whose quorum a path sets, and the fewest absentees who can stop it: all of its
+/// members if it has no quorum. Returns `None` for any other path, and where absence stops nothing.
+pub(crate) fn absentees_under_quorum<'s>(
+    scenario: &'s Scenario,
+    path: &str,
+) -> Option<(&'s Body, u32)> {
+    let keys: Vec<&str> = split_path(path).map(|(_, key)| key).collect();
+
+    for (source_id, source) in (0..).map(SourceId::at).zip(&scenario.sources) {
+        let kind = &scenario.kinds[source.kind.idx()];
+        for (at, stage) in kind.route.iter().enumerate() {
+            let Some(body) = stage.decider.body(source.own_body) else { continue };
+            let body = &scenario.bodies[body.idx()];
+
+            let is_bound = match keys[..] {
+                ["bodies", name, "meets", "quorum", ..] => {
+                    name == body.name && stage.at_meeting && stage.meeting_quorum.is_none()
+                }
+                ["decisions", name, "route", step, "meeting_quorum", ..]
+                | ["decisions", name, "route", step, "vote", "quorum", ..] => {
+                    name == kind.name && step == stage.name
+                }
+                _ => false,
+            };
+            if is_bound && can_absence_stop(scenario, stage) {
+                let start = Simulation::new(scenario, 0);
+                let row = start.world().seats().row_of(source_id, StageId::at(at));
+                return Some((body, fewest_absentees_or_all(start.world(), stage, row)?));
+            }
+        }
+    }
+    None
+}
+
+/// Counts like [`fewest_absentees`], but also where too few votes in favour are left, or nobody is.
+fn fewest_absentees_or_all(world: &World, stage: &Stage, row: usize) -> Option<u32> {
+    let electorate = world.seats().row(row).electorate;
+    let misses_quorum = absence_stops(world, stage, row);
+    let is_vote = stage.mechanism.asks() == Asks::Ballot && !stage.at_meeting;
+
+    fewest_members(world, row, &|absent| {
+        let count = Count { yes: electorate - absent, ..Count::default() };
+        count.yes.seats == 0
+            || misses_quorum(absent)
+            || is_vote && !passes(stage, electorate, count)
+    })
+}
+
+/// Returns whether a lapse stops a proposal at a stage whose members are known in advance.
+fn can_absence_stop(scenario: &Scenario, stage: &Stage) -> bool {
+    matches!(stage.on_lapse, Next::Reject | Next::Revise { .. })
+        && scenario.panel(stage, 0).is_none()
 }
 
 /// Returns the fewest members who are a quorum for a stage; `None` unless it is held at a meeting that can miss one.

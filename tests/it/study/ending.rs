@@ -49,7 +49,7 @@ fn a_sample_shows_ten_rows_and_says_where_the_others_are() {
     let place = place("replicates = 1", &sample).with_plots("all");
     let text = place.printed(&["sweep", "what.toml"]);
     assert!(
-        text.contains("\nand 60 more settings in summary.csv\n") && text.lines().count() < 30,
+        text.contains("\nand 60 more settings in summary.csv\n") && text.lines().count() < 33,
         "{text}"
     );
     let points = place.read("output/what/points.csv");

@@ -4,6 +4,8 @@ use crate::cli::number_format::aligned_table;
 use crate::cli::run_options::{self, STOP};
 use crate::cli::trace_text::wrapped;
 use crate::cli::{Failure, messages};
+use crate::plan::Plan;
+use crate::runs::MODEL_VERSION;
 use crate::scenario::Scenario;
 use crate::stress::Halt;
 use crate::text::{message_line, visible};
@@ -48,14 +50,34 @@ pub(crate) fn report_disagreement(
     threads: Option<NonZeroUsize>,
     json: bool,
 ) -> Result<(), Failure> {
-    // An experiment may well set rules that the facts do not fit.
-    if scenario.facts.is_empty()
-        || scenario.too_large.is_some()
-        || check_against_rules(scenario).is_err()
-    {
+    if scenario.facts.is_empty() || !can_count(scenario) {
         return Ok(());
     }
-    let habits = count(&[scenario], u64::MAX, threads)?;
+    warn_of_disagreement(&count(&[scenario], u64::MAX, threads)?, json)
+}
+
+/// Counts the habits under the present rules of a sweep; none if its runs are of another model.
+///
+/// # Errors
+/// If the runs are interrupted.
+pub(crate) fn count_for_sweep(
+    plan: &Plan,
+    threads: Option<NonZeroUsize>,
+) -> Result<Habits, Failure> {
+    let present = plan.present_rules();
+    if plan.model_version != MODEL_VERSION || !can_count(present) {
+        return Ok(Habits::default());
+    }
+    count(&[present], plan.replicates.most() * plan.points.len() as u64, threads)
+}
+
+fn can_count(scenario: &Scenario) -> bool {
+    // An experiment may well set rules that the facts do not fit.
+    scenario.too_large.is_none() && check_against_rules(scenario).is_ok()
+}
+
+/// Gives the warning of [`report_disagreement`] for habits that are counted already.
+pub(crate) fn warn_of_disagreement(habits: &Habits, json: bool) -> Result<(), Failure> {
     if !habits.has_disagreement() {
         return Ok(());
     }

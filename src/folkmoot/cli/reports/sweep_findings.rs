@@ -17,6 +17,18 @@ pub(crate) fn render_effect(survey: &Survey, seen: &Response, evidence: &Evidenc
     lines.map(|line| wrapped_after("", &visible(&line), "  ")).collect()
 }
 
+/// Renders the warning that many good requests fail by assumption alone; usually nothing.
+pub(crate) fn render_refusals(survey: &Survey) -> String {
+    let refusals = &survey.context.refusals;
+    if refusals.is_empty() {
+        return String::new();
+    }
+
+    let fix =
+        "State under [facts] how many pass, and run `folkmoot fit` before you rely on this sweep.";
+    render_paragraph(&[format!("warning: {refusals} {fix}")]) + "\n"
+}
+
 /// Renders the attack and the alerts; nothing if neither is known.
 pub(crate) fn render_conditions(survey: &Survey) -> String {
     let context = &survey.context;

@@ -3,7 +3,7 @@
 use super::{Args, chart, text};
 use crate::cli::command_line::{Line, file_name};
 use crate::cli::result_folders::{self, default_folder};
-use crate::cli::sweep::notices::{report_caveats, report_doubts};
+use crate::cli::sweep::notices::{count_habits, report_caveats, report_doubts};
 use crate::cli::{Failure, Output, messages, plot_option, run_options};
 use crate::experiment::RunOptions;
 use crate::experiment::estimates::sensitivity as table;
@@ -96,7 +96,8 @@ pub(crate) fn run_on_experiment(args: &Args) -> Result<ExitCode, Failure> {
         "run the same command to continue"
     };
     let (finished, _) = run_options::run_sweep(&request, hint)?;
-    report_doubts(&request, &finished, args.json)?;
+    let habits = count_habits(&request, &finished, false)?;
+    report_doubts(&request, &finished, &habits, args.json)?;
     let done = run_on_folder(args, &out)?;
     Ok(if finished.runs.failed() > 0 { ExitCode::from(3) } else { done })
 }

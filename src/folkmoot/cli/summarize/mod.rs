@@ -2,11 +2,12 @@
 
 mod text;
 
-use super::{Failure, Output, messages, result_folders};
+use super::number_format::prefixed;
+use super::{Failure, Output, habits_text, messages, result_folders};
 use crate::export::answers;
 use crate::export::survey::SweepContext;
 use crate::folder::{CONTRASTS, SETTINGS, SUMMARY};
-use crate::report::stored_sweep::stored_context;
+use crate::report::stored_sweep::{stored_context, sweep_origin};
 use crate::report::summary::{SummaryReport, summarize_metrics};
 use crate::tables::{Question, Settings};
 use std::path::PathBuf;
@@ -129,8 +130,21 @@ pub(crate) fn analyse(args: &Args, context: Option<SweepContext>) -> Result<Stri
         );
     }
 
-    let context = || context.unwrap_or_else(|| stored_context(&args.folder, &tables));
-    Ok(Output::new(args.json, || text::render(&report, context()), || &report).text)
+    // A sweep tells of the habits itself, and JSON has neither them nor the context.
+    let origin =
+        if context.is_some() || args.json { None } else { sweep_origin(&args.folder, &tables) };
+    let context = context.unwrap_or_else(|| stored_context(origin.as_ref(), &tables));
+
+    let mut habits = String::new();
+    if let Some(origin) = origin
+        && origin.same_version()
+        && tables.failed == 0
+    {
+        habits = habits_text::render(&habits_text::count_for_sweep(&origin.plan, None)?.describe());
+    }
+
+    let render = || text::render(&report, context) + &prefixed("\n", &habits);
+    Ok(Output::new(args.json, render, || &report).text)
 }
 
 fn parse_indifference_zone(text: &str) -> Result<f64, Failure> {

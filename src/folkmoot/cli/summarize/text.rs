@@ -3,7 +3,7 @@
 use crate::cli::number_format::{
     aligned_table, more_line, n_listed, prefixed, standing_mark, unit_suffix, value, with_unit,
 };
-use crate::cli::reports::sweep_findings::{render_conditions, render_effect};
+use crate::cli::reports::sweep_findings::{render_conditions, render_effect, render_refusals};
 use crate::export::survey::{Response, SweepContext, shown_settings};
 use crate::metrics::Unit;
 use crate::report::SummaryReport;
@@ -22,7 +22,7 @@ pub(crate) fn render(report: &SummaryReport, context: SweepContext) -> String {
     let metrics = report.answers.iter().map(response).collect();
     let survey = survey_of(report.tables, &report.settings, metrics, context).for_readers();
 
-    let mut text = String::new();
+    let mut text = render_refusals(&survey);
     if report.settings.along.is_empty() {
         for (answer, seen) in report.answers.iter().zip(&survey.metrics) {
             text += &render_effect(&survey, seen, &report.metric_evidence(answer));

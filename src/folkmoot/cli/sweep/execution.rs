@@ -22,6 +22,7 @@ use crate::metrics::Unit;
 use crate::plan::Plan;
 use crate::report::trade_off::reported_power;
 use crate::report::{SweepReport, discovery::condition::Condition};
+use folkmoot_study::facts::Habits;
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -66,10 +67,13 @@ pub(crate) fn execute(
 
     let hint = run_options::resume_hint(request.how.mode == Mode::Force);
     let (mut finished, already) = run_options::run_sweep(request, &hint)?;
+    let habits = notices::count_habits(request, &finished, !json)?;
+
     // A shard has no summary; `merge` reports it.
-    let text = finished.told.as_ref().map(|summary| analyse(request, summary, &finished, again));
+    let text =
+        finished.told.as_ref().map(|summary| analyse(request, summary, &finished, &habits, again));
     let text = text.transpose()?.unwrap_or_default();
-    notices::report_doubts(request, &finished, json)?;
+    notices::report_doubts(request, &finished, &habits, json)?;
     let model = request
         .parts
         .map_or_else(|| request.plan.model_version.clone(), |parts| parts.manifest().model_label());
@@ -91,6 +95,7 @@ fn analyse(
     request: &SweepRequest,
     summary: &SweepSummary,
     finished: &SweepResults,
+    habits: &Habits,
     again: &str,
 ) -> Result<String, Failure> {
     let plan = request.plan;
@@ -144,7 +149,9 @@ fn analyse(
         finished,
         survey,
         answers: texts,
-        notes: notices::notes(request),
+        notes: notices::notes(request, survey),
+        fixed_power: notices::explain_fixed_power(request, survey),
+        habits,
     }
     .render(again))
 }

@@ -65,6 +65,8 @@ use std::process::ExitCode;
 const EXAMPLES: &str = "\
 Examples:
   folkmoot new partnership
+  folkmoot sweep partnership.toml --vary exit --replicates 8   or veto, quorum, capture
+  folkmoot sweep partnership.toml --vary 'people.core.count=[3, 6]' --replicates 8
   folkmoot new --experiment window.toml   an experiment to start from
   folkmoot sweep window.toml --dry-run    points, runs, time and disk; runs nothing
   folkmoot sweep window.toml
@@ -73,6 +75,9 @@ Examples:
   folkmoot sweep window.toml --shard 0/2 --out parts   one half, for a cluster
   folkmoot sweep window.toml --shard 1/2 --out parts   the other half
   folkmoot merge parts                    combine the shards
+
+With --vary, the file is a scenario. The command finds the rule in it, and drafts an experiment with
+a control and the present values. The result folder keeps that as experiment.toml, to edit.
 
 An experiment names a scenario and the axes to vary: [levers] are what designers choose, and
 [worlds] are uncertain inputs that nobody controls. Every setting of the levers is run in every
@@ -146,8 +151,11 @@ Running on a cluster
 #[command(after_help = format!("{EXAMPLES}\n\n{EXIT_CODES}"))]
 #[command(after_long_help = format!("{EXAMPLES}\n\n{EXIT_CODES}\n\n{CLUSTER_HELP}"))]
 pub(crate) struct Args {
-    /// The experiment file
+    /// The experiment file, or a scenario with --vary
     experiment: PathBuf,
+    /// What to vary in a scenario: one of veto, quorum, exit and capture, and any number of keys
+    #[arg(long, value_name = "RULE|PATH=AXIS")]
+    vary: Vec<String>,
     /// Replicates of each design point [default: from the experiment]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MOST_RUNS))]
     replicates: Option<u64>,
@@ -157,7 +165,7 @@ pub(crate) struct Args {
     /// Take the attack out of every design point
     #[arg(long)]
     honest: bool,
-    /// Result folder [default: output/EXPERIMENT]
+    /// Result folder [default: output/EXPERIMENT, or output/SCENARIO-RULE]
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
     #[command(flatten)]
@@ -185,8 +193,7 @@ pub(crate) struct Args {
 /// What is wrong with the experiment, its scenario, a point, the folder or the machine.
 pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let clock = Stopwatch::start();
-    let load = if args.honest { Plan::load_honest } else { Plan::load };
-    let plan = load(&args.experiment, Overrides { seed: args.seed, replicates: args.replicates })?;
+    let plan = load_plan(args)?;
     let loading_time = clock.elapsed();
     super::scenario::warn(&plan.warnings);
     execution::check_cases(&plan, &args.experiment)?;
@@ -229,6 +236,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     }
     let out = args.shard.map_or(whole.clone(), |shard| whole.join(SHARDS).join(shard.folder()));
     let command = Line::sweep(&file_name(&args.experiment), args.seed, args.replicates)
+        .option("--vary", &args.vary)
         .flag("--honest", args.honest)
         .0;
     let how = args.running.how(&command, &out);
@@ -242,8 +250,19 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         how: RunOptions { mode, ..how },
     };
     let again = Line::sweep(&args.experiment.to_string_lossy(), args.seed, args.replicates)
+        .option("--vary", &args.vary)
         .flag("--honest", args.honest)
         .out(args.out.as_deref())
         .0;
     execution::execute(&request, args.json, &again)
+}
+
+fn load_plan(args: &Args) -> Result<Plan, Failure> {
+    let overrides = Overrides { seed: args.seed, replicates: args.replicates };
+    if !args.vary.is_empty() {
+        return Ok(Plan::vary(&args.experiment, &args.vary, overrides, args.honest)?);
+    }
+
+    let load = if args.honest { Plan::load_honest } else { Plan::load };
+    Ok(load(&args.experiment, overrides)?)
 }

@@ -4,6 +4,7 @@ use crate::cli::reports::sweep_findings::render_paragraph;
 use crate::cli::run_options::STOP;
 use crate::cli::{Failure, habits_text, messages};
 use crate::experiment::sweep::{SweepRequest, SweepResults};
+use crate::export::survey::Survey;
 use crate::plan::{Caveat, Plan};
 use crate::runs::MODEL_VERSION;
 use crate::text::visible;
@@ -12,7 +13,8 @@ use folkmoot_study::experiment::idle_axes::describe_idle_axes;
 use folkmoot_study::experiment::sweep_notices::{
     describe_rare_steps, missing_sides, unshared_values,
 };
-use folkmoot_study::rights::{DisputeRunner, describe_full_turnout};
+use folkmoot_study::facts::Habits;
+use folkmoot_study::rights::{DisputeRunner, describe_fixed_power, describe_full_turnout};
 use std::num::NonZeroUsize;
 
 /// Warns of settings that do not mean what they say. That is known before the first run. A warning belongs in the
@@ -33,18 +35,31 @@ pub(crate) fn report_caveats(plan: &Plan, has_report: bool) -> Result<(), Failur
     Ok(())
 }
 
+/// Counts the habits under the present rules, if facts are stated or the report shows the assumed ones.
+pub(crate) fn count_habits(
+    request: &SweepRequest,
+    finished: &SweepResults,
+    shows_assumed: bool,
+) -> Result<Habits, Failure> {
+    // These runs have no time limit, so they might never end where the sweep's own have failed.
+    let shows_assumed = shows_assumed && finished.runs.failed() == 0;
+    if finished.told.is_none() || !shows_assumed && request.plan.base.facts.is_empty() {
+        return Ok(Habits::default());
+    }
+    habits_text::count_for_sweep(request.plan, NonZeroUsize::new(request.how.threads))
+}
+
 /// Names the facts that differ, and the axes that changed no result: above the report, or beside JSON as a warning.
 pub(crate) fn report_doubts(
     request: &SweepRequest,
     finished: &SweepResults,
+    habits: &Habits,
     json: bool,
 ) -> Result<(), Failure> {
     let SweepRequest { plan, how, .. } = request;
     let Some(summary) = &finished.told else { return Ok(()) };
 
-    if plan.model_version == MODEL_VERSION {
-        habits_text::report_disagreement(&plan.base, NonZeroUsize::new(how.threads), json)?;
-    }
+    habits_text::warn_of_disagreement(habits, json)?;
     if let Some(text) = describe_idle_axes(plan, summary, how, &STOP) {
         if json {
             messages::say(&format!("warning: {}", visible(&text)));
@@ -56,7 +71,7 @@ pub(crate) fn report_doubts(
 }
 
 /// Returns why a lever may seem to do less than it would.
-pub(super) fn notes(request: &SweepRequest) -> Vec<String> {
+pub(super) fn notes(request: &SweepRequest, survey: &Survey) -> Vec<String> {
     let plan = request.plan;
     let mut notes = Vec::new();
 
@@ -64,13 +79,32 @@ pub(super) fn notes(request: &SweepRequest) -> Vec<String> {
     if plan.model_version == MODEL_VERSION {
         notes = describe_rare_steps(plan, request.how.limit, &STOP);
 
-        let ids: Vec<&str> = plan.reported.iter().map(|at| plan.columns[*at].id.as_str()).collect();
-        let runner = DisputeRunner {
-            max_replicates: plan.replicates.most(),
-            threads: request.how.threads,
-            stop: &STOP,
-        };
-        notes.extend(describe_full_turnout(&plan.base, &ids, &runner));
+        let ids: Vec<&str> =
+            survey.tabled_metrics().iter().map(|it| it.measure.id.as_str()).collect();
+        notes.extend(describe_full_turnout(plan.present_rules(), &ids, &dispute_runner(request)));
     }
     notes
+}
+
+/// Says that the levers change no side's power to stop, and why; nothing if they do change it.
+pub(super) fn explain_fixed_power(request: &SweepRequest, survey: &Survey) -> Vec<String> {
+    if !survey.is_power_fixed() || request.plan.model_version != MODEL_VERSION {
+        return Vec::new();
+    }
+
+    let finding = match survey.shown_absentees() {
+        Some(_) => "A stricter quorum adds less than five points to what each side below can stop.",
+        None => "What each side below can stop moves by less than five points.",
+    };
+    let mut sentences = vec![finding.to_owned()];
+    sentences.extend(describe_fixed_power(request.plan.present_rules(), &dispute_runner(request)));
+    sentences
+}
+
+fn dispute_runner(request: &SweepRequest) -> DisputeRunner<'static> {
+    DisputeRunner {
+        max_replicates: request.plan.replicates.most(),
+        threads: request.how.threads,
+        stop: &STOP,
+    }
 }

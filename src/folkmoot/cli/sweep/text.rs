@@ -1,16 +1,22 @@
 //! Text output of `sweep`: the finding for each reported metric, then a row per setting.
 
+use crate::cli::habits_text;
 use crate::cli::number_format::{aligned_table, more_line, n_listed, with_unit};
-use crate::cli::reports::sweep_findings::{render_conditions, render_effect, render_paragraph};
+use crate::cli::reports::sweep_findings::{
+    render_conditions, render_effect, render_paragraph, render_refusals,
+};
+use crate::cli::trace_text::wrapped_after;
 use crate::experiment::sweep::SweepResults;
 use crate::export::brief::alerts::describe_suppositions;
 use crate::export::survey::{Response, Survey};
 use crate::export::sweep::SweepSummary;
 use crate::folder::Statistics;
+use crate::metrics::Unit;
 use crate::plan::Plan;
 use crate::report::evidence::{Evidence, interval_text};
 use crate::text::{visible, width};
 use folkmoot_base::format::{self, count_of};
+use folkmoot_study::facts::Habits;
 use std::collections::BTreeSet;
 
 /// A heading is broken into lines no wider than its column, or than this.
@@ -26,14 +32,21 @@ pub(super) struct SweepScreen<'a> {
     pub answers: Vec<String>,
     /// Sentences that explain the findings.
     pub notes: Vec<String>,
+    /// Sentences on why no side's power moves, if none does.
+    pub fixed_power: Vec<String>,
+    pub habits: &'a Habits,
 }
 
 impl SweepScreen<'_> {
     /// Renders the requested analyses, or else a finding per metric; then the table unless an analysis has its own,
     /// and the design.
     pub(super) fn render(&self, again: &str) -> String {
-        let SweepScreen { plan, survey, answers, .. } = self;
+        let SweepScreen { plan, survey, answers, habits, .. } = self;
         let mut text = if answers.is_empty() { self.render_findings() } else { answers.join("\n") };
+
+        if !answers.is_empty() && plan.asked.baseline.is_empty() {
+            text.insert_str(0, &render_refusals(survey));
+        }
 
         // The differences from a baseline come with both.
         if answers.is_empty() || plan.asked.baseline.is_empty() {
@@ -46,8 +59,13 @@ impl SweepScreen<'_> {
         let mut notes = vec![survey.describe_measures()];
         notes.extend(self.notes.clone());
         notes.extend(describe_suppositions(&[&plan.base], &[]));
+
+        // Facts that differ stand above the report.
+        let habits =
+            if habits.has_disagreement() { habits.describe_assumed() } else { habits.describe() };
         text += &format!(
-            "\n{}{}",
+            "\n{}{}{}",
+            habits_text::render(&habits),
             render_paragraph(&notes),
             describe_runs(plan, self.summary, self.finished)
         );
@@ -61,6 +79,12 @@ impl SweepScreen<'_> {
         let settings = &summary.settings.cells;
 
         let mut text = render_paragraph(std::slice::from_ref(&plan.question)) + "\n";
+        text += &render_refusals(survey);
+        text += &render_paragraph(&self.fixed_power);
+        if let Some(absentees) = survey.shown_absentees() {
+            text += &wrapped_after("", &visible(&survey.describe_effect(absentees)), "  ");
+        }
+
         for seen in survey.metrics_by_effect() {
             let Some(column) = plan.column(&seen.measure.id) else { continue };
             let runs: Vec<[usize; 2]> =
@@ -105,6 +129,9 @@ fn describe_runs(plan: &Plan, swept: &SweepSummary, finished: &SweepResults) -> 
             swept.settings.over.word()
         );
     }
+    if swept.work_intervals.iter().any(Option::is_some) {
+        text += " For useful work, they are those of the paired difference from 100.";
+    }
     text = render_paragraph(&[text]);
 
     if finished.runs.failed() > 0 {
@@ -121,13 +148,19 @@ fn describe_runs(plan: &Plan, swept: &SweepSummary, finished: &SweepResults) -> 
 /// Renders a row per setting of the levers, and a column per reported metric.
 fn settings_table(survey: &Survey) -> String {
     let n = n_listed(survey.settings.len());
+    let metrics = survey.tabled_metrics();
     let mut rows = survey.settings[..n].to_vec();
     for (setting, row) in rows.iter_mut().enumerate() {
-        row.extend(survey.metrics.iter().map(|seen| mean_cell(seen, setting)));
+        // A part that was taken out is named once.
+        for at in (1..row.len()).rev() {
+            if survey.absences.contains(&row[at]) && row[..at].contains(&row[at]) {
+                row[at].clear();
+            }
+        }
+        row.extend(metrics.iter().map(|seen| mean_cell(seen, setting)));
     }
 
-    let names =
-        survey.levers.iter().map(|it| &it.name).chain(survey.metrics.iter().map(|it| &it.label));
+    let names = survey.levers.iter().map(|it| &it.name).chain(metrics.iter().map(|it| &it.label));
     let mut headings = Vec::new();
     for (column, name) in names.enumerate() {
         let widest = rows.iter().map(|row| width(&row[column])).fold(MIN_HEADING_WIDTH, usize::max);
@@ -143,10 +176,7 @@ fn settings_table(survey: &Survey) -> String {
     let mut below = more_line(survey.settings.len(), n, "more settings in summary.csv");
     if let Some(present) = survey.present.filter(|at| *at < n) {
         rows[height + present].push("<".to_owned());
-        below += &format!(
-            "< The rules {}, with the values of any `set`.\n",
-            survey.context.present_word
-        );
+        below += &format!("< The rules {}.\n", survey.context.present_word);
     }
     aligned_table(rows) + &below
 }
@@ -166,6 +196,12 @@ fn heading_lines(name: &str, widest: usize) -> Vec<String> {
 
 fn mean_cell(seen: &Response, setting: usize) -> String {
     let Some(summary) = seen.sights[setting].summary else { return "no value".to_owned() };
+    if seen.is_exact {
+        return format::count(summary.mean);
+    }
+    if seen.measure.unit == Some(Unit::Share) && summary.mean == 0.0 && summary.interval.is_none() {
+        return format::whole_percent(0.0);
+    }
     with_unit(seen.measure.unit, summary.mean) + &interval_text(seen.measure.unit, summary.interval)
 }
 

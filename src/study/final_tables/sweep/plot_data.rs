@@ -46,6 +46,10 @@ impl Survey {
 
         let levers = plan.levers().into_iter().map(|axis| &plan.axes[axis]);
         let axes: Vec<[&str; 2]> = levers.map(|axis| [axis.path.as_str(), &axis.name]).collect();
-        Survey { head, ..Survey::new(&axes, &told.settings, metrics, context) }
+        Survey {
+            head,
+            work_intervals: told.work_intervals.clone(),
+            ..Survey::new(&axes, &told.settings, metrics, context)
+        }
     }
 }

@@ -4,9 +4,10 @@ use crate::error::Error;
 use crate::folder::pooled::{self, Decisiveness};
 use crate::folder::{Folder, LEVEL, RUNS, Rows, Statistics, known, summary, table};
 use crate::plan::{Plan, Role};
+use crate::plots::survey::paired_intervals;
 use crate::tables::{Settings, Values};
-use folkmoot_base::stats::{Kind, RankedSetting, Summary, of_means, rank_settings};
-use folkmoot_model::metrics::Column;
+use folkmoot_base::stats::{Interval, Kind, RankedSetting, Summary, of_means, rank_settings};
+use folkmoot_model::metrics::{Column, id};
 use rayon::ThreadPool;
 use rayon::prelude::*;
 use std::collections::BTreeMap;
@@ -24,6 +25,9 @@ pub struct SweepSummary {
     pub sights: Vec<Vec<RankedSetting>>,
     /// Why its picture is missing, if it is: no number waits for it.
     pub undrawn: Option<Error>,
+    /// By setting, the interval of useful work for its index; empty unless that is reported.
+    #[doc(hidden)]
+    pub work_intervals: Vec<Option<Interval>>,
 }
 
 impl SweepSummary {
@@ -102,8 +106,15 @@ pub(crate) fn summarise_points(
             reported.extend(sights.map(|sights| (column, sights)));
         }
     }
-    let sights = plan.reported.iter().map(|column| reported[column].clone()).collect();
-    Ok(SweepSummary { points, settings, sights, undrawn: None })
+    let sights: Vec<_> = plan.reported.iter().map(|column| reported[column].clone()).collect();
+
+    let mut work_intervals = Vec::new();
+    if let Some(work) = place_of_work(plan) {
+        let mut by_point = Vec::new();
+        spread.column(rows, plan.reported[work], &mut by_point)?;
+        work_intervals = spread.paired_intervals(&settings, &sights[work], &by_point);
+    }
+    Ok(SweepSummary { points, settings, sights, undrawn: None, work_intervals })
 }
 
 /// Reads what a finished folder says back. Cells read back as the numbers they were.
@@ -130,12 +141,21 @@ pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
     let settings = group_points_by_setting(plan);
     let sights = |(&column, values): (&usize, &Vec<f64>)| {
         let answers: Vec<Statistics> = points.iter().map(|answers| answers[column]).collect();
-        let mut by_point = vec![f64::NAN; values.len()];
-        spread.arrange_by_point(0, values, &mut spread.point_starts.clone(), &mut by_point);
-        spread.summarise_all(&settings, column, &answers, &by_point)
+        spread.summarise_all(&settings, column, &answers, &spread.by_point(values))
     };
-    let sights = plan.reported.iter().zip(&columns).map(sights).collect();
-    Ok(SweepSummary { points, settings, sights, undrawn: None })
+    let sights: Vec<_> = plan.reported.iter().zip(&columns).map(sights).collect();
+
+    let mut work_intervals = Vec::new();
+    if let Some(work) = place_of_work(plan) {
+        work_intervals =
+            spread.paired_intervals(&settings, &sights[work], &spread.by_point(&columns[work]));
+    }
+    Ok(SweepSummary { points, settings, sights, undrawn: None, work_intervals })
+}
+
+/// Returns the place of useful work among the reported metrics.
+fn place_of_work(plan: &Plan) -> Option<usize> {
+    plan.reported.iter().position(|at| plan.columns[*at].id == id::DELIVERED_VALUE_PER_MONTH)
 }
 
 /// The point of each row of `runs.csv`, and the reported columns.
@@ -221,6 +241,27 @@ impl<'p> Offsets<'p> {
             by_point[*place] = *value;
             *place += 1;
         }
+    }
+
+    /// Returns the values of all rows, point by point.
+    fn by_point(&self, values: &[f64]) -> Vec<f64> {
+        let mut by_point = vec![f64::NAN; values.len()];
+        self.arrange_by_point(0, values, &mut self.point_starts.clone(), &mut by_point);
+        by_point
+    }
+
+    /// Returns the intervals that a column has as an index.
+    fn paired_intervals(
+        &self,
+        settings: &Settings,
+        sights: &[RankedSetting],
+        point_values: &[f64],
+    ) -> Vec<Option<Interval>> {
+        let is_present =
+            |point: usize| Some(self.plan.points[point].lever) == self.plan.present_setting;
+        let present =
+            (0..settings.len()).find(|at| settings.points(*at).any(|(_, it)| is_present(it)));
+        paired_intervals(settings, &ColumnByPoint { offsets: self, point_values }, sights, present)
     }
 
     /// The values of a point.

@@ -67,8 +67,7 @@ pub(crate) fn page<'s>(sets: &'s [RuleSetSummary], index: Option<&'s str>) -> Pa
         subject: "",
         signs: Vec::new(),
         notes: format!(
-            "Dots are means over runs; lines through them are 95 % intervals. Labels give the wait for a \
-             decision{}. Useful work is the merit of completed work times its size.{missing}",
+            "Means over runs, with 95 % intervals. Labels give the wait for a decision{}.{missing}",
             if is_formal { ", and the group with the most voting power" } else { "" }
         ),
         rows: vec![panel::row((220.0 + 22.0 * points.len() as f64).min(520.0))],

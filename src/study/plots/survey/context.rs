@@ -1,17 +1,22 @@
 //! What the tables of a sweep do not tell, but its readers must know: the present rules, the attack, and the alerts.
 
+use super::power::{Absentees, STOP_SHARES};
+use crate::facts::do_facts_confirm_refusals;
 use crate::plan::Plan;
 use crate::quantity::failures::{ENDED_WITHOUT_MONEY, MISSED_QUORUM, MeanOf, describe_failures};
 use crate::quantity::{Threshold, attack_clause, attack_notice, moves_money, quoted};
-use crate::rights::{describe_sides, do_only_funders_decide, exit_caveats};
+use crate::rights::{
+    describe_blocked_budgets, describe_sides, do_only_funders_decide, exit_caveats,
+};
 use folkmoot_base::format::{distinct, list, whole_percent};
 use folkmoot_base::stats::mean;
 use folkmoot_base::text::capital;
 use folkmoot_model::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, Unit, id};
 use folkmoot_model::scenario::Scenario;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-const STOPS: [&str; 3] = [id::STOP_SHARE_FUNDERS, id::STOP_SHARE_LEAD, id::STOP_SHARE_STAFF];
+/// If more of the good requests fail, a finding rests mainly on how readily members are assumed to refuse.
+const MAX_USUAL_REFUSALS: f64 = 1.0 / 3.0;
 
 /// A setting that spends less than this share of what another does pays hardly anything.
 const MIN_SPENDING_RATIO: f64 = 0.1;
@@ -25,10 +30,19 @@ pub struct SweepContext {
     pub present_word: &'static str,
     /// Whether anybody is dishonest, in a sentence.
     pub attack: String,
+    /// Whether nobody is dishonest at any point.
+    pub(crate) is_honest: bool,
+    pub(super) lever_paths: Vec<String>,
+    /// The values of the levers, for each setting with an attack in any world.
+    pub(super) attacked: BTreeSet<Vec<String>>,
+    pub(super) absentees: Absentees,
+    /// That many good requests fail by assumption alone, in a sentence; usually empty.
+    #[doc(hidden)]
+    pub refusals: String,
     /// That the organisation fails at some points.
     pub alerts: Vec<String>,
     /// That the label of some setting is untrue.
-    pub(super) caveats: Vec<String>,
+    pub(crate) caveats: Vec<String>,
     /// Who the sides are, and what the terms of exit leave out.
     pub(super) notes: Vec<String>,
     /// The length of a run.
@@ -39,7 +53,8 @@ pub struct SweepContext {
 
 impl SweepContext {
     /// The metrics whose means [`SweepContext::new`] asks for.
-    pub const METRICS: [&str; 10] = [
+    pub const METRICS: [&str; 11] = [
+        id::GOOD_BLOCKED_SHARE,
         ENDED_WITHOUT_MONEY,
         MISSED_QUORUM,
         MONEY_GAP_SHARE,
@@ -47,9 +62,9 @@ impl SweepContext {
         id::MONEY_PAID_IN,
         id::MONEY_SPENT,
         id::DELIVERED_VALUE_PER_MONTH,
-        STOPS[0],
-        STOPS[1],
-        STOPS[2],
+        STOP_SHARES[0],
+        STOP_SHARES[1],
+        STOP_SHARES[2],
     ];
 
     /// Takes the means by the number of a point in the plan.
@@ -62,7 +77,9 @@ impl SweepContext {
 
         let present_word = if !plan.further_scenarios.is_empty() {
             "in the first file"
-        } else if present.iter().any(|(path, _)| path.starts_with("adversary")) {
+        } else if present.iter().any(|(path, _)| path.starts_with("adversary"))
+            && plan.present_rules().organisation.adversary.is_some()
+        {
             // An attack is supposed, and does not go on today.
             "as stated"
         } else {
@@ -75,8 +92,20 @@ impl SweepContext {
             describe_lack_of_opponents(plan),
             describe_lack_of_spending(plan, mean_at),
             describe_failing_points(plan, mean_at),
+            describe_unbound_tranches(plan),
+            describe_budgets(plan, mean_at),
         ];
+
+        let levers = plan.levers();
+        let attacked = plan.points.iter().filter(|it| it.scenario.organisation.adversary.is_some());
+        let attacked: BTreeSet<_> = attacked.map(|it| it.values[..levers.len()].to_vec()).collect();
+
         SweepContext {
+            is_honest: attacked.is_empty(),
+            lever_paths: levers.iter().map(|axis| plan.axes[*axis].path.clone()).collect(),
+            attacked,
+            absentees: Absentees::of(plan),
+            refusals: describe_refusals(plan, mean_at).unwrap_or_default(),
             present,
             present_word,
             attack: describe_attack(plan),
@@ -111,6 +140,7 @@ fn notes(plan: &Plan) -> Vec<String> {
             notes.extend(exit_caveats(&plan.base, scenario).into_iter().map(str::to_owned));
         }
     }
+    notes.extend(describe_empty_seats(plan));
     distinct(notes)
 }
 
@@ -119,6 +149,8 @@ fn describe_attack(plan: &Plan) -> String {
     let clause = attack_clause(&[first]);
     let mut text = if plan.points.iter().all(|point| attack_clause(&[&point.scenario]) == clause) {
         attack_notice(&[first])
+    } else if let Some(example) = attack_clause(&[&plan.points[plan.points.len() - 1].scenario]) {
+        format!("The runs include an attack, which differs between the points: at one, {example}.")
     } else {
         "The runs include an attack, which differs between the points.".to_owned()
     };
@@ -164,36 +196,92 @@ fn describe_lack_of_spending(plan: &Plan, mean_at: MeanOf) -> Option<String> {
         .map(|id| means_by_setting(plan, mean_at, id));
     let [most, most_work] =
         [&spent, &work].map(|means| means.values().copied().fold(0.0, f64::max));
-    let least = spent.values().copied().fold(most, f64::min);
 
     // A setting that only keeps thieves out spends less too, but gets as much done.
     let is_stalled = |(setting, own): &(&usize, &f64)| {
         **own < MIN_SPENDING_RATIO * most
             && work.get(setting).is_some_and(|it| *it < MIN_SPENDING_RATIO * most_work)
     };
-    let mut sentences = Vec::new();
-    if let n @ 1.. = spent.iter().filter(is_stalled).count() {
-        sentences.push(format!(
+    match spent.iter().filter(is_stalled).count() {
+        0 => None,
+        n => Some(format!(
             "Under {n} of {} settings hardly anything is spent, so a short wait or little harm there is no gain.",
             spent.len()
-        ));
+        )),
     }
+}
 
-    let does_stop_share_move = STOPS.iter().any(|id| {
+/// Says where budgets that fail without a dispute lower what a side can stop.
+fn describe_budgets(plan: &Plan, mean_at: MeanOf) -> Option<String> {
+    let spent = means_by_setting(plan, mean_at, id::MONEY_SPENT);
+    let most = spent.values().copied().fold(0.0, f64::max);
+    let least = spent.values().copied().fold(most, f64::min);
+
+    let does_stop_share_move = STOP_SHARES.iter().any(|id| {
         let shares = means_by_setting(plan, mean_at, id);
         let low = shares.values().copied().fold(1.0, f64::min);
         shares
             .values()
             .any(|share| share - low > Threshold::of(id, Unit::Share, 0.0).at([low, *share]))
     });
-    if does_stop_share_move && most - least > Threshold::Relative.at([least, most]) {
-        sentences.push(format!(
-            "Even without a dispute, some settings spend up to {} less. What is blocked anyway does not count as stopped, so a \
-             stricter rule can show a lower share.",
-            whole_percent(1.0 - least / most)
-        ));
+    if !does_stop_share_move || most - least <= Threshold::Relative.at([least, most]) {
+        return None;
     }
-    (!sentences.is_empty()).then(|| sentences.join(" "))
+
+    let all: Vec<&Scenario> = plan.points.iter().map(|point| &point.scenario).collect();
+    describe_blocked_budgets(&all).map(str::to_owned)
+}
+
+/// Warns if many good requests fail under the present rules, or under all settings if none is the
+/// present one.
+fn describe_refusals(plan: &Plan, mean_at: MeanOf) -> Option<String> {
+    let shares = means_by_setting(plan, mean_at, id::GOOD_BLOCKED_SHARE);
+    let (share, start) = match plan.present_setting {
+        Some(present) => (*shares.get(&present)?, "Under the present rules,"),
+        None => (shares.into_values().reduce(f64::min)?, "Under every setting, at least"),
+    };
+    if share <= MAX_USUAL_REFUSALS || do_facts_confirm_refusals(plan.present_rules()) {
+        return None;
+    }
+
+    Some(format!(
+        "{start} {} of the good requests fail in the simulation, and no stated fact confirms that.",
+        whole_percent(share)
+    ))
+}
+
+/// Names the key without which a longer notice secures no tranche, if the notice varies.
+fn describe_unbound_tranches(plan: &Plan) -> Option<String> {
+    let all = || plan.points.iter().map(|point| &point.scenario);
+    let notices = distinct(all().map(|it| it.organisation.exit.notice.length));
+    let has_tranches =
+        all().flat_map(|it| &it.groups).filter_map(|it| it.tranches).any(|it| it.count > 1);
+    if notices.len() < 2 || !has_tranches || all().any(|it| it.organisation.exit.tranches_stay_due)
+    {
+        return None;
+    }
+
+    Some(
+        "A notice secures no tranche here; it would with `exit.tranches_stay_due = true`."
+            .to_owned(),
+    )
+}
+
+/// Names the cause of a long wait where the number of insiders varies, and nobody replaces them.
+fn describe_empty_seats(plan: &Plan) -> Option<String> {
+    let organisation = &plan.base.organisation;
+    let adversary = organisation.adversary.as_ref()?;
+    let can_dismiss = organisation.sanctions.as_ref().is_some_and(|it| it.dismiss.is_some());
+    let is_replaced = adversary.office.is_some()
+        || plan.base.groups[adversary.insiders.0.idx()].membership.replaced_after.is_some();
+    if !can_dismiss
+        || is_replaced
+        || plan.axes.iter().all(|it| it.path != "adversary.insiders.seats")
+    {
+        return None;
+    }
+
+    Some("Without `replaced_after`, the seats of dismissed members stay empty, which can lengthen the wait.".to_owned())
 }
 
 /// Says at how many points the money runs out or quorums are missed.

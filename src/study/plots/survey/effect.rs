@@ -9,7 +9,7 @@ use crate::tables::Measure;
 use folkmoot_base::format::{self, count_with};
 use folkmoot_base::stats::RankedSetting;
 use folkmoot_base::text::capital;
-use folkmoot_model::metrics::{is_dispute_metric, is_formal_power};
+use folkmoot_model::metrics::{id, is_dispute_metric, is_formal_power};
 use std::collections::BTreeSet;
 
 const MAX_NAMED_VALUES: usize = 3;
@@ -27,6 +27,7 @@ impl Response {
         let mut response = Response {
             label: measure.shown(),
             threshold: 0.0,
+            is_exact: false,
             measure,
             sights,
             runs: Vec::new(),
@@ -71,7 +72,8 @@ impl Response {
                 .any(|at| self.mean(at).is_some() && !self.is_near_best(at));
         }
 
-        self.size() > 1.0 && self.sights.iter().any(|sight| sight.is_above_lowest)
+        self.size() > 1.0
+            && (self.is_exact || self.sights.iter().any(|sight| sight.is_above_lowest))
     }
 
     /// Returns whether a setting is the best, or behind it by chance or by too little to count.
@@ -108,8 +110,8 @@ impl Survey {
             [_] if seen.sights.len() == 1 => return format!("{label}: {span}"),
             [only] => {
                 return format!(
-                    "{label}: {span} with {}; the other settings have no value",
-                    self.words(only)
+                    "{label}: {span} {}; the other settings have no value",
+                    self.condition(only)
                 );
             }
             _ if is_same_everywhere(&seen.sights) => {
@@ -126,11 +128,11 @@ impl Survey {
 
         let mut text = format!("{label}: {span}");
         if let Some(mean) = self.present.and_then(|at| seen.mean(at))
-            && !seen.is_index()
+            && !(seen.is_index() && seen.measure.id == id::DELIVERED_VALUE_PER_MONTH)
         {
             text += &format!(" ({} {})", self.level(seen, mean), self.context.present_word);
         }
-        if seen.sights.iter().filter_map(|it| it.summary).all(|it| it.n == 1) {
+        if !seen.is_exact && seen.sights.iter().filter_map(|it| it.summary).all(|it| it.n == 1) {
             text += ", but one run per setting is too few to test differences";
         } else if !seen.counts() {
             text += ", but the differences could be chance";
@@ -144,7 +146,7 @@ impl Survey {
             return None;
         }
         let [low, high] = seen.extremes()?.map(|it| self.describe_extreme(seen, it));
-        Some(format!("lowest with {low}, and highest with {high}"))
+        Some(format!("lowest {low}, and highest {high}"))
     }
 
     /// Names the settings that are close to an extreme, by the values of one lever where those are enough.
@@ -152,7 +154,7 @@ impl Survey {
         let all = 0..self.settings.len();
         let is_close = |at: &usize| seen.is_close_to(extreme.mean, *at);
 
-        let mut words = self.words(extreme.setting);
+        let mut words = self.condition(extreme.setting);
         let mut n_named = 1;
         for (lever, Lever { name, .. }) in self.levers.iter().enumerate() {
             let value = |at: usize| &self.settings[at][lever];
@@ -167,9 +169,9 @@ impl Survey {
             let values: Vec<String> = format::distinct(covered.iter().copied().cloned());
             if values.len() <= MAX_NAMED_VALUES {
                 let (mut parts, values): (Vec<String>, Vec<String>) =
-                    values.into_iter().partition(|it| self.absences.contains(it));
+                    values.into_iter().partition(|it| self.phrases.contains(it));
                 if !values.is_empty() {
-                    parts.push(format!("{name} = {}", format::joined(&values, "or")));
+                    parts.push(format!("with {name} = {}", format::joined(&values, "or")));
                 }
                 words = parts.join(" or ");
                 n_named = covered.len();
@@ -192,7 +194,7 @@ impl Survey {
     fn level(&self, seen: &Response, mean: f64) -> String {
         let id = &seen.measure.id;
         match seen.measure.unit.map(|unit| Scale::of(unit, &self.context.currency)) {
-            _ if seen.is_index() => format::fixed(mean, 0),
+            _ if seen.is_index() || seen.is_exact => format::fixed(mean, 0),
             Some(Scale::Share) if is_dispute_metric(id) || is_formal_power(id) => {
                 format::whole_percent(mean)
             }

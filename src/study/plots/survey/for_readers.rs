@@ -1,54 +1,89 @@
 //! Turns the means of a sweep into what its screen and its plots show.
 
-use super::{Response, Survey, value_label};
-use crate::plots::RuleSetSummary;
+use super::{Response, STOP_SHARES, Survey, value_label};
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::stats::{Interval, Method, Summary};
-use folkmoot_model::metrics::{REQUEST_WAIT, Unit, is_dispute_metric};
+use folkmoot_base::stats::Method;
+use folkmoot_model::metrics::{NET_LOSS, REQUEST_WAIT, id, is_dispute_metric};
 use folkmoot_model::scenario::{NONE, UNCHANGED};
 
-/// The present rules are no base of an index if another setting gets so many times as much done.
-const MAX_RATIO_TO_BASE: f64 = 5.0;
+/// The metrics of the money that an attack takes.
+#[doc(hidden)]
+pub const THEFTS: [&str; 3] = [id::DRAINED_SHARE, NET_LOSS, id::MONEY_DIVERTED];
 
 #[doc(hidden)]
 impl Survey {
-    /// Makes useful work an index, names the control, and puts the alerts and the attack into the heading.
+    /// Makes useful work an index, names the control, and leaves out levers with a single value.
     #[must_use]
     pub fn for_readers(mut self) -> Survey {
-        let work =
-            self.metrics.iter_mut().find(|seen| seen.measure.id == RuleSetSummary::THROUGHPUT);
-        if let Some(factor) =
-            work.and_then(|seen| seen.make_index(self.present, self.context.present_word))
-        {
-            let of_sets = self
-                .rule_sets
-                .iter_mut()
-                .filter_map(|set| set.metrics.get_mut(RuleSetSummary::THROUGHPUT));
-            of_sets.for_each(|summary| scale(summary, factor));
-        }
-        for seen in self.metrics.iter_mut().filter(|seen| is_dispute_metric(&seen.measure.id)) {
-            // A right that gives nothing in any run is missing, which is no rare event to put a bound on.
-            for summary in seen.sights.iter_mut().filter_map(|it| it.summary.as_mut()) {
-                summary.interval.take_if(|interval| interval.method == Method::ExactBound);
-            }
+        self.make_indices();
+        self.drop_needless_bounds();
+
+        for lever in (0..self.levers.len()).rev() {
+            self.drop_if_constant(lever);
         }
         for lever in (0..self.levers.len()).rev() {
             self.fold_switch(lever);
         }
-
-        // A lever can seem to do what the lack of money does, so the alert stands under the title.
-        let context = &self.context;
-        let sentences = [&context.caveats, &context.alerts, &[self.head.question][..]].concat();
-        self.head.question = sentences.join(" ").trim_end().to_owned();
-        self.head.basis = format!("{} {}", self.head.basis, context.attack).trim_end().to_owned();
+        for lever in 0..self.levers.len() {
+            self.word_switch(lever);
+        }
         self
+    }
+
+    /// Removes the bound on a rare event where the event cannot happen: a side lacks a right, or
+    /// nobody is there to steal.
+    fn drop_needless_bounds(&mut self) {
+        for seen in &mut self.metrics {
+            let id = seen.measure.id.as_str();
+            let is_theft = THEFTS.contains(&id);
+
+            for (at, sight) in seen.sights.iter_mut().enumerate() {
+                if let Some(summary) = &mut sight.summary
+                    && (is_dispute_metric(id)
+                        || is_theft && self.honest_settings.binary_search(&at).is_ok())
+                {
+                    summary.interval.take_if(|interval| interval.method == Method::ExactBound);
+                }
+            }
+        }
+    }
+
+    /// Drops a lever that tells no settings apart.
+    fn drop_if_constant(&mut self, lever: usize) {
+        let [first, _, ..] = &self.settings[..] else { return };
+        if self.levers.len() > 1 && self.settings.iter().all(|cells| cells[lever] == first[lever]) {
+            self.levers.remove(lever);
+            for cells in &mut self.settings {
+                cells.remove(lever);
+            }
+        }
+    }
+
+    /// Returns whether a lever only keeps a part of the scenario or takes it out.
+    fn is_switch(&self, lever: usize) -> bool {
+        self.settings.iter().all(|cells| [NONE, UNCHANGED].contains(&cells[lever].as_str()))
+    }
+
+    /// Words the values of a switch as `with` and `without`, and `unchanged` among other values.
+    fn word_switch(&mut self, lever: usize) {
+        let is_switch = self.is_switch(lever);
+        let name = &self.levers[lever].name;
+        if is_switch {
+            self.phrases.extend([NONE, UNCHANGED].map(|cell| value_label(name, cell)));
+        }
+
+        for cell in self.settings.iter_mut().map(|cells| &mut cells[lever]) {
+            if is_switch {
+                *cell = value_label(name, cell);
+            } else if cell == UNCHANGED {
+                "as stated".clone_into(cell);
+            }
+        }
     }
 
     /// Drops a lever that only takes out the part which other levers vary. Their values then say so.
     fn fold_switch(&mut self, switch: usize) {
-        let is_switch =
-            self.settings.iter().all(|cells| [NONE, UNCHANGED].contains(&cells[switch].as_str()));
-        if !is_switch || self.settings.iter().all(|cells| cells[switch] != NONE) {
+        if !self.is_switch(switch) || self.settings.iter().all(|cells| cells[switch] != NONE) {
             return;
         }
 
@@ -70,6 +105,7 @@ impl Survey {
             }
             cells.remove(switch);
         }
+        self.phrases.push(absence.clone());
         self.absences.push(absence);
     }
 
@@ -77,6 +113,11 @@ impl Survey {
     /// leads; the others follow by their change over the threshold.
     pub fn metrics_by_effect(&self) -> Vec<&Response> {
         let mut all: Vec<&Response> = self.metrics[..self.drawn].iter().collect();
+        if let Some(leading) = self.leading_side() {
+            // One side stands for the power balance, and the others go last.
+            let id = &self.metrics[leading].measure.id;
+            all.stable_sort_by_key(|seen| seen.is_stop_share() && seen.measure.id != *id);
+        }
         all.stable_sort_by_key(|seen| !seen.counts());
 
         let n_moving = all.iter().filter(|seen| seen.counts()).count();
@@ -87,21 +128,26 @@ impl Survey {
 
     /// Says what the measures of a dispute and the wait mean, and what they leave out; may be empty.
     pub fn describe_measures(&self) -> String {
-        let ids =
-            || self.metrics.iter().map(|seen| &seen.measure.id).filter(|id| is_dispute_metric(id));
+        let has_any =
+            |ids: &[&str]| self.metrics.iter().any(|seen| ids.contains(&seen.measure.id.as_str()));
 
         let mut sentences = Vec::new();
-        if ids().any(|id| id.starts_with("stop")) {
+        if has_any(&STOP_SHARES) {
             sentences.push(
-                "Can stop: the side refuses every request, and takes part no more than usual; a share of what that setting \
-                 would spend.",
+                "Can stop: the side refuses every request, and takes part no more than usual; a share of the money \
+                 requested.",
             );
         }
-        if ids().any(|id| id.starts_with("leave")) {
-            sentences.push("Can withdraw: the side gives notice on day 1; its refund and what it no longer pays, before the run ends.");
+        if has_any(&[id::WITHDRAW_SHARE_FUNDERS, id::WITHDRAW_SHARE_LEAD]) {
+            sentences.push(if self.context.days.is_some_and(|days| days < 730.0) {
+                "Can withdraw: the refund and the payments withheld, on deciding to leave in the first half of the run."
+            } else {
+                "Can withdraw: the refund and the payments withheld, on deciding to leave during the first year."
+            });
         }
-        if !sentences.is_empty() {
-            sentences.push("Nobody is dishonest in that dispute, and the other figures are from runs without it.");
+        let mut in_dispute = self.metrics.iter().map(|seen| is_dispute_metric(&seen.measure.id));
+        if in_dispute.clone().any(|it| it) && !in_dispute.all(|it| it) {
+            sentences.push("Nobody is dishonest in the dispute, and the other figures are from runs without it.");
         }
 
         sentences.extend(self.context.notes.iter().map(String::as_str));
@@ -109,45 +155,5 @@ impl Survey {
             sentences.push("The wait is a mean over all kinds of request, in which a larger amount counts for more.");
         }
         sentences.join(" ")
-    }
-}
-
-impl Response {
-    pub(crate) fn is_index(&self) -> bool {
-        self.measure.id == RuleSetSummary::THROUGHPUT && self.measure.unit == Some(Unit::Score)
-    }
-
-    /// Sets the present rules to 100, or else the highest mean. Returns the factor; `None` if no mean is
-    /// positive, or there is nothing to compare.
-    fn make_index(&mut self, present: Option<usize>, present_word: &str) -> Option<f64> {
-        let [_, highest] =
-            self.range().filter(|[_, highest]| *highest > 0.0 && self.sights.len() > 1)?;
-        let (base, word) = match present.and_then(|at| self.mean(at)) {
-            Some(mean) if MAX_RATIO_TO_BASE * mean >= highest => (mean, present_word),
-            _ => (highest, "at most"),
-        };
-
-        let factor = 100.0 / base;
-        self.label += &format!(" (100 {word})");
-        self.measure.unit = Some(Unit::Score);
-        self.threshold *= factor;
-
-        let of_trends =
-            self.trends.iter_mut().flat_map(|it| &mut it.bins).map(|(_, summary)| summary);
-        for summary in self.sights.iter_mut().filter_map(|it| it.summary.as_mut()).chain(of_trends)
-        {
-            scale(summary, factor);
-        }
-        self.runs.iter_mut().flatten().for_each(|value| *value *= factor);
-        self.courses.iter_mut().flatten().for_each(|date| *date = date.times(factor));
-        Some(factor)
-    }
-}
-
-fn scale(summary: &mut Summary, factor: f64) {
-    let Summary { n: _, mean, sd, interval, q05, q25, q50, q75, q95 } = summary;
-    let ends = interval.iter_mut().flat_map(|Interval { low, high, .. }| [low, high]);
-    for value in [mean, q05, q25, q50, q75, q95].into_iter().chain(sd).chain(ends) {
-        *value *= factor;
     }
 }

@@ -4,18 +4,26 @@
 mod context;
 mod effect;
 mod for_readers;
+mod index;
 mod lever;
+mod power;
 
 #[doc(hidden)]
 pub use context::SweepContext;
+#[doc(hidden)]
+pub use for_readers::THEFTS;
+#[doc(hidden)]
+pub use index::paired_intervals;
 pub use lever::Lever;
+pub(crate) use power::STOP_SHARES;
 
 use super::{Head, RuleSetSummary};
 use crate::folder::{Date, Kind};
+use crate::quantity::quoted;
 use crate::tables::{Measure, Over, Settings, Standing};
 use folkmoot_base::format::{self, list};
 use folkmoot_base::sort::sort_numbers;
-use folkmoot_base::stats::{RankedSetting, Summary};
+use folkmoot_base::stats::{Interval, RankedSetting, Summary};
 use folkmoot_model::scenario::{NONE, UNCHANGED, all_shown};
 
 /// Settings from which on they are a sample rather than a choice, and are not drawn one by one.
@@ -43,6 +51,9 @@ pub struct Response {
     /// The largest difference that is too small to count.
     #[doc(hidden)]
     pub threshold: f64,
+    /// Whether it is counted from the rules, and so has no simulation noise.
+    #[doc(hidden)]
+    pub is_exact: bool,
 }
 
 /// A metric along one axis, whatever the others are.
@@ -99,9 +110,21 @@ pub struct Survey {
     pub present: Option<usize>,
     #[doc(hidden)]
     pub context: SweepContext,
-    /// The values that stand for a part that was taken out, such as `no review`.
+    /// The values that stand for a part that was taken out, such as `without ‘review’`.
     #[doc(hidden)]
     pub absences: Vec<String>,
+    /// The values that need no name of a lever before them: `with ‘review’`, and all absences.
+    #[doc(hidden)]
+    pub phrases: Vec<String>,
+    /// The settings in which nobody is dishonest, as far as that is known.
+    #[doc(hidden)]
+    pub honest_settings: Vec<usize>,
+    /// The fewest absentees who can stop a body, if the levers change that number.
+    #[doc(hidden)]
+    pub absentees: Option<Response>,
+    /// The result of [`paired_intervals`] for useful work.
+    #[doc(hidden)]
+    pub work_intervals: Vec<Option<Interval>>,
 }
 
 impl Survey {
@@ -116,19 +139,37 @@ impl Survey {
         let lever =
             |(place, [_, name]): (usize, &[&str; 2])| Lever::of(name, &settings.values(place));
         let paths: Vec<&str> = axes.iter().map(|[path, _]| *path).collect();
+        let has_all_levers = !paths.is_empty() && context.lever_paths == paths;
+        let is_honest = |at: &usize| {
+            context.is_honest || has_all_levers && !context.attacked.contains(&settings.cells[*at])
+        };
+
+        let mut shown = shown_settings(&settings.cells);
+        for (cell, path) in shown.iter_mut().flat_map(|cells| cells.iter_mut().zip(&paths)) {
+            *cell = value_words(path, cell);
+        }
+
         Survey {
             head: Head::default(),
             over: settings.over,
             drawn: metrics.len(),
             levers: axes.iter().enumerate().map(lever).collect(),
-            settings: shown_settings(&settings.cells),
+            settings: shown,
             metrics,
             front: None,
             timelines: Vec::new(),
             rule_sets: Vec::new(),
             present: settings.cells.iter().position(|cells| context.is_present(&paths, cells)),
+            honest_settings: (0..settings.len()).filter(is_honest).collect(),
+            absentees: if has_all_levers {
+                context.absentees.response(&settings.cells)
+            } else {
+                None
+            },
             context,
             absences: Vec::new(),
+            phrases: Vec::new(),
+            work_intervals: Vec::new(),
         }
     }
 
@@ -147,7 +188,7 @@ impl Survey {
     pub fn words(&self, setting: usize) -> String {
         let mut parts = Vec::new();
         for (Lever { name, .. }, cell) in self.levers.iter().zip(&self.settings[setting]) {
-            parts.push(if self.absences.contains(cell) {
+            parts.push(if self.phrases.contains(cell) {
                 cell.clone()
             } else {
                 format!("{name} = {cell}")
@@ -156,8 +197,25 @@ impl Survey {
         format::distinct(parts).join(", ")
     }
 
+    /// Words a setting so that it can follow a figure: `with seats = 2, without ‘review’`.
+    pub(crate) fn condition(&self, setting: usize) -> String {
+        let mut parts = Vec::new();
+        let mut phrases = Vec::new();
+        for (Lever { name, .. }, cell) in self.levers.iter().zip(&self.settings[setting]) {
+            if self.phrases.contains(cell) {
+                phrases.push(cell.clone());
+            } else {
+                let start = if parts.is_empty() { "with " } else { "" };
+                parts.push(format!("{start}{name} = {cell}"));
+            }
+        }
+
+        parts.extend(format::distinct(phrases));
+        parts.join(", ")
+    }
+
     /// A setting in as few words as tell it: `3 days, 2`; a part of the scenario goes by its name:
-    /// `no review, exit`.
+    /// `without ‘review’, with ‘exit’`.
     pub fn label(&self, setting: usize) -> String {
         let cell = |(lever, cell): (&Lever, &String)| value_label(&lever.name, cell);
         let mut parts: Vec<String> =
@@ -192,9 +250,28 @@ impl Survey {
 /// Returns the label for a value of a lever: a part of the scenario goes by the lever's name.
 pub fn value_label(lever: &str, cell: &str) -> String {
     match cell {
-        NONE => format!("no {lever}"),
-        UNCHANGED => lever.to_owned(),
+        NONE => format!("without {}", quoted(lever)),
+        UNCHANGED => format!("with {}", quoted(lever)),
         _ if lever == "scenario" => cell.replace('_', " "),
+        _ => cell.to_owned(),
+    }
+}
+
+/// Returns a value of the key at a path in words, where the file has a keyword or a table of one key.
+#[doc(hidden)]
+pub fn value_words(path: &str, cell: &str) -> String {
+    match (path, cell) {
+        ("exit.takes", "own_uncommitted") => return "own unspent money".to_owned(),
+        ("exit.takes", "pro_rata") => return "share of the pool".to_owned(),
+        _ if !cell.starts_with('{') => return cell.to_owned(),
+        _ => {}
+    }
+
+    let Ok(toml::Value::Table(table)) = cell.parse() else { return cell.to_owned() };
+    match Vec::from_iter(&table)[..] {
+        [(key, toml::Value::String(share))] if key == "participation" => share.clone(),
+        [(key, toml::Value::String(text))] => format!("{} {text}", key.replace('_', " ")),
+        [(key, toml::Value::Integer(n))] => format!("{} {n}", key.replace('_', " ")),
         _ => cell.to_owned(),
     }
 }

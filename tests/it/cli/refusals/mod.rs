@@ -46,7 +46,7 @@ macro_rules! transcripts {
 transcripts! {
     check_adversary, check_clauses, check_scenario, check_size, compare, discover, member_tables,
     merge, new, plot, power, replay, run, sensitivity, summarize, sweep, sweep_answers,
-    sweep_resume, sweep_series, trace, validate
+    sweep_resume, sweep_series, sweep_vary, trace, validate
 }
 
 struct Step<'a> {

@@ -35,8 +35,8 @@ fn plot_draws_what_the_sweep_drew() {
     place.exits("plot out --kind front,map", 0);
     assert_eq!(place.read("out/plots/front.svg"), front);
     for part in ["The dot marks", "hardly anything is spent", "Useful work (100 now)"] {
-        assert_has(&place.read("out/plots/levers.svg"), part);
-        assert_has(&place.read("out/plots/map.svg"), part);
+        assert_has(&super::plot_lines(&place, "levers").join(" "), part);
+        assert_has(&super::plot_lines(&place, "map").join(" "), part);
     }
 }
 
@@ -77,7 +77,7 @@ fn matched_values_that_a_file_lacks_get_a_fix_that_works() {
 }
 
 #[test]
-fn shares_of_different_sums_get_an_alert_and_their_side_is_named() {
+fn without_budgets_different_sums_get_no_alert_and_the_side_is_named() {
     let levers = format!(
         "levers.'{ROUTE}.review' = ['none', 'unchanged']\nlevers.'proposals.repairs.size' = [500, 1000]"
     );
@@ -85,6 +85,37 @@ fn shares_of_different_sums_get_an_alert_and_their_side_is_named() {
         &experiment("'club.toml'", &format!("metrics = ['stop_share_funders']\n{levers}")),
         "sweep e.toml",
     );
-    assert_has(&text, "a stricter rule can show a lower share");
+    assert!(!text.contains("blocked anyway"), "{text}");
     assert_has(&text, "The funders are all who pay: the members.");
+}
+
+#[cfg(feature = "plots")]
+#[test]
+fn a_plot_has_the_question_then_the_finding_and_two_lines_of_notes() {
+    let place = quorums().with_plots("svg");
+    place.exits("sweep e.toml --out out", 0);
+    place.exits("plot out --kind intervals,ecdf", 0);
+
+    for stem in ["levers", "front", "intervals", "ecdf"] {
+        let lines = super::plot_lines(&place, stem);
+        let n_notes = lines.iter().skip_while(|line| !line.starts_with("12 runs")).count();
+        assert!(lines[0] == "Which?" && (1..=2).contains(&n_notes), "{lines:?}");
+    }
+}
+
+#[test]
+fn neither_the_base_of_the_index_nor_theft_without_thieves_has_an_interval() {
+    let rest = "metrics = ['drained_share', 'delivered_value_per_month']\nlevers.'people.members.count' = [4, 12]";
+    assert_has(&report(&experiment("'club.toml'", rest), "sweep e.toml"), "12 0 % 100 <");
+}
+
+#[test]
+fn settings_are_told_in_words_and_without_levers_of_one_value() {
+    let rest = format!(
+        "[levers]\n'exit.takes' = ['own_uncommitted', 'pro_rata']\n'people.members.count' = [12]\n\
+         '{ROUTE}.review' = ['none', 'unchanged']"
+    );
+    let text = report(&experiment("'club.toml'", &rest), "sweep e.toml");
+    assert_has(&text, "own unspent money with \u{2018}review\u{2019}");
+    assert_has(&text, "share of the pool without \u{2018}review\u{2019}");
 }

@@ -3,8 +3,10 @@
 mod axes;
 mod disputes;
 mod findings;
+mod habits;
 #[cfg(feature = "plots")]
 mod shipped;
+mod vary;
 
 use crate::support::Place;
 
@@ -25,6 +27,14 @@ fn experiment(scenario: &str, rest: &str) -> Place {
 fn report(place: &Place, line: &str) -> String {
     let text = place.printed(&line.split(' ').collect::<Vec<_>>());
     text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the lines of text of a plot in the folder `out`, in the order in which they are drawn.
+#[cfg(feature = "plots")]
+fn plot_lines(place: &Place, stem: &str) -> Vec<String> {
+    let text =
+        |element: &str| Some(element.split_once('>')?.1.split_once("</text>")?.0.trim().to_owned());
+    place.read(&format!("out/plots/{stem}.svg")).split("<text").skip(1).filter_map(text).collect()
 }
 
 #[track_caller]

@@ -37,16 +37,9 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
         Over::Worlds => ("worlds", " A world counts with the mean of its runs."),
         Over::Draws => ("draws", " A draw of the other levers counts with the mean of its runs."),
     };
-    let notes = if survey.settings.len() > 1 {
-        format!(
-            "Each line climbs from none of its {all} to all of them: where it crosses 50 % is the median.{means} A line further left \
-             has the smaller values in every part of its {all}; lines that cross trade typical {all} against extreme ones."
-        )
-    } else {
-        format!(
-            "The line climbs from none of the {all} to all of them: where it crosses 50 % is the median.{means}"
-        )
-    };
+    let notes = format!(
+        "A line climbs from none of its {all} to all, and crosses 50 % at the median.{means}"
+    );
     let rows = vec![panel::row(PLOT_HEIGHT); metrics.len()];
     Some(Page::with_title(&subject, Vec::new(), (notes, rows), move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
@@ -145,7 +138,7 @@ fn plot_title(survey: &Survey, metrics: &[&Response]) -> String {
         None => format!("{name} has no value"),
         Some((low, high)) if low.1 < high.1 => {
             let [a, b] = [low, high]
-                .map(|(setting, value)| format!("{} with {}", shown(value), survey.words(setting)));
+                .map(|(setting, value)| format!("{} {}", shown(value), survey.condition(setting)));
             format!("{name} in the median {what}: {a}; {b}")
         }
         Some((low, _)) if survey.settings.len() > 1 => {

@@ -74,10 +74,14 @@ impl<'s> Series<'s> {
                 (0..self.survey.settings.len()).filter(|other| self.line_of(*other) == line);
             names.push(match line {
                 Some(line) if on_line.all(|other| settings.contains(&other)) => {
-                    format!(
-                        "all with \u{2018}{} = {}\u{2019}",
-                        self.survey.levers[self.lever].name, self.values[line]
-                    )
+                    if self.survey.phrases.contains(self.values[line]) {
+                        format!("all {}", self.values[line])
+                    } else {
+                        format!(
+                            "all with \u{2018}{} = {}\u{2019}",
+                            self.survey.levers[self.lever].name, self.values[line]
+                        )
+                    }
                 }
                 // Commas part the values of one setting too.
                 None if settings.len() > 1 && self.survey.levers.len() > 1 => {

@@ -18,8 +18,8 @@ use crate::plots::survey::{Response, Survey};
 use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::{RankedSetting, Summary};
 
-const CAPTION: &str = "Framed: the best in that panel alone, and those not clearly worse. Darker is more; small differences stay \
-    pale. The table of the sweep has the intervals.";
+const CAPTION: &str =
+    "Framed: the best in that panel, and those not clearly worse. Darker is more.";
 
 /// Height of a cell, and of one in a map of many rows.
 const TALL_CELL_HEIGHT: f64 = 32.0;

@@ -16,13 +16,15 @@ mod time_series;
 mod trends;
 
 use super::axis::AxisRange;
-use super::canvas::{Canvas, first_fitting};
+use super::canvas::{Canvas, first_fitting, wrap_text};
 use super::frame::Frame;
 use super::legend::{LegendEntry, LegendSymbol};
 use super::number::Notation;
 use super::scenario_page::{self, Page};
+use super::style::{MARGIN, QUESTION, WIDTH};
 use crate::error::Error;
 use crate::folder::Kind;
+use crate::plots::Head;
 use crate::plots::survey::{Response, Survey};
 use folkmoot_base::text::capital;
 use folkmoot_model::metrics::{Better, Unit};
@@ -32,6 +34,9 @@ pub(crate) const MAX_METRICS: usize = 6;
 
 /// A title names settings in at most so many characters. A value can be a whole route.
 const MAX_SETTINGS_LENGTH: usize = 90;
+
+/// The most lines between the title and the plot.
+const MAX_SUBTITLE_LINES: usize = 5;
 
 /// An axis or a colour scale spans at least so many of the smallest differences that count.
 const MIN_THRESHOLDS_PER_SCALE: f64 = 4.0;
@@ -52,7 +57,7 @@ pub(crate) fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error>
     let version = |drawn: usize| {
         shorter.drawn = drawn;
         let mut page = page(&shorter, kind)?;
-        page.notes = format!("{} {}", page.notes, survey.describe_measures()).trim_end().to_owned();
+        let mut remarks = Vec::new();
 
         let left_out: Vec<&str> =
             ordered[drawn..].iter().map(|seen| seen.measure.id.as_str()).collect();
@@ -62,11 +67,44 @@ pub(crate) fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error>
             } else {
                 left_out.join(", ")
             };
-            page.notes += &format!(" No room for {ids}: see folkmoot plot --metrics.");
+            remarks.push(format!("No room for {ids}: see folkmoot plot --metrics."));
         }
-        Some(scenario_page::draw(&survey.head, page))
+
+        let head = arrange_heading(survey, &mut page, &remarks);
+        Some(scenario_page::draw(&head, page))
     };
     first_fitting((survey.drawn.min(1)..=survey.drawn.min(MAX_METRICS)).rev().map_while(version))
+}
+
+/// Makes the question the title of a page. Returns a heading with what stands below that title: the
+/// finding, and the warnings and remarks that fit. The screen has all warnings.
+fn arrange_heading(survey: &Survey, page: &mut Page, remarks: &[String]) -> Head {
+    let context = &survey.context;
+    let mut head = survey.head.clone();
+
+    // The tables of another program have no question, so their finding stays the title.
+    let question = std::mem::take(&mut head.question);
+    if !question.is_empty()
+        && let Some(finding) = page.finding.replace(question)
+    {
+        head.question = finding + ".";
+    }
+
+    let mut sentences = vec![&context.refusals];
+    sentences.extend(context.caveats.iter().chain(remarks));
+    if context.is_honest {
+        head.basis += &format!(" {}", context.attack);
+    } else {
+        sentences.push(&context.attack);
+    }
+
+    for sentence in sentences.into_iter().chain(&context.alerts) {
+        let longer = format!("{} {sentence}", head.question).trim().to_owned();
+        if wrap_text(&longer, WIDTH - 2.0 * MARGIN, QUESTION).len() <= MAX_SUBTITLE_LINES {
+            head.question = longer;
+        }
+    }
+    head
 }
 
 fn page(survey: &Survey, kind: Kind) -> Option<Page<'_>> {
@@ -107,7 +145,7 @@ impl Survey {
 
     /// What a mean and its interval are over.
     fn means_caption(&self) -> String {
-        format!("Means over {}, with 95 % intervals of the mean.", self.over.word())
+        format!("Means over {}, with 95 % intervals.", self.over.word())
     }
 }
 
@@ -143,11 +181,22 @@ fn title(survey: &Survey) -> String {
     }
 }
 
-/// Widens an axis so that a difference which is too small to count looks small. `factor` converts from the unit of the metric.
+/// Widens an axis so that a difference which is too small to count looks small, but not below 0
+/// unless values are. `factor` converts from the unit of the metric.
 fn widened(range: AxisRange, seen: &Response, factor: f64) -> AxisRange {
     let lacking =
         (MIN_THRESHOLDS_PER_SCALE * factor * seen.threshold - (range.high - range.low)).max(0.0);
-    AxisRange { low: range.low - lacking / 2.0, high: range.high + lacking / 2.0 }
+    let low = range.low - lacking / 2.0;
+    let high = range.high + lacking / 2.0;
+
+    let mut summaries = seen.sights.iter().filter_map(|it| it.summary);
+    if low < 0.0 && summaries.all(|it| it.q05.min(it.mean) >= 0.0) {
+        return AxisRange {
+            low: 0.0,
+            high: high.max(MIN_THRESHOLDS_PER_SCALE * factor * seen.threshold),
+        };
+    }
+    AxisRange { low, high }
 }
 
 /// The heading of a metric's panel, with the unit where its name does not say it.

@@ -7,6 +7,7 @@ use super::{Page, axis_unit_suffix, notation_and_suffix, widened};
 use crate::plots::draw::axis::AxisRange;
 use crate::plots::draw::canvas::{Anchor, Canvas};
 use crate::plots::draw::frame::Frame;
+use crate::plots::draw::number::with_places;
 use crate::plots::draw::style::{
     GREY, GRID, Ink, NAME, NOTE, PALE, PLUM, SMALL, TEAL, THICK, THIN, WHITE,
 };
@@ -22,11 +23,14 @@ const PLOT_HEIGHT: f64 = 400.0;
 /// Space above the plot for the key and the name of the axis.
 const HEADING_HEIGHT: f64 = 64.0;
 
-/// The axis of what a side can do, in per cent, with room for a label at each end.
-const WHOLE_SHARE: AxisRange = AxisRange { low: -6.0, high: 106.0 };
+/// The axis of what a side can do, in per cent, with room for a label at its end.
+const WHOLE_SHARE: AxisRange = AxisRange { low: 0.0, high: 106.0 };
 
-const RANKING_CAPTION: &str = " Teal: no other setting is better in one metric and as good in the other. Hollow: another is, but not \
-    clearly. Grey: another is clearly better.";
+/// The axis of a side that would be lost on the whole one, such as one funder of many.
+const SMALL_SHARE: AxisRange = AxisRange { low: 0.0, high: 26.0 };
+
+const RANKING_CAPTION: &str =
+    " Teal: unbeaten. Hollow: beaten, but not clearly. Grey: clearly beaten.";
 
 /// Its page; `None` where no two metrics were asked for or no setting has both.
 pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
@@ -43,16 +47,19 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     if survey.present.is_some() {
         notes += " The ring marks the scenario as it stands.";
     }
-    if let n @ 1.. = survey.settings.len() - dots.len() {
-        notes +=
-            &format!(" Not drawn, for lack of a value: {n} of {} settings.", survey.settings.len());
-    }
-    let title = if front.is_ranked {
+    let mut title = if front.is_ranked {
         notes += RANKING_CAPTION;
         describe_ranking(survey, [x, y], &dots)
     } else {
         format!("{}. {}", survey.describe_range(y), survey.describe_range(x))
     };
+    if y.is_exact {
+        title += ". A stricter quorum adds little to what a whole side can stop";
+    }
+    if let n @ 1.. = survey.settings.len() - dots.len() {
+        title +=
+            &format!(". Not drawn, for lack of a value: {n} of {} settings", survey.settings.len());
+    }
 
     let rows = vec![HEADING_HEIGHT + PLOT_HEIGHT + panel::AXIS];
     Some(Page::with_title(&title, Vec::new(), (notes, rows), move |canvas, rows| {
@@ -128,9 +135,15 @@ fn draw_scatter(
     let metrics = front.metrics.map(|metric| &survey.metrics[metric]);
     let factors = metrics.map(|seen| notation_and_suffix(seen.measure.unit).0.factor);
     let [along, up] = [0, 1].map(|which| {
-        if is_dispute_metric(&metrics[which].measure.id) {
-            return WHOLE_SHARE;
+        let seen = metrics[which];
+        let highest = seen.range().map_or(0.0, |[_, high]| factors[which] * high);
+        if seen.is_exact {
+            return AxisRange { low: 0.0, high: 1.1 * highest };
         }
+        if is_dispute_metric(&seen.measure.id) && !seen.is_index() {
+            return if 1.2 * highest < SMALL_SHARE.high { SMALL_SHARE } else { WHOLE_SHARE };
+        }
+
         let range =
             axis_range(dots.iter().map(|dot| dot.summaries[which]).collect(), factors[which]);
         widened(range, metrics[which], factors[which])
@@ -208,7 +221,16 @@ fn draw_axes(
     (front, [along, up]): (&Front, [AxisRange; 2]),
 ) {
     let units = front.metrics.map(|metric| axis_unit_suffix(survey.metrics[metric].measure.unit));
-    for (value, text) in up.ticks(6) {
+    let mut ticks = up.ticks(6);
+    if survey.metrics[front.metrics[1]].is_exact {
+        // There is no half of a member.
+        ticks.retain(|(value, _)| value.fract() == 0.0);
+        for (value, text) in &mut ticks {
+            *text = with_places(*value, 0);
+        }
+    }
+
+    for (value, text) in ticks {
         let y = up.at(value, frame.bottom, frame.top);
         canvas.line(&[(frame.left, y), (frame.right, y)], THIN, GRID);
         canvas.text(

@@ -18,14 +18,14 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
         return None;
     }
     let signs = legend(survey, [LegendSymbol::Mean, LegendSymbol::Half, LegendSymbol::Most]);
-    let notes = "A panel per setting, of all that happened up to each day; where a metric looks back a month or a quarter, of that. Days \
-                 on which fewer than one run in ten has a value are left out.";
+    let notes = "Values up to each day, or of the last month or quarter.";
     let (key, marks) = numbered_changes(survey);
+    let lines = if key.is_empty() { "" } else { phases::EXPLANATION };
     let rows = vec![panel::row(small_multiples::height(n)); metrics.len()];
     Some(Page::with_title(
-        &title(survey),
+        &(title(survey) + &key),
         signs,
-        (format!("{notes}{key}"), rows),
+        (format!("{notes} {lines}"), rows),
         move |canvas, rows| {
             for (seen, row) in metrics.iter().zip(rows) {
                 let room = panel::add_heading(
@@ -56,7 +56,7 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     ))
 }
 
-/// Numbers the changes alike in all settings. Returns the key for the caption, and the marks by
+/// Numbers the changes alike in all settings. Returns the key that follows the finding, and the marks by
 /// setting.
 fn numbered_changes(survey: &Survey) -> (String, Vec<Vec<Mark>>) {
     let (mut names, mut marks): (Vec<&str>, Vec<Vec<Mark>>) = Default::default();
@@ -75,7 +75,7 @@ fn numbered_changes(survey: &Survey) -> (String, Vec<Vec<Mark>>) {
         if entries.is_empty() {
             String::new()
         } else {
-            format!(" {} Changes: {}.", phases::EXPLANATION, entries.join("; "))
+            format!(". Changes: {}", entries.join("; "))
         },
         marks,
     )

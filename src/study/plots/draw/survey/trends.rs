@@ -125,9 +125,8 @@ pub(crate) fn small_panels(survey: &Survey) -> Option<Page<'_>> {
     let sampled = metrics.iter().any(|seen| !seen.trends.is_empty());
     let subject = if sampled { strongest_axis_title(&metrics[0], &rows[0]) } else { title(survey) };
     let notes = if sampled {
-        "A panel per axis, at most nine, with the share of the variance between points that it explains by itself (less what noise would), the \
-         largest first. At each place: the points near there, whatever their other values; the line is their mean with its 95 % \
-         interval, nine in ten points lie in the pale band."
+        "Per axis: the variance that it explains alone, the mean of nearby points with its 95 % interval, and a band \
+         with nine in ten of them."
             .to_owned()
     } else {
         format!(

@@ -1,0 +1,108 @@
+//! Shows useful work as an index. Its base is 100 by definition, so the other settings get the
+//! interval of their paired difference from the base.
+
+use super::{Response, Survey};
+use crate::plots::RuleSetSummary;
+use crate::tables::{Settings, Values};
+use folkmoot_base::stats::{Interval, RankedSetting, Summary};
+use folkmoot_model::metrics::{Unit, id};
+
+/// The present rules are no base of an index if another setting gets so many times as much done.
+const MAX_RATIO_TO_BASE: f64 = 5.0;
+
+/// Returns the setting that is 100: the present one, or else the highest. `None` if no mean is
+/// positive, or there is nothing to compare.
+fn base_setting(sights: &[RankedSetting], present: Option<usize>) -> Option<usize> {
+    let mean = |at: usize| sights[at].summary.map_or(0.0, |it| it.mean);
+    let highest = (0..sights.len()).max_by(|one, other| mean(*one).total_cmp(&mean(*other)))?;
+    if sights.len() == 1 || mean(highest) <= 0.0 {
+        return None;
+    }
+
+    match present {
+        Some(present) if MAX_RATIO_TO_BASE * mean(present) >= mean(highest) => Some(present),
+        _ => Some(highest),
+    }
+}
+
+/// Returns the interval of each setting's difference from the base of the index, placed around the
+/// setting's mean. Returns nothing if the runs are not paired.
+#[doc(hidden)]
+pub fn paired_intervals(
+    settings: &Settings,
+    values: &impl Values,
+    sights: &[RankedSetting],
+    present: Option<usize>,
+) -> Vec<Option<Interval>> {
+    let Some(base) = base_setting(sights, present) else { return Vec::new() };
+    if !settings.are_paired() {
+        return Vec::new();
+    }
+
+    let interval = |at: usize| {
+        let paired = settings.compare(values, [base, at], false)?;
+        let Interval { low, high, method } = paired.interval?;
+        let shift = sights[at].summary?.mean - paired.difference;
+        (low < high).then_some(Interval { low: low + shift, high: high + shift, method })
+    };
+    (0..sights.len()).map(interval).collect()
+}
+
+impl Survey {
+    /// Turns useful work, and useful work after an exit, into indices.
+    pub(super) fn make_indices(&mut self) {
+        for seen in &mut self.metrics {
+            if seen.measure.id == id::WORK_AFTER_EXIT_SHARE {
+                seen.rescale(1.0, "if it stays");
+            }
+        }
+
+        let is_work = |seen: &&mut Response| seen.measure.id == RuleSetSummary::THROUGHPUT;
+        let Some(work) = self.metrics.iter_mut().find(is_work) else { return };
+        let Some(base) = base_setting(&work.sights, self.present) else { return };
+
+        for (sight, interval) in work.sights.iter_mut().zip(&self.work_intervals) {
+            if let Some(summary) = &mut sight.summary {
+                summary.interval = *interval;
+            }
+        }
+        let word = if Some(base) == self.present { self.context.present_word } else { "at most" };
+        work.rescale(work.mean(base).expect("the base has a positive mean"), word);
+
+        for (set, sight) in self.rule_sets.iter_mut().zip(&work.sights) {
+            set.metrics.extend(sight.summary.map(|summary| (work.measure.id.clone(), summary)));
+        }
+    }
+}
+
+impl Response {
+    pub(crate) fn is_index(&self) -> bool {
+        [RuleSetSummary::THROUGHPUT, id::WORK_AFTER_EXIT_SHARE].contains(&self.measure.id.as_str())
+            && self.measure.unit == Some(Unit::Score)
+    }
+
+    /// Scales all values so that `base` becomes 100. `word` follows that number in the label.
+    fn rescale(&mut self, base: f64, word: &str) {
+        let factor = 100.0 / base;
+        self.label += &format!(" (100 {word})");
+        self.measure.unit = Some(Unit::Score);
+        self.threshold *= factor;
+
+        let of_trends =
+            self.trends.iter_mut().flat_map(|it| &mut it.bins).map(|(_, summary)| summary);
+        for summary in self.sights.iter_mut().filter_map(|it| it.summary.as_mut()).chain(of_trends)
+        {
+            scale(summary, factor);
+        }
+        self.runs.iter_mut().flatten().for_each(|value| *value *= factor);
+        self.courses.iter_mut().flatten().for_each(|date| *date = date.times(factor));
+    }
+}
+
+fn scale(summary: &mut Summary, factor: f64) {
+    let Summary { n: _, mean, sd, interval, q05, q25, q50, q75, q95 } = summary;
+    let ends = interval.iter_mut().flat_map(|Interval { low, high, .. }| [low, high]);
+    for value in [mean, q05, q25, q50, q75, q95].into_iter().chain(sd).chain(ends) {
+        *value *= factor;
+    }
+}

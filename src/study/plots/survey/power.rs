@@ -1,0 +1,139 @@
+//! Chooses the measure of power that a sweep shows: what the side that moves most can stop, or else
+//! the fewest absentees who can stop a body.
+
+use super::{Response, SAMPLED, Survey, SweepContext};
+use crate::folder::LEVEL;
+use crate::plan::{Plan, ends_in};
+use crate::rights::absence::absentees_under_quorum;
+use crate::tables::Measure;
+use folkmoot_base::stats::{Kind, Summary, rank_settings};
+use folkmoot_model::metrics::{Unit, id};
+use std::collections::BTreeMap;
+
+pub(crate) const STOP_SHARES: [&str; 3] =
+    [id::STOP_SHARE_FUNDERS, id::STOP_SHARE_LEAD, id::STOP_SHARE_STAFF];
+
+/// The fewest absentees who can stop the body whose quorum a sweep varies.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Absentees {
+    /// What people call the body.
+    body: String,
+    /// By the values of all levers.
+    counts: BTreeMap<Vec<String>, u32>,
+}
+
+impl Absentees {
+    /// Counts none unless a sweep measures what a side can stop, in one world, and varies only a
+    /// quorum and how many take part.
+    pub(super) fn of(plan: &Plan) -> Absentees {
+        let mut absentees = Absentees::default();
+        let has_stop_share = STOP_SHARES.iter().any(|id| plan.column(id).is_some());
+        if !has_stop_share || plan.points.len() > SAMPLED || plan.levers().len() < plan.axes.len() {
+            return absentees;
+        }
+
+        let mut paths: Vec<&str> = plan.axes.iter().map(|axis| axis.path.as_str()).collect();
+        paths.retain(|path| !ends_in(path, "attendance") && !ends_in(path, "turnout"));
+        let [quorum] = paths[..] else { return absentees };
+
+        for point in plan.points.iter().filter(|point| point.scenario.too_large.is_none()) {
+            if let Some((body, n)) = absentees_under_quorum(&point.scenario, quorum) {
+                absentees.body = point.scenario.called(&body.name);
+                absentees.counts.insert(point.values.clone(), n);
+            }
+        }
+        absentees
+    }
+
+    /// Returns the counts at some settings, in the form of a metric; `None` unless they differ.
+    pub(super) fn response(&self, settings: &[Vec<String>]) -> Option<Response> {
+        let count = |cells| Summary::of(&[f64::from(*self.counts.get(cells)?)], Kind::Mean, LEVEL);
+        let summaries: Vec<Option<Summary>> = settings.iter().map(count).collect();
+        let sights = rank_settings(&summaries, None, LEVEL, |_, _| None);
+
+        let measure = Measure { unit: Some(Unit::Count), ..Measure::of("fewest_absentees") };
+        let response = Response {
+            label: format!("fewest absentees who can stop the {}", self.body),
+            threshold: 0.5,
+            is_exact: true,
+            ..Response::new(measure, sights, &SweepContext::default())
+        };
+        response.counts().then_some(response)
+    }
+}
+
+impl Response {
+    pub(super) fn is_stop_share(&self) -> bool {
+        STOP_SHARES.contains(&self.measure.id.as_str())
+    }
+}
+
+#[doc(hidden)]
+impl Survey {
+    /// Returns how far the levers move a side's power to stop, in thresholds. Of a quorum, only what
+    /// a stricter one adds counts: a share that falls as meetings fail is nobody's gain.
+    fn movement(&self, side: &Response) -> f64 {
+        let Some(absentees) = &self.absentees else { return side.size() };
+
+        let mut largest_gain = 0.0_f64;
+        for (lax, lax_cells) in self.settings.iter().enumerate() {
+            for (strict, cells) in self.settings.iter().enumerate() {
+                let n_changes =
+                    lax_cells.iter().zip(cells).filter(|(one, other)| one != other).count();
+                if n_changes == 1
+                    && absentees.mean(strict) < absentees.mean(lax)
+                    && let Some((before, after)) = side.mean(lax).zip(side.mean(strict))
+                {
+                    largest_gain = largest_gain.max(after - before);
+                }
+            }
+        }
+        largest_gain / side.threshold.max(f64::MIN_POSITIVE)
+    }
+
+    /// Returns the place in `metrics` of the side whose power to stop moves most, or of the first
+    /// side if none moves enough to count.
+    pub(super) fn leading_side(&self) -> Option<usize> {
+        let size = |at: &usize| self.movement(&self.metrics[*at]);
+        let mut sides = (0..self.drawn).filter(|at| self.metrics[*at].is_stop_share());
+
+        let moving = sides.clone().rev().filter(|at| size(at) > 1.0);
+        moving.max_by(|one, other| size(one).total_cmp(&size(other))).or_else(|| sides.next())
+    }
+
+    /// Returns whether what the sides can stop was measured, and the levers move none of it.
+    pub fn is_power_fixed(&self) -> bool {
+        let Some(side) = self.leading_side().map(|at| &self.metrics[at]) else { return false };
+        self.settings.len() > 1 && side.range().is_some() && self.movement(side) <= 1.0
+    }
+
+    /// Returns the fewest absentees, where they stand in for a power to stop that does not move.
+    pub fn shown_absentees(&self) -> Option<&Response> {
+        if self.is_power_fixed() { self.absentees.as_ref() } else { None }
+    }
+
+    /// Returns the columns of the table of settings, which has room for one power to stop.
+    pub fn tabled_metrics(&self) -> Vec<&Response> {
+        let mut columns = Vec::new();
+        for (at, seen) in self.metrics.iter().enumerate() {
+            if Some(at) == self.leading_side() {
+                columns.push(self.shown_absentees().unwrap_or(seen));
+            } else if !seen.is_stop_share() {
+                columns.push(seen);
+            }
+        }
+        columns
+    }
+
+    /// Puts the measure that moves into a trade-off plot of what a side can stop.
+    pub fn choose_plotted_power(&mut self) {
+        let absentees = self.shown_absentees().cloned();
+        let (Some(side), Some(front)) = (self.leading_side(), &mut self.front) else { return };
+        if !self.metrics[front.metrics[1]].is_stop_share() {
+            return;
+        }
+
+        front.metrics[1] = if absentees.is_some() { self.metrics.len() } else { side };
+        self.metrics.extend(absentees);
+    }
+}

@@ -1,0 +1,157 @@
+//! `sweep SCENARIO --vary` drafts the experiment that a user would have to write.
+
+use super::{assert_has, experiment, report};
+use crate::support::{Place, WINDOW, shipped_scenarios};
+use folkmoot::plan::{Overrides, Plan};
+use std::path::Path;
+
+const RULES: [&str; 4] = ["veto", "quorum", "exit", "capture"];
+
+/// Four funders decide at their meetings, and nobody may object.
+const BOARD: &str = r#"
+schema   = 1
+question = "Who decides?"
+horizon  = "180 days"
+names    = { grant = "\"small\" grants \\ gifts" }
+
+people.funders = { archetype = "strategic_partner", count = 4, pledge = 50_000, seats = ["board"] }
+bodies.board = { kind = "council", meets = { every = "7 days", attendance = "100%", quorum = "50%" } }
+proposals.grants = { body = "board", kind = "grant", pays = "at_once", arrivals = "2 per month", size = 5_000 }
+decisions.grant.route = [{ name = "art. 5", vote = { body = "board" } }]
+"#;
+
+fn with_board() -> Place {
+    let place = Place::new().with_plots("none");
+    place.write("board.toml", BOARD);
+    place
+}
+
+fn drafted(file: &Path, options: &[&str]) -> Plan {
+    let options: Vec<String> = options.iter().map(|it| (*it).to_owned()).collect();
+    Plan::vary(file, &options, Overrides::default(), false).expect("it can be varied")
+}
+
+fn present_values(plan: &Plan) -> &[String] {
+    let present = plan.points.iter().find(|it| Some(it.lever) == plan.present_setting);
+    &present.expect("the present rules are a point").values
+}
+
+#[test]
+#[ignore = "gate"]
+fn the_experiment_that_is_left_gives_the_same_tables() {
+    let place = with_board();
+    for rule in RULES {
+        place.exits(&format!("sweep board.toml --vary {rule} --replicates 2 --seed 5"), 0);
+        place.exits(&format!("sweep output/board-{rule}/experiment.toml --out {rule}"), 0);
+
+        for table in ["points.csv", "runs.csv", "summary.csv"] {
+            let first = place.read(&format!("output/board-{rule}/{table}"));
+            assert_eq!(first, place.read(&format!("{rule}/{table}")), "{rule}");
+        }
+    }
+}
+
+#[test]
+fn shards_and_an_extension_give_the_same_rows() {
+    let place = with_board();
+    for options in ["2 --shard 0/2", "2 --shard 1/2", "1 --out more", "2 --out more --resume"] {
+        place.exits(&format!("sweep board.toml --vary exit --replicates {options}"), 0);
+    }
+
+    assert_has(&report(&place, "merge output/board-exit"), "--vary exit");
+    assert_eq!(place.read("output/board-exit/runs.csv"), place.read("more/runs.csv"));
+}
+
+#[test]
+#[ignore = "slow"]
+fn on_every_shipped_scenario_each_rule_has_a_plan_or_says_why_not() {
+    let mut faults = Vec::new();
+    for rule in RULES {
+        let mut n_plans = 0;
+        for file in shipped_scenarios(Path::new("scenarios")) {
+            match Plan::vary(&file, &[rule.to_owned()], Overrides::default(), false) {
+                Ok(plan) if plan.points.len() > 1 && plan.present_setting.is_some() => n_plans += 1,
+                Ok(_) => faults.push(format!("{file:?}, {rule}: nothing to compare with")),
+                Err(found) if found.0[0].message.contains(&format!("`--vary {rule}`")) => {}
+                Err(found) => faults.push(format!("{file:?}, {rule}: {}", found.0[0].message)),
+            }
+        }
+        assert!(n_plans > 50, "{rule}: {n_plans}");
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn the_veto_of_the_partnership_has_the_points_of_the_shipped_experiment() {
+    let shipped = Plan::load(Path::new("scenarios/experiments/veto.toml"), Overrides::default());
+    let own = drafted(Path::new("scenarios/partnership.toml"), &["veto"]);
+
+    let ids = |plan: Plan| Vec::from_iter(plan.points.into_iter().map(|point| point.id));
+    assert_eq!(ids(own), ids(shipped.unwrap()));
+}
+
+#[test]
+fn a_list_has_the_present_value_once() {
+    let file = Path::new("scenarios/partnership.toml");
+    for (axis, expected) in [
+        ("['1 day', '7 days']", "1 day, 3 days, 7 days"),
+        ("['72 hours', '7 days']", "72 hours, 7 days"),
+    ] {
+        let plan = drafted(file, &[&format!("{WINDOW}={axis}")]);
+        let values: Vec<&str> = plan.points.iter().map(|it| it.values[0].as_str()).collect();
+        assert_eq!(values.join(", "), expected);
+    }
+}
+
+#[test]
+fn an_added_veto_or_attack_is_no_part_of_the_present_rules() {
+    let place = with_board();
+    let [veto, capture] = ["veto", "capture"].map(|it| drafted(&place.path("board.toml"), &[it]));
+
+    assert_has(&veto.question, "added as the last step of \u{2018}\"small\" grants \\ gifts");
+    assert_eq!(present_values(&veto), ["none"; 3]);
+    assert_eq!(present_values(&capture), ["0", "none"]);
+}
+
+#[test]
+fn without_terms_of_exit_the_present_ones_are_the_defaults() {
+    let plan = drafted(&with_board().path("board.toml"), &["exit"]);
+    assert_eq!(present_values(&plan), ["30 days", "nothing"]);
+}
+
+#[test]
+fn an_added_attack_is_by_members_who_may_ask_for_money() {
+    let plan =
+        drafted(Path::new("scenarios/library/settings/hospital_consortium.toml"), &["capture"]);
+    assert_eq!(plan.warnings, []);
+}
+
+#[test]
+fn a_quorum_that_moves_no_power_gets_its_reason_and_the_absentees() {
+    let text = report(&with_board(), "sweep board.toml --vary quorum --replicates 2");
+    assert_has(&text, "The funders can stop everything");
+    assert_has(&text, "Fewest absentees who can stop the board: 1 to 4 (3 now).");
+}
+
+#[cfg(feature = "plots")]
+#[test]
+fn the_side_that_moves_most_is_plotted() {
+    let rest = "metrics = ['stop_share_staff', 'stop_share_funders']\n\
+                levers.'decisions.operational.route.review' = ['none', 'unchanged']";
+    let place = experiment("'club.toml'", rest).with_plots("svg");
+    place.exits("sweep e.toml --out out", 0);
+    assert_has(&place.read("out/plots/front.svg"), "Spending that the funders can stop");
+}
+
+#[test]
+fn a_notice_that_binds_no_tranche_gets_the_key_that_would() {
+    for stays_due in [false, true] {
+        let rest = format!(
+            "set.'people.members.tranches' = {{ count = 2, every = '180 days' }}\n\
+             set.'exit.tranches_stay_due' = {stays_due}\n\
+             levers.'exit.notice.length' = ['30 days', '90 days']"
+        );
+        let text = report(&experiment("'club.toml'", &rest), "sweep e.toml");
+        assert_eq!(text.contains("exit.tranches_stay_due"), !stays_due, "{text}");
+    }
+}
