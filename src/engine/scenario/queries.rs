@@ -61,7 +61,8 @@ impl Scenario {
         let name = &self.groups[group].name;
         let is_team = self.names.get(name).is_none_or(|own| is_bare_title(own))
             && self.cells.iter().any(|cell| cell.group.idx() == group);
-        if is_team { format!("{} team", self.called(name)) } else { self.called(name) }
+        let called = self.called(name);
+        if is_team && !called.ends_with(" team") { format!("{called} team") } else { called }
     }
 
     /// Returns what people call those among whom the insiders are found, and how many they are;

@@ -31,13 +31,13 @@ pub(crate) struct Entry {
     /// The words before the label in a sentence; `None` for the usual ones of the unit.
     pub(super) article: Option<&'static str>,
     /// What the metric is a part or a mean of; may be empty.
-    pub note: &'static str,
+    pub(crate) note: &'static str,
     pub(super) theme: Theme,
     pub(super) role: Role,
     pub(super) threshold: ThresholdRule,
     /// The criterion whose rules of credit apply: the metric's own, or one that doing less improves
     /// in the same way.
-    pub credit_like: Option<Criterion>,
+    pub(crate) credit_like: Option<Criterion>,
 }
 
 impl Entry {

@@ -38,12 +38,19 @@ pub fn describe_full_turnout(
 /// Says from the rows why the power of the funders, or else of the next side, is fixed under the
 /// present rules: they can stop all of the requests that reach them, or have no seat.
 pub fn describe_fixed_power(scenario: &Scenario, runner: &DisputeRunner) -> Vec<String> {
+    let side_of = |role| Some(Side::new(&[scenario], role)).filter(|side| !side.groups.is_empty());
+    let overseers = side_of(SideRole::Funders).or_else(|| side_of(SideRole::Objectors));
+
+    // The staff explain it only if those who oversee them do not.
+    let sides = overseers.into_iter().chain(side_of(SideRole::Staff));
+    let mut reasons = sides.map(|side| describe_fixed_side(scenario, runner, side));
+    reasons.find(|sentences| !sentences.is_empty()).unwrap_or_default()
+}
+
+/// Says that a side has no deciding seat, or where it stops everything; empty if neither holds.
+fn describe_fixed_side(scenario: &Scenario, runner: &DisputeRunner, side: Side) -> Vec<String> {
     const NEARLY_ALL: f64 = 0.95;
 
-    let mut sides = [SideRole::Funders, SideRole::Objectors, SideRole::Staff]
-        .into_iter()
-        .map(|role| Side::new(&[scenario], role));
-    let Some(side) = sides.find(|side| !side.groups.is_empty()) else { return Vec::new() };
     let name = side.name.clone();
     if !side.has_deciding_seat(scenario, &[]) {
         return vec![format!("No step that can stop spending includes the {name}.")];
