@@ -44,8 +44,9 @@ fn first_figure(command: &str, options: &str) -> Option<String> {
 #[ignore = "slow"]
 fn a_long_comparison_on_a_terminal_shows_the_wait_of_each_changed_row_first() {
     for command in ["compare", "brief"] {
-        let figure =
-            first_figure(command, "--set 'horizon=\"30 years\"' --replicates 200 --threads 1");
+        // Funders who leave take their window with them.
+        let options = "--set 'horizon=\"30 years\"' --set exit=none --replicates 200 --threads 1";
+        let figure = first_figure(command, options);
         let figure = figure.unwrap_or_else(|| panic!("`{command}` shows none"));
         assert!(figure.contains("Operational, above"), "{figure}");
         assert!(figure.contains(": the wait rises from "), "{figure}");

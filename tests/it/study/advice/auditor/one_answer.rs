@@ -144,7 +144,9 @@ fn assert_agreement_on_the_flagship(options: &[&str]) {
     place.write("now.toml", include_str!("../../../../../scenarios/funder_control.toml"));
     place.write("new.toml", include_str!("../../../../../scenarios/partnership.toml"));
 
-    let found = faults(&place, &[&["now.toml", "new.toml"], options].concat());
+    // Members who never ask find the thief late, so the attack empties the treasury.
+    let rule_sets = ["now.toml", "new.toml", "--set", "vigilance.second_look=0"];
+    let found = faults(&place, &[&rule_sets, options].concat());
     assert!(found.is_empty(), "{found:#?}");
     let page = single_spaced(&place.read("output/brief/brief.html"));
     assert!(!alerts(&page).is_empty());
