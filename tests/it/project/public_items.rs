@@ -111,7 +111,7 @@ fn no_public_item_is_added_by_accident() {
         parser 1328
         engine 1352
         model 205
-        study 2019
+        study 2021
         records 209
         validate 59
         folkmoot 432

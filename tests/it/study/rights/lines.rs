@@ -110,7 +110,7 @@ fn a_further_seat_is_told_with_what_the_funders_keep() {
 #[test]
 fn another_notice_says_what_its_figures_rest_on() {
     let rights = measure(CLUB, &[&[], &[("exit.notice.length", "200 days")]], 2);
-    expect!["The sum includes dues that are no longer paid. The sums are for notice on day 1; on another day, they can differ by one payment of dues. Some who give notice are assumed to withdraw it, and a longer notice gives them more time."].assert_eq(&rights.block(&[0, 1]).note);
+    expect!["The sum includes dues that are no longer paid. Leaving after the simulated years does not count. Some who give notice are assumed to withdraw it, and a longer notice gives them more time."].assert_eq(&rights.block(&[0, 1]).note);
 }
 
 #[test]
@@ -194,7 +194,7 @@ fn a_staged_dispute_tells_the_time_to_object_and_the_terms_of_exit() {
     let all = [(WINDOW, "1 day"), ("exit.penalty", "50%"), ("title", "Other")];
     expect![[r#"
         In a dispute, the donors could stop 57 % to 100 % of all spending (now 98 %)
-        By leaving, the donors could withdraw 70 000 (now 140 000)
+        By deciding to leave within six months, the donors could withdraw 59 000 (now 120 000)
         (nothing)
     "#]]
     .assert_eq(&all.map(|edit| opening(FUND, &[], edit, 4)).concat());
