@@ -81,6 +81,13 @@ fn rare_scenarios_keep_their_promises() {
 }
 
 #[test]
+fn a_seat_forfeited_on_the_morning_after_a_window_still_counts_in_it() {
+    let (text, scenario) = combined::scenario(4_295);
+    let report = audit(&scenario, &Run::of(&scenario, 0));
+    assert_silent(&[("a forfeited seat".to_owned(), report)], |_| text.clone());
+}
+
+#[test]
 #[ignore = "slow"]
 fn five_thousand_random_scenarios_keep_their_promises() {
     audit_random(0..5_000);
