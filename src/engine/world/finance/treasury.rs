@@ -56,9 +56,10 @@ pub struct Treasury {
     /// Whether money comes in other than from the funders who are there at the start.
     has_other_money: bool,
     lost: Money,
-    /// Free money of the opening balance, and what came when no funder was left to be credited with it.
+    /// Free money of the opening balance and of the dues of members without a pledge, and what came
+    /// when no funder was left to be credited with it.
     unowned: Money,
-    /// The shares of the opening balance, which nobody can withdraw.
+    /// The shares of the opening balance and of those dues, which nobody can withdraw.
     unowned_shares: u128,
     costs_paid: Money,
     costs_owed: Money,
@@ -139,6 +140,23 @@ impl Treasury {
 
     /// Adds to the free pool in a funder's name.
     fn credit_funder(&mut self, funder: usize, amount: Money) {
+        let issued = self.buy_pool_shares(amount);
+        let row = &mut self.funders[funder];
+        row.pool_shares += issued;
+        row.unspent_balance += amount;
+        self.rescale_pool_shares(self.uncommitted);
+    }
+
+    /// Adds to the free pool what no funder can withdraw.
+    pub(in crate::world) fn receive_unowned(&mut self, amount: Money) {
+        self.paid_in += amount;
+        self.unowned += amount;
+        self.unowned_shares += self.buy_pool_shares(amount);
+        self.rescale_pool_shares(self.uncommitted);
+    }
+
+    /// Adds to the free pool, and returns the new shares, which the caller gives to their owner.
+    fn buy_pool_shares(&mut self, amount: Money) -> u128 {
         self.revision += 1;
         self.rescale_pool_shares(amount);
         if self.uncommitted == Money(0) {
@@ -152,12 +170,9 @@ impl Treasury {
             (0, _) | (_, 0) => u128::from(amount.0) << 20,
             (units, free) => u128::from(amount.0) * units / u128::from(free),
         };
-        let row = &mut self.funders[funder];
-        row.pool_shares += issued;
-        row.unspent_balance += amount;
         self.total_pool_shares += issued;
         self.uncommitted += amount;
-        self.rescale_pool_shares(self.uncommitted);
+        issued
     }
 
     /// Counts units in larger lots where there are so many that their product with an amount would

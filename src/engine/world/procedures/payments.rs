@@ -10,20 +10,29 @@ use folkmoot_base::units::{Money, PartyId, ProposalId, Tick};
 impl World<'_> {
     /// The morning: members pay up, and pay or miss what is due today.
     pub(super) fn collect_dues(&mut self) {
-        let mut received = Money(0);
+        let mut from_funders = Money(0);
+        let mut from_others = Money(0);
         let mut has_lapsed = false;
         for party in (0..self.finance.dues.n_accounts()).map(PartyId::at) {
             if self.members.table.active()[party.idx()] {
-                received +=
+                let paid =
                     self.finance.collect_from(&self.run, &mut self.events, &self.members, party);
+                if paid > Money(0) && self.finance.funder_index(party).is_some() {
+                    from_funders += paid;
+                } else {
+                    from_others += paid;
+                }
                 if self.finance.is_membership_lapsing(&self.run, &self.members, party) {
                     self.leave_at_once(party, Reason::Arrears);
                     has_lapsed = true;
                 }
             }
         }
-        if received > Money(0) {
-            self.finance.treasury.receive_income(received);
+        if from_funders > Money(0) {
+            self.finance.treasury.receive_income(from_funders);
+        }
+        if from_others > Money(0) {
+            self.finance.treasury.receive_unowned(from_others);
         }
         if has_lapsed {
             self.update_seats(self.run.now);

@@ -62,3 +62,13 @@ fn an_exit_costs_work_only_if_money_leaves() {
     assert!(work(&[]).unwrap() < 0.93);
     assert_near(work(&[("exit.takes", "nothing")]), 1.0);
 }
+
+#[test]
+fn a_refund_leaves_the_dues_of_others_in_the_pool() {
+    let donors = |payment| format!("{{ archetype = 'hands_off_funder', count = 8, {payment} }}");
+
+    for payment in ["pledge = 100_000", "dues = { amount = 100_000, every = '3 years' }"] {
+        let edits = [("people.funders.count", "1"), ("people.donors", &donors(payment))];
+        assert_near(swept("withdraw_share_lead", FUND, &edits), left_on(212.5) / 5.0);
+    }
+}
