@@ -2,11 +2,15 @@
 //! nothing for the row.
 
 use super::Side;
-use super::accounts::RowId;
-use folkmoot_base::power::Acts;
-use folkmoot_base::units::PartyId;
+use super::absence::absence_stops;
+use super::accounts::{Accounts, RowId, RowShare, total_stopped};
+use folkmoot_base::power::{Acts, Compound};
+use folkmoot_base::rules::{self, Asks};
+use folkmoot_base::units::{PartyId, StageId, Weight};
 use folkmoot_model::control::{Procedure, bands, procedures};
+use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
+use folkmoot_model::world::World;
 use std::sync::OnceLock;
 
 /// The voting games of a scenario, which are solved only if a row needs them.
@@ -27,14 +31,62 @@ impl<'s> BlockingGames<'s> {
         let members: Vec<PartyId> =
             groups.flat_map(|it| it.first.0..it.first.0 + it.count).map(PartyId).collect();
 
-        let cost = bands(&scenario.kinds[row.kind].route)[row.band].cost();
-        let mut games = self
+        let start = Simulation::new(scenario, 0);
+        self.holds_for(row, |way| can_stop(start.world(), way, &members))
+    }
+
+    /// Returns the rows of a calm run with nothing stopped; none if no request can pass anyway.
+    pub(super) fn unopposed(&self, calm: &Accounts) -> Vec<RowShare> {
+        let never_passes = |way: &Procedure| matches!(way.control, Err(Compound::NEVER));
+        let locked = calm.stopped_in(calm, &|row| self.holds_for(row, never_passes));
+        if total_stopped(&locked) >= Some(1.0) { Vec::new() } else { calm.unopposed() }
+    }
+
+    /// Returns whether something is true of a row's procedure, whoever asks.
+    fn holds_for(&self, row: RowId, test: impl Fn(&Procedure) -> bool) -> bool {
+        let cost = bands(&self.scenario.kinds[row.kind].route)[row.band].cost();
+        let mut ways = self
             .procedures
-            .get_or_init(|| procedures(scenario))
+            .get_or_init(|| procedures(self.scenario))
             .iter()
             .filter(|it| it.kind.idx() == row.kind && it.motion.is_none() && it.band.contains(cost))
-            .filter_map(|it| it.control.as_ref().ok())
             .peekable();
-        games.peek().is_some() && games.all(|control| control.game.can(Acts::Stop, &members))
+        ways.peek().is_some() && ways.all(test)
     }
+}
+
+/// Returns whether some members stop a procedure against all others, by their votes or their absence.
+pub(crate) fn can_stop(world: &World, way: &Procedure, members: &[PartyId]) -> bool {
+    way.control.as_ref().is_ok_and(|it| it.game.can(Acts::Stop, members))
+        || way.stages.iter().any(|stage| is_stopped_by_absence(world, way, *stage, members))
+}
+
+/// Returns who has a say in a stage, and with what weight.
+pub(crate) fn holders(world: &World, way: &Procedure, stage: StageId) -> Vec<(PartyId, Weight)> {
+    let seats = world.seats();
+    let row = seats.row_of(way.source, stage);
+    let holders = seats.holders(row, world.parties().active());
+    holders
+        .take(seats.row(row).electorate.seats as usize)
+        .map(|(_, party, weight)| (party, weight))
+        .collect()
+}
+
+/// Returns whether some members stop a stage by staying away.
+pub(crate) fn is_stopped_by_absence(
+    world: &World,
+    way: &Procedure,
+    id: StageId,
+    members: &[PartyId],
+) -> bool {
+    let stage = &world.scenario().kinds[way.kind.idx()].route[id.idx()];
+    if !stage.guard.holds(way.band.cost()) || stage.mechanism.asks() == Asks::Nothing {
+        return false;
+    }
+
+    let mut absent = rules::Side::default();
+    for (_, weight) in holders(world, way, id).iter().filter(|(party, _)| members.contains(party)) {
+        absent.add(*weight);
+    }
+    absence_stops(world, stage, world.seats().row_of(way.source, id))(absent)
 }

@@ -141,7 +141,7 @@ impl Dispute<'_> {
 
         let mut shares: Vec<Vec<RowShare>> = calm
             .iter()
-            .map(|run| run.as_ref().map(Accounts::unopposed).unwrap_or_default())
+            .map(|run| run.as_ref().map(|it| self.games.unopposed(it)).unwrap_or_default())
             .collect();
         for way in &ways.staged {
             shares = self.stop_more(side, calm, &shares, way)?;

@@ -215,9 +215,9 @@ impl<'s> DisputeMetrics<'s> {
     ) -> Result<Option<f64>, Abort> {
         let can_block = |row| self.games.can_block(&metric.side, row);
 
-        let mut largest = total_stopped(&calm.unopposed());
+        let mut largest = total_stopped(&self.games.unopposed(calm));
         for way in &metric.ways {
-            if largest >= Some(1.0) {
+            if largest.is_none_or(|share| share >= 1.0) {
                 break;
             }
 

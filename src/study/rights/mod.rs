@@ -13,7 +13,7 @@
 
 pub(crate) mod absence;
 mod accounts;
-mod blocking;
+pub(crate) mod blocking;
 mod coalitions;
 pub(crate) mod demand;
 mod dispute;

@@ -75,6 +75,9 @@ pub(super) fn mean_rows(
     merged.iter().map(|rows| rows.to_row(scenario, side, total)).collect()
 }
 
+/// From this share on, a row in which a side has no seat says why some of it stops.
+const MIN_INDIRECT_SHARE: f64 = 0.05;
+
 impl MergedRows<'_> {
     fn to_row(&self, scenario: &Scenario, side: &Side, total_weight: f64) -> StoppedRow {
         let kind = &scenario.kinds[self.kind];
@@ -96,7 +99,14 @@ impl MergedRows<'_> {
                 .iter()
                 .filter(|it| is_budget(it))
                 .any(|it| !all_seats(scenario, side, it).is_empty());
-            steps.push(if sets_budgets { "only through budgets" } else { "no seat" }.to_owned());
+            let place = if sets_budgets {
+                "only through budgets"
+            } else if self.stopped_weight >= MIN_INDIRECT_SHARE * self.weight {
+                "no seat; an effect of its other refusals"
+            } else {
+                "no seat"
+            };
+            steps.push(place.to_owned());
         }
 
         let name = capital(&scenario.called(&kind.name));
@@ -128,7 +138,7 @@ fn seats_of<'s>(scenario: &'s Scenario, side: &Side, kind: usize, band: CostBand
             continue;
         }
         for body in distinct(sources.clone().filter_map(|it| stage.decider.body(it.own_body))) {
-            if !groups_in(scenario, side, body).is_empty() {
+            if groups_in(scenario, side, body).iter().any(|id| !stage.recused_groups.contains(id)) {
                 seats.push(Seat { stage, body });
             }
         }

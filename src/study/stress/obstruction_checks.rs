@@ -4,13 +4,11 @@
 //! A veto for everybody ends theft, and lets anybody halt the work or ask a ransom for it.
 
 use super::lines::seats;
-use crate::rights::absence::absence_stops;
+use crate::rights::blocking::{can_stop, holders, is_stopped_by_absence};
 use crate::rights::demand::HonestDemand;
 use folkmoot_base::format::distinct;
-use folkmoot_base::power::Acts;
-use folkmoot_base::rules::{Asks, Side};
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::units::{PartyId, StageId, Weight, share_of};
+use folkmoot_base::units::{PartyId, share_of};
 use folkmoot_model::control::{Procedure, procedures};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::{Scenario, Source};
@@ -118,40 +116,16 @@ impl<'w> Workload<'w> {
     fn stoppers(&self, way: &Procedure) -> Vec<Vec<PartyId>> {
         let mut all: Vec<_> = way.control.iter().map(|it| it.stop.smallest.clone()).collect();
         for stage in &way.stages {
-            let mut holders = self.holders(way, *stage);
+            let mut holders = holders(self.world, way, *stage);
             holders.stable_sort_by_key(|(_, weight)| Reverse(*weight));
 
             let heaviest: Vec<PartyId> =
                 holders.iter().take(MAX_OBSTRUCTORS as usize).map(|it| it.0).collect();
             let fewest = (1..=heaviest.len())
-                .find(|n| self.is_stopped_by_absence(way, *stage, &heaviest[..*n]));
+                .find(|n| is_stopped_by_absence(self.world, way, *stage, &heaviest[..*n]));
             all.extend(fewest.map(|n| heaviest[..n].to_vec()));
         }
         all
-    }
-
-    fn holders(&self, way: &Procedure, stage: StageId) -> Vec<(PartyId, Weight)> {
-        let seats = self.world.seats();
-        let row = seats.row_of(way.source, stage);
-        let holders = seats.holders(row, self.world.parties().active());
-        holders
-            .take(seats.row(row).electorate.seats as usize)
-            .map(|(_, party, weight)| (party, weight))
-            .collect()
-    }
-
-    fn is_stopped_by_absence(&self, way: &Procedure, id: StageId, members: &[PartyId]) -> bool {
-        let stage = &self.world.scenario().kinds[way.kind.idx()].route[id.idx()];
-        if !stage.guard.holds(way.band.cost()) || stage.mechanism.asks() == Asks::Nothing {
-            return false;
-        }
-
-        let mut absent = Side::default();
-        for (_, weight) in self.holders(way, id).iter().filter(|(party, _)| members.contains(party))
-        {
-            absent.add(*weight);
-        }
-        absence_stops(self.world, stage, self.world.seats().row_of(way.source, id))(absent)
     }
 
     fn share_stopped(&self, members: &[PartyId]) -> f64 {
@@ -159,9 +133,7 @@ impl<'w> Workload<'w> {
         let mut stopped = HonestDemand::default();
         for (way, demand) in &self.ways {
             all.add(*demand);
-            if way.control.as_ref().is_ok_and(|it| it.game.can(Acts::Stop, members))
-                || way.stages.iter().any(|stage| self.is_stopped_by_absence(way, *stage, members))
-            {
+            if can_stop(self.world, way, members) {
                 stopped.add(*demand);
             }
         }

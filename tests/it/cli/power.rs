@@ -282,8 +282,7 @@ fn every_rule_of_a_scenario_is_told_as_a_game() {
         &place,
         &["every_rule.toml"],
         &expect![[r#"
-            In a dispute, the workers can stop 0 % of the spending. The funders can stop 0 %.
-
+            Nobody has voting power: no request for money could pass in any run.
             every_rule
             Who could turn what?
 

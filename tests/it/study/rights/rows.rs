@@ -95,3 +95,15 @@ fn power_names_the_input_that_the_steps_of_a_side_use() {
         assert!(text.contains(&format!("Assumed: each member {assumed}")), "{text}");
     }
 }
+
+#[test]
+fn one_absentee_stops_a_row_that_needs_everybody_even_if_it_never_meets() {
+    let lead =
+        "{ archetype = 'institutional_funder', count = 1, pledge = 90_000_000, seats = ['board'] }";
+    let stopped = |quorum| {
+        let edits =
+            [("people.lead", lead), (QUORUM, quorum), ("bodies.board.meets.attendance", "1%")];
+        swept("stop_share_lead", BOARD, &edits).unwrap()
+    };
+    assert!(stopped("100%") > 0.4 && stopped("80%") < 0.05);
+}
