@@ -35,7 +35,7 @@ pub(crate) fn cells(scenario: &Scenario) -> Vec<Finding> {
             percent(load)
         );
         let hint =
-            "give it more `members` or smaller `work`, or expect delays to dominate the results";
+            "give it a higher `day_rate`, more `members` or smaller `work`, or expect long delays";
         Finding { flaw: None, path: format!("cells.{name}.work"), message, hint: hint.to_owned() }
     };
     busy.map(|(cell, load)| warning(&cell.name, load)).collect()

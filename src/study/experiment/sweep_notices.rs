@@ -1,11 +1,11 @@
 //! What a sweep's report takes from beyond its own runs: files with other habits, missing sides,
-//! and steps that are hardly ever reached.
+//! overloaded teams, and steps that are hardly ever reached.
 
 use crate::facts::carried_values;
-use crate::plan::{AxisHead, Caveat, Plan};
+use crate::plan::{AxisHead, Caveat, Plan, path_of};
 use crate::rights::{DisputeMetrics, explain_missing_lead};
 use crate::runs::{Status, Worker};
-use folkmoot_base::format::{count_of, list};
+use folkmoot_base::format::{count_of, list, trimmed};
 use folkmoot_model::metrics::{StageTotals, id};
 use folkmoot_model::scenario::Scenario;
 use std::collections::BTreeMap;
@@ -14,6 +14,12 @@ use std::time::Duration;
 
 /// The most trial runs for one step. A busy one ends them after the first.
 const MAX_TRIALS: usize = 20;
+
+/// With this load a team leaves half of its work undone, so no rule can move useful work much.
+const HOPELESS_LOAD: f64 = 2.0;
+
+/// The load at which a suggested `day_rate` aims.
+const EASY_LOAD: f64 = 0.6;
 
 /// Warns of the values that `fit` gave one file of a list, and that another lacks. Sharing them, as a comparison does,
 /// would change the ids of the points.
@@ -88,6 +94,30 @@ pub fn missing_sides(plan: &Plan) -> Vec<Caveat> {
             problem: format!("`{id}` has no value, because {reason}"),
             fix: fix.to_owned(),
         });
+    }
+    caveats
+}
+
+/// Warns of each team that cannot do most of its work under the present rules.
+pub fn overloaded_teams(plan: &Plan) -> Vec<Caveat> {
+    let scenario = plan.present_rules();
+
+    let mut caveats = Vec::new();
+    for (cell, load) in scenario.cells.iter().zip(scenario.outlook().loads) {
+        let path = path_of(&["cells", &cell.name]);
+        let is_varied = plan.axes.iter().any(|axis| axis.path.starts_with(&path));
+        if load.is_finite() && load >= HOPELESS_LOAD && !is_varied {
+            caveats.push(Caveat {
+                problem: format!(
+                    "team `{}` asks for {} times the money that it can spend at {} for each member \
+                     and day, so its useful work says little about the rules",
+                    cell.name,
+                    trimmed(load, 0),
+                    trimmed(cell.day_rate, 0)
+                ),
+                fix: format!("write `{path}.day_rate = {:.0}`", cell.day_rate * load / EASY_LOAD),
+            });
+        }
     }
     caveats
 }

@@ -42,6 +42,7 @@ const BUILT_IN_NAMES: &[(&str, &str)] = &[
     ("cells.*.members", "members of the {}"),
     ("adversary.insiders.seats", "dishonest members"),
     ("self_deal.share_of_pool", "share taken at a time"),
+    ("self_deal.sum", "most that a thief requests"),
     ("self_deal.every", "time between thefts"),
     ("buy_weight.tokens", "tokens bought"),
     ("flood.arrivals", "requests of a flood"),

@@ -284,7 +284,14 @@ impl<'t> Experiment<'t> {
         }
 
         // What is taken out goes last: other axes may speak of its parts.
-        edits.stable_sort_by_key(|(_, text)| text.trim_matches('"') == NONE);
+        let is_removal = |text: &str| text.trim_matches('"') == NONE;
+        let gone: Vec<String> =
+            edits.iter().filter(|it| is_removal(&it.1)).map(|it| format!("{}.", it.0)).collect();
+        edits.stable_sort_by_key(|(path, text)| {
+            let is_inside_another = gone.iter().any(|part| path.starts_with(part));
+            is_removal(text).then_some(!is_inside_another)
+        });
+
         let seed = of_world
             .or(self.top.seed.map(|seed| seed.0))
             .map(|seed| ("seed".to_owned(), seed_as_toml(seed)));

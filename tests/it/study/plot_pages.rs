@@ -86,27 +86,23 @@ fn plot_does_not_draw_the_means_of_a_sweep_a_second_time() {
 }
 
 #[test]
-fn the_numbers_in_the_power_plot_are_those_of_the_summary() {
+fn the_numbers_in_the_power_plot_are_those_of_the_table_of_sides() {
     let place = Place::new();
     place.exits("run small.toml --replicates 3 --out one --honest", 0);
-    let summary = place.read("one/summary.csv");
     let drawn = texts(&place.read("one/plots/power.svg"));
-    let means = |prefix: &str| -> Vec<String> {
-        let rows = summary
-            .lines()
-            .filter(|row| row.starts_with(prefix) && !row.starts_with(&format!("{prefix}top,")));
-        rows.map(|row| {
-            whole_percent(row.split(',').nth(3).and_then(|mean| mean.parse().ok()).expect("a mean"))
-        })
-        .collect()
-    };
-    let core = format!("Core team, {}", means("formal_power_core")[0]);
-    assert!(drawn.contains(&core), "{drawn:?}");
+    let sides = place.rows("one/sides.csv");
+    assert_eq!(sides.len(), 3);
 
-    let [_, funders, lead] = &place.rows("one/sides.csv")[..] else { panic!("it has three sides") };
-    let [all, alone] =
-        [funders, lead].map(|row| whole_percent(row["leave_share"].parse().unwrap()));
-    assert!(drawn.contains(&all) && drawn.contains(&format!("lead funder: {alone}")), "{drawn:?}");
+    for (heading, column) in
+        [("Spending it can stop", "stop_share"), ("Money it can withdraw", "withdraw_share")]
+    {
+        let labels = &drawn[drawn.iter().position(|it| it == heading).expect(heading) + 1..];
+        let shares: Vec<f64> = sides.iter().filter_map(|row| row[column].parse().ok()).collect();
+        assert!(shares.len() >= 2, "{column}");
+        for (label, share) in labels.iter().zip(shares) {
+            assert!(label.starts_with(&whole_percent(share)), "{share} in {drawn:?}");
+        }
+    }
 }
 
 #[test]

@@ -11,7 +11,7 @@ use crate::text::visible;
 use folkmoot_base::text::capital;
 use folkmoot_study::experiment::idle_axes::describe_idle_axes;
 use folkmoot_study::experiment::sweep_notices::{
-    describe_rare_steps, missing_sides, unshared_values,
+    describe_rare_steps, missing_sides, overloaded_teams, unshared_values,
 };
 use folkmoot_study::facts::Habits;
 use folkmoot_study::rights::{DisputeRunner, describe_fixed_power, describe_full_turnout};
@@ -20,9 +20,8 @@ use std::num::NonZeroUsize;
 /// Warns of settings that do not mean what they say. That is known before the first run. A warning belongs in the
 /// report, which may be passed on; without one, it is a message.
 pub(crate) fn report_caveats(plan: &Plan, has_report: bool) -> Result<(), Failure> {
-    for Caveat { problem, fix } in
-        plan.caveats.iter().chain(&unshared_values(plan)).chain(&missing_sides(plan))
-    {
+    let further = [unshared_values(plan), missing_sides(plan), overloaded_teams(plan)];
+    for Caveat { problem, fix } in plan.caveats.iter().chain(further.iter().flatten()) {
         let warning = format!("warning: {problem}.");
         // The fix stays on one line, so that it can be copied.
         let fix = capital(&visible(fix));

@@ -9,6 +9,7 @@ use folkmoot_base::format::trimmed;
 use folkmoot_base::rules::Mechanism;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::sort::StableSort;
+use folkmoot_base::units::Money;
 use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::{Body, Kind, NONE, Problems, Scenario, UNCHANGED, number};
 use toml::{Table, Value};
@@ -40,6 +41,8 @@ pub(super) enum NamedRule {
 struct VetoStep {
     path: String,
     n_seats: u32,
+    /// The largest request that passes it by, in currency units.
+    threshold: Option<f64>,
     /// What a question calls it.
     description: String,
 }
@@ -106,6 +109,7 @@ fn first_veto(scenario: &Scenario, steps: &[MoneyStep]) -> Option<VetoStep> {
     Some(VetoStep {
         path: step.path(),
         n_seats: step.body.seats(&scenario.groups),
+        threshold: step.stage.guard.cost_above.map(Money::major),
         description: format!("the veto at {}", step.describe(scenario)),
     })
 }
@@ -141,7 +145,7 @@ fn add_veto(draft: &mut Draft, scenario: &Scenario, kind: &Kind) -> Result<VetoS
 
     let kind = quoted(&scenario.called(&kind.name));
     let description = format!("a funders\u{2019} veto added as the last step of {kind}");
-    Ok(VetoStep { path: format!("{route}.{name}"), n_seats, description })
+    Ok(VetoStep { path: format!("{route}.{name}"), n_seats, threshold: None, description })
 }
 
 /// Returns the name of a body that seats all funders and nobody else, and any edits that create it.
@@ -193,8 +197,9 @@ fn vary_quorum(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
         }
     }
     Err(draft.refusal(
-        "expected a meeting or a vote on money for `--vary quorum`, found none",
-        "give a deciding body of several members `meets`, or a route a step with `vote`; \
+        "expected a meeting or a vote on money for `--vary quorum`, found none: \
+         no quorum binds one person's decision or a right to object, so none changes power here",
+        "give a route a step with `vote` by a body of several members; \
          `--vary PATH=AXIS` reaches a step that only follows an escalation",
     ))
 }
@@ -323,7 +328,11 @@ fn vary_capture(draft: &mut Draft) -> Result<(), Problems> {
 
     let counts = [0, 1, 2, n_members / 2 + 1, n_members].map(|n| Value::from(n.min(n_members)));
     draft.try_lever("adversary.insiders.seats", &counts);
-    draft.question = format!("How much do dishonest members of the {who} take");
+    draft.question = if n_members == 1 {
+        format!("How much does a dishonest {who} take")
+    } else {
+        format!("How much do thieves among the {who} take")
+    };
 
     // Only a veto on the attacked kind can stop the attack.
     let kind = &scenario.kinds[scenario.sources[adversary.source.idx()].kind.idx()];
@@ -334,10 +343,22 @@ fn vary_capture(draft: &mut Draft) -> Result<(), Problems> {
         && draft.try_lever(&veto.path, &[UNCHANGED.into(), NONE.into()])
     {
         draft.question += &format!(", with and without {}", veto.description);
+        if let Some(threshold) = veto.threshold {
+            try_requests_below(draft, threshold);
+        }
     }
 
     draft.question.push('?');
     Ok(())
+}
+
+/// Lets the thieves also keep their requests small enough to avoid a veto, as real ones would.
+fn try_requests_below(draft: &mut Draft, threshold: f64) {
+    let Some(Value::Array(plan)) = draft.present_value("adversary.plan") else { return };
+    if let Some(at) = plan.iter().position(|tactic| tactic.get("self_deal").is_some()) {
+        let sum = Value::from(threshold.floor() as i64);
+        draft.try_lever(&format!("adversary.plan.{at}.self_deal.sum"), &[sum]);
+    }
 }
 
 fn table_of(key: &str, value: Value) -> Value {

@@ -75,7 +75,10 @@ pub(crate) fn draw(head: &Head, page: Page) -> Result<String, Error> {
     }
     let foot = top - ROW_GAP + 16.0;
     let size = (WIDTH, (top + below).ceil());
-    render_svg(size, &title, &svg_description(&caption, &head.command), |canvas| {
+
+    // A question alone tells nothing to those who cannot see the plot.
+    let title = if title.ends_with('?') { format!("{title} {}", head.question) } else { title };
+    render_svg(size, title.trim_end(), &svg_description(&caption, &head.command), |canvas| {
         canvas.lines(&name, MARGIN - 8.0, HEAD);
         canvas.lines(&question, under_name, QUESTION);
         legend::draw_left_aligned(canvas, (MARGIN, key_top), &signs);

@@ -263,6 +263,7 @@ pub fn value_words(path: &str, cell: &str) -> String {
     match (path, cell) {
         ("exit.takes", "own_uncommitted") => return "own unspent money".to_owned(),
         ("exit.takes", "pro_rata") => return "share of the pool".to_owned(),
+        (_, "none") if path.ends_with("self_deal.sum") => return "no limit".to_owned(),
         _ if !cell.starts_with('{') => return cell.to_owned(),
         _ => {}
     }
@@ -271,6 +272,7 @@ pub fn value_words(path: &str, cell: &str) -> String {
     match Vec::from_iter(&table)[..] {
         [(key, toml::Value::String(share))] if key == "participation" => share.clone(),
         [(key, toml::Value::String(text))] => format!("{} {text}", key.replace('_', " ")),
+        [(key, toml::Value::Integer(n))] if key == "members" && *n > 1 => format!("{n} members"),
         [(key, toml::Value::Integer(n))] => format!("{} {n}", key.replace('_', " ")),
         _ => cell.to_owned(),
     }

@@ -121,7 +121,7 @@ fn an_amendment_takes_the_matched_values_and_then_costs_more_days() {
 #[test]
 fn a_value_that_the_amendment_changes_stays() {
     let place = place_with(JURY, "[facts.prize]\ndecided = 10\nobjected = \"10%\"");
-    place.write("strict.toml", JURY.replace("count     = 10", "count = 10\ntheta = 0.37"));
+    place.write("strict.toml", JURY.replace("theta     = 0.1", "theta = 0.37"));
     place.printed(&words(FIT));
 
     let report = place.json(&words("compare matched.toml strict.toml --replicates 4"));

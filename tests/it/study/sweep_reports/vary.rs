@@ -155,3 +155,30 @@ fn a_notice_that_binds_no_tranche_gets_the_key_that_would() {
         assert_eq!(text.contains("exit.tranches_stay_due"), !stays_due, "{text}");
     }
 }
+
+#[test]
+fn thieves_also_try_requests_that_avoid_the_veto() {
+    let sums = |plan: Plan| {
+        let at = plan.axes.iter().position(|axis| axis.path.ends_with("self_deal.sum"))?;
+        Some(plan.points.iter().map(|it| it.values[at].clone()).collect::<Vec<_>>())
+    };
+
+    let with_threshold = drafted(Path::new("scenarios/partnership.toml"), &["capture"]);
+    assert!(sums(with_threshold).unwrap().contains(&"10000".to_owned()));
+    assert_eq!(sums(drafted(&with_board().path("board.toml"), &["capture"])), None);
+}
+
+#[test]
+fn a_team_that_cannot_do_its_work_is_named_with_a_rate_that_helps() {
+    let place = with_board();
+    let screen = |rate: &str| {
+        let work = "{ kind = 'grant', arrivals = '1 per month', size = 45_000, selective = false }";
+        let team = format!("cells.lab = {{ members = 1, day_rate = {rate}, work = {work} }}");
+        place.write("lab.toml", format!("{BOARD}{team}"));
+        report(&place, "sweep lab.toml --vary exit --replicates 2 --force")
+    };
+
+    let warned = screen("150");
+    let (_, rest) = warned.split_once("`cells.lab.day_rate = ").expect(&warned);
+    assert!(!screen(rest.split('`').next().unwrap()).contains("day_rate"));
+}
