@@ -115,7 +115,10 @@ pub fn overloaded_teams(plan: &Plan) -> Vec<Caveat> {
                     trimmed(load, 0),
                     trimmed(cell.day_rate, 0)
                 ),
-                fix: format!("write `{path}.day_rate = {:.0}`", cell.day_rate * load / EASY_LOAD),
+                fix: format!(
+                    "give `{path}` the key `day_rate = {:.0}`",
+                    cell.day_rate * load / EASY_LOAD
+                ),
             });
         }
     }

@@ -218,7 +218,7 @@ fn the_headline_answers_the_question_of_the_what_if() {
             json!({ "funder_pays_half": ["lead_funder"] }),
             "If the lead funder pays half, the money runs out in month ",
         ),
-        (json!({ "team_limit": ["6000"] }), "In a dispute, the core team could stop"),
+        (json!({ "team_limit": ["8000"] }), "In a dispute, the core team could stop"),
     ] {
         let [title, ..] = headline(&mut presenter, settings.clone(), 60);
         assert!(title.contains(part), "{settings}: {title}");

@@ -3,7 +3,7 @@
 //! With common random numbers almost any difference is significant, so significance alone ranks nothing. No setting is
 //! called best: the one with the shortest wait may be the one that pays nothing.
 
-use super::{Lever, Response, Survey, SweepContext, is_same_everywhere};
+use super::{Lever, Response, Survey, SweepContext, THEFTS, is_same_everywhere};
 use crate::quantity::{Scale, Threshold};
 use crate::tables::Measure;
 use folkmoot_base::format::{self, count_with};
@@ -126,8 +126,12 @@ impl Survey {
             _ => {}
         }
 
+        // No theft without a thief says nothing about the present rules.
+        let is_theft = THEFTS.contains(&seen.measure.id.as_str());
+        let present = self.present.filter(|at| !(is_theft && self.honest_settings.contains(at)));
+
         let mut text = format!("{label}: {span}");
-        if let Some(mean) = self.present.and_then(|at| seen.mean(at))
+        if let Some(mean) = present.and_then(|at| seen.mean(at))
             && !(seen.is_index() && seen.measure.id == id::DELIVERED_VALUE_PER_MONTH)
         {
             text += &format!(" ({} {})", self.level(seen, mean), self.context.present_word);

@@ -179,6 +179,13 @@ fn a_team_that_cannot_do_its_work_is_named_with_a_rate_that_helps() {
     };
 
     let warned = screen("150");
-    let (_, rest) = warned.split_once("`cells.lab.day_rate = ").expect(&warned);
+    let (_, rest) = warned.split_once("`cells.lab` the key `day_rate = ").expect(&warned);
     assert!(!screen(rest.split('`').next().unwrap()).contains("day_rate"));
+}
+
+#[test]
+fn the_honest_control_is_not_given_as_the_theft_under_the_present_rules() {
+    let screen = report(&with_board(), "sweep board.toml --vary capture --replicates 3");
+    assert_has(&screen, "Money stolen: 0 % to ");
+    assert!(!screen.contains("(0 % now)"), "{screen}");
 }
