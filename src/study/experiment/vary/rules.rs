@@ -97,9 +97,9 @@ fn vary_veto(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
     let by_seats = format!("{objections}.seats");
     let counts = OBJECTIONS.into_iter().filter(|n| *n <= veto.n_seats).map(Value::from);
     if draft.present_value(&by_seats).is_some() {
-        draft.try_lever(&by_seats, &Vec::from_iter(counts));
+        draft.try_lever(&by_seats, &counts.collect::<Vec<_>>());
     } else {
-        draft.try_lever(&objections, &Vec::from_iter(counts.map(|n| table_of("seats", n))));
+        draft.try_lever(&objections, &counts.map(|n| table_of("seats", n)).collect::<Vec<_>>());
     }
     Ok(())
 }

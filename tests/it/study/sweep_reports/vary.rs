@@ -86,7 +86,7 @@ fn the_veto_of_the_partnership_has_the_points_of_the_shipped_experiment() {
     let shipped = Plan::load(Path::new("scenarios/experiments/veto.toml"), Overrides::default());
     let own = drafted(Path::new("scenarios/partnership.toml"), &["veto"]);
 
-    let ids = |plan: Plan| Vec::from_iter(plan.points.into_iter().map(|point| point.id));
+    let ids = |plan: Plan| plan.points.into_iter().map(|point| point.id).collect::<Vec<_>>();
     assert_eq!(ids(own), ids(shipped.unwrap()));
 }
 
