@@ -202,6 +202,15 @@ fn mean_cell(seen: &Response, setting: usize) -> String {
     if seen.measure.unit == Some(Unit::Share) && summary.mean == 0.0 && summary.interval.is_none() {
         return format::whole_percent(0.0);
     }
+    if seen.is_index() {
+        let whole = |value| format::trimmed(value, 0);
+        return match summary.interval.map(|it| [whole(it.low), whole(it.high)]) {
+            Some([low, high]) if low != high => {
+                format!("{} ({low} to {high})", whole(summary.mean))
+            }
+            _ => whole(summary.mean),
+        };
+    }
     with_unit(seen.measure.unit, summary.mean) + &interval_text(seen.measure.unit, summary.interval)
 }
 

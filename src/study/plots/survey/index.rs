@@ -76,7 +76,9 @@ impl Survey {
 }
 
 impl Response {
-    pub(crate) fn is_index(&self) -> bool {
+    /// Returns whether the values are an index around 100.
+    #[doc(hidden)]
+    pub fn is_index(&self) -> bool {
         [RuleSetSummary::THROUGHPUT, id::WORK_AFTER_EXIT_SHARE].contains(&self.measure.id.as_str())
             && self.measure.unit == Some(Unit::Score)
     }
