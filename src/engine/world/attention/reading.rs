@@ -18,7 +18,7 @@ use crate::world::{
 };
 use folkmoot_base::math;
 use folkmoot_base::random::{Purpose, RandomSource};
-use folkmoot_base::units::{GroupId, PartyId, Tick};
+use folkmoot_base::units::{BodyId, GroupId, PartyId, Tick};
 use std::ops::Range;
 
 /// What follows from having read a proposal, and from nothing else.
@@ -119,6 +119,29 @@ impl Attention {
     /// Takes a proposal off a party's desk for good.
     pub(crate) fn clear_away(&mut self, decisions: &mut Decisions, party: PartyId, slot: Slot) {
         decisions.states[slot.idx()].readers.clear_away(&mut self.reading_queue, party, slot);
+    }
+
+    /// The stages of a body no longer wait for a party that loses its seat this morning. It still
+    /// counts in those whose last day was yesterday.
+    pub(crate) fn withdraw_this_morning(
+        &mut self,
+        run: &Run,
+        decisions: &mut Decisions,
+        members: &Members,
+        party: PartyId,
+        body: BodyId,
+    ) {
+        for at in 0..decisions.open_proposals.open().len() {
+            let slot = decisions.open_proposals.open()[at];
+            if decisions.states[slot.idx()].audience != Some(body) {
+                continue;
+            }
+
+            self.clear_away(decisions, party, slot);
+            if !(decisions.stage_state(slot).live && decisions.is_period_over(slot, run.now)) {
+                decisions.stop_waiting_for(members, party, slot);
+            }
+        }
     }
 
     /// Lays a proposal before the members of a run who may act: whoever has read it acts today, the

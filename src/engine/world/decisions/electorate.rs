@@ -5,9 +5,16 @@ use super::proposal_state::ProposalState;
 use crate::world::attention::readers::{Flags, StageAction};
 use crate::world::{Bodies, Decisions, Slot};
 use folkmoot_base::rules::{Count, GroupFacts, Side};
-use folkmoot_base::units::BodyId;
+use folkmoot_base::units::{BodyId, Tick};
 
 impl Decisions<'_> {
+    /// Returns whether an open stage has a period, and is past its last day.
+    pub(crate) fn is_period_over(&self, slot: Slot, now: Tick) -> bool {
+        let mechanism = &self.stage(slot).mechanism;
+        let has_period = mechanism.clock().is_some() || mechanism.is_joint();
+        has_period && self.stage_state(slot).closes <= now
+    }
+
     /// Gives an open stage today's weights, and counts it anew.
     pub(crate) fn reweigh_electorate(
         &mut self,

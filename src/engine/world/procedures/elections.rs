@@ -203,7 +203,13 @@ impl World<'_> {
                 self.bodies.vacate_office(&self.run, body, place);
                 self.bodies.bar_from_standing(party, body, office.term_ends.unwrap_or_default());
                 self.events.push(Event::SeatForfeited(party, body));
-                self.withdraw_this_morning(party, body);
+                self.attention.withdraw_this_morning(
+                    &self.run,
+                    &mut self.decisions,
+                    &self.members,
+                    party,
+                    body,
+                );
                 self.update_seats(self.run.now);
             }
         }

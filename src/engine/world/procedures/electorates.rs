@@ -18,7 +18,10 @@ impl World<'_> {
                 continue;
             }
             let stage = self.decisions.stage(slot);
-            if self.is_period_over(slot) || state.has_deputies || stage.mechanism.is_alone() {
+            if self.decisions.is_period_over(slot, self.run.now)
+                || state.has_deputies
+                || stage.mechanism.is_alone()
+            {
                 continue;
             }
             if let Some(body) = self
@@ -31,29 +34,6 @@ impl World<'_> {
                 self.update_electorate(slot, stage, body);
             }
         }
-    }
-
-    /// The stages of a body no longer wait for a party that loses its seat this morning. It still
-    /// counts in those whose last day was yesterday.
-    pub(super) fn withdraw_this_morning(&mut self, party: PartyId, body: BodyId) {
-        for at in 0..self.decisions.open_proposals.open().len() {
-            let slot = self.decisions.open_proposals.open()[at];
-            if self.decisions.states[slot.idx()].audience != Some(body) {
-                continue;
-            }
-
-            self.attention.clear_away(&mut self.decisions, party, slot);
-            if !(self.decisions.stage_state(slot).live && self.is_period_over(slot)) {
-                self.decisions.stop_waiting_for(&self.members, party, slot);
-            }
-        }
-    }
-
-    /// Returns whether an open stage has a period, and is past its last day.
-    fn is_period_over(&self, slot: Slot) -> bool {
-        let mechanism = &self.decisions.stage(slot).mechanism;
-        let has_period = mechanism.clock().is_some() || mechanism.is_joint();
-        has_period && self.decisions.stage_state(slot).closes <= self.run.now
     }
 
     fn update_electorate(&mut self, slot: Slot, stage: &Stage, body: BodyId) {
