@@ -102,7 +102,7 @@ def objects(short):
 
 def test_the_whole_list_is_read():
     counts = [len(lines) for lines in (CLASSES, OPTIONS, FUNCTIONS, ATTRIBUTES, LISTS)]
-    assert counts == [9, 7, 36, 29, 15]
+    assert counts == [9, 7, 36, 29, 16]
 
 
 def test_every_name_is_exported():
