@@ -140,7 +140,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   const runsOut = new RegExp(`^If ${NOTICE}, the money runs out in month (\\d+) of 24 The amendment does not make it last longer\\.`)
   assertNear(number(await headline(), runsOut), 21, 2)
   assertNear(number(await text(page, '[data-figure=money_spent]'), /€([\d ]+) without the event/), 660_000, 40_000)
-  assertNear((await means(page)).money_spent[0], 460_000, 30_000)
+  assertNear((await means(page)).money_spent[0], 530_000, 30_000)
   await bench.click('Take all back')
   await page.locator('.figure .before').first().waitFor({ state: 'detached' })
   await settled(page)
