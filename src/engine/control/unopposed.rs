@@ -92,9 +92,14 @@ fn silent_ending(stage: &Stage, electorate: Side, yes: Side) -> Option<Ending> {
     }
 
     let count = Count { yes, ..Count::default() };
-    let elapsed = Ticks(u32::MAX);
-    let ending =
-        stage.ending(&Facts { count, elapsed, tabled: false, ..Facts::all_spoken(electorate) })?;
+    let facts = Facts { count, tabled: false, ..Facts::all_spoken(electorate) };
+
+    // A super quorum passes a request before the quorum is checked.
+    if stage.ending(&Facts { elapsed: Ticks(0), ..facts }) == Some(Ending::Pass) {
+        return Some(Ending::Pass);
+    }
+
+    let ending = stage.ending(&Facts { elapsed: Ticks(u32::MAX), ..facts })?;
     let lapse_passes = matches!(stage.on_lapse, Next::Continue | Next::Accept);
     (ending == Ending::Pass || ending == Ending::Lapse && lapse_passes).then_some(ending)
 }

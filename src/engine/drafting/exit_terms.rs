@@ -4,7 +4,7 @@ use super::length;
 use crate::scenario::{Change, ChangeSet, Document, Effect, Group, Movement, Scenario};
 use folkmoot_base::format::list;
 use folkmoot_base::rules::exit::Takes;
-use folkmoot_base::rules::{Defect, Flaw};
+use folkmoot_base::rules::{Defect, Flaw, Mechanism};
 use folkmoot_base::units::{ChangeId, Tick, Ticks};
 
 /// When a departure can happen.
@@ -15,7 +15,7 @@ enum When {
 }
 
 /// Returns a warning for each `leaves` without notice, each funder's `turnover` and a dismissal
-/// that overrides terms of exit.
+/// that overrides terms of exit, and for a notice that outlasts a grace period.
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let starts = scenario.earliest_starts();
     let mut found: Vec<_> = scenario
@@ -56,7 +56,35 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
         }
     }
     found.extend(dismissal_defect(scenario));
+    found.extend(grace_period_defect(scenario));
     found
+}
+
+/// Returns a warning if an outvoted funder cannot leave before a timelock ends. Only `bound_by_yes`
+/// shows that a timelock is meant as a grace period.
+fn grace_period_defect(scenario: &Scenario) -> Option<Defect> {
+    let exit = &scenario.organisation.exit;
+    if !exit.bound_by_yes || exit.takes == Takes::Nothing || exit.fork.is_some() {
+        return None;
+    }
+
+    let mut longest = Ticks(0);
+    for stage in scenario.kinds.iter().filter(|kind| kind.pays_out).flat_map(|kind| &kind.route) {
+        if let Mechanism::Timelock(timelock) = &stage.mechanism {
+            longest = longest.max(timelock.delay);
+        }
+    }
+    if longest == Ticks(0) || exit.notice.length <= longest {
+        return None;
+    }
+
+    let [notice, grace] = [exit.notice.length, longest].map(|it| length(scenario, it.0.into()));
+    let message = format!(
+        "the notice of {notice} outlasts the grace period of {grace}: an outvoted member cannot leave before the payment"
+    );
+    let hint =
+        "shorten the notice, as in `notice = { length = \"0 days\" }`, or lengthen the timelock";
+    Some(Defect::new(Flaw::IdleControl, "exit.bound_by_yes", message, hint))
 }
 
 /// Returns a warning if a tranche can fall due during a stated notice, and the file does not say

@@ -28,6 +28,7 @@ mod spending_controls;
 mod split_identities;
 mod stage_context;
 mod stage_pilot;
+mod super_quorum;
 mod time_limits;
 mod turnout;
 mod unfilled_seats;
@@ -155,6 +156,7 @@ pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
         let mut found = unreachable_outcomes::unheld(world);
         found.extend(time_limits::void_meetings(world));
         found.extend(contexts.iter().filter_map(|context| time_limits::void_stage(world, context)));
+        found.extend(contexts.iter().filter_map(|context| super_quorum::defect(world, context)));
         let checks = [time_limits::cut_short, time_limits::outlasting, time_limits::office];
         found.extend(
             contexts
