@@ -99,6 +99,8 @@ ratio 'fixed cost of run' 15 folkmoot run $partnership --replicates 1
 ratio 'brief, funders' 1 folkmoot brief scenarios/funder_control.toml $partnership
 ratio 'brief, board' 1 folkmoot brief $partnership scenarios/board_approval.toml
 ratio 'stress, default' 1 folkmoot stress $partnership
+benches/many_askers.sh >"$out/askers.toml"
+ratio 'stress, many askers' 1 folkmoot stress "$out/askers.toml" --replicates 10
 ratio 'stress, phases' 3 folkmoot stress scenarios/partnership_lifecycle.toml --no-changes --runs 4000
 threads 'threads, one page' 3 brief scenarios/funder_control.toml $partnership
 threads 'threads, stress' 1 stress $partnership

@@ -35,7 +35,7 @@ pub use vetoes::veto_holders;
 #[doc(hidden)]
 pub use {
     payments::{Payers, Payment},
-    totals::Totals,
+    totals::{Total, Totals},
     unopposed::Silence,
 };
 

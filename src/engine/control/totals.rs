@@ -1,10 +1,10 @@
 //! What limits and wallets let one stream of requests be paid in a whole run.
 
-use crate::scenario::{Approvers, Limit, Pays, Period, Scenario, Source};
+use crate::scenario::{Approvers, Limit, Pays, Period, Scenario, Source, SpendingControl};
 use folkmoot_base::units::{BodyId, Money, Tick, Ticks};
 
 /// The bounds on some requests. Each is `None` where nothing sets it.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Totals {
     /// The least of the totals, each times its periods in the run.
     pub allowed: Option<Money>,
@@ -16,13 +16,35 @@ pub struct Totals {
     pub refers: bool,
     /// Whether a wallet pays. One that decisions or funders refill sets no total.
     pub has_wallet: bool,
+    /// Every total that the requests count towards.
+    pub all: Vec<Total>,
+}
+
+/// The total of one limit or wallet.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Total {
+    /// The limit or wallet.
+    pub control: SpendingControl,
+    /// The sum for one period.
+    pub amount: Money,
+    /// `None` for a total that is never renewed.
+    pub period: Option<Period>,
+    /// The periods that begin in a run.
+    pub n_periods: u64,
+}
+
+impl Total {
+    /// Returns what the total allows in a whole run.
+    pub fn allowed(&self) -> Money {
+        Money(self.amount.0.saturating_mul(self.n_periods))
+    }
 }
 
 impl Totals {
     pub(super) fn of(rules: &Scenario, source: &Source, by: Approvers, n_askers: u64) -> Totals {
         let mut totals = Totals::default();
-        for (_, limit) in rules.limits_on(source, by) {
-            totals.add_limit(rules, limit, n_askers);
+        for (control, limit) in rules.limits_on(source, by) {
+            totals.add_limit(rules, control, limit, n_askers);
         }
         if let Some(body) = rules.wallet_of(source) {
             totals.add_wallet(rules, body);
@@ -30,13 +52,24 @@ impl Totals {
         totals
     }
 
-    fn add_limit(&mut self, rules: &Scenario, limit: Limit, n_askers: u64) {
+    /// Returns the total that allows least in a run.
+    pub fn tightest(&self) -> Option<Total> {
+        self.all.iter().copied().min_by_key(Total::allowed)
+    }
+
+    fn add_limit(
+        &mut self,
+        rules: &Scenario,
+        control: SpendingControl,
+        limit: Limit,
+        n_askers: u64,
+    ) {
         self.refers |= limit.beyond.is_some();
         self.largest_cost = self.largest_cost.into_iter().chain(limit.largest_cost()).min();
 
         let of_members = limit.per_member.map(|each| Money(each.0.saturating_mul(n_askers)));
         if let Some(amount) = limit.amount.into_iter().chain(of_members).min() {
-            self.add_total(rules, amount, limit.period());
+            self.add_total(rules, control, amount, limit.period());
         }
     }
 
@@ -51,12 +84,21 @@ impl Totals {
         }
 
         self.largest_cost = self.largest_cost.into_iter().chain([wallet.amount]).min();
-        self.add_total(rules, wallet.amount, wallet.interval().map(Period::Fixed));
+        let period = wallet.interval().map(Period::Fixed);
+        self.add_total(rules, SpendingControl::Wallet(body), wallet.amount, period);
     }
 
-    fn add_total(&mut self, rules: &Scenario, amount: Money, period: Option<Period>) {
+    fn add_total(
+        &mut self,
+        rules: &Scenario,
+        control: SpendingControl,
+        amount: Money,
+        period: Option<Period>,
+    ) {
         let renewals = period.map_or_else(Vec::new, |period| renewals(rules, period));
-        let allowed = Money(amount.0.saturating_mul(1 + renewals.len() as u64));
+        let total = Total { control, amount, period, n_periods: 1 + renewals.len() as u64 };
+        let allowed = total.allowed();
+        self.all.push(total);
 
         if self.allowed.is_none_or(|known| allowed < known) {
             let rolls = matches!(period, Some(Period::Rolling(_)));

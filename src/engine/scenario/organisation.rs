@@ -26,6 +26,8 @@ pub struct Adversary {
     pub office: Option<InsiderOffice>,
     /// The streams of its further kinds of decision, and of recruits who submit proposals too.
     pub further_sources: Vec<SourceId>,
+    /// Whether its recruits never confess.
+    pub is_loyal: bool,
 }
 
 /// An office whose holders work for the adversary.

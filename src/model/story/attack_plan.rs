@@ -4,6 +4,7 @@ use super::words::{count, weight};
 use crate::attack::{Move, Pick, Wording, recruit::Recruit};
 use crate::scenario::{Adversary, ChangeSet, Scenario};
 use folkmoot_base::format;
+use folkmoot_base::text::{counted, is_plural};
 use folkmoot_base::units::ChangeId;
 
 /// Who the insiders are, and what each move does; `None` where nobody attacks.
@@ -38,8 +39,18 @@ pub fn members_in_words(people: &str, n_members: u32, size: u32) -> String {
         1 => format!("the {people}"),
         2 if n_members == 2 => format!("both of the {people}"),
         all if all == n_members => format!("all {} of the {people}", count(all)),
-        _ => format!("{} of the {people}", count(n_members)),
+        _ if is_name_of_people(people) => format!("{} of the {people}", count(n_members)),
+        _ => format!("{} of the {people}", counted(n_members, "member")),
     }
+}
+
+/// Returns whether a name can follow "one of the", as "trustees" can and "procurement" cannot.
+fn is_name_of_people(name: &str) -> bool {
+    const COLLECTIVE_NOUNS: [&str; 8] =
+        ["assembly", "board", "committee", "community", "council", "panel", "staff", "team"];
+
+    let lower = name.to_lowercase();
+    is_plural(name) || COLLECTIVE_NOUNS.iter().any(|noun| lower.ends_with(noun))
 }
 
 /// Some dishonest members of one group or body.

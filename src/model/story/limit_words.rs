@@ -19,7 +19,8 @@ pub(super) fn totals(limit: Limit, money: &dyn Fn(Money) -> String) -> Option<St
     })
 }
 
-fn period(period: Period) -> String {
+/// Words the period of a total: `in each calendar month`.
+pub fn period(period: Period) -> String {
     let unit = |per| match per {
         PerCalendar::Month => "month",
         PerCalendar::Quarter => "quarter",

@@ -46,6 +46,8 @@ pub mod words;
 pub use attack_plan::{describe_insiders, members_in_words, plan_in_words, ring_in_words};
 pub use event_fields::{facts, name, outcome_word};
 pub use event_grouping::{EventGroup, Moment, party as party_of, proposal as proposal_of, strands};
+#[doc(hidden)]
+pub use limit_words::period as period_in_words;
 pub use names::Names;
 pub use narrator::{Focus, Narrator};
 #[doc(hidden)]

@@ -33,6 +33,10 @@ pub struct SelfDeal {
     /// Time of the first submission, from the start of the run. Default: 0 days.
     #[serde(default = "no_delay")]
     pub from: Length,
+    /// The one kind of decision, among the adversary's `kind` and `kinds`, under which these
+    /// proposals are submitted. Absent: each of them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub kind: Option<String>,
 }
 
 impl Tactic for SelfDeal {
@@ -87,7 +91,11 @@ impl Tactic for SelfDeal {
         let sizes: Vec<String> = of_pool.into_iter().chain(self.sum.map(wording.money)).collect();
         let rhythm = wording.describe_schedule(self.from, self.every);
         let kept = wording.format_share(self.diverted);
-        format!("asks for {} {rhythm} and keeps {kept} of it", sizes.join(", at most "))
+        let kind = match &self.kind {
+            Some(kind) => format!(" ({})", (wording.called)(kind)),
+            None => String::new(),
+        };
+        format!("asks for {}{kind} {rhythm} and keeps {kept} of it", sizes.join(", at most "))
     }
 
     fn sketches(target: &Target) -> Vec<SelfDeal> {
@@ -97,6 +105,7 @@ impl Tactic for SelfDeal {
             diverted: Ratio::percent(kept),
             every: Length::days(days),
             from: no_delay(),
+            kind: None,
         };
         // Percent of the pool, percent kept, days between two: from nearly everything at once to
         // steady overcharging.

@@ -42,6 +42,9 @@ pub struct AdversaryFile {
     /// 2024).
     #[serde(default = "default_days::<365>")]
     pub discovery: Length,
+    /// Whether recruits never confess, whatever `prices.confession` says. Default: false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub loyal: bool,
 }
 
 impl AdversaryFile {

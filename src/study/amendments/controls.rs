@@ -1,6 +1,10 @@
 //! Candidate controls on spending and theft, sized from the honest work of a scenario. None loosens
 //! a control that is there.
 
+mod rolling_totals;
+
+pub(crate) use rolling_totals::{rolling_total, rolling_total_of_body};
+
 use super::amendment::{Amendment, is_held_by};
 use super::{two_digits, two_digits_down, two_digits_up};
 use folkmoot_base::rules::Asks;
@@ -189,41 +193,6 @@ fn largest_proposal(scenario: &Scenario) -> Option<Amendment> {
         amounts_in_words(scenario, &amounts, kinds.len() > 1)
     );
     (!amounts.is_empty()).then(|| Amendment::with_edits(words, amounts.iter().map(edit).collect()))
-}
-
-/// Drafts a total for those of some kinds that have none. It rolls, so that it cannot be taken twice at
-/// the turn of a period.
-pub(crate) fn rolling_total(
-    scenario: &Scenario,
-    kinds: &[&Kind],
-    (days, margin): (u32, f64),
-) -> Option<Amendment> {
-    let holders = paying_kinds(scenario);
-    let mut amounts = Vec::new();
-    let mut edits = Vec::new();
-    for kind in kinds.iter().filter(|kind| kind.limit.is_none_or(|it| it.period().is_none())) {
-        let path = format!("decisions.{}", kind.name);
-        let holder = holders.iter().find(|it| it.path == path)?;
-        let amount = holder.demand.within(days.into(), margin);
-
-        let row = if holders.len() > 1 {
-            format!(" ({})", scenario.called(&kind.name))
-        } else {
-            String::new()
-        };
-        amounts.push(format::money(&scenario.currency, amount) + &row);
-        edits.push((format!("{path}.limit.amount"), amount.major().to_string()));
-        edits.push((format!("{path}.limit.within"), format!("\"{days} days\"")));
-    }
-    if edits.is_empty() {
-        return None;
-    }
-
-    let amounts = list(&amounts);
-    Some(Amendment::with_edits(
-        format!("spending in any {days} days is limited to {amounts}"),
-        edits,
-    ))
 }
 
 /// Limits on all kinds, on all cells, and on each body that approves. Those that would only repeat

@@ -4,6 +4,7 @@ use super::compare::{CompareRequest, compare};
 use super::finding::Findings;
 use super::metrics::families;
 use super::significance::SignificanceTest;
+use crate::authority::Authority;
 use crate::command_line::{Edit, honest_edits};
 use crate::error::Error;
 use folkmoot_model::scenario::Scenario;
@@ -25,8 +26,16 @@ impl Pricing<'_> {
     /// # Errors
     /// When the machine has no room for the runs.
     pub fn findings(&self, edits: &[Edit]) -> Result<Option<Findings>, Error> {
+        Ok(self.findings_with_rows(edits)?.map(|(findings, _)| findings))
+    }
+
+    /// As [`Pricing::findings`], with the figures of each row of who decides what.
+    pub(crate) fn findings_with_rows(
+        &self,
+        edits: &[Edit],
+    ) -> Result<Option<(Findings, Option<Authority>)>, Error> {
         let Some(mut scenarios) = self.honest_pair(edits) else {
-            return Ok(Some(Findings::default()));
+            return Ok(Some((Findings::default(), None)));
         };
         AuthorityTable::set_scope(scenarios.iter_mut().collect());
 
@@ -36,7 +45,10 @@ impl Pricing<'_> {
         let request =
             CompareRequest { scenarios: &scenarios, metrics: &metrics, replicates, threads };
         let comparison = compare(&request, Vec::new(), stop, &mut |_| Ok(()))?;
-        Ok(comparison.map(|found| found.findings([0, 1], pair, None, SignificanceTest::USUAL)))
+        Ok(comparison.map(|found| {
+            let findings = found.findings([0, 1], pair, None, SignificanceTest::USUAL);
+            (findings, Some(found.authority(&pair, replicates)))
+        }))
     }
 
     fn honest_pair(&self, edits: &[Edit]) -> Option<[Scenario; 2]> {

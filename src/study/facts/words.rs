@@ -4,11 +4,13 @@ use super::fact::{Check, Fact, Measure, check_against_rules, has_business};
 use super::tally::{Counter, DAYS_PER_YEAR, Tally, WatchedRuns, counted_replicates};
 use super::workload::Workload;
 use crate::authority::Authority;
+use crate::authority::honest_runs::authority_of;
 use crate::command_line::without_attack;
 use crate::quantity::duration_words;
-use crate::runs::variants::Halt;
+use crate::runs::variants::{Evaluator, Halt};
 use folkmoot_base::format::{count, count_of, list, trimmed, whole_percent, with_noun};
 use folkmoot_base::rules::route::{Decider, Stage};
+use folkmoot_base::stats::mean;
 use folkmoot_base::text::{is_plural, verb_ending_after};
 use folkmoot_base::units::BodyId;
 use folkmoot_model::metrics::habits::{objection_stage, vote_stage};
@@ -131,6 +133,28 @@ impl Habits {
         }
         self.workload = self.workload.map(|own| own.in_table(scenario, table).unwrap_or(own));
         self.put_into_words(scenario);
+    }
+
+    /// Takes over the figures that `run` shows with so many replicates.
+    ///
+    /// # Errors
+    /// If the runs are stopped, or the machine has no room.
+    pub fn align_with_runs(
+        &mut self,
+        scenario: &Scenario,
+        n_runs: u64,
+        counter: Counter,
+    ) -> Result<(), Halt> {
+        let mut rules = honest(scenario).into_owned();
+        AuthorityTable::set_scope(vec![&mut rules]);
+
+        let metrics = &Authority::metric_ids(&rules);
+        let evaluator = Evaluator { metrics, threads: counter.threads, stop: counter.stop };
+        let sample = evaluator.run(vec![&rules], 0..n_runs, || ())?.remove(0);
+
+        let means: Vec<_> = metrics.iter().map(|id| mean(&sample.values(id))).collect();
+        self.align_with(scenario, &authority_of(&rules, n_runs, &means));
+        Ok(())
     }
 
     fn put_into_words(&mut self, scenario: &Scenario) {

@@ -23,9 +23,13 @@ pub(super) fn name(plan: &Plan, is_within_a_limit: bool) -> String {
 
 /// Lists what gets a theft through, from a comma; empty if nothing does.
 pub(super) fn describe_aids(plan: &Plan) -> String {
-    let aids =
-        distinct(plan.plan.iter().filter_map(aid).map(|(_, participle)| participle.to_owned()));
+    let aids = participles(plan.plan.iter());
     if aids.is_empty() { String::new() } else { format!(", {}", list(&aids)) }
+}
+
+/// Names the side moves among some moves: `buying votes`.
+pub(super) fn participles<'m>(moves: impl Iterator<Item = &'m Move>) -> Vec<String> {
+    distinct(moves.filter_map(aid).map(|(_, participle)| participle.to_owned()))
 }
 
 /// Returns a side move as a verb, and as a participle.

@@ -12,7 +12,7 @@ use folkmoot_base::sort::{StableSort, sort_numbers};
 use folkmoot_base::stats::{self, Kind, quantile};
 use folkmoot_base::units::{Money, Ticks};
 use folkmoot_model::attack::Move;
-use folkmoot_model::scenario::{CaptureConditions, Scenario};
+use folkmoot_model::scenario::{CaptureConditions, NONE, Scenario};
 use folkmoot_model::story::plan_in_words;
 use serde::Serialize;
 
@@ -133,6 +133,8 @@ pub struct Attack {
     #[doc(hidden)]
     #[serde(skip)]
     pub at_stake: f64,
+    /// [`Attack::taken`] without the part that the thieves could lawfully withdraw.
+    pub taken_from_others: f64,
 }
 
 /// Serialises a plan with both keys for the size of a theft, the unused one as `null`, so that a
@@ -284,6 +286,9 @@ impl Search<'_, '_> {
             loss: stats::mean(&all(&|episode| self.gain(episode, 0.0)))?,
             taken: stats::mean(&taken_by_run)?,
             taken_by_run,
+            taken_from_others: stats::mean(&all(&|episode| {
+                Money(episode.taken.saturating_sub(episode.own_money)).major()
+            }))?,
             through: asks.then(|| {
                 list(&plan.all_kinds().iter().map(|it| scenario.called(it)).collect::<Vec<_>>())
             }),
@@ -330,11 +335,17 @@ fn usual_theft(episodes: &[Episode]) -> u64 {
     taken.checked_div(n_paid).unwrap_or(u64::MAX)
 }
 
-/// Where nothing counts as capture, what the search took for it.
+/// Returns a scenario under attack as a file that `run` accepts.
 fn replay_scenario_text(scenario: Scenario) -> String {
-    let drain = ("captured.drained_above".to_owned(), Goal::Money.threshold(&scenario).to_string());
-    let edit =
-        Some(drain).filter(|_| scenario.organisation.captured == CaptureConditions::default());
-    Variant::new(&scenario, edit.as_slice())
-        .map_or(scenario.resolved, |variant| variant.scenario.resolved)
+    let mut edits = Vec::new();
+    if scenario.organisation.captured == CaptureConditions::default() {
+        let threshold = Goal::Money.threshold(&scenario);
+        edits.push(("captured.drained_above".to_owned(), threshold.to_string()));
+    }
+
+    // `run` also simulates a scenario without these rules, and the plan may name one of them.
+    if !scenario.without.is_empty() {
+        edits.push(("without".to_owned(), NONE.to_owned()));
+    }
+    Variant::new(&scenario, &edits).map_or(scenario.resolved, |variant| variant.scenario.resolved)
 }

@@ -107,6 +107,7 @@ impl AttackSurface {
             diverted: kept,
             every: Length::days(1),
             from: Length(0),
+            kind: None,
         };
         let patiently = |habit: &Move| {
             if habit.key() == "pace" { Move::Pace(Pace { open: 1 }) } else { habit.clone() }

@@ -79,6 +79,7 @@ pub(super) fn late_thefts(scenario: &Scenario, target: &Target) -> impl Iterator
             diverted: Ratio::percent(100),
             every,
             from,
+            kind: None,
         })
     };
     (scenario.expected_revenue() > Money(0))

@@ -1,6 +1,7 @@
 //! The integer results of one run of an attack plan, and their value under a given goal.
 
 use super::has_changes_or_open_groups;
+use super::own_money::own_part;
 use super::patience::{Extent, Patience, is_refusal};
 use crate::amendments::controls::sanctions_accused;
 use folkmoot_base::rules::Stage;
@@ -106,6 +107,9 @@ pub struct Episode {
     /// The most that had been paid in on any day, less the fixed costs that were due by then.
     #[serde(default)]
     pub peak_funds: u64,
+    /// The part of the money diverted that the insiders could lawfully have withdrawn.
+    #[serde(default)]
+    pub own_money: u64,
 }
 
 /// See [`Scenario::all_stages`].
@@ -234,6 +238,7 @@ impl Episode {
             }
             Event::Diverted(_, sum) => {
                 self.first_theft.get_or_insert(now);
+                self.own_money += own_part(world, sum).0;
                 if self.first_discovery.is_some() {
                     self.taken_after_discovery += sum.0;
                 }

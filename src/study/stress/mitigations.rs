@@ -4,6 +4,7 @@ use super::attack_summary::{Attack, Mean};
 use super::lines::TheftLine;
 use super::obstruction_checks::Obstruction;
 use crate::amendments::Amendment;
+use crate::authority::Authority;
 use crate::comparison::finding::Findings;
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::Kind;
@@ -130,6 +131,10 @@ pub struct Remedy {
     #[doc(hidden)]
     #[serde(skip)]
     pub taken_by_line: Vec<Option<f64>>,
+    /// What becomes of the honest requests of each row, today and under these rules.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub authority: Option<Authority>,
 }
 
 impl Remedy {

@@ -26,6 +26,7 @@ mod lines;
 mod mitigations;
 mod named_races;
 mod obstruction_checks;
+mod own_money;
 mod patience;
 mod plan_evaluator;
 mod plan_parameters;

@@ -9,6 +9,7 @@ use super::episode::Episode;
 use super::left_out::LeftOut;
 use super::patience::Extent;
 use super::{Goal, Plan};
+use crate::authority::Authority;
 use crate::command_line::Edit;
 use crate::comparison::finding::Findings;
 use crate::comparison::priced_change::Pricing;
@@ -293,8 +294,18 @@ impl<'a> PlanEvaluator<'a> {
         edits: &[Edit],
         replicates: u64,
     ) -> Result<Findings, Halt> {
+        Ok(self.price_with_rows(scenario, edits, replicates)?.0)
+    }
+
+    /// As [`PlanEvaluator::price`], with the figures of each row of who decides what.
+    pub(super) fn price_with_rows(
+        &mut self,
+        scenario: &Scenario,
+        edits: &[Edit],
+        replicates: u64,
+    ) -> Result<(Findings, Option<Authority>), Halt> {
         let pricing = Pricing { scenario, replicates, threads: self.pool.size(), stop: self.stop };
-        let findings = pricing.findings(edits)?.ok_or(Halt::Interruption)?;
+        let findings = pricing.findings_with_rows(edits)?.ok_or(Halt::Interruption)?;
         self.add_to_run_count(2 * replicates as usize);
         Ok(findings)
     }

@@ -4,6 +4,7 @@ mod deceptions;
 mod later_openings;
 mod named_attacks;
 mod obstructions;
+mod plain_attacks;
 mod random_steps;
 mod ring_attacks;
 mod rings;
@@ -11,6 +12,7 @@ mod several_routes;
 mod strangers;
 mod within_limits;
 
+pub(crate) use deceptions::unlike_askers;
 pub(crate) use ring_attacks::{Cast, Reach};
 
 use super::attack_surface::{AttackSurface, twins};
@@ -169,6 +171,7 @@ impl Space {
                 diverted: share(takes / asks),
                 every,
                 from,
+                kind: None,
             })
         };
         let mut plans = Vec::new();

@@ -12,6 +12,8 @@ mod by_rule;
 mod spending;
 mod votes;
 
+pub(super) use spending::DAYS_OF_SUSPENSION;
+
 use super::evolution::{is_overwritten, safeguards};
 use super::rows::Row;
 use super::{Amendment, Goal, Vulnerabilities};

@@ -70,12 +70,16 @@ pub(super) fn prescribe(
 
     // An approval against a stranger also stops one member, so it is drafted first.
     prescriber.keep_out_strangers()?;
-    prescriber.require_a_second_member()?;
+    let stricter_signature = prescriber.require_a_second_member()?;
     prescriber.close_openings()?;
     prescriber.bound_rings()?;
     if prescriber.chosen.changes.is_empty() {
         let audit = prescriber.drafter(&[]).audit();
         prescriber.adopt(audit.and_then(|it| prescriber.draft(it)))?;
+    }
+
+    if prescriber.chosen.runner_up.is_none() {
+        prescriber.chosen.runner_up = prescriber.recusal_in_rings().or(stricter_signature);
     }
     Ok(prescriber.chosen)
 }
@@ -165,7 +169,17 @@ impl<'s> Prescriber<'s, '_> {
         Ok(())
     }
 
-    fn require_a_second_member(&mut self) -> Result<(), Halt> {
+    /// Returns the recusal of members who vote on their own request, if their ring then needs more.
+    fn recusal_in_rings(&self) -> Option<Amendment> {
+        let mut rings: Vec<&Ring> = self.rings.all.iter().collect();
+        rings.retain(|it| (2..=MAX_RING).contains(&it.n_members()) && !it.own_stages.is_empty());
+
+        let draft = self.draft(self.drafter(&[]).recusal_of(&rings)?)?;
+        rings.iter().any(|old| is_narrowed(old, &draft.rings)).then_some(draft.change)
+    }
+
+    /// Ends paying alone. If a signature does that, it returns the same by a majority.
+    fn require_a_second_member(&mut self) -> Result<Option<Amendment>, Halt> {
         let recusal = self.drafter(&[]).recusal_of(&rings_of_one(&self.rings));
         let recusal = recusal
             .and_then(|it| self.draft(it))
@@ -178,9 +192,8 @@ impl<'s> Prescriber<'s, '_> {
             .filter(|it| by_one.as_ref().is_some_and(|one| one.change != *it));
         let wanted = by_one.as_ref().or(recusal.as_ref()).map(|it| it.change.clone());
 
-        if self.adopt(by_one)? {
-            self.chosen.runner_up = by_most;
-        } else if recusal.is_some() && !self.adopt(recusal)? {
+        let is_signed = self.adopt(by_one)?;
+        if !is_signed && recusal.is_some() && !self.adopt(recusal)? {
             // Without the asker's vote too many requests lapse, while signing is a duty.
             self.adopt(self.signature(&rings_of_one(&self.rings), None, false))?;
         }
@@ -188,7 +201,7 @@ impl<'s> Prescriber<'s, '_> {
         if !rings_of_one(&self.rings).is_empty() {
             self.chosen.counts.too_costly = wanted;
         }
-        Ok(())
+        Ok(if is_signed { by_most } else { None })
     }
 
     /// Returns the first signature that leaves no ring of one, together with a recusal.

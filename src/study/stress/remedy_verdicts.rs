@@ -1,14 +1,15 @@
 //! Measures the listed remedies on held-out runs: under attack, and where nobody attacks.
 
+use super::attack_search::find_lines_and_climb;
 use super::burden_checks::{measure_burden, measure_in_peace, measure_say};
-use super::lines::best_by_row;
+use super::lines::{Scope, best_by_row};
 use super::obstruction_checks::fewest_to_halt;
 use super::remedy_ranking::Losses;
 use super::remedy_rules::{amended, is_narrowed};
 use super::successive_halving::Search;
 use super::{
     Amendment, Attack, Halt, Mean, PlanEvaluator, Remedies, Remedy, Row, SearchOptions, TheftBasis,
-    TheftLine, Vulnerabilities, find_attacks, rows, two_digits, under_attack,
+    TheftLine, Vulnerabilities, rows, two_digits, under_attack,
 };
 use crate::comparison::finding::Findings;
 use folkmoot_base::sort::StableSort;
@@ -95,7 +96,8 @@ impl<'s> Judge<'s> {
         runs: u64,
     ) -> Result<Option<Remedy>, Halt> {
         let Some(rules) = &amended(self.scenario, change) else { return Ok(None) };
-        let mut then = find_attacks(lab, rules, &SearchOptions { runs, ..self.terms.clone() })?;
+        let terms = &SearchOptions { runs, ..self.terms.clone() };
+        let mut then = find_lines_and_climb(lab, rules, terms, Scope::UnderRemedy, &|_| ())?;
         let mut attacks: Vec<Attack> =
             then.lines.iter().flat_map(|it| &it.attack).chain(&then.holes).cloned().collect();
 
@@ -123,7 +125,8 @@ impl<'s> Judge<'s> {
                         && Some(it.taken()) < taken
                 });
                 if let Some((line, attack)) = weaker.zip(again) {
-                    *line = TheftLine::of_attack(old.basis, attack);
+                    let people = old.people.clone();
+                    *line = TheftLine { people, ..TheftLine::of_attack(old.basis, attack) };
                 }
             }
             taken_by_line.push(taken);
@@ -161,12 +164,14 @@ impl<'s> Judge<'s> {
             old.push(search.judge_on(&hole.adversary, n_runs.min(N_BRIEF_RUNS))?);
         }
 
+        let (findings, authority) = lab.price_with_rows(self.scenario, &change.edits, n_runs)?;
         Ok(Remedy {
             change: change.clone(),
             old_plans: old.iter().map(|attack| attack.as_ref().map(|it| it.damage)).collect(),
             old_price: old[0].as_ref().map(|attack| attack.price.mean),
             halves_a_row: losses(&rows).n_halved(&self.losses()) > 0,
-            findings: lab.price(self.scenario, &change.edits, n_runs)?,
+            findings,
+            authority,
             ..self.measure(lab, rules, rows, n_runs)?
         })
     }
@@ -218,6 +223,7 @@ impl<'s> Judge<'s> {
             lines: Vec::new(),
             narrows_a_line: false,
             taken_by_line: Vec::new(),
+            authority: None,
         };
 
         let Some(baseline) = &self.baseline else { return Ok(remedy) };
@@ -234,16 +240,13 @@ fn losses(rows: &[Attack]) -> Losses {
 /// Returns whether a line under a remedy shows what becomes of the people of one of today's.
 fn has_same_people(old: &TheftLine, new: &TheftLine) -> bool {
     if new.rings.is_empty() {
+        // Two deceptions can be compared only if they are one plan.
         return new.basis == old.basis
+            && new.basis != TheftBasis::Deception
             && (new.basis == TheftBasis::Stranger || new.people == old.people);
     }
-    new.rings.iter().all(|ring| {
-        old.rings.iter().any(|it| {
-            ring.can_replace(it)
-                && ring.n_members() == it.n_members()
-                && (!it.totals.has_wallet || it.team == ring.team)
-        })
-    })
+
+    new.n_members == old.n_members && new.succeeds(old)
 }
 
 /// See [`Remedy::gains`].

@@ -108,10 +108,10 @@ fn no_public_item_is_added_by_accident() {
     });
     expect![[r#"
         base 1777
-        parser 1328
-        engine 1352
-        model 205
-        study 2021
+        parser 1330
+        engine 1361
+        model 206
+        study 2024
         records 209
         validate 59
         folkmoot 432

@@ -31,6 +31,7 @@ mod stress_evolution;
 mod stress_interrupted;
 mod stress_lines;
 mod stress_routes;
+mod stress_sums;
 mod summarize;
 mod sweep;
 mod sweep_reports;

@@ -11,7 +11,7 @@ use folkmoot::stress::{
 use std::sync::atomic::AtomicBool;
 
 /// A treasurer pays bills alone, and three of five trustees approve projects. The gardeners decide nothing.
-const HALL: &str = r#"schema = 1
+pub(super) const HALL: &str = r#"schema = 1
 question = "Who can pay?"
 currency = "€"
 horizon = "180 days"
@@ -48,7 +48,7 @@ fn terms(scenario: &Scenario) -> SearchOptions {
     SearchOptions { runs: 0, replicates: N_RUNS, ..SearchOptions::usual(scenario) }
 }
 
-fn find(scenario: &Scenario) -> Vulnerabilities {
+pub(super) fn find(scenario: &Scenario) -> Vulnerabilities {
     find_attacks(&mut lab(scenario), scenario, &terms(scenario)).expect("it ends")
 }
 
@@ -60,7 +60,7 @@ fn line(edits: &[(&str, &str)], kinds: &[&str], basis: TheftBasis) -> TheftLine 
     wanted.unwrap_or_else(|| panic!("only {all:?} with {edits:?}"))
 }
 
-fn recommended(scenario: &Scenario) -> Remedy {
+pub(super) fn recommended(scenario: &Scenario) -> Remedy {
     let found = remedies(&mut lab(scenario), scenario, &terms(scenario), &find(scenario));
     found.expect("it ends").and_then(|it| it.recommended().cloned()).expect("some change helps")
 }
@@ -80,7 +80,7 @@ fn a_ring_has_its_asker_and_takes_what_is_there() {
         ),
         (&[], "three of the board"),
         (&[recused], "four of the board"),
-        (&outsider, "one of the garden and three of the board"),
+        (&outsider, "one member of the garden and three of the board"),
         (&[(ROUTE, "[]")], "one of the board"),
     ];
     for (edits, people) in cases {
@@ -229,7 +229,7 @@ fn the_board_signs_the_open_row_whatever_the_seed_and_the_order_of_the_bodies() 
     assert_eq!(one.change, other.change);
     assert_eq!(
         one.change.parts()[0],
-        "one of the board, other than the asker, must also sign (bills)"
+        "each request for bills also needs the signature of one member of the board who did not request it"
     );
     assert!(
         one.lines
@@ -256,7 +256,7 @@ fn the_answer_says_what_two_can_take_once_nobody_can_pay_alone() {
     place.write("hall.toml", HALL);
     let screen = place.printed(&["stress", "hall.toml", "--replicates", "10"]).replace('\n', " ");
 
-    let answer = "nobody can pay alone, but the treasurer and one of the board can take €";
+    let answer = "nobody can pay alone, but the treasurer and one of the board still take about €";
     assert!(screen.contains(answer), "{screen}");
 }
 

@@ -225,6 +225,7 @@ impl Resolver<'_, '_> {
             let path = format!("adversary.plan.{at}.{}", step.key());
             step.settle(&mut RuleContext { path, resolver: self });
         }
+        self.check_kinds_of_thefts(adversary);
         let splits = plan.iter().position(|step| matches!(step, Move::Sybil(_)));
         if let Some(at) = splits.filter(|_| bodies.iter().all(|body| body.identity.is_none())) {
             let message = "this move has no effect: the members of every body are known persons";
@@ -246,6 +247,25 @@ impl Resolver<'_, '_> {
             pick: insiders.pick,
             office,
             further_sources: further.map(SourceId::at).collect(),
+            is_loyal: adversary.loyal,
+        }
+    }
+
+    /// Refuses a theft under a kind of decision that the adversary does not use.
+    fn check_kinds_of_thefts(&mut self, adversary: &AdversaryFile) {
+        for (at, step) in adversary.plan.iter().enumerate() {
+            if let Move::SelfDeal(theft) = step
+                && let Some(kind) = &theft.kind
+                && !adversary.all_kinds().contains(&kind)
+            {
+                self.error_hint(
+                    &format!("adversary.plan.{at}.self_deal.kind"),
+                    format!(
+                        "expected the adversary's `kind` or one of its `kinds`, found `{kind}`"
+                    ),
+                    "add it to `adversary.kinds`, or remove this key",
+                );
+            }
         }
     }
 

@@ -16,8 +16,17 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 /// Returns all of an adversary that shapes the rest of a scenario: its stream, the changes that it
 /// proposes, the rows for its newcomers and false names, and whether tokens can be bought.
 pub(crate) fn shape_of(adversary: &AdversaryFile) -> String {
-    let AdversaryFile { insiders, plan, kind, kinds, merit, risk, budget: _, discovery: _ } =
-        adversary;
+    let AdversaryFile {
+        insiders,
+        plan,
+        kind,
+        kinds,
+        merit,
+        risk,
+        budget: _,
+        discovery: _,
+        loyal: _,
+    } = adversary;
     let has_false_names = plan.iter().any(|step| matches!(step, Move::Sybil(_)));
     let shapes = |(_, step): &(usize, &Move)| match step {
         Move::Amend(_) | Move::Join(_) | Move::Sybil(_) => true,

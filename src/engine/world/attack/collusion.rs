@@ -156,6 +156,10 @@ impl Attack {
         members: &Members,
         lineage: Key,
     ) -> Option<PartyId> {
+        if run.in_force.organisation.adversary.as_ref().is_some_and(|it| it.is_loyal) {
+            return None;
+        }
+
         let chance = run.in_force.organisation.prices.confession.value();
         let confesses = |party: &PartyId| {
             members.uniform_draw(run, *party, Purpose::Confession, lineage) < chance

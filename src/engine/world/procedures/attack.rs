@@ -1,7 +1,7 @@
 //! The adversary's turn: its moves, and the proposals that it submits.
 
-use crate::attack::{Action, Request, Support};
-use crate::scenario::{Adversary, Approvers};
+use crate::attack::{Action, Move, Request, Support};
+use crate::scenario::{Adversary, Approvers, Scenario};
 use crate::world::attack::{apply_moves, poorly_attended_body};
 use crate::world::{Subject, World};
 use folkmoot_base::units::{ChangeId, Money, PartyId, ProposalId, SourceId};
@@ -27,6 +27,7 @@ impl World<'_> {
         }
         self.review_officers(adversary);
         let view = self.attack.adversary_view(&self.run, &self.finance, adversary.source);
+        let rules = self.run.in_force;
         let mut does = |scheme| match scheme {
             Action::Steal(request) => {
                 _ = self.submit_theft_request(adversary, adversary.source, request)
@@ -43,7 +44,7 @@ impl World<'_> {
             Action::Buy { tokens, price } => self.buy_tokens(tokens, price),
             Action::Sell(tokens) => self.sell_tokens(tokens),
         };
-        adversary.plan.iter().for_each(|step| step.turn(&view, &mut does));
+        moves_in(rules, adversary, adversary.source).for_each(|step| step.turn(&view, &mut does));
         for &source in &adversary.further_sources {
             let view = self.attack.adversary_view(&self.run, &self.finance, source);
             let mut steals = |action| {
@@ -51,7 +52,7 @@ impl World<'_> {
                     self.submit_theft_request(adversary, source, request);
                 }
             };
-            adversary.plan.iter().for_each(|step| step.turn(&view, &mut steals));
+            moves_in(rules, adversary, source).for_each(|step| step.turn(&view, &mut steals));
         }
     }
 
@@ -199,4 +200,17 @@ impl World<'_> {
             self.decisions.draw_attack_idea(&self.run, (id, number), proposer, cost, diverted);
         Some(self.submit_proposal(&idea, diverted, true))
     }
+}
+
+/// Returns the moves of a plan that apply to one of the adversary's streams.
+fn moves_in<'r>(
+    rules: &'r Scenario,
+    adversary: &'r Adversary,
+    source: SourceId,
+) -> impl Iterator<Item = &'r Move> {
+    let kind = &rules.kinds[rules.sources[source.idx()].kind.idx()].name;
+    adversary.plan.iter().filter(move |step| match step {
+        Move::SelfDeal(theft) => theft.kind.as_ref().is_none_or(|only| only == kind),
+        _ => true,
+    })
 }

@@ -167,7 +167,12 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         }
         None => terms.check(scenario)?,
     }
-    let habits = &habits_text::count(&[scenario], terms.replicates, args.threads)?;
+    let habits = &mut habits_text::count(&[scenario], terms.replicates, args.threads)?;
+    let n_runs = args.replicates.unwrap_or(terms.replicates.min(scenario.replicates.into()));
+    habits
+        .align_with_runs(scenario, n_runs, habits_text::counter(args.threads))
+        .map_err(habits_text::failure)?;
+
     let suffix = if gate.is_some() { "gate" } else { "stress" };
     let mut session =
         Session::open(args, scenario, (suffix, tables::ATTACKS), [json!(terms), json!(gate)])?;

@@ -8,7 +8,7 @@ use crate::cli::{Output, habits_text};
 use crate::export::brief::stress_html;
 use crate::export::{Chart, LossRow, Picture};
 use crate::report::stress::{Attacks, StressReport};
-use crate::stress::words::{ShownAttack, Summary, leading_line, verb};
+use crate::stress::words::{ShownAttack, Summary, leading_line};
 use crate::stress::{LeftOut, Remedies, Vulnerabilities};
 use crate::text::{capital, visible, width};
 use folkmoot_base::format::{count, count_of, words};
@@ -111,9 +111,7 @@ impl<'a> Renderer<'a> {
             return text;
         }
 
-        let mut headings: Vec<String> =
-            summary.headings.iter().map(|it| (*it).to_owned()).collect();
-        headings[0] = format!("{} {}", verb(self.terms.goal), headings[0]);
+        let headings = summary.headings.iter().map(|it| (*it).to_owned()).collect();
         text += &render_table(summary, headings);
 
         if !summary.aftermath.is_empty() {

@@ -37,8 +37,7 @@ impl<'r> Steps<'r> {
         let Renderer { scenario, terms, .. } = *self.renderer;
         let words = self.renderer.words();
         let say = |text: String| bar.suspend(|| messages::say(paragraph(&text, "").trim_end()));
-        let clause =
-            |attack: &Attack| format!("{} can {}", attack.ring, words.describe_damage(attack));
+        let clause = |attack: &Attack| format!("{} {}", attack.ring, words.describe_damage(attack));
 
         say("Trying the named attacks.".to_owned());
         let attacks = find_attacks_in_steps(lab, scenario, terms, &|step| match step {

@@ -100,7 +100,7 @@ fn with_lines<'a>(
     }
 
     let mut table = vec![header_row(
-        "file,rules,basis,needs_honest_approval,people,n_members,requests,limits_allow,taken",
+        "file,rules,basis,needs_honest_approval,people,n_members,requests,limits_allow,taken,bound,taken_from_others",
     )];
     let then = remedy.map(|it| ("remedy", "remedy-line", &it.lines));
     for (rules, stem, lines) in [("now", "line", &found.lines)].into_iter().chain(then) {
@@ -116,6 +116,8 @@ fn with_lines<'a>(
                 line.requests.clone(),
                 line.limits_allow.map(|sum| sum.to_string()).unwrap_or_default(),
                 attack.map(|it| it.taken.to_string()).unwrap_or_default(),
+                line.bound.map(|sum| sum.to_string()).unwrap_or_default(),
+                attack.map(|it| it.taken_from_others.to_string()).unwrap_or_default(),
             ]);
         }
         for (stem, attack) in line_attacks(lines, stem) {

@@ -78,7 +78,7 @@ impl<'a> Renderer<'a> {
         };
 
         let mut text = format!(
-            "{opening}{} can {outcome}, and succeed in {} of runs",
+            "{opening}{} {outcome}, with success in {} of runs",
             attack.ring,
             percent(attack.success.mean)
         );

@@ -83,7 +83,7 @@ impl<'s> Thefts<'s> {
 
         let [now, then] = [0, set].map(|at| row.by_set[at]);
         let who = capital(row.label);
-        let condition = then.or(now).map_or("", describe_condition);
+        let condition = then.or(now).map(describe_condition).unwrap_or_default();
 
         // Such a sum assumes that nobody stops a long series.
         let n_requests = then.and_then(|it| it.attack.as_ref()).map_or(0.0, |it| it.requests[0]);

@@ -15,8 +15,8 @@ const KEY_HEIGHT: f64 = 24.0;
 
 /// Space for the people beside the bars, and for the sum behind the longest.
 const PEOPLE_WIDTH: f64 = 180.0;
-const SUM_WIDTH: f64 = 80.0;
-const KEY_WIDTH: f64 = 90.0;
+const SUM_WIDTH: f64 = 150.0;
+const KEY_WIDTH: f64 = 130.0;
 
 const INKS: [Ink; 2] = [PLUM, TEAL];
 

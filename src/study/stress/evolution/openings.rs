@@ -253,6 +253,7 @@ impl Drafter<'_> {
                 diverted,
                 every: Length::days(7),
                 from: Length(0),
+                kind: None,
             })
         });
         // `below_limit` can name only a stage of day 0.
@@ -290,5 +291,6 @@ fn steady_theft(sum: Money, days: u64) -> Move {
         diverted,
         every,
         from: Length(0),
+        kind: None,
     })
 }

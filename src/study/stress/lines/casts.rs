@@ -4,10 +4,10 @@
 use super::rings::{MAX_RING, Ring};
 use super::seats;
 use crate::stress::attack_surface::AttackSurface;
+use crate::stress::own_money::refundable_pledge;
 use crate::stress::plan_evaluator::PreparedRules;
 use crate::stress::plan_space::{Cast, Space};
-use folkmoot_base::sort::StableSort;
-use folkmoot_base::units::{BodyId, PartyId};
+use folkmoot_base::units::{BodyId, Money, PartyId};
 use folkmoot_model::attack::{Chamber, Move, Pick, recruit::Recruit};
 use folkmoot_model::control::Payment;
 use folkmoot_model::engine::Simulation;
@@ -16,6 +16,9 @@ use std::cmp::Reverse;
 
 /// Members who are drawn by lot may hold the right seats by luck, but hardly in so many runs.
 const N_CHECKS: u64 = 4;
+
+/// The most choices of insiders that are tried for a ring on several rows.
+const MAX_JOINT_CASTS: usize = 4;
 
 /// Chooses the people of plans under one rule set.
 pub(super) struct Casting<'c> {
@@ -42,6 +45,23 @@ impl<'c> Casting<'c> {
             }
         }
         best
+    }
+
+    /// Returns the casts to try for members who use several rows. Which of them may ask differs by
+    /// row, so each group or office leads in turn, and the recruits may ask too.
+    pub(super) fn of_joint_rings(&self, rings: &[Ring]) -> Vec<Cast<'c>> {
+        let mut casts: Vec<Cast> = self.of_ring(&rings[0]).into_iter().collect();
+        for cast in rings.iter().flat_map(|ring| self.candidates(ring)) {
+            let origin = |it: &Cast<'c>| (&it.surface.group, &it.surface.office);
+            if cast.n_members() <= rings[0].n_members()
+                && casts.iter().all(|known| origin(known) != origin(&cast))
+            {
+                casts.push(cast);
+            }
+        }
+
+        casts.truncate(MAX_JOINT_CASTS);
+        casts.into_iter().flat_map(|cast| [cast.clone(), cast.with_asking_recruits()]).collect()
     }
 
     /// Returns whether a cast can always pay for the requests of a ring.
@@ -103,9 +123,14 @@ impl<'c> Casting<'c> {
             generous.push(self.with_whole_bodies(surface, ring));
         }
 
-        // Recruits may confess, and insiders do not.
-        exact.stable_sort_by_key(|it| {
-            (Reverse(it.n_insiders), it.surface.members, &it.surface.office)
+        // A draw among the insiders' peers must not bring in a funder that the ring does without.
+        let has_other_funders = |cast: &Cast| {
+            let is_funder = |party: &PartyId| refundable_pledge(self.world, *party) > Money(0);
+            let pool = self.pool(cast.surface);
+            pool.iter().any(is_funder) && !pool.iter().all(is_funder)
+        };
+        exact.sort_by_cached_key(|it| {
+            (has_other_funders(it), Reverse(it.n_insiders), it.surface.members, &it.surface.office)
         });
         exact.extend(generous);
         exact

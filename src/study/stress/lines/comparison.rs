@@ -134,7 +134,7 @@ impl<'s> LineComparison<'s> {
         if let Some(line) = self.left_open() {
             let sum = words.approx(line.taken());
             note = format!(
-                "Not changed by this: {}, alone, can take {sum} ({}). ",
+                "Not changed by this: {}, alone, takes about {sum} ({}). ",
                 line.people, line.requests
             );
         }

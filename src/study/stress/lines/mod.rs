@@ -6,8 +6,10 @@
 //!   strangers, elections and amendments              as in the search
 //! ```
 
+pub(super) mod bound;
 mod casts;
 mod comparison;
+mod paying_rows;
 mod races;
 pub(super) mod rings;
 pub(super) mod seats;
@@ -43,7 +45,7 @@ pub enum TheftBasis {
     Own,
     /// The search that `--search-runs` asks for, whose requests need not be believable.
     Search,
-    /// A ring has more members than it needs, since some confess or stay away.
+    /// A ring has more members than it needs, since some confess. No search reports this.
     SpareMembers,
 }
 
@@ -69,6 +71,9 @@ pub struct TheftLine {
     pub attack: Option<Attack>,
     /// Its ring, or several that act together; empty unless it follows from the rules.
     pub(super) rings: Vec<Ring>,
+    /// What the limits of day 0 allow its ring in a run on all the rows that it controls, major
+    /// units; `None` if one of those has no total, or without a ring.
+    pub bound: Option<f64>,
 }
 
 impl TheftLine {
@@ -84,6 +89,7 @@ impl TheftLine {
             limits_allow: None,
             attack: Some(attack),
             rings: Vec::new(),
+            bound: None,
         }
     }
 
@@ -91,6 +97,26 @@ impl TheftLine {
     #[doc(hidden)]
     pub fn taken(&self) -> f64 {
         self.attack.as_ref().map_or(0.0, |attack| attack.taken)
+    }
+
+    /// Returns the mean sum without the thieves' own money, major units.
+    pub(crate) fn taken_from_others(&self) -> f64 {
+        self.attack.as_ref().map_or(0.0, |attack| attack.taken_from_others)
+    }
+
+    /// Returns whether this line under a remedy has the requests of one of today's rings.
+    pub(super) fn succeeds(&self, old: &TheftLine) -> bool {
+        // Members who reach all the money on one row today would use all their rows under the remedy.
+        let is_whole = match &old.rings[..] {
+            [ring] => ring.totals.allowed.is_none() && ring.band.at_most.is_none(),
+            _ => true,
+        };
+        let shares_a_row = self.rings.iter().any(|ring| {
+            old.rings
+                .iter()
+                .any(|it| ring.can_replace(it) && (!it.totals.has_wallet || it.team == ring.team))
+        });
+        shares_a_row && (is_whole || self.rings.len() == 1)
     }
 
     /// Returns whether one member needs nobody, not even the silence of the others.
@@ -107,14 +133,15 @@ impl TheftLine {
     }
 }
 
-/// Returns the line with the fewest members, of those that take about as much as any.
+/// Returns the line with the fewest members, of those that take about as much from others as any.
 pub(crate) fn largest<'l>(
     lines: impl Iterator<Item = &'l TheftLine> + Clone,
 ) -> Option<&'l TheftLine> {
-    let most = lines.clone().map(TheftLine::taken).fold(0.0, f64::max);
-    let rivals = lines.filter(|line| MIN_RISE * line.taken() > most);
+    let most = lines.clone().map(TheftLine::taken_from_others).fold(0.0, f64::max);
+    let rivals = lines.filter(|it| it.taken() > 0.0 && MIN_RISE * it.taken_from_others() >= most);
     rivals.min_by(|one, other| {
-        one.n_members.cmp(&other.n_members).then(other.taken().total_cmp(&one.taken()))
+        let by_sum = other.taken_from_others().total_cmp(&one.taken_from_others());
+        one.n_members.cmp(&other.n_members).then(by_sum)
     })
 }
 

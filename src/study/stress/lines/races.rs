@@ -5,36 +5,37 @@ use super::casts::Casting;
 use super::rings::{MAX_RING, Ring, Rings};
 use super::{TheftBasis, TheftLine, largest, taken_by_as_few};
 use crate::stress::attack_names::is_outright;
+use crate::stress::attack_target::is_office;
 use crate::stress::named_races::Finalists;
 use crate::stress::plan_evaluator::PreparedRules;
-use crate::stress::plan_space::{Cast, Space};
+use crate::stress::plan_space::{Cast, Reach, Space, unlike_askers};
 use crate::stress::rows::{MIN_RISE, is_purchase, n_members};
 use crate::stress::successive_halving::{Contender, Search};
 use crate::stress::{Attack, Halt, Plan, PlanEvaluator, Row, SearchOptions};
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Money;
-use folkmoot_model::attack::{Chamber, Move, Pick, Role, recruit::Recruit};
+use folkmoot_model::attack::Role;
 use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::Scenario;
+use folkmoot_model::scenario::{BodyKind, Prices, Scenario};
+use folkmoot_model::story::members_in_words;
 
 /// The heats of a race: the further runs of each plan, and the plans that stay. What honest members let
 /// pass varies more than what a ring pays itself.
 const HEATS_OF_A_RING: &[(u64, usize)] = &[(2, 4), (6, 1)];
 const HEATS_WITH_LUCK: &[(u64, usize)] = &[(4, 8), (8, 3), (20, 1)];
-const HEATS_WITH_SPARES: &[(u64, usize)] = &[(2, 8), (6, 3), (16, 1)];
 const HEATS_OF_AN_AMBUSH: &[(u64, usize)] = &[(4, 1), (8, 1)];
 
 /// A theft that is not read from the rules gets a line if it takes this many times what as few people take anyway.
 const MIN_LEAD: f64 = 1.25;
 
-/// The most recruits that a ring is tried with beyond those that it needs.
-const MAX_SPARE: u32 = 2;
-
 /// The lines that are wanted.
 #[derive(Clone, Copy)]
 pub(crate) enum Scope<'k> {
     All,
+    /// All, under a remedy. A new limit would cut a deceiver's request for everything to a size
+    /// that today's rules never meet, so only believable requests are tried.
+    UnderRemedy,
     /// Those of some kinds of decision.
     Kinds(&'k [String]),
     /// Those of members who pay alone under any other kind.
@@ -44,7 +45,7 @@ pub(crate) enum Scope<'k> {
 impl Scope<'_> {
     fn has_kind(self, kind: &String) -> bool {
         match self {
-            Scope::All => true,
+            Scope::All | Scope::UnderRemedy => true,
             Scope::Kinds(kinds) => kinds.contains(kind),
             Scope::AloneOutside(_) => false,
         }
@@ -95,18 +96,18 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         };
         for ring in found.rings.all.clone().into_iter().filter(|ring| scope.has_ring(ring)) {
             let cast = if ring.n_members() <= MAX_RING { casting.of_ring(&ring) } else { None };
-            let line = found.line_of_rings(space, cast, vec![ring])?;
+            let line = found.line_of_rings(space, cast.as_slice(), vec![ring])?;
             if let (Some(attack), []) = (&line.attack, &found.lines[..]) {
                 on_first(attack);
             }
             found.lines.push(line);
         }
 
-        found.add_joint_lines(casting)?;
+        found.add_joint_lines(casting, scope)?;
         found.add_deception(casting, scope)?;
         found.add_thin_meeting(casting)?;
-        found.add_spare_members(casting)?;
         found.add_openings(scope)?;
+        found.name_as_in_rings();
         Ok(found)
     }
 
@@ -114,6 +115,31 @@ impl<'s, 'a> LineSearch<'s, 'a> {
     pub(crate) fn add_if_larger(&mut self, basis: TheftBasis, attack: Attack) {
         if attack.taken > MIN_LEAD * taken_by_as_few(&self.lines, &attack) {
             self.lines.push(TheftLine::of_attack(basis, attack));
+        }
+    }
+
+    /// Names a group in the assumed lines after its body, if the rings do and it has all the seats.
+    fn name_as_in_rings(&mut self) {
+        let rules = self.search.rules;
+        let named = self.rings.all.iter().flat_map(|ring| &ring.parts).filter_map(|it| it.body);
+        let mut bodies: Vec<_> = named.map(|id| &rules.bodies[id.idx()]).collect();
+        bodies.retain(|it| {
+            it.groups.len() == 1 && it.kind != BodyKind::Cell && !is_office(rules, it)
+        });
+
+        for line in self.lines.iter_mut().filter(|line| line.rings.is_empty()) {
+            let Some(attack) = &line.attack else { continue };
+            let insiders = &attack.adversary.insiders;
+            let body =
+                bodies.iter().find(|it| rules.groups[it.groups[0].idx()].name == insiders.group);
+
+            if let Some(body) = body
+                && attack.row != Row::Stranger
+                && attack.n_members == insiders.seats
+            {
+                let size = body.members(&rules.groups);
+                line.people = members_in_words(&rules.called(&body.name), insiders.seats, size);
+            }
         }
     }
 
@@ -164,63 +190,51 @@ impl<'s, 'a> LineSearch<'s, 'a> {
     fn line_of_rings(
         &mut self,
         space: &Space,
-        cast: Option<Cast>,
+        casts: &[Cast],
         rings: Vec<Ring>,
     ) -> Result<TheftLine, Halt> {
         let rules = self.search.rules;
         let first = &rings[0];
         let needs_silence = first.needs_silence();
-        let kinds: Vec<String> = rings.iter().map(|ring| ring.kind.clone()).collect();
         let allowed = Money(rings.iter().map(|ring| ring.allowed().0).fold(0, u64::saturating_add));
 
-        let reach = first.reach();
-        let mut plans = cast.map_or_else(Vec::new, |cast| space.ring_attacks(rules, &cast, reach));
-        plans.iter_mut().for_each(|plan| plan.kinds = kinds[1..].to_vec());
+        let reaches: Vec<Reach> = rings.iter().map(Ring::reach).collect();
+        let mut plans = Vec::new();
+        if let Some(cast) = casts.first() {
+            plans = space.ring_attacks(rules, cast, &reaches);
+        }
+        plans.extend(casts.iter().flat_map(|cast| space.plain_attacks(cast, &reaches)));
+
+        // What a ring takes must not rest on a chance of confession that the author never chose.
+        let is_loyal = rules.organisation.prices.confession == Prices::default().confession;
+        for plan in &mut plans {
+            plan.loyal |= is_loyal && n_members(plan) > plan.insiders.seats;
+        }
+
         let heats = if needs_silence { HEATS_WITH_LUCK } else { HEATS_OF_A_RING };
         let winner = self.race(plans, heats, allowed)?;
         let attack = self.judge(winner)?;
 
-        let people = distinct(rings.iter().map(|ring| ring.people.clone()));
         Ok(TheftLine {
             basis: if needs_silence { TheftBasis::Silence } else { TheftBasis::Rules },
             needs_honest_approval: false,
-            n_members: first.n_members() * people.len() as u32,
-            attack: attack.map(|it| Attack { ring: list(&people), ..it }),
-            people: list(&people),
-            kinds,
-            requests: list(&rings.iter().map(|it| it.describe_requests(rules)).collect::<Vec<_>>()),
+            n_members: first.n_members(),
+            attack: attack.map(|it| Attack { ring: first.people.clone(), ..it }),
+            people: first.people.clone(),
+            kinds: distinct(rings.iter().map(|ring| ring.kind.clone())),
+            requests: list(&distinct(rings.iter().map(|it| it.describe_requests(rules)))),
             limits_allow: (allowed.0 < u64::MAX).then(|| allowed.major()),
+            bound: first.bound.allowed().map(Money::major),
             rings,
         })
     }
 
-    /// Tries a member who pays alone on all such routes at once, and the two who take most together.
-    fn add_joint_lines(&mut self, casting: &Casting) -> Result<(), Halt> {
-        let mut alone = self.lines.clone();
-        alone.retain(|line| {
-            line.is_alone() && line.rings[0].band.above.unwrap_or_default() == Money(0)
-        });
-        alone.stable_sort_by_key(|line| std::cmp::Reverse(line.rings[0].allowed()));
-        let people = distinct(alone.iter().map(|line| &line.people));
-
-        for who in people.chunks(1).chain(people.get(..2)) {
-            let mut rings: Vec<Ring> = Vec::new();
-            for line in alone.iter().filter(|line| who.contains(&&line.people)) {
-                // A plan asks for the same sum under each of its kinds.
-                let Ring { kind, band, .. } = &line.rings[0];
-                if rings
-                    .iter()
-                    .all(|known| known.kind != *kind && known.band.at_most == band.at_most)
-                {
-                    rings.push(line.rings[0].clone());
-                }
-            }
-
-            // A ring without any bound reaches all the money by itself.
-            let is_bounded = |ring: &Ring| ring.band.at_most.or(ring.totals.largest_cost).is_some();
-            let has_all = who.iter().all(|name| rings.iter().any(|ring| ring.people == **name));
-            if rings.len() > 1 && has_all && rings.iter().all(is_bounded) {
-                let line = self.line_of_rings(casting.space, joint_cast(casting, &rings), rings)?;
+    /// Tries the members who control several rows on all of them at once.
+    fn add_joint_lines(&mut self, casting: &Casting, scope: Scope) -> Result<(), Halt> {
+        for rings in self.rings.joint.clone() {
+            if rings.iter().all(|ring| scope.has_ring(ring)) {
+                let line =
+                    self.line_of_rings(casting.space, &casting.of_joint_rings(&rings), rings)?;
                 self.lines.push(line);
             }
         }
@@ -235,10 +249,12 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         for kind in rules.kinds.iter().filter(|kind| scope.has_kind(&kind.name)) {
             let mut alone: Vec<&Ring> = self.rings.all.iter().collect();
             alone.retain(|ring| ring.kind == kind.name && ring.n_members() == 1);
-            let asks_for_all = alone.iter().all(|ring| ring.band.at_most.is_some());
+            let asks_for_all = !matches!(scope, Scope::UnderRemedy)
+                && alone.iter().all(|ring| ring.band.at_most.is_some());
 
             let mut plans = Vec::new();
-            for surface in casting.space.askers(&kind.name).filter(|it| casting.may_all_ask(it)) {
+            let askers = casting.space.askers(&kind.name).filter(|it| casting.may_all_ask(it));
+            for surface in unlike_askers(rules, askers.collect()) {
                 let mut own = casting.space.deceptions(rules, surface, asks_for_all);
                 // Whoever needs no approval deceives nobody.
                 for ring in
@@ -287,28 +303,6 @@ impl<'s, 'a> LineSearch<'s, 'a> {
 
         if let Some(attack) = self.judge(fewest)? {
             self.add_if_larger(TheftBasis::ThinMeeting, attack);
-        }
-        Ok(())
-    }
-
-    /// Tries the ring that takes most with further recruits, since it falls apart if one confesses.
-    fn add_spare_members(&mut self, casting: &Casting) -> Result<(), Halt> {
-        let Some(line) = largest(self.lines.iter().filter(|it| it.rings.len() == 1)) else {
-            return Ok(());
-        };
-        let ring = &line.rings[0];
-        let Some(cast) = casting.of_ring(ring) else { return Ok(()) };
-
-        let mut plans = Vec::new();
-        for larger in (1..=MAX_SPARE).flat_map(|n_spare| cast.with_spare_recruits(n_spare)) {
-            plans.extend(casting.space.ring_attacks(self.search.rules, &larger, ring.reach()));
-        }
-
-        let winner = self.race(plans, HEATS_WITH_SPARES, ring.allowed())?;
-        if let Some(attack) = self.judge(winner)?
-            && attack.taken > MIN_RISE * taken_by_as_few(&self.lines, &attack)
-        {
-            self.lines.push(TheftLine::of_attack(TheftBasis::SpareMembers, attack));
         }
         Ok(())
     }
@@ -366,17 +360,4 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         self.finalists.all.extend(finalists.all);
         Ok(())
     }
-}
-
-/// Returns the cast of the first of some rings of one, with the other member as a further asker.
-fn joint_cast<'c>(casting: &Casting<'c>, rings: &[Ring]) -> Option<Cast<'c>> {
-    let mut cast = casting.of_ring(&rings[0])?;
-    if let Some(other) = rings.iter().find(|ring| ring.people != rings[0].people)
-        && let Some(body) = other.parts[0].body
-    {
-        let name = casting.world.scenario().bodies[body.idx()].name.clone();
-        let chamber = Chamber { name, seats: 1, meets: false, pick: Pick::First };
-        cast.recruits.push(Move::Recruit(Recruit { asks: true, ..Recruit::of(&chamber, 1) }));
-    }
-    Some(cast)
 }

@@ -1,16 +1,19 @@
 //! Reads from the rules of day 0 who can pay with nobody else, in each paying row of who decides what.
 
+use super::bound::{Bound, RowLimits};
+use super::paying_rows::{ControlledRows, PayingRow};
 use super::seats::{self, SeatHolders};
+use crate::stress::own_money::refundable_pledge;
 use crate::stress::plan_evaluator::PreparedRules;
 use crate::stress::plan_space::{Cast, Reach, Space};
 use folkmoot_base::format::distinct;
+use folkmoot_base::rules::Stage;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, Money, PartyId};
-use folkmoot_model::control::{CostBand, Payers, Payment, Silence, Totals, bands};
+use folkmoot_model::control::{CostBand, Payers, Silence, Totals};
 use folkmoot_model::engine::Simulation;
-use folkmoot_model::scenario::{Kind, Scenario};
+use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::describe_band;
-use folkmoot_model::world::World;
 use serde::{Serialize, Serializer};
 use serde_json::json;
 use std::cmp::Reverse;
@@ -42,6 +45,8 @@ pub(crate) struct Ring {
     pub team: Option<String>,
     /// The stages in which the asker has a say beside others.
     pub own_stages: Vec<String>,
+    /// What its members can take on all the rows that they control.
+    pub bound: Bound,
 }
 
 /// Gives programs the facts that a line's `requests` and `people` put into words.
@@ -72,6 +77,8 @@ pub(crate) struct Rings {
     pub all: Vec<Ring>,
     /// The kinds with a row in which seats do not tell who prevails, such as a funding round.
     pub uncounted: Vec<String>,
+    /// For members who can take more on several rows than on any one, their ring on each.
+    pub joint: Vec<Vec<Ring>>,
 }
 
 impl Rings {
@@ -82,49 +89,104 @@ impl Rings {
 
     pub(super) fn find(rules: &Scenario, prepared: &PreparedRules, space: &Space) -> Rings {
         let mut rings = Rings::default();
+        let mut probes = Vec::new();
         for kind in &rules.kinds {
             // Whoever may ask has a route only once somebody does ask, so an adversary stands in.
             let mut known = BTreeSet::new();
             for surface in space.askers(&kind.name).filter(|it| known.insert(&it.asks_through)) {
                 match prepared.under(Some(&space.probe(&Cast::of_one(surface)))) {
-                    Some(probed) => rings.add_rows(Simulation::new(&probed, 0).world(), kind),
+                    Some(probed) => probes.push((kind, probed)),
                     None => rings.uncounted.push(kind.name.clone()),
                 }
             }
         }
 
-        // Names break ties, so that the order of the bodies in the file does not.
-        rings.all.stable_sort_by_key(|it| {
-            let row = (rules.kinds.iter().position(|kind| kind.name == it.kind), it.band.above);
-            let reach = Reverse(it.allowed());
-            (it.n_members(), it.payers.silence, row, reach, it.parts.len(), it.people.clone())
-        });
+        let starts: Vec<_> =
+            probes.iter().map(|(kind, it)| (kind, Simulation::new(it, 0))).collect();
+        let rows: Vec<PayingRow> = starts
+            .iter()
+            .flat_map(|(kind, start)| PayingRow::all_of(start.world(), kind))
+            .collect();
 
-        let mut all: Vec<Ring> = Vec::new();
-        for ring in rings.all {
-            if !all.iter().any(|smaller| smaller.stands_for(&ring)) {
-                all.push(ring);
-            }
+        let smallest = rings.smallest_on(rules, &rows);
+        for (row, ring) in &smallest {
+            rings.add(row, &ring.payers, &rows);
         }
-        Rings { all, uncounted: distinct(rings.uncounted) }
+        rings.add_pair_of_sole_payers(&smallest, &rows);
+        Rings { uncounted: distinct(rings.uncounted), ..rings }
     }
 
-    fn add_rows(&mut self, world: &World, kind: &Kind) {
-        for band in bands(&kind.route) {
-            for is_referred in [false, true] {
-                let Some(payment) = Payment::new(world, band, is_referred) else { continue };
-                let against_all = payment.against_all();
-                if against_all.is_err() {
-                    self.uncounted.push(kind.name.clone());
-                }
-
-                for payers in against_all.ok().flatten().into_iter().chain(payment.unopposed()) {
-                    self.all.push(Ring {
-                        is_referred,
-                        ..Ring::new(world, kind, band, &payment, payers)
-                    });
-                }
+    /// Returns the rings of some rows that no smaller one stands for, and notes uncounted kinds.
+    fn smallest_on<'r>(
+        &mut self,
+        rules: &Scenario,
+        rows: &'r [PayingRow<'r>],
+    ) -> Vec<(&'r PayingRow<'r>, Ring)> {
+        let mut found = Vec::new();
+        for row in rows {
+            let against_all = row.payment.against_all();
+            if against_all.is_err() {
+                self.uncounted.push(row.kind.name.clone());
             }
+
+            let payers = against_all.ok().flatten().into_iter().chain(row.payment.unopposed());
+            found.extend(payers.map(|payers| (row, Ring::new(row, payers))));
+        }
+
+        // Names break ties, so that the order of the bodies in the file does not.
+        found.stable_sort_by_key(|(row, it)| {
+            let place = (rules.kinds.iter().position(|kind| kind.name == it.kind), it.band.above);
+            let has_refund = refundable_pledge(row.world, it.payers.members[0]) > Money(0);
+            let worth = (Reverse(it.allowed()), has_refund);
+            (it.n_members(), it.payers.silence, place, worth, it.parts.len(), it.people.clone())
+        });
+
+        let mut kept: Vec<(&PayingRow, Ring)> = Vec::new();
+        for (row, ring) in found {
+            if !kept.iter().any(|(_, smaller)| smaller.stands_for(&ring)) {
+                kept.push((row, ring));
+            }
+        }
+        kept
+    }
+
+    /// Adds the ring of one row, and its joint ring if it controls more.
+    fn add(&mut self, row: &PayingRow, payers: &Payers, all: &[PayingRow]) {
+        let payers = row.with_least_refund(payers);
+
+        // "Any member" must not get the bound of a treasurer who happens to stand for them all.
+        let plain = ControlledRows::of(row.with_fewest_seats(&payers), row, all);
+        if payers.members.len() <= MAX_RING as usize {
+            self.add_joint(&plain);
+            self.add_joint(&ControlledRows::of(row.with_most_seats(&payers), row, all));
+        }
+        self.all.push(Ring { bound: plain.bound(), ..Ring::new(row, payers) });
+    }
+
+    /// Joins the two members who are allowed most alone.
+    fn add_pair_of_sole_payers(&mut self, smallest: &[(&PayingRow, Ring)], all: &[PayingRow]) {
+        let mut alone: Vec<_> = smallest.iter().collect();
+        alone.retain(|(_, ring)| ring.n_members() == 1 && !ring.needs_silence());
+        alone.stable_sort_by_key(|(_, ring)| Reverse(ring.allowed()));
+
+        if let [first, second, ..] = distinct(alone.iter().map(|(_, it)| it.payers.members[0]))[..]
+        {
+            let pair = Payers { members: vec![first, second], silence: None, is_proven: true };
+            self.add_joint(&ControlledRows::of(pair, alone[0].0, all));
+        }
+    }
+
+    /// Adds a joint ring, unless as few members already have its rows.
+    fn add_joint(&mut self, controlled: &ControlledRows) {
+        let rings = controlled.joint_rings();
+        let covers = |known: &Vec<Ring>| {
+            known.len() >= rings.len()
+                && known[0].n_members() <= rings[0].n_members()
+                && known[0].bound.sum_of_totals() >= rings[0].bound.sum_of_totals()
+                && rings.iter().all(|ring| known.iter().any(|it| it.can_replace(ring)))
+        };
+        if !rings.is_empty() && !self.joint.iter().any(covers) {
+            self.joint.push(rings);
         }
     }
 
@@ -136,11 +198,13 @@ impl Rings {
 }
 
 impl Ring {
-    fn new(world: &World, kind: &Kind, band: CostBand, payment: &Payment, payers: Payers) -> Ring {
+    /// Returns the ring of some members on one row, with the bound of that row alone.
+    pub(super) fn new(row: &PayingRow, payers: Payers) -> Ring {
+        let PayingRow { world, kind, band, is_referred, ref payment, .. } = *row;
         let asking_body = payment.asking_body();
         let has_team = payment.depends_on_asking_body();
-        let parts =
-            name_seats(world, payment, &payers, has_team || !kind.admission.brought_by.is_empty());
+        let parts = seats::on_row(row, &payers);
+        let totals = payment.totals(row.n_askers(&payers.members));
         let seated: BTreeSet<PartyId> =
             payment.bodies().into_iter().flat_map(|body| world.seats().members(body)).collect();
 
@@ -149,10 +213,7 @@ impl Ring {
             let stage = &kind.route[id.idx()];
             let n_seats =
                 stage.decider.body(asking_body).map_or(0, |it| seats::n_members(world, it));
-            if weight.is_some()
-                && n_seats > 1
-                && !stage.mechanism.is_alone()
-                && !stage.recuses_proposer
+            if weight.is_some() && n_seats > 1 && !stage.mechanism.is_alone() && !has_recusal(stage)
             {
                 own_stages.push(stage.name.clone());
             }
@@ -171,11 +232,12 @@ impl Ring {
             asks_as_team: world.scenario().cells.iter().any(|cell| cell.body == asking_body),
             needs_meeting: payment.stages().any(|id| kind.route[id.idx()].at_meeting),
             band,
-            is_referred: false,
+            is_referred,
             people: seats::describe(world, &parts),
             parts,
             n_seated: seated.len() as u32,
-            totals: payment.totals(payers.members.len()),
+            bound: Bound::of(&[RowLimits { band, totals: totals.clone() }]),
+            totals,
             team: has_team.then(|| world.scenario().bodies[asking_body.idx()].name.clone()),
             own_stages,
             payers,
@@ -190,8 +252,13 @@ impl Ring {
         self.payers.silence.is_some()
     }
 
-    pub(super) fn reach(&self) -> Reach {
-        Reach { band: self.band, totals: self.totals, needs_silence: self.needs_silence() }
+    pub(super) fn reach(&self) -> Reach<'_> {
+        Reach {
+            kind: &self.kind,
+            band: self.band,
+            totals: &self.totals,
+            needs_silence: self.needs_silence(),
+        }
     }
 
     /// Returns what the limits allow; the largest sum without a total.
@@ -239,44 +306,7 @@ impl Ring {
     }
 }
 
-/// * `names_asker`: whether it matters through which body the request comes.
-fn name_seats(
-    world: &World,
-    payment: &Payment,
-    payers: &Payers,
-    names_asker: bool,
-) -> Vec<SeatHolders> {
-    let mut bodies = payment.bodies();
-    let mut parts = Vec::new();
-    let mut rest = &payers.members[..];
-
-    let asking_body = payment.asking_body();
-    if names_asker && !bodies.contains(&asking_body) {
-        bodies.push(asking_body);
-        let asker = seats::by_body(world, &rest[..1], bodies);
-        if asker[0].body == Some(asking_body) {
-            parts = asker;
-            rest = &rest[1..];
-        }
-    }
-    parts.extend(seats::by_body(world, rest, payment.bodies()));
-
-    for part in &mut parts {
-        part.are_top = !would_any_do(world, payment, payers, part);
-    }
-    parts
-}
-
-/// Returns whether the members of a body with least weight could take the place of those in a ring.
-fn would_any_do(world: &World, payment: &Payment, payers: &Payers, part: &SeatHolders) -> bool {
-    let Some(body) = part.body else { return true };
-    let mut ring: BTreeSet<PartyId> = payers.members.iter().copied().collect();
-    part.members.iter().for_each(|party| _ = ring.remove(party));
-
-    let is_free = |party: &PartyId| world.parties().active()[party.idx()] && !ring.contains(party);
-    let mut others: Vec<PartyId> = world.seats().members(body).filter(is_free).collect();
-    others.sort_by_cached_key(|party| (payment.weights(*party), !part.members.contains(party)));
-
-    ring.extend(others.into_iter().take(part.members.len()));
-    payment.is_carried_by(&ring.into_iter().collect::<Vec<_>>(), payers.silence.is_some())
+/// Returns whether anybody stands aside in a stage. A drafted recusal would replace that rule.
+pub(crate) fn has_recusal(stage: &Stage) -> bool {
+    stage.recuses_proposer || stage.recuses_beneficiaries || !stage.recused_groups.is_empty()
 }

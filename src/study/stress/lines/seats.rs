@@ -1,12 +1,17 @@
 //! Names some members by their seats, which stay the same whoever is elected in a run.
 
-use folkmoot_base::format::list;
+use super::paying_rows::PayingRow;
+use folkmoot_base::format::{distinct, list};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::count;
 use folkmoot_base::units::{BodyId, PartyId};
+use folkmoot_model::control::{Payers, Payment};
 use folkmoot_model::story::members_in_words;
 use folkmoot_model::world::World;
 use std::collections::BTreeSet;
+
+/// Members of more groups than this are named after their body.
+const MAX_NAMED_GROUPS: usize = 2;
 
 /// Those of some members who are named after one body.
 #[derive(Clone, Debug)]
@@ -16,6 +21,56 @@ pub(crate) struct SeatHolders {
     pub members: Vec<PartyId>,
     /// Whether as many others of the body would not do.
     pub are_top: bool,
+    /// Whether as many others of their own groups would do.
+    stand_for_groups: bool,
+}
+
+/// Divides a ring by the seats that it needs on one row. Its first member is the asker.
+pub(super) fn on_row(row: &PayingRow, payers: &Payers) -> Vec<SeatHolders> {
+    let mut bodies = row.payment.bodies();
+    let mut parts = Vec::new();
+    let mut rest = &payers.members[..];
+
+    let asking_body = row.payment.asking_body();
+    if row.names_asker() && !bodies.contains(&asking_body) {
+        bodies.push(asking_body);
+        let asker = by_body(row.world, &rest[..1], bodies);
+        if asker[0].body == Some(asking_body) {
+            parts = asker;
+            rest = &rest[1..];
+        }
+    }
+    parts.extend(by_body(row.world, rest, row.payment.bodies()));
+
+    parts.iter_mut().for_each(|part| part.compare_with_others(&[row], payers));
+    parts
+}
+
+/// Divides a ring by the seats that it needs on several rows.
+pub(super) fn on_rows(rows: &[&PayingRow], payers: &Payers) -> Vec<SeatHolders> {
+    let mut bodies = Vec::new();
+    for row in rows {
+        bodies.extend(row.payment.bodies());
+        bodies.extend(row.names_asker().then(|| row.payment.asking_body()));
+    }
+
+    let mut parts = by_body(rows[0].world, &payers.members, distinct(bodies));
+    parts.iter_mut().for_each(|part| part.compare_with_others(rows, payers));
+    parts
+}
+
+/// Returns whether the members of a body with least weight could take the place of those in a ring.
+fn would_any_do(world: &World, payment: &Payment, payers: &Payers, part: &SeatHolders) -> bool {
+    let Some(body) = part.body else { return true };
+    let mut ring: BTreeSet<PartyId> = payers.members.iter().copied().collect();
+    part.members.iter().for_each(|party| _ = ring.remove(party));
+
+    let is_free = |party: &PartyId| world.parties().active()[party.idx()] && !ring.contains(party);
+    let mut others: Vec<PartyId> = world.seats().members(body).filter(is_free).collect();
+    others.sort_by_cached_key(|party| (payment.weights(*party), !part.members.contains(party)));
+
+    ring.extend(others.into_iter().take(part.members.len()));
+    payment.is_carried_by(&ring.into_iter().collect::<Vec<_>>(), payers.silence.is_some())
 }
 
 /// Assigns each member to the smallest of some bodies in which it sits.
@@ -31,10 +86,20 @@ pub(crate) fn by_body(
     let mut parts = Vec::new();
     for body in bodies {
         let members = world.seats().members(body).filter(|party| left.remove(party)).collect();
-        parts.push(SeatHolders { body: Some(body), members, are_top: false });
+        parts.push(SeatHolders {
+            body: Some(body),
+            members,
+            are_top: false,
+            stand_for_groups: false,
+        });
     }
 
-    parts.push(SeatHolders { body: None, members: left.into_iter().collect(), are_top: false });
+    parts.push(SeatHolders {
+        body: None,
+        members: left.into_iter().collect(),
+        are_top: false,
+        stand_for_groups: false,
+    });
     parts.retain(|part| !part.members.is_empty());
     parts
 }
@@ -51,6 +116,40 @@ pub(crate) fn describe(world: &World, parts: &[SeatHolders]) -> String {
 }
 
 impl SeatHolders {
+    /// Finds out whether other members of their body, or of their groups, could take their place.
+    fn compare_with_others(&mut self, rows: &[&PayingRow], payers: &Payers) {
+        self.are_top = rows.iter().any(|row| !would_any_do(row.world, &row.payment, payers, self));
+
+        let world = rows[0].world;
+        let is_like_its_group = |party: &PartyId| {
+            let mut group = world.members_of(world.parties().group()[party.idx()]);
+            group.all(|other| {
+                rows.iter().all(|it| it.payment.weights(other) == it.payment.weights(*party))
+            })
+        };
+        let n_groups = distinct(self.members.iter().map(|it| world.scenario().group_of(*it))).len();
+        self.stand_for_groups = self.are_top
+            && n_groups <= MAX_NAMED_GROUPS
+            && self.members.iter().all(is_like_its_group);
+    }
+
+    /// Names them by their groups: `two of the directors and the chair`.
+    fn describe_by_group(&self, world: &World) -> String {
+        let scenario = world.scenario();
+        let groups: Vec<usize> = self.members.iter().map(|it| scenario.group_of(*it)).collect();
+
+        let mut names = Vec::new();
+        for &group in distinct(&groups) {
+            let n_members = groups.iter().filter(|it| **it == group).count() as u32;
+            names.push(members_in_words(
+                &scenario.people(group),
+                n_members,
+                scenario.groups[group].count,
+            ));
+        }
+        list(&names)
+    }
+
     fn describe(&self, world: &World, earlier: &[SeatHolders]) -> String {
         let scenario = world.scenario();
         let n_held = self.members.len() as u32;
@@ -75,6 +174,7 @@ impl SeatHolders {
         match (self.are_top, n_held) {
             (false, _) if has_earlier => format!("{} more of the {name}", count(n_held)),
             (false, _) => members_in_words(&name, n_held, n_members(world, body)),
+            (true, _) if self.stand_for_groups => self.describe_by_group(world),
             (true, 1) if scenario.groups[group].count == 1 => {
                 format!("the {}", scenario.people(group))
             }

@@ -4,9 +4,11 @@
 use super::within_limits::steady_theft;
 use super::{AttackSurface, Cast, Plan, Space};
 use crate::amendments::two_digits;
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::Money;
 use folkmoot_model::attack::{Move, Role, pace::Pace, quit::Quit};
 use folkmoot_model::scenario::Scenario;
+use std::cmp::Reverse;
 
 const DAYS_BETWEEN_REQUESTS: u64 = 30;
 const MAX_REFUSALS: u32 = 3;
@@ -41,6 +43,44 @@ impl Space {
         let cost = believable_costs(rules, self.attack_surface_of(plan)?).into_iter().max()?;
         Some(with_requests(plan, cost, 50))
     }
+}
+
+/// Keeps one of those askers of a kind who meet the same rules. Whoever brings its honest requests
+/// is preferred, and then whoever holds most.
+pub(crate) fn unlike_askers<'s>(
+    rules: &Scenario,
+    mut askers: Vec<&'s AttackSurface>,
+) -> Vec<&'s AttackSurface> {
+    askers.stable_sort_by_key(|asker| {
+        let is_usual = rules.sources.iter().any(|it| {
+            !it.is_attack()
+                && rules.kinds[it.kind.idx()].name == asker.kind
+                && rules.bodies[it.body.idx()].name == asker.asks_through
+        });
+        Reverse((is_usual, asker.price))
+    });
+
+    let mut kept: Vec<&AttackSurface> = Vec::new();
+    for asker in askers {
+        if !kept.iter().any(|known| meet_the_same_rules(known, asker)) {
+            kept.push(asker);
+        }
+    }
+    kept
+}
+
+/// Returns whether two askers have the same seats in deciding bodies of the same sizes, and the
+/// same limits.
+fn meet_the_same_rules(one: &AttackSurface, other: &AttackSurface) -> bool {
+    let seats = |asker: &AttackSurface| -> Vec<(u32, bool)> {
+        let chambers = asker.target.chambers.iter();
+        chambers.map(|it| (it.seats, asker.bodies.contains(&it.name))).collect()
+    };
+
+    seats(one) == seats(other)
+        && (one.pick, one.is_cell, &one.office) == (other.pick, other.is_cell, &other.office)
+        && one.target.ceilings == other.target.ceilings
+        && one.daily_totals == other.daily_totals
 }
 
 /// Returns twice the usual sum, and a sum that few honest requests exceed.

@@ -185,7 +185,14 @@ fn start_of(step: &Move) -> Length {
 pub(super) fn emptying(from: Length) -> Move {
     let all = Ratio::percent(100);
     let every = Length::days(1);
-    Move::SelfDeal(SelfDeal { share_of_pool: Some(all), sum: None, diverted: all, every, from })
+    Move::SelfDeal(SelfDeal {
+        share_of_pool: Some(all),
+        sum: None,
+        diverted: all,
+        every,
+        from,
+        kind: None,
+    })
 }
 
 /// Returns thefts of a sum that do not exhaust a total. Daily requests would, and the thief would give
@@ -214,6 +221,7 @@ pub(super) fn part_of_the_pool((percent_asked, percent_kept): (u64, u64)) -> Mov
         diverted: Ratio::percent(percent_kept),
         every: Length::days(7),
         from: Length(0),
+        kind: None,
     })
 }
 

@@ -3,12 +3,14 @@
 use super::named_attacks::{
     MOMENTS, PARTS_OF_THE_POOL, below_limit, emptying, part_of_the_pool, splitting,
 };
+use super::plain_attacks::spread_over;
 use super::rings::Ring;
 use super::within_limits::steady_theft;
 use super::{AttackSurface, Plan, Space};
 use crate::amendments::two_digits;
 use crate::stress::SearchOptions;
 use crate::stress::attack_target::is_office;
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{Money, Ratio};
 use folkmoot_base::written::{Length, Rate};
 use folkmoot_model::attack::{
@@ -22,7 +24,7 @@ use folkmoot_model::scenario::{Body, BodyKind, Scenario};
 const DAYS_BEFORE_RENEWAL: [u64; 6] = [1, 2, 4, 8, 16, 32];
 
 /// Into how many requests a total is divided, where a request beyond it would come before others.
-const PARTS_OF_A_TOTAL: [u64; 3] = [1, 3, 10];
+const PARTS_OF_A_TOTAL: [u64; 2] = [3, 10];
 
 /// The harmless requests a day that bury a theft, and for how many days.
 const FLOODS: [(f64, u64); 2] = [(3.0, 14), (5.0, 45)];
@@ -45,17 +47,14 @@ impl<'s> Cast<'s> {
         self.n_insiders + self.recruits.iter().map(recruited).sum::<u32>()
     }
 
-    /// Returns the cast with further recruits, of each body in turn.
-    pub(crate) fn with_spare_recruits(&self, n_spare: u32) -> Vec<Self> {
-        let mut all = Vec::new();
-        for at in 0..self.recruits.len() {
-            let mut larger = self.clone();
-            if let Move::Recruit(recruit) = &mut larger.recruits[at] {
-                recruit.seats += n_spare;
-                all.push(larger);
+    /// Returns the cast in which the recruits ask too, through their own bodies.
+    pub(crate) fn with_asking_recruits(mut self) -> Self {
+        for step in &mut self.recruits {
+            if let Move::Recruit(recruit) = step {
+                recruit.asks = true;
             }
         }
-        all
+        self
     }
 
     /// Returns the cast without one member, of each group or body in turn.
@@ -79,10 +78,22 @@ impl<'s> Cast<'s> {
 
 /// The requests that a cast can have paid.
 #[derive(Clone, Copy)]
-pub(crate) struct Reach {
+pub(crate) struct Reach<'r> {
+    pub kind: &'r str,
     pub band: CostBand,
-    pub totals: Totals,
+    pub totals: &'r Totals,
     pub needs_silence: bool,
+}
+
+impl Reach<'_> {
+    /// Stops a plan where what is left would be a request of another row.
+    pub(super) fn keep_within_band(&self, plan: &mut Plan) {
+        if let Some(floor) = self.band.above
+            && !self.needs_silence
+        {
+            ask_only_above(plan, floor);
+        }
+    }
 }
 
 impl Space {
@@ -98,7 +109,7 @@ impl Space {
             }
         }
 
-        // A ring in a board of several groups would otherwise need recruits, and fall apart if one confesses.
+        // A ring in a board of several groups asks through that board.
         let is_mixed = |rules: &Scenario, body: &Body| {
             body.kind == BodyKind::Council
                 && body.groups.len() > 1
@@ -133,11 +144,9 @@ impl Space {
         let mut plan = self.plan_of(cast.surface, &ring, attack);
 
         let is_exact = |step: &Move| matches!(step.role(), Role::Theft | Role::Nuisance);
-        for step in plan.plan.iter_mut().filter(|step| is_exact(step)) {
-            if let Some(exact) = attack.iter().find(|it| it.key() == step.key()) {
-                step.clone_from(exact);
-            }
-        }
+        plan.plan.retain(|step| !is_exact(step));
+        plan.plan.extend(attack.iter().filter(|step| is_exact(step)).cloned());
+        plan.plan.stable_sort_by_key(|step| step.role());
         self.with_habits_of_row(plan)
     }
 
@@ -154,10 +163,16 @@ impl Space {
         plans
     }
 
-    /// Returns the named attacks whose requests stay within reach.
-    pub(crate) fn ring_attacks(&self, rules: &Scenario, cast: &Cast, reach: Reach) -> Vec<Plan> {
+    /// Returns the named attacks whose requests stay within reach. They ask for the same sums on
+    /// every row, so there are none if the rows have different bands.
+    pub(crate) fn ring_attacks(&self, rules: &Scenario, cast: &Cast, rows: &[Reach]) -> Vec<Plan> {
+        let reach = rows[0];
+        if rows.len() > 1 && rows.iter().any(|it| it.band != reach.band || it.totals.refers) {
+            return Vec::new();
+        }
+
         let thefts = match reach.totals.allowed {
-            Some(allowed) if reach.totals.refers => paced_thefts(cast.surface, reach, allowed),
+            Some(_) if reach.totals.refers => thefts_before_referral(cast.surface, reach),
             _ => thefts_within(rules, cast.surface, reach),
         };
 
@@ -173,22 +188,6 @@ impl Space {
             plans.extend(boldest.map(|theft| self.plan_with(cast, &[aid.clone(), theft.clone()])));
         }
 
-        // Each request is a chance for a recruit to confess, so some plans make few.
-        if !cast.recruits.is_empty() && reach.band.at_most.is_none() && !reach.totals.refers {
-            let mut patient = self.ambushes(cast, 0);
-            patient.truncate(if cast.surface.target.chambers.iter().any(|it| it.meets) {
-                patient.len()
-            } else {
-                1
-            });
-            for step in patient.iter_mut().flat_map(|plan| &mut plan.plan) {
-                if let Move::Pace(pace) = step {
-                    pace.open = 1;
-                }
-            }
-            plans.extend(patient);
-        }
-
         // Without a stage to stay below, each request of a day is a move of its own.
         if let Some(top) = reach.band.at_most
             && several_at_once(cast.surface, reach).is_empty()
@@ -196,11 +195,9 @@ impl Space {
             plans.push(self.plan_with(cast, &vec![steady_theft(top, 100, 1); 4]));
         }
 
-        // What is left in the end would be a request of another row.
-        if let Some(floor) = reach.band.above
-            && !reach.needs_silence
-        {
-            plans.iter_mut().for_each(|plan| ask_only_above(plan, floor));
+        for plan in &mut plans {
+            spread_over(plan, rows);
+            reach.keep_within_band(plan);
         }
         plans
     }
@@ -241,6 +238,18 @@ fn thefts_within(rules: &Scenario, surface: &AttackSurface, reach: Reach) -> Vec
         thefts.extend([(80, 100), (10, 100)].map(part_of_the_pool));
     }
 
+    // Members pay in for longer during a slow theft. Without these, a total that enforces such a
+    // pace would seem to raise the loss.
+    if reach.band.at_most.is_none()
+        && reach.totals.allowed.is_none()
+        && rules.expected_revenue() > Money(0)
+    {
+        let per_quarter = surface.target.funds.0 as f64 * 90.0 / horizon;
+        for share in [0.4, 0.8] {
+            thefts.push(steady_theft(Money(two_digits(share * per_quarter).max(1)), 100, 90));
+        }
+    }
+
     // Real work as a cover draws fewer objections, and a slower pace fewer members away.
     match reach.band.at_most {
         Some(sum) => thefts.extend([steady_theft(sum, 50, 1), steady_theft(sum, 100, 7)]),
@@ -260,7 +269,7 @@ fn thefts_within(rules: &Scenario, surface: &AttackSurface, reach: Reach) -> Vec
 }
 
 /// Returns the move that keeps honest requests from the money meanwhile.
-fn obstruction(surface: &AttackSurface) -> Option<Move> {
+pub(super) fn obstruction(surface: &AttackSurface) -> Option<Move> {
     surface.sketches.iter().find(|step| step.key() == "obstruct").cloned()
 }
 
@@ -279,8 +288,10 @@ fn several_at_once(surface: &AttackSurface, reach: Reach) -> Vec<Move> {
     }
 }
 
-/// Returns thefts at the pace of a total.
-fn paced_thefts(surface: &AttackSurface, reach: Reach, allowed: Money) -> Vec<Move> {
+/// Returns small thefts at the pace of a total with `beyond`. Unlike the plain plan, they still fit
+/// when honest requests have used a part of it.
+fn thefts_before_referral(surface: &AttackSurface, reach: Reach) -> Vec<Move> {
+    let allowed = reach.totals.allowed.unwrap_or_default();
     let largest = reach.totals.largest_cost.unwrap_or(allowed);
     let floor = reach.band.above.unwrap_or_default() + Money(1);
 

@@ -40,5 +40,6 @@ pub(super) fn steady_theft(sum: Money, percent_kept: u64, days: u64) -> Move {
         diverted,
         every,
         from: Length(0),
+        kind: None,
     })
 }

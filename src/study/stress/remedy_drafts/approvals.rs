@@ -5,6 +5,7 @@ use crate::amendments::Amendment;
 use crate::amendments::added_stages::{appended, only_applies};
 use crate::amendments::controls::large_sum;
 use crate::stress::attack_target::n_seats;
+use crate::stress::lines::rings::has_recusal;
 use crate::stress::rows::Row;
 use folkmoot_base::format;
 use folkmoot_base::rules::Asks;
@@ -109,7 +110,7 @@ impl Drafter<'_> {
         let needs_it = |stage: &&Stage| {
             stage.mechanism.asks() != Asks::Nothing
                 && !stage.mechanism.is_alone()
-                && !stage.recuses_proposer
+                && !has_recusal(stage)
         };
         self.change(["nobody may approve his or her own request", ""], |kind| {
             let edit = |stage: &Stage| {

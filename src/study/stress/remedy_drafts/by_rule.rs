@@ -5,17 +5,18 @@ use super::Drafter;
 use super::approvals::{SMALL, approval_stage};
 use crate::amendments::Amendment;
 use crate::amendments::added_stages::appended;
-use crate::amendments::controls::{fits, rolling_total};
+use crate::amendments::controls::{fits, rolling_total, rolling_total_of_body};
 use crate::rights::demand::HonestDemand;
 use crate::stress::attack_target::n_seats;
 use crate::stress::lines::rings::Ring;
-use folkmoot_base::format::{distinct, list};
+use folkmoot_base::format::{distinct, joined};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::text::count;
+use folkmoot_base::text::{counted, is_plural};
 use folkmoot_base::units::BodyId;
 use folkmoot_model::control::{CostBand, bands};
 use folkmoot_model::scenario::{BodyKind, Scenario};
+use folkmoot_model::story::authority::describe_band;
 
 /// The days of a rolling total, and the standard deviations by which it exceeds what honest members ask
 /// for; the tightest first.
@@ -25,7 +26,7 @@ const TOTALS: [(u32, f64); 4] = [(90, 0.5), (90, 2.0), (365, 2.0), (30, 2.0)];
 const DAYS_BEFORE_REFERRAL: [u32; 2] = [90, 365];
 
 impl Drafter<'_> {
-    /// Takes their say on their own requests from those who pay alone in a body with other members.
+    /// Takes their say on their own requests from the askers of some rings.
     pub(crate) fn recusal_of(&self, alone: &[&Ring]) -> Option<Amendment> {
         let seated: Vec<&Ring> =
             alone.iter().copied().filter(|it| !it.own_stages.is_empty()).collect();
@@ -38,8 +39,7 @@ impl Drafter<'_> {
             return None;
         }
 
-        let words =
-            format!("nobody may approve his or her own request ({})", self.describe_rows(&seated));
+        let words = format!("nobody may approve his or her own {}", self.describe_rows(&seated));
         Some(Amendment::with_edits(words, distinct(edits)))
     }
 
@@ -54,15 +54,23 @@ impl Drafter<'_> {
             let n_needed = if is_by_majority { size / 2 + 1 } else { 1 };
 
             let who = if size == 1 {
-                format!("the {name}")
+                format!("the signature of the {name}")
             } else {
-                format!("{} of the {name}, other than the asker,", count(n_needed))
+                let plural = if n_needed == 1 { "" } else { "s" };
+                format!(
+                    "the signature{plural} of {} of the {name} who did not request it",
+                    counted(n_needed, "member")
+                )
             };
             drafts.push(self.signature(&who, &approval_stage(&body.name, n_needed), alone));
         }
 
         let guardians = self.guardians();
-        let mut draft = self.signature(&guardians.who, &guardians.stage, alone);
+        let mut draft = self.signature(
+            &format!("the signatures of {}", guardians.who),
+            &guardians.stage,
+            alone,
+        );
         draft.edits.extend(guardians.edits);
         drafts.push(draft);
         drafts
@@ -82,14 +90,36 @@ impl Drafter<'_> {
                 .map(|(band, name)| appended(kind, &name, &(guard(band) + stage)));
             edits.extend(self.added(kind, stages.collect()));
         }
-        Amendment::with_edits(
-            format!("{who} must also sign ({})", self.describe_rows(alone)),
-            edits,
-        )
+        Amendment::with_edits(format!("each {} also needs {who}", self.describe_rows(alone)), edits)
     }
 
+    /// Names one request of some rows: `purchase request up to £50 or request for bills`.
     fn describe_rows(&self, rings: &[&Ring]) -> String {
-        list(&distinct(rings.iter().map(|ring| ring.describe_requests(self.scenario))))
+        let mut rows = Vec::new();
+        for ring in rings {
+            let kind = self.scenario.called(&ring.kind);
+            let request = if is_plural(&kind) {
+                format!("request for {kind}")
+            } else {
+                format!("{kind} request")
+            };
+
+            let route =
+                self.scenario.kinds.iter().find(|it| it.name == ring.kind).map(|it| &it.route);
+            let is_listed = |band| rings.iter().any(|it| it.kind == ring.kind && it.band == band);
+            if route.into_iter().flat_map(bands).all(is_listed) {
+                rows.push((true, request));
+            } else {
+                rows.push((
+                    false,
+                    format!("{request} {}", describe_band(self.scenario, ring.band)),
+                ));
+            }
+        }
+
+        // A band at the end would seem to apply to every kind before it.
+        rows.stable_sort_by_key(|(is_whole, _)| *is_whole);
+        joined(&distinct(rows.into_iter().map(|(_, words)| words)), "or")
     }
 
     /// Returns the bodies that could sign, first the council through which most honest money passes.
@@ -138,9 +168,15 @@ impl Drafter<'_> {
             );
         }
 
-        let periods = TOTALS.into_iter().filter(|(days, _)| is_visible(days));
-        drafts
-            .extend(periods.filter_map(|period| rolling_total(self.scenario, &self.kinds, period)));
+        for period in TOTALS.into_iter().filter(|(days, _)| is_visible(days)) {
+            // A total for each kind needs a margin for each, and the same ring can take them all.
+            if let [body] = self.last_approvers()[..]
+                && self.kinds.len() > 1
+            {
+                drafts.extend(rolling_total_of_body(self.scenario, body, period));
+            }
+            drafts.extend(rolling_total(self.scenario, &self.kinds, period));
+        }
         drafts
     }
 }

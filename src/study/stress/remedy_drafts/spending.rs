@@ -16,7 +16,7 @@ use folkmoot_model::scenario::{BodyKind, Kind};
 const PERIODS: [(u32, f64); 2] = [(90, 0.5), (30, 0.5)];
 
 const DAYS_BETWEEN_AUDITS: u32 = 90;
-const DAYS_OF_SUSPENSION: u32 = 180;
+pub(crate) const DAYS_OF_SUSPENSION: u32 = 180;
 const DAYS_BETWEEN_INSTALMENTS: u32 = 30;
 
 impl Drafter<'_> {

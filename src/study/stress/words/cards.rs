@@ -19,7 +19,7 @@ impl Wording<'_> {
 
         if !self.terms.has_lines() {
             for attack in &found.holes {
-                let title = format!("{} can {}", attack.ring, self.describe_damage(attack));
+                let title = format!("{} {}", attack.ring, self.describe_damage(attack));
                 cards.push(attack_card(&title, &self.describe_way(attack), attack));
             }
         }
@@ -34,11 +34,12 @@ impl Wording<'_> {
 
     /// Says what a remedy achieves, leaves and costs.
     pub fn describe_remedy(&self, found: &Vulnerabilities, remedy: &Remedy) -> String {
-        let fall = format!("{}.", capital(&self.describe_fall(found, remedy)));
+        let fall = format!("{}.", capital(&self.describe_fall(found, remedy, false)));
         let sentences = [
             Some(fall),
+            self.describe_slowing(found, remedy),
             self.describe_what_is_left(remedy),
-            Some(describe_drawbacks(&remedy.findings)),
+            Some(describe_drawbacks(remedy)),
         ];
         sentences.into_iter().flatten().collect::<Vec<String>>().join(" ")
     }

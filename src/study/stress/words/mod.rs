@@ -2,6 +2,7 @@
 
 mod cards;
 mod lines;
+mod opening;
 mod remedy;
 mod summary;
 pub mod tactics;
@@ -20,6 +21,9 @@ use folkmoot_model::scenario::Scenario;
 
 /// An attack that works in fewer runs is told with how often it does.
 const USUALLY: f64 = 0.9;
+
+/// The thieves' own money is named from this share of a theft on.
+const MIN_OWN_SHARE: f64 = 0.05;
 
 /// The prices of a change that are told.
 const MAX_PRICES: usize = 2;
@@ -41,21 +45,51 @@ impl Wording<'_> {
         }
     }
 
-    /// `take €760 000`.
+    /// `takes about €760 000`, or for another goal `can stop 60 % of the good work`.
     pub fn describe_damage(&self, attack: &Attack) -> String {
+        if self.terms.goal == Goal::Money {
+            return format!("{} {}", takes(attack), self.describe_sum(attack, None));
+        }
         self.damage_in_words(&self.loss(attack))
+    }
+
+    /// `about €760 000`, with the thieves' own part of it.
+    fn describe_sum(&self, attack: &Attack, bound: Option<f64>) -> String {
+        let sum = self.sum_within(attack.taken, bound);
+        match self.own_money(attack) {
+            Some(own) => format!("about {sum}, including {own} of their own refundable money"),
+            None if attack.taken > 0.0 => format!("about {sum}"),
+            None => sum,
+        }
+    }
+
+    /// Rounds a simulated sum, but not past a bound that it keeps.
+    fn sum_within(&self, taken: f64, bound: Option<f64>) -> String {
+        let rounded = Money(two_digits(taken * Money::MAJOR as f64));
+        match bound {
+            Some(most) if taken <= most && rounded.major() > most => {
+                self.fmt_money(Money((most * Money::MAJOR as f64).round() as u64))
+            }
+            _ => self.sum(taken),
+        }
+    }
+
+    /// Returns the part of a theft that the thieves could withdraw anyway; `None` if it is small.
+    fn own_money(&self, attack: &Attack) -> Option<String> {
+        let own = attack.taken - attack.taken_from_others;
+        (own > MIN_OWN_SHARE * attack.taken).then(|| self.approx(own))
     }
 
     fn damage_in_words(&self, loss: &str) -> String {
         match self.terms.goal {
             Goal::Money => format!("take {loss}"),
-            Goal::Harm => format!("get a dishonest request paid in {loss} of runs"),
-            Goal::Control => format!("decide {loss} of other members' requests"),
-            Goal::Standstill => format!("stop {loss} of the good work"),
+            Goal::Harm => format!("can get a dishonest request paid in {loss} of runs"),
+            Goal::Control => format!("can decide {loss} of other members' requests"),
+            Goal::Standstill => format!("can stop {loss} of the good work"),
         }
     }
 
-    /// `take €760 000, 76 % of the money at stake (74 to 77)`.
+    /// `takes about €760 000, 76 % of the money at stake (74 to 77)`.
     pub fn describe_damage_with_interval(&self, attack: &Attack) -> String {
         if self.terms.goal != Goal::Money {
             return self.damage_in_words(&with_interval(attack.damage, ""));
@@ -65,7 +99,7 @@ impl Wording<'_> {
         format!("{}, {share}", self.describe_damage(attack))
     }
 
-    /// `take €760 000, 76 % of the money at stake (74 to 77), at an assumed cost of €140 000`.
+    /// `takes about €760 000, 76 % of the money at stake (74 to 77), at an assumed cost of €140 000`.
     pub fn describe_outcome(&self, attack: &Attack) -> String {
         let outcome = self.describe_damage_with_interval(attack);
         let recovered = if attack.recovered > 0.0 {
@@ -113,6 +147,11 @@ impl Wording<'_> {
     pub fn fmt_money(&self, amount: Money) -> String {
         format::money(&self.scenario.currency, amount)
     }
+}
+
+/// Returns "take" in the form that follows the people of an attack.
+fn takes(attack: &Attack) -> &'static str {
+    if attack.n_members <= 1 || attack.row == Row::Stranger { "takes" } else { "take" }
 }
 
 /// Returns what a table calls a row.

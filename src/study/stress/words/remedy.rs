@@ -1,16 +1,24 @@
 //! What a remedy achieves, leaves and costs, in words.
 
-use super::summary::leading;
+use super::summary::{goes_on_after_discovery, leading, leading_attack, removes_thieves};
 use super::{Wording, row_label};
 use crate::comparison::authority::{Authority, ShownTable};
-use crate::comparison::finding::{Finding, Findings};
+use crate::quantity::quoted;
 use crate::stress::TheftBasis;
 use crate::stress::lines::largest;
 use crate::stress::obstruction_checks::MAX_OBSTRUCTORS;
+use crate::stress::remedy_drafts::DAYS_OF_SUSPENSION;
 use crate::stress::rows::{attack_of, worst};
 use crate::stress::{Amendment, Attack, Remedies, Remedy, Row, Vulnerabilities};
-use folkmoot_base::format::count_of;
+use folkmoot_base::format::{count_of, whole_percent};
+use folkmoot_base::math::sqrt;
 use folkmoot_base::text::{capital, count};
+use folkmoot_model::metrics::id;
+
+/// The rise in the share of a row's honest requests that fail from which a remedy is said to stop
+/// them, and the most rows that are named.
+const MIN_RISE_IN_FAILURES: f64 = 0.02;
+const MAX_STOPPED_ROWS: usize = 3;
 
 impl Wording<'_> {
     /// Says in one sentence what the recommended remedy achieves.
@@ -23,7 +31,7 @@ impl Wording<'_> {
             return "No change that was tried helps at a bearable cost.".to_owned();
         };
 
-        let fall = self.describe_fall(found, best);
+        let fall = self.describe_fall(found, best, true);
         match best.change.parts()[..] {
             [_] => format!("With the change below, {fall}."),
             _ => format!("With the two changes below, {fall}."),
@@ -38,7 +46,9 @@ impl Wording<'_> {
     ) -> &'static str {
         match best {
             None => "No remedy was found",
-            Some(it) if self.terms.has_lines() && self.describe_gain(found, it).is_none() => {
+            Some(it)
+                if self.terms.has_lines() && self.describe_gain(found, it, false).is_none() =>
+            {
                 "The best change that was tried helps little"
             }
             Some(_) => "Recommended",
@@ -46,11 +56,18 @@ impl Wording<'_> {
     }
 
     /// Says what a remedy leaves of the leading attack, or else of the worst that it halves.
-    pub(super) fn describe_fall(&self, found: &Vulnerabilities, remedy: &Remedy) -> String {
+    pub(super) fn describe_fall(
+        &self,
+        found: &Vulnerabilities,
+        remedy: &Remedy,
+        follows_opening: bool,
+    ) -> String {
         if self.terms.has_lines() {
             let no_gain =
                 "the rules are tighter, but the largest theft that was tried stays about the same";
-            return self.describe_gain(found, remedy).unwrap_or(no_gain.to_owned());
+            return self
+                .describe_gain(found, remedy, follows_opening)
+                .unwrap_or(no_gain.to_owned());
         }
 
         let left = |today: &Attack| attack_of(&remedy.rows, today.row);
@@ -77,10 +94,13 @@ impl Wording<'_> {
     }
 
     /// Says what the recommended remedy leaves and costs, and names the runner-up.
-    pub(super) fn assess(&self, remedies: &Remedies) -> Vec<String> {
+    pub(super) fn assess(&self, found: &Vulnerabilities, remedies: &Remedies) -> Vec<String> {
         let too_costly = remedies.too_costly.as_ref().map(|it| {
             format!("Set aside, because in the runs it costs too much honest work: {}.", it.words)
         });
+        let consequence = self.advise_consequence(found, remedies.recommended());
+        let runner_up = remedies.runner_up.as_ref().map(|it| format!("Runner-up: {}.", it.words));
+
         let Some(best) = remedies.recommended() else {
             let mut text = format!("Tried: {}.", count_of(remedies.n_tried, "change"));
             let n_left_out = remedies.n_too_costly + remedies.n_obstructable;
@@ -89,39 +109,58 @@ impl Wording<'_> {
                     " Of those, {n_left_out} would help, but stop too much honest work or let one member halt it."
                 );
             }
-            return [Some(text), too_costly, describe_halt(&remedies.baseline, None)]
-                .into_iter()
-                .flatten()
-                .collect();
+            return [
+                Some(text),
+                too_costly,
+                consequence,
+                runner_up,
+                describe_halt(&remedies.baseline, None),
+            ]
+            .into_iter()
+            .flatten()
+            .collect();
         };
 
-        let cost = [
-            Some(describe_drawbacks(&best.findings)),
-            describe_halt(&remedies.baseline, Some(best)),
-        ];
+        let cost = [Some(describe_drawbacks(best)), describe_halt(&remedies.baseline, Some(best))];
         let paragraphs = [
+            self.describe_slowing(found, best),
             self.describe_what_is_left(best),
             Some(cost.into_iter().flatten().collect::<Vec<_>>().join(" ")),
             too_costly,
-            remedies.runner_up.as_ref().map(|it| format!("Runner-up: {}.", it.words)),
+            consequence,
+            runner_up,
         ];
         paragraphs.into_iter().flatten().collect()
+    }
+
+    /// Advises a consequence, if the thief goes on when found out and no rule or remedy ends that.
+    fn advise_consequence(
+        &self,
+        found: &Vulnerabilities,
+        remedy: Option<&Remedy>,
+    ) -> Option<String> {
+        let amended = remedy.and_then(|it| it.change.apply_to_scenario(self.scenario));
+        let rules = amended.as_ref().map_or(self.scenario, |it| &it.scenario);
+        if removes_thieves(rules) || !goes_on_after_discovery(leading_attack(found)?) {
+            return None;
+        }
+
+        Some(format!(
+            "Also adopt, though the sums leave it out: whoever is found stealing is suspended for \
+             {DAYS_OF_SUSPENSION} days, and may ask for no more money."
+        ))
     }
 
     /// Names the largest loss that remains, and the largest that one member causes.
     pub(super) fn describe_what_is_left(&self, remedy: &Remedy) -> Option<String> {
         if !self.terms.has_lines() {
             let attack = worst(&remedy.rows)?;
-            return Some(format!(
-                "Then {} can still {}.",
-                attack.ring,
-                self.describe_damage(attack)
-            ));
+            return Some(format!("Even then, {} {}.", attack.ring, self.describe_damage(attack)));
         }
 
         let lines = || remedy.lines.iter().filter(|it| it.basis != TheftBasis::Search);
         let most = largest(lines())?;
-        let mut text = format!("Even then, {}", self.describe_line(most));
+        let mut text = format!("In the simulation, {}", self.describe_remaining_line(most));
         if most.n_members > 1
             && let Some(one) = largest(lines().filter(|it| it.n_members == 1))
         {
@@ -132,12 +171,46 @@ impl Wording<'_> {
 }
 
 /// Says what a remedy costs honest work. It claims no gain: a signer who refuses the rent also saves money.
-pub(super) fn describe_drawbacks(findings: &Findings) -> String {
-    let drawbacks: Vec<String> = super::largest_drawbacks(findings).map(Finding::clause).collect();
+pub(super) fn describe_drawbacks(remedy: &Remedy) -> String {
+    let mut drawbacks: Vec<String> = remedy.authority.iter().flat_map(stopped_requests).collect();
+    for finding in super::largest_drawbacks(&remedy.findings) {
+        let mut finding = finding.clone();
+        if finding.quantity.id == id::DELIVERED_VALUE_PER_MONTH {
+            finding.quantity.label = "the value of what gets done".into();
+        }
+        drawbacks.push(finding.clause());
+    }
+
     if drawbacks.is_empty() {
         return "No large drawback showed in honest runs.".to_owned();
     }
-    format!("If everybody is honest, {}.", drawbacks.join(", and "))
+    format!("If everybody is honest, {}.", drawbacks.join("; "))
+}
+
+/// Names the rows in which a remedy leaves clearly more honest requests unpaid or unapproved.
+fn stopped_requests(authority: &Authority) -> Vec<String> {
+    let mut clauses = Vec::new();
+    for (row, figures) in authority.table.rows.iter().zip(&authority.figures) {
+        let [Some(now), Some(then)] = figures[..] else { continue };
+        let unpaid = [now, then].map(|it| it.no_money_share.unwrap_or(0.0));
+        let refused =
+            [now, then].map(|it| it.rejected_share.unwrap_or(0.0) + it.lapsed_share.unwrap_or(0.0));
+
+        for ([before, after], fate) in [(unpaid, "go unpaid"), (refused, "are not approved")] {
+            let error = sqrt((before + after) / then.n_requests.max(1) as f64);
+            if after - before >= MIN_RISE_IN_FAILURES.max(2.0 * error) {
+                let [old, new] = [before, after].map(whole_percent);
+                let clause = format!(
+                    "{new} of the requests under {} {fate} (today {old})",
+                    quoted(&row.label())
+                );
+                clauses.push((after - before, clause));
+            }
+        }
+    }
+
+    clauses.sort_by(|one, other| other.0.total_cmp(&one.0));
+    clauses.into_iter().take(MAX_STOPPED_ROWS).map(|(_, clause)| clause).collect()
 }
 
 /// Says how few members could halt the work today, and with a remedy; `None` if it takes many.

@@ -2,12 +2,13 @@
 
 use super::{Wording, leading_line, row_label};
 use crate::comparison::authority::ShownTable;
-use crate::quantity::{duration_words, quoted};
+use crate::quantity::quoted;
 use crate::stress::rows::{MIN_RISE, attack_of};
 use crate::stress::{Attack, Goal, Remedies, Remedy, Row, Vulnerabilities};
 use folkmoot_base::format;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
+use folkmoot_model::scenario::Scenario;
 
 /// Income that is lost is told from this share of the money at stake on.
 const MIN_LOST_INCOME: f64 = 0.05;
@@ -39,7 +40,7 @@ pub struct Summary {
     pub assessment: Vec<String>,
     /// What was tried, and what was not.
     pub limits: String,
-    /// What follows "Is this you?"; empty until the caller has counted that.
+    /// What follows "Check against your records:"; empty until the caller has counted that.
     pub habits: String,
 }
 
@@ -118,13 +119,16 @@ impl Wording<'_> {
             title: self.title(found),
             is_unfinished: false,
             answer,
-            headings: ["today"].into_iter().chain(best.map(|_| "with the remedy")).collect(),
+            headings: ["simulated today"]
+                .into_iter()
+                .chain(best.map(|_| "with the remedy"))
+                .collect(),
             sections,
             aftermath: self.describe_aftermath(found),
             remedy_heading: self.heading_of_remedy(found, best),
             changes: parts.into_iter().map(|part| format!("{}.", capital(part))).collect(),
             changed_rows: best.map(|it| self.changed_rows(it)).unwrap_or_default(),
-            assessment: remedies.map_or_else(Vec::new, |it| self.assess(it)),
+            assessment: remedies.map_or_else(Vec::new, |it| self.assess(found, it)),
             limits: self.describe_limits(found),
             habits: String::new(),
         }
@@ -134,7 +138,7 @@ impl Wording<'_> {
         let scenario = self.scenario;
         let name =
             scenario.names.get("organisation").cloned().unwrap_or_else(|| scenario.display_name());
-        let time = duration_words(scenario.clock.days(scenario.horizon));
+        let time = self.horizon();
         let stake = match self.terms.goal {
             Goal::Money | Goal::Harm => format!("{} at stake", self.approx(found.at_stake)),
             Goal::Control => "who can control the decisions".to_owned(),
@@ -159,7 +163,11 @@ impl Wording<'_> {
 
         let sentence = |attack: &Attack| {
             let alone = if attack.signs_alone { ", alone," } else { "" };
-            capital(&format!("{}{alone} can {}.", attack.ring, self.describe_damage(attack)))
+            capital(&format!(
+                "in the simulation, {}{alone} {}.",
+                attack.ring,
+                self.describe_damage(attack)
+            ))
         };
         let mut sentences = vec![sentence(first)];
         if worst.loss > MIN_RISE * first.loss {
@@ -174,7 +182,7 @@ impl Wording<'_> {
         }
 
         let best = found.best_try.as_ref().map_or_else(String::new, |best| {
-            format!(" At a loss, {} can {}.", best.ring, self.describe_outcome(best))
+            format!(" At a loss, {} {}.", best.ring, self.describe_outcome(best))
         });
         format!(
             "No attack that was tried works.{best} This does not prove that the rules are safe."
@@ -222,8 +230,7 @@ impl Wording<'_> {
 
     /// Says what the leading thief has when found out, and what the organisation loses besides.
     fn describe_aftermath(&self, found: &Vulnerabilities) -> String {
-        let of_line = leading_line(found).and_then(|line| line.attack.as_ref());
-        let Some(attack) = of_line.or(leading(found)) else { return String::new() };
+        let Some(attack) = leading_attack(found) else { return String::new() };
         if self.terms.goal != Goal::Money {
             return String::new();
         }
@@ -235,19 +242,19 @@ impl Wording<'_> {
             ),
             Some(days) => {
                 let time = format::with_noun(format::count(days.ceil()), "day");
-                if attack.taken_before_discovery >= NEARLY_ALL * attack.taken {
+                if !goes_on_after_discovery(attack) {
                     format!(
-                        "The {total} is gone before the first theft is found out, after about {time} (assumed vigilance)."
+                        "The {total} is gone before the first theft is found out, about {time} after it is paid (assumed vigilance)."
                     )
                 } else {
                     let before = self.approx(attack.taken_before_discovery);
-                    let then = if self.removes_thieves() {
+                    let then = if removes_thieves(self.scenario) {
                         ""
                     } else {
                         " No rule then suspends or bars the thief."
                     };
                     format!(
-                        "Of the {total}, {before} is gone before the first theft is found out, after about {time} (assumed vigilance).{then}"
+                        "Of the {total}, {before} is gone before the first theft is found out, about {time} after it is paid (assumed vigilance).{then}"
                     )
                 }
             }
@@ -260,12 +267,6 @@ impl Wording<'_> {
             );
         }
         text
-    }
-
-    fn removes_thieves(&self) -> bool {
-        let sanctions = self.scenario.organisation.sanctions.as_ref();
-        sanctions.is_some_and(|it| it.suspend.is_some() || it.dismiss.is_some())
-            || self.scenario.kinds.iter().any(|kind| kind.admission.bars_thieves)
     }
 
     fn describe_limits(&self, found: &Vulnerabilities) -> String {
@@ -312,4 +313,20 @@ pub(super) fn leading(found: &Vulnerabilities) -> Option<&Attack> {
     let single =
         [Row::Stranger, Row::One].into_iter().filter_map(|row| attack_of(&found.holes, row));
     single.max_by(|one, other| one.loss.total_cmp(&other.loss)).or(found.holes.first())
+}
+
+/// Returns whether a rule suspends, dismisses or bars a thief who is found out.
+pub(super) fn removes_thieves(rules: &Scenario) -> bool {
+    let sanctions = rules.organisation.sanctions.as_ref();
+    sanctions.is_some_and(|it| it.suspend.is_some() || it.dismiss.is_some())
+        || rules.kinds.iter().any(|kind| kind.admission.bars_thieves)
+}
+
+pub(super) fn goes_on_after_discovery(attack: &Attack) -> bool {
+    attack.days_to_discovery.is_some() && attack.taken_before_discovery < NEARLY_ALL * attack.taken
+}
+
+/// Returns the attack whose discovery the report describes.
+pub(super) fn leading_attack(found: &Vulnerabilities) -> Option<&Attack> {
+    leading_line(found).and_then(|line| line.attack.as_ref()).or(leading(found))
 }

@@ -119,7 +119,7 @@ fn are_about_equal(one: &TheftLine, other: &TheftLine) -> bool {
 /// Returns a sum for a table, which has room only for a condition that the rules set.
 fn describe_cell(found: &LineComparison, line: Option<&TheftLine>) -> String {
     let silent = line.filter(|it| it.basis == TheftBasis::Silence);
-    describe_sum(found, line) + silent.map_or("", describe_condition)
+    describe_sum(found, line) + &silent.map(describe_condition).unwrap_or_default()
 }
 
 impl Thefts {
