@@ -36,9 +36,12 @@ mod comparison;
 
 pub mod experiment;
 
-pub mod export;
-
 pub mod stress;
+
+#[doc(hidden)]
+pub mod form;
+
+pub mod export;
 
 pub use folkmoot_base::discovery;
 

@@ -9,7 +9,8 @@ use super::run_options::{self, STOP};
 use super::scenario::EditOptions;
 use super::terminal::comparison_bar::ComparisonBar;
 use super::variant::{self, Alternative, Files};
-use super::{Failure, Output, messages, take_home};
+use super::{Failure, Output, habits_text, messages, take_home};
+use super::reports::form_text::render_sections;
 use crate::error::{Error, refusal};
 use crate::experiment::brief::{BriefRequest, Priorities, brief};
 use crate::export::brief::html;
@@ -39,16 +40,15 @@ With --interactive, brief.html is the meeting view of the workbench, to try with
 first rule set is the present rules, and the second the amendment. One rule set without that option
 gives the same page without controls. Their --json is {headline, figures, say, method, ...}.
 
-The page shows who decides what, who has voting power over the requests that the rule sets treat
-differently, the findings of `compare`, and what dishonest members could take; --honest and
---quick leave that out. All are measured against the first rule set, so put the present rules first.
-It says `Choose` only with --priority, or if one rule set is better in every finding that counts.
+The page is the form of `compare`. All are measured against the first rule set, so put the present
+rules first. Further amendments get a sheet each. It says `Choose` only with --priority.
+--json and --for researchers add what dishonest members take, unless with --honest or --quick.
 --json and --for researchers always have the choice by the priorities.
 A rule set that does not work is out, whatever the priorities: its meetings hardly ever reach their
 quorum, it ends in a standstill clearly more often than another, or it delivers less than half of
 the best positive value. Among the rest, the first difference that is significant, larger than its
 threshold and holds decides, in the order of --priority. A lead that comes from doing less, or from
-running out of money, earns no credit. Thresholds are 5 percentage points unless stated:
+running out of money, does not count. Thresholds are 5 percentage points unless stated:
   power      the largest share of voting power; requests that teams decide alone; the shortfall
              if the largest funder leaves
   delivery   useful work (5 %); requests left undecided, or unfunded (15 points); good requests
@@ -57,7 +57,7 @@ running out of money, earns no credit. Thresholds are 5 percentage points unless
              audits (1 % of all money); funders who leave
   speed      the wait, weighted by amount, then that for the amended kind (1 day)
 A lead holds if it is kept in nine of ten plausible sets of assumptions, as in `folkmoot compare`.
-Only such a lead puts a rule set out. The page may end with the assumption to find out first.
+Only such a lead puts a rule set out.
 --for researchers and --json also halve and double each assumption.
 
 With --json: {rule_sets, recommendation: {rule_set, runner_up, tied, unworkable, priority,
@@ -65,7 +65,7 @@ decided_by, is_sure, loses_on, compared_with}, priority, other_orders: [{priorit
 [{id, label, note, priority, more_is_better, threshold, is_shown, values: [{value, interval, text,
 tick, robustness}]}], power_balance, sensitivity: {n_varied, reversals}, robustness: {n_assumptions,
 n_sets, warning, n_choosing, find_out_first}, page, results,
-authority, rights}. The page is written too.
+authority, rights, form}. The page is written too.
 
 `title`, `summary`, `currency` and a `[names]` table in a scenario set labels;
 `names.organisation` heads the page, beside the date, which SOURCE_DATE_EPOCH fixes.
@@ -154,7 +154,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         for_researchers: args.readers.is_some(),
         heading: heading(&variants)?,
         has_priorities: args.priority.is_some(),
-        tries_thefts: !args.quick && !args.sets.is_honest(),
+        tries_thefts: (args.json || args.readers.is_some()) && !args.quick && !args.sets.is_honest(),
         command: reproducing_command(args, priority, trials, variants[0].scenario.seed),
     };
     let is_attacked = variants.iter().any(|it| it.scenario.organisation.adversary.is_some());
@@ -179,28 +179,10 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     )?;
     habits.align_with(&variants[0].scenario, &report.authority);
     report.page.habits = habits.describe_for_board();
+    report.form.set_records(&report.page.habits);
 
     let page = &report.page;
-    let has_choice = options.has_priorities || options.for_researchers;
-    let decide =
-        if has_choice { format!("{} {}", page.decide, page.condition) } else { String::new() };
-    let first = prefixed("Find out first: ", &page.find_out_first);
-    let habits = prefixed("Is this you? ", &habits.describe());
-    let summary = [
-        page.finding.as_str(),
-        &page.price,
-        &page.choice,
-        decide.trim(),
-        &page.sure,
-        &habits,
-        &first,
-    ];
-    let text = || {
-        summary
-            .iter()
-            .filter(|line| !line.is_empty())
-            .fold(String::new(), |text, line| text + line + "\n")
-    };
+    let text = || render_summary(&report, &options, &habits.describe());
     let output =
         Output::new(args.json, text, || &report).file("brief.html", html(page).into_bytes());
     // An empty file removes the table of an earlier page.
@@ -213,15 +195,29 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let output =
         printing::PRINTED_FILES.iter().fold(output, |output, name| output.file(name, Vec::new()));
     output.deliver(&args.out, &file)?;
-    // Tables for researchers take as many sheets as they need.
-    let n_sheets = 1 + usize::from(!page.timeline.is_empty());
-    printing::print(&browsers, &file, if options.for_researchers { usize::MAX } else { n_sheets })?;
+    printing::print(&browsers, &file)?;
+
     if args.quick {
-        messages::say(
-            "--quick skips the check of other assumptions, and the attacks: omit it to see which leads hold",
-        );
+        messages::say("--quick skips the check of other assumptions: omit it to get the verdicts");
+    }
+    if report.form.columns[1..].iter().any(|column| column.summary.is_empty()) {
+        messages::say("hint: give the amendment a `summary = \"...\"` that says why it is proposed; it follows the title");
     }
     Ok(run_options::exit_code_after(report.n_failed()))
+}
+
+/// Renders the title, what changes, any choice and the habits.
+fn render_summary(report: &BriefReport, options: &PageOptions, habits: &str) -> String {
+    let page = &report.page;
+    let mut text = format!("{}\n{}\n", page.finding, render_sections(&report.form, &["changes", "overall"]));
+
+    if options.has_priorities || options.for_researchers {
+        let decide = format!("{} {}", page.decide, page.condition);
+        let first = prefixed("Find out first: ", &page.find_out_first);
+        let lines = [page.choice.as_str(), decide.trim(), &page.sure, &first];
+        text.extend(lines.iter().filter(|line| !line.is_empty()).map(|line| format!("{line}\n")));
+    }
+    text + &habits_text::render(habits)
 }
 
 /// Writes the meeting view, and prints it unless it is interactive.
@@ -247,7 +243,7 @@ fn write_meeting_view(args: &Args) -> Result<ExitCode, Failure> {
     if args.interactive {
         take_home::tell_contents(&variants.iter().map(|it| &it.scenario).collect::<Vec<_>>());
     } else {
-        printing::print(&browsers, &file, usize::MAX)?;
+        printing::print(&browsers, &file)?;
     }
     Ok(run_options::exit_code_after(summary.n_failed))
 }

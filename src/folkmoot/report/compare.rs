@@ -9,6 +9,7 @@ use crate::runs::MODEL_VERSION;
 use crate::story::outcome_word;
 use folkmoot_study::experiment::finding::quoted;
 use folkmoot_study::experiment::view::{ComparedRuleSets, SignificanceTest, View, default_metrics};
+use folkmoot_study::form::ComparisonForm;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
@@ -56,6 +57,13 @@ pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Ve
         }
     }
     Ok(distinct(named.iter().cloned()))
+}
+
+/// Returns the form of some rule sets, as far as it needs no runs.
+pub(crate) fn form_of_rules(variants: &[Alternative]) -> ComparisonForm {
+    let sets: Vec<_> = variants.iter().map(|variant| &variant.scenario).collect();
+    let names: Vec<String> = variants.iter().map(Alternative::title).collect();
+    ComparisonForm::of_rules(&sets, &names)
 }
 
 impl CompareReport<'_> {
@@ -137,7 +145,7 @@ impl CompareReport<'_> {
         Some(format!("not every run has a value of {ids} under both rule sets: {caveat}"))
     }
 
-    fn pair_json(&self, pair: &Pair) -> Value {
+    fn pair_json(&self, pair: &Pair, form: &ComparisonForm) -> Value {
         let metrics = pair
             .contrasts
             .iter()
@@ -154,7 +162,7 @@ impl CompareReport<'_> {
             "changes": changes.kinds().iter().map(|change| self.change_json(pair, change)).collect::<Value>(),
         });
         json!({ "a": a, "b": b, "metrics": metrics.collect::<Value>(), "warning": self.partial_warning(pair), "fates": fates, "find_out_first": view.first_question(),
-            "answer": view.sentences(usize::MAX).join(" "), "findings": findings, "who_gains": view.who_gains })
+            "answer": form.list_differences(pair.of), "findings": findings, "who_gains": view.who_gains })
     }
 
     fn change_json(&self, pair: &Pair, change: &Change) -> Value {
@@ -173,10 +181,9 @@ impl CompareReport<'_> {
         });
         json!({ "from": from, "to": to, "n": n, "harmful": harmful, "parted_a": parted_a, "parted_b": parted_b, "example": example })
     }
-}
 
-impl Serialize for CompareReport<'_> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+    /// Returns the report as `--json` has it, given its finished form.
+    pub(crate) fn to_json(&self, form: &ComparisonForm) -> Value {
         let Comparison { standings, pairs, failed, balances, .. } = &self.comparison;
         let scenarios =
             self.variants.iter().zip(failed).enumerate().map(|(at, (variant, failed))| {
@@ -192,7 +199,7 @@ impl Serialize for CompareReport<'_> {
         let metrics = standings
             .iter()
             .map(|scores| (&scores.metric.id, json!({ "n": scores.n, "best": scores.best })));
-        let object = json!({
+        json!({
             "seed": json::seed(self.variants[0].scenario.seed),
             "replicates": self.replicates,
             "model_version": MODEL_VERSION,
@@ -201,10 +208,17 @@ impl Serialize for CompareReport<'_> {
             "scenarios": scenarios.collect::<Value>(),
             "metrics": metrics.collect::<Value>(),
             "authority": self.rule_sets().authority(),
-            "pairs": pairs.iter().map(|pair| self.pair_json(pair)).collect::<Value>(),
+            "pairs": pairs.iter().map(|pair| self.pair_json(pair, form)).collect::<Value>(),
             "rights": (!self.has_chosen_metrics).then_some(&self.comparison.rights),
-        });
-        object.serialize(serializer)
+            "form": form,
+        })
+    }
+}
+
+impl Serialize for CompareReport<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let form = form_of_rules(self.variants).with_results(&self.rule_sets(), &self.comparison.rights);
+        self.to_json(&form).serialize(serializer)
     }
 }
 

@@ -4,6 +4,7 @@
 use crate::scenario::{Problems, Scenario, SourcedValue};
 use crate::story::constitution::{self, Chapter, Flowchart, Prospect, Redline, Shift};
 use folkmoot_study::experiment::authority::Authority;
+use folkmoot_study::form::ComparisonForm;
 use serde::Serialize;
 use std::path::Path;
 
@@ -120,6 +121,9 @@ pub struct RuleDiffReport {
     /// Who decides what under both.
     #[doc(hidden)]
     pub authority: Authority,
+    /// What changes, and the power balance from the rules.
+    #[doc(hidden)]
+    pub form: ComparisonForm,
 }
 
 impl RuleDiffReport {
@@ -132,6 +136,7 @@ impl RuleDiffReport {
             changes: constitution::redlines(scenarios),
             shifts: constitution::shifts(scenarios),
             authority: Authority::of_rules(&scenarios),
+form: ComparisonForm::of_rules(&scenarios, &scenarios.map(Scenario::display_name)),
         }
     }
 }

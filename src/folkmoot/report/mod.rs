@@ -58,6 +58,7 @@ pub mod verify;
 
 pub(crate) use folkmoot_study::command_line;
 
+pub(crate) use compare::form_of_rules;
 pub use compare::{CompareReport, compared_metrics};
 pub use discovery::DiscoveryReport;
 pub(crate) use plot::plot_data_in;

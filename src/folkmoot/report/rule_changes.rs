@@ -160,5 +160,5 @@ pub(crate) fn format_value(unit: Unit, number: f64) -> String {
 /// Says what a change trades for what; `None` unless it has been priced.
 pub(crate) fn describe_price(reform: &Reform) -> Option<String> {
     let findings = reform.findings.as_ref().filter(|it| it.iter().next().is_some())?;
-    Some(format!("If everybody is honest: {}", findings.describe_trade(None)))
+    Some(format!("If everybody is honest: {}", findings.list_differences()))
 }

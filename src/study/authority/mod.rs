@@ -32,9 +32,6 @@ pub struct Authority {
     pub figures: Vec<Vec<Option<RowFigures>>>,
     /// The say over the scope; empty if no row has a measure of power.
     pub say: Vec<Segment>,
-    /// The place of a row that the opening of a report names, and that its table therefore shows.
-    #[serde(skip)]
-    pub(crate) named_row: Option<usize>,
 }
 
 /// The counted requests of a row, as ratios of sums over all runs.
@@ -64,7 +61,7 @@ impl Authority {
     pub fn of_rules(scenarios: &[&Scenario]) -> Authority {
         let table = AuthorityTable::of(scenarios);
         let figures = vec![vec![None; scenarios.len()]; table.rows.len()];
-        Authority { table, figures, say: Vec::new(), named_row: None }
+        Authority { table, figures, say: Vec::new() }
     }
 
     /// Returns the table with the results of so many finished runs of each rule set. Rule sets

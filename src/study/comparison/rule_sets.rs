@@ -5,9 +5,8 @@ use super::authority::Authority;
 use super::compare::Comparison;
 use super::finding::{Finding, Role, Theme, attack_clause};
 use super::significance::SignificanceTest;
-use super::view::{Block, Opening, USEFUL_WORK, View};
+use super::view::{Block, USEFUL_WORK, View};
 use crate::command_line::without_attack;
-use crate::rights::{Measure, PowerBlock};
 use folkmoot_model::scenario::Scenario;
 
 /// Returns the rule sets with nobody dishonest. `None` if there is no attack, or if without it they
@@ -51,41 +50,11 @@ impl ComparedRuleSets<'_> {
     pub fn view(&self, pair: [usize; 2]) -> View {
         let blocks = self.blocks(pair);
 
-        let mut opening = None;
-        if pair[0] == 0 && self.scenarios[0].scope.is_some() {
-            let authority = self.authority();
-            let shift = self.stated.rights.describe_shift(pair[1]).map(|it| it + ".");
-
-            // Where nobody approves, voting power is only the right to ask.
-            let unapproved = pair
-                .iter()
-                .rev()
-                .find_map(|set| authority.describe_unapproved(*set, self.scenarios[*set]));
-            let line = self.stated.rights.opening_line(pair[1]);
-            let is_of_a_side = line.is_some_and(|it| {
-                matches!(it.measure, Measure::StopShare | Measure::WithdrawShare)
-            });
-            let shift = match (shift, unapproved) {
-                (Some(shift), Some(unapproved)) if is_of_a_side => {
-                    Some(format!("{shift} {unapproved}"))
-                }
-                (shift, unapproved) => unapproved.or(shift),
-            };
-            opening = Some(Opening { scope: authority.describe_scope(), shift });
-        }
-
         View {
             names: pair.map(|set| self.names[set].clone()),
             who_gains: blocks[0].findings.describe_beneficiaries(self.scenarios[pair[0]]),
-            has_losers: blocks[0].findings.has_losers(self.scenarios[pair[0]]),
-            power: if opening.is_some() {
-                self.stated.rights.block(&pair)
-            } else {
-                PowerBlock::default()
-            },
             blocks,
             has_chosen_metrics: self.test.has_chosen_metrics,
-            opening,
         }
     }
 
@@ -99,7 +68,7 @@ impl ComparedRuleSets<'_> {
     /// finding that counts. A shorter screen therefore takes none of those away.
     pub fn all_findings(&self, pair: [usize; 2]) -> Vec<Finding> {
         let view = self.view(pair);
-        let mut all: Vec<Finding> = view.shown(usize::MAX).into_iter().flatten().cloned().collect();
+        let mut all: Vec<Finding> = view.shown().into_iter().flatten().cloned().collect();
 
         for block in self.with_findings_on_power().blocks(pair) {
             for finding in block.findings.iter() {
@@ -116,8 +85,7 @@ impl ComparedRuleSets<'_> {
 
     /// Returns who decides what, with nobody dishonest if there are such runs.
     pub fn authority(&self) -> Authority {
-        let table = self.honest.unwrap_or(self.stated).authority(&self.scenarios, self.n_runs);
-        Authority { named_row: self.stated.rights.leading_row(1), ..table }
+        self.honest.unwrap_or(self.stated).authority(&self.scenarios, self.n_runs)
     }
 
     /// Returns the findings and alerts of one comparison of these rule sets.

@@ -1,7 +1,7 @@
 //! Known facts: what the minutes say, whether a simulation agrees, and the assumptions that make it.
 //!
 //! ```text
-//!   [facts] --> Fact --+--> Check: agrees, or differs --> "Is this you?"
+//!   [facts] --> Fact --+--> Check: agrees, or differs --> "Check against your records:"
 //!   honest runs --> Tally    |
 //!        ^                   v
 //!        +---- edits <---- Dial, one for each fact; rules never move

@@ -1,4 +1,4 @@
-//! "Is this you?": the rates that a simulation assumes, and whether it agrees with the known ones.
+//! "Check against your records:": the rates that a simulation assumes, and whether it agrees with the known ones.
 
 use super::fact::{Check, Fact, Measure, check_against_rules, has_business};
 use super::tally::{Counter, DAYS_PER_YEAR, Tally, WatchedRuns, counted_replicates};
@@ -168,7 +168,7 @@ impl Habits {
         self.facts.iter().any(|check| check.agrees == Some(false))
     }
 
-    /// Returns what follows "Is this you?"; empty if nothing was decided.
+    /// Returns what follows "Check against your records:"; empty if nothing was decided.
     pub fn describe(&self) -> String {
         format!("{} {}", self.agreement, self.describe_assumed()).trim().to_owned()
     }

@@ -1,4 +1,4 @@
-//! The sentence of "Is this you?" on how many requests are decided, and how many fail.
+//! The sentence of "Check against your records:" on how many requests are decided, and how many fail.
 
 use super::tally::Tally;
 use super::words::{odds, requests, yearly};

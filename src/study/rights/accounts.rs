@@ -153,10 +153,14 @@ impl Accounts {
         (calm > 0.0).then_some(staged.work? / calm)
     }
 
+    /// Returns the refunds of some groups in this run.
+    pub(super) fn refunds_of(&self, groups: &[String]) -> f64 {
+        groups.iter().filter_map(|group| self.refunds.get(group)).sum()
+    }
+
     /// Returns the refunds of some groups in another run, and what is no longer paid in there.
     pub(super) fn money_withdrawn_in(&self, staged: &Accounts, groups: &[String]) -> f64 {
-        let refunds: f64 = groups.iter().filter_map(|group| staged.refunds.get(group)).sum();
-        (refunds + (self.paid_in - staged.paid_in)).clamp(0.0, self.paid_in)
+        (staged.refunds_of(groups) + (self.paid_in - staged.paid_in)).clamp(0.0, self.paid_in)
     }
 
     /// Returns that money as a share of what is paid in during this run; `None` if nothing is.

@@ -151,12 +151,12 @@ impl Dispute<'_> {
         figures.rows = mean_rows(self.scenario, side, &shares);
 
         let notable = figures.stop_share.unwrap_or(1.0) + MIN_GAIN_OF_TURNOUT;
-        if let Some(voting_against) = ways.staged.first()
-            && notable <= 1.0
-        {
+        figures.stop_share_if_present = figures.stop_share;
+        if let Some(voting_against) = ways.staged.first() {
             let mut edits = voting_against.clone();
             edits.extend(groups.iter().map(|group| group_edit(group, "turnout", "100%")));
             let share = mean_of(&totals(&self.stop_more(side, calm, &shares, &edits)?));
+            figures.stop_share_if_present = share;
             figures.stop_share_full_turnout = share.filter(|share| *share >= notable);
         }
         Ok(())
@@ -178,6 +178,9 @@ impl Dispute<'_> {
         let later = self.run_in_turn(&days, (self.n_replicates / n_days).max(1) * n_days)?;
         figures.withdraw_money = mean_of(&compare(&self.calm_runs, &later, &sum));
         figures.withdraw_share = mean_of(&compare(&self.calm_runs, &later, &share));
+
+        let refund = |calm: &Accounts, staged: &Accounts| Some(staged.refunds_of(&groups).min(sum(calm, staged)?));
+        figures.refund_money = mean_of(&compare(&self.calm_runs, &later, &refund));
         Ok(())
     }
 }

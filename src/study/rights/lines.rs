@@ -268,11 +268,6 @@ impl Rights {
         self.leading_lines(&[set]).into_iter().find(|line| line.rank(&[set]) < Rank::Equal)
     }
 
-    /// Returns the place of the row that the sentence on a rule set is about.
-    pub(crate) fn leading_row(&self, set: usize) -> Option<usize> {
-        self.opening_line(set)?.rows.first().copied()
-    }
-
     /// Returns the one sentence on how a rule set shifts power, without a full stop; `None` if no line
     /// differs from the first rule set.
     pub fn describe_shift(&self, set: usize) -> Option<String> {

@@ -30,6 +30,7 @@ mod sides;
 mod silence;
 mod staging;
 mod voting_power;
+pub(crate) mod watched_rows;
 mod working;
 
 pub use dispute::DisputeRunner;
@@ -45,6 +46,7 @@ pub(crate) use sides::only_advises;
 pub use sides::{Side, SideRole};
 pub use staging::leaving_edit;
 pub use voting_power::VotingPower;
+pub(crate) use working::describe_taking_part_in;
 pub use working::{StoppedRow, describe_blocked_budgets};
 
 use crate::runs::variants::Halt;
@@ -60,6 +62,9 @@ pub struct Rights {
     pub voting_power: VotingPower,
     /// What an amendment may change; empty for a single rule set.
     pub lines: Vec<PowerLine>,
+    /// By rule set, what further runs showed of the changed rows; empty unless a form needs it.
+    #[serde(skip)]
+    pub(crate) watched: Vec<watched_rows::WatchedRows>,
 }
 
 /// A side, and what it can do.
@@ -84,6 +89,12 @@ pub struct SideFigures {
     /// That share and that sum if it decides to leave on an ordinary day of the first year.
     pub withdraw_share: Option<f64>,
     pub withdraw_money: Option<f64>,
+    /// The part of `withdraw_money` that is refunded. The rest is never paid in.
+    #[serde(skip)]
+    pub(crate) refund_money: Option<f64>,
+    /// What it can stop if its members always take part, however little that adds.
+    #[serde(skip)]
+    pub(crate) stop_share_if_present: Option<f64>,
     /// The working behind `stop_share`. A result folder does not keep it.
     #[serde(skip)]
     pub rows: Vec<StoppedRow>,
@@ -104,7 +115,7 @@ impl Rights {
             lines.extend(voting_power.lines_on_groups(scenarios, do_bodies_stay));
             lines.extend(quorums::lines(scenarios));
         }
-        Rights { sides: Vec::new(), voting_power, lines }
+        Rights { sides: Vec::new(), voting_power, lines, watched: Vec::new() }
     }
 
     /// Adds what the sides can do to the result of [`Rights::of_rules`] for the same scenarios.
@@ -142,6 +153,16 @@ impl Rights {
     /// As [`Rights::with_disputes`].
     pub fn measure(scenarios: &[&Scenario], runner: &DisputeRunner) -> Result<Rights, Halt> {
         Rights::of_rules(scenarios).with_disputes(scenarios, runner)
+    }
+
+    /// Adds what a form says of the rows in the scope of these scenarios.
+    ///
+    /// # Errors
+    /// As [`Rights::with_disputes`].
+    pub fn with_watched_rows(mut self, scenarios: &[&Scenario], runner: &DisputeRunner) -> Result<Rights, Halt> {
+        let watch = |it: &&Scenario| watched_rows::WatchedRows::of(it, runner);
+        self.watched = scenarios.iter().map(watch).collect::<Result<_, _>>()?;
+        Ok(self)
     }
 
     /// Returns whether it was measured what any side can stop.

@@ -16,7 +16,7 @@ use folkmoot_model::scenario::Scenario;
 
 const MAX_SIDES_IN_SENTENCE: usize = 2;
 
-const REFUND_CAVEAT: &str = "In this model, a larger refund tempts nobody to leave.";
+const REFUND_CAVEAT: &str = "Whether more would leave for a larger refund is not simulated.";
 const HORIZON_CAVEAT: &str = "Leaving after the simulated years does not count.";
 const RETRACTION_CAVEAT: &str =
     "Some who give notice are assumed to withdraw it, and a longer notice gives them more time.";

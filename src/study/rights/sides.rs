@@ -39,7 +39,7 @@ pub struct Side {
     pub members: u32,
     /// Whether it is staged as refusing requests. The funders of a club only leave.
     #[serde(skip)]
-    pub(super) refuses: bool,
+    pub(crate) refuses: bool,
 }
 
 /// A body on the route of any spending.
@@ -49,7 +49,7 @@ struct DecidingBody {
 }
 
 impl SideRole {
-    pub(super) fn key(self) -> &'static str {
+    pub(crate) fn key(self) -> &'static str {
         match self {
             SideRole::Staff => "staff",
             SideRole::Funders => "funders",
@@ -132,7 +132,7 @@ impl Side {
     }
 
     /// Returns whether it has a deciding seat other than these.
-    pub(super) fn has_deciding_seat(&self, scenario: &Scenario, without: &[BodyId]) -> bool {
+    pub(crate) fn has_deciding_seat(&self, scenario: &Scenario, without: &[BodyId]) -> bool {
         let mut seated = seated_groups(scenario, false);
         seated.retain(|group| self.groups.contains(group));
 

@@ -174,6 +174,30 @@ struct TakingPart {
 }
 
 impl TakingPart {
+    /// Words the inputs, to follow "each member"; `None` if there are none.
+    fn describe(&self) -> Option<String> {
+        let shares = |values: &[f64]| describe_range(values, &whole_percent);
+        let reading = describe_range(&self.days_per_reading, &|days| trimmed(days, 1));
+        let clauses: Vec<String> = [
+            shares(&self.attendances).map(|it| format!("attends {it} of the meetings")),
+            shares(&self.turnouts).map(|it| format!("takes part {it} of the time")),
+            reading.map(|it| {
+                if it == "1" {
+                    "reads a request a day".to_owned()
+                } else {
+                    format!("reads a request every {it} days")
+                }
+            }),
+            shares(&self.diligences)
+                .map(|it| format!("answers {it} of written votes out of duty")),
+        ]
+        .into_iter()
+        .flatten()
+        .collect();
+
+(!clauses.is_empty()).then(|| list(&clauses))
+}
+
     fn add(&mut self, scenario: &Scenario, stage: &Stage, body: &Body, id: GroupId) {
         let group = &scenario.groups[id.idx()];
         if stage.at_meeting {
@@ -225,26 +249,17 @@ impl Side {
             }
         }
 
-        let shares = |values: &[f64]| describe_range(values, &whole_percent);
-        let reading = describe_range(&inputs.days_per_reading, &|days| trimmed(days, 1));
-        let clauses: Vec<String> = [
-            shares(&inputs.attendances).map(|it| format!("attends {it} of the meetings")),
-            shares(&inputs.turnouts).map(|it| format!("takes part {it} of the time")),
-            reading.map(|it| {
-                if it == "1" {
-                    "reads a request a day".to_owned()
-                } else {
-                    format!("reads a request every {it} days")
-                }
-            }),
-            shares(&inputs.diligences)
-                .map(|it| format!("answers {it} of written votes out of duty")),
-        ]
-        .into_iter()
-        .flatten()
-        .collect();
-
         let who = if self.members > 1 { "each member" } else { "it" };
-        (!clauses.is_empty()).then(|| format!("Assumed: {who} {}.", list(&clauses)))
+        inputs.describe().map(|clauses| format!("Assumed: {who} {clauses}."))
     }
+}
+
+/// Words how the members of some bodies take part in their stages, to follow "each member".
+pub(crate) fn describe_taking_part_in(scenario: &Scenario, steps: &[(&Stage, BodyId)]) -> Option<String> {
+    let mut inputs = TakingPart::default();
+    for (stage, id) in steps {
+        let body = &scenario.bodies[id.idx()];
+        body.groups.iter().for_each(|group| inputs.add(scenario, stage, body, *group));
+    }
+    inputs.describe()
 }

@@ -98,7 +98,7 @@ fn brief(session: &Session, shell: &Shell, date: &str) -> Result<Value, Rejectio
         habits: String::new(),
         differs_from_facts: habits.has_disagreement(),
         has_priorities: false,
-        tries_thefts: true,
+        tries_thefts: false,
         names: scenarios.iter().map(Scenario::display_name).collect(),
         changes: vec![String::new(); scenarios.len()],
         for_researchers: false,

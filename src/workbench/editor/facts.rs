@@ -1,4 +1,4 @@
-//! Corrects a rate under "Is this you?": states it as a fact, and matches the assumptions to it.
+//! Corrects a rate under "Check against your records:": states it as a fact, and matches the assumptions to it.
 
 use crate::edit::{Tree, apply, join, quoted, read_amount, rewrite};
 use crate::editor::correct;

@@ -209,7 +209,7 @@ fn a_comparison_reads_in_plain_words() {
           long wait                             11 days  11 days   too small
           Under both rule sets the money runs out in month 21 to 22 of 24 (45 % to 70 % of runs).
 
-        Is this you? The simulation decides about 52 operational requests a year, of which 1 in 28 fail. The
+        Check against your records: The simulation decides about 52 operational requests a year, of which 1 in 28 fail. The
         stakeholders object to 1 in 22 of those that reach them. If your minutes differ, give their figures
         under [facts.operational].
         20 runs of two years each; not a forecast. Other assumptions were not tried: that takes 100

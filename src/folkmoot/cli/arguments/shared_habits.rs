@@ -58,7 +58,7 @@ impl SharedHabits {
         self.habits.describe_for_board()
     }
 
-    /// Returns what follows "Is this you?".
+    /// Returns what follows "Check against your records:".
     pub(crate) fn describe(&self) -> String {
         format!("{} {}", self.habits.describe(), self.shared.join(" ")).trim().to_owned()
     }

@@ -87,13 +87,10 @@ fn rule_set_plots<'t>(
     let mut rights = report.comparison.rights.clone();
     rights.voting_power = rights.voting_power.or_by_seat(&authority);
     if !rights.voting_power.holders.is_empty() {
-        let last = report.variants.len() - 1;
-        let shift = if last == 1 { rights.describe_shift(1) } else { None };
         plots[0].1 = Picture {
-            title: shift
-                .unwrap_or_else(|| format!("Voting power over {}", authority.scope_in_words())),
+ title: "Power balance".to_owned(),
             question: describe_sides(report),
-            note: format!("{} Everybody is honest.", authority.describe_scope()),
+            note: "Everybody is honest.".to_owned(),
             command,
             drawn: Chart::Rights(rights),
         };
@@ -175,7 +172,6 @@ fn describe_sides(report: &CompareReport) -> String {
 }
 
 /// The most findings in a plot, besides those under attack.
-const MAX_PLOTTED_FINDINGS: usize = 8;
 
 /// Returns whether the second rule set is the better. A lead without credit is no gain, but a risk
 /// that rises is still a drawback.
@@ -200,7 +196,7 @@ fn describe_attack(view: &View) -> String {
     }
 }
 
-/// Returns the plot of the differences on the first screen, under its answer.
+/// Returns the plot of the differences that count.
 fn contrast_plot<'t>(report: &CompareReport, view: &View, command: &'t str) -> Picture<'t> {
     let effect = |finding: &Finding| Arrow {
         name: row_name(view, finding),
@@ -220,12 +216,12 @@ fn contrast_plot<'t>(report: &CompareReport, view: &View, command: &'t str) -> P
         report.variants[0].scenario.seed
     );
     Picture {
-        title: view.title(),
+        title: "What changes in the simulation?".to_owned(),
         question: format!("From {from} to {to}"),
         note,
         command,
         drawn: Chart::Arrows(
-            view.shown(MAX_PLOTTED_FINDINGS).concat().into_iter().map(effect).collect(),
+            view.shown().concat().into_iter().map(effect).collect(),
         ),
     }
 }
@@ -233,7 +229,7 @@ fn contrast_plot<'t>(report: &CompareReport, view: &View, command: &'t str) -> P
 /// Returns the plot of those findings across the sets of assumptions; `None` without a check.
 fn verdict_plot<'t>(view: &View, command: &'t str) -> Option<Picture<'t>> {
     view.blocks[0].findings.iter().next().filter(|it| it.is_checked)?;
-    let findings = judged(&view.shown(MAX_PLOTTED_FINDINGS).concat());
+    let findings = judged(&view.shown().concat());
     let rows = findings.iter().map(|(finding, found)| FindingSpread {
         name: row_name(view, finding),
         size: finding.span(),
@@ -246,8 +242,8 @@ fn verdict_plot<'t>(view: &View, command: &'t str) -> Option<Picture<'t>> {
     let n_holding = findings.iter().filter(|(_, found)| found.verdict == Verdict::Holds).count();
     let outcome = match (n_holding, findings.len()) {
         (_, 0) => "no difference counts".to_owned(),
-        (1, n) => format!("1 of {n} findings holds"),
-        (n_holding, n) => format!("{n_holding} of {n} findings hold"),
+        (1, n) => format!("1 of {n} differences is firm"),
+        (n_holding, n) => format!("{n_holding} of {n} differences are firm"),
     };
     let [from, to] = &view.names;
     Some(Picture {

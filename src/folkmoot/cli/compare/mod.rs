@@ -12,7 +12,9 @@ use super::command_line::{Line, file_name};
 use super::run_options;
 use super::scenario::EditOptions;
 use super::variant::{self, Files};
-use super::{EXIT_CODES, Failure, Output, brief, result_folders};
+use super::{EXIT_CODES, Failure, Output, brief, messages, result_folders};
+use crate::report::form_of_rules;
+use std::io::IsTerminal;
 use crate::experiment::compare::CompareRequest;
 use crate::folder::CHECKPOINT;
 use crate::report::json::merge;
@@ -38,21 +40,21 @@ Examples:
   folkmoot compare partnership.toml funder_approval.toml \\
       --metrics harm_passed_share,delay_median_days --out output/comparison
 
-For each rule set against the first, the screen gives the answer, the changed rows of the table of
-who decides what, and the findings: first with nobody dishonest, then under the scenario's attack.
-Waits, rejections and voting power are those of the changed rows; their ids begin with `scope_`.
+The screen is a fixed form: what changes; the power balance, from the rules and in a dispute;
+throughput; and the assumptions. Waits and rejections are those of the changed rows of the table of
+who decides what; their ids begin with `scope_`.
 --all adds every finding, every metric with its interval, and the requests that ended differently;
 so does --metrics, for the metrics that it names. These tables and the CSV files include the attack.
 
 Most inputs are assumed, so every difference is run again under 160 sets of assumptions,
 whose ranges `folkmoot explain --defaults` prints. Its verdict is the first that applies:
-  depends     each rule set is ahead somewhere: as stated, or in a tenth of the sets once the
-              simulation noise is taken out
-  too small   as stated, it is below its threshold (`folkmoot brief --help`; other shares 5 points,
-              other metrics 5 %); or it is not significant, and the screen says `could be chance`
-  holds       the same rule set leads by the threshold in nine sets of ten, net of reversals
-  may vanish  otherwise
-The counts beside it are of the sets in which the lead is kept, or reversed, if only by chance.
+  ●○○ could go either way  each rule set is ahead somewhere: as stated, or in a tenth of the sets
+                           without the simulation noise (`depends`); or it is not significant
+  little or no change      as stated, it is below its threshold (`too_small`): 5 points for a share
+                           and otherwise 5 %, unless `folkmoot brief --help` gives another
+  ●●● shorter              the same rule set leads by the threshold in nine sets of ten, net of
+                           reversals (`holds`)
+  ●●○ may be shorter       otherwise (`may_vanish`)
 With --all, --metrics, --json or --out, up to three findings get a tipping point: the value of one
 assumption at which it is gone. --no-verdicts skips this check, and so do fewer than 100 replicates.
 
@@ -67,7 +69,7 @@ members face the same ideas. They also use its unit of value. The columns are:
   p           two-sided p value (McNemar's for yes/no metrics), Holm-adjusted over all metrics and
               pairs; a difference is significant if p is at most 0.05. A finding is adjusted over
               the findings on its pair alone, so it can count where p is a little larger
-  best        share of runs in which each rule set is best; ties are split. `no credit` if the lead
+  best        share of runs in which each rule set is best; ties are split. `no verdict` if the lead
               comes from doing less, running out of money or missing quorums
 
 An interval covers the true difference in about 95 % of comparisons. For a metric with rare
@@ -102,7 +104,7 @@ With --json one object:
      find_out_first: {question, paths, findings},
      warning, fates: {submitted_a, submitted_b, matched, changed, changes: [{from, to, n, harmful,
        parted_a, parted_b, example: {replicate, proposal, told_a, told_b, trace_a, trace_b}}]}}],
-   rights: {sides, voting_power, lines}}
+   rights: {sides, voting_power, lines}, form: {columns, sections}}
 with --tactics also tactics: {scenarios, pairs: [{a, b, findings: [{id, a, b, verdict}]}]},
 or {error: {place, found, expected, hint}}.";
 
@@ -207,6 +209,14 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     } else {
         Depth::Verdicts
     };
+
+    // Whoever waits at a terminal can read the rules meanwhile.
+    let form = form_of_rules(&variants);
+    let mut rules = screen::render_rules(&form, args.all);
+    if !args.json && std::io::stdout().is_terminal() {
+        messages::print(&std::mem::take(&mut rules))?;
+    }
+
     let mut passes = Passes { request: &contest, checkpoint: kept.as_mut(), n_done: 0 };
     let outcome = passes.run(&variants, before, has_chosen_metrics, depth);
     let n = passes.n_done;
@@ -216,6 +226,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     };
     let report = outcome.map_err(failure)?;
     habits.align_with(&scenarios[0], &report.rule_sets().authority());
+    let mut form = form.with_results(&report.rule_sets(), &report.comparison.rights);
+    form.set_records(&habits.describe());
 
     let command = reproducing_command(args, &report);
     let tactics = args.tactics.then(|| tactics::Check::run(&contest, &report));
@@ -224,14 +236,14 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let text = || {
         let tactics = tactics.iter().map(|check| check.render(&report));
         let details = all.then(|| text::render(&report));
-        [screen::render(&report, &habits.describe(), all)]
+        [rules.clone(), screen::render_results(&report, &form, all)]
             .into_iter()
             .chain(tactics)
             .chain(details)
             .collect::<String>()
     };
     let object = || {
-        let object = merge(json!(report), json!({ "habits": habits }));
+        let object = merge(report.to_json(&form), json!({ "habits": habits }));
         match &tactics {
             Some(check) => merge(object, json!({ "tactics": check.to_json(&report) })),
             None => object,

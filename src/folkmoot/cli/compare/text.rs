@@ -119,7 +119,7 @@ fn contrast_row(report: &CompareReport, pair: &Pair, contrast: &Contrast) -> [St
             .map(|share| format!("{} {}", letter(which), format::whole_percent(*share)))
     });
     let best = if contrast.no_credit.is_some() {
-        "no credit".to_owned()
+        "no verdict".to_owned()
     } else {
         best.into_iter().flatten().collect::<Vec<_>>().join(", ")
     };

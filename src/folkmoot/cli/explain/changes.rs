@@ -2,7 +2,7 @@
 
 use super::layout::hanging;
 use crate::cli::Output;
-use crate::cli::reports::authority_text::render_rules;
+use crate::cli::reports::form_text::render_sections;
 use crate::report::explain::RuleDiffReport;
 use crate::scenario::Scenario;
 use crate::story::constitution::{PowerShift, Redline, Shift};
@@ -21,8 +21,8 @@ pub(crate) fn output(scenarios: [&Scenario; 2], json: bool) -> Output<'static> {
     } else {
         format!("From \"{old}\" to \"{new}\"")
     };
-    let table = render_rules(&report.authority);
-    let text = format!("{}\n{table}\n{}", hanging("", &heading), render_rule_diff(&report));
+    let form = render_sections(&report.form, &["changes", "rules"]);
+    let text = format!("{}{form}\n{}", hanging("", &heading), render_rule_diff(&report));
     Output::new(json, || text.clone(), || &report).file("changes.txt", text.into_bytes())
 }
 
@@ -36,7 +36,7 @@ fn render_rule_diff(RuleDiffReport { changes, shifts, .. }: &RuleDiffReport) -> 
         return text + "\nThe text of the rules is identical.\n";
     }
     if shifts.is_empty() {
-        text += "\nThe best and worst decision times are unchanged, and so is who can pass or block a request.\n";
+        text += "\nThe best and worst decision times are unchanged, and so is who can pass or block a request if all vote.\n";
     }
     text += "\nWhat changes in the text\n";
     for redline @ Redline { removed, added, .. } in changes {

@@ -18,10 +18,6 @@ use std::path::{Path, PathBuf};
 /// The files that are printed.
 pub(crate) const PRINTED_FILES: [&str; 2] = ["brief.pdf", "brief.png"];
 
-/// URL fragments that select ever smaller type in the style sheet. With the last one the page flows
-/// over as many sheets as it needs.
-const DENSITY_FRAGMENTS: [&str; 4] = ["", "#dense", "#denser", "#flowing"];
-
 /// A sheet of A4 on a screen, in pixels.
 const A4_PIXELS: [usize; 2] = [794, 1123];
 
@@ -33,28 +29,21 @@ struct PrintJob<'a> {
     page_path: &'a Path,
 }
 
-/// A printed PDF, and the fragment with which the page fitted.
-struct Pdf {
-    bytes: Vec<u8>,
-    density: &'static str,
-}
-
-/// Writes [`PRINTED_FILES`] beside the page, in the largest type that fits on `sheets`, or says how
-/// to print it by hand.
+/// Writes [`PRINTED_FILES`] beside the page, or says how to print it by hand.
 ///
 /// # Errors
 /// When the files cannot be written, or the user interrupts. A browser that fails is only a
 /// warning.
-pub(crate) fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(), Failure> {
+pub(crate) fn print(browsers: &Browsers, page: &Path) -> Result<(), Failure> {
     // A browser resolves `..` without regard to links, and does not take the `\\?\` paths of
     // `canonicalize` on Windows.
     let absolute = if cfg!(windows) { std::path::absolute(page) } else { page.canonicalize() };
     let absolute = absolute.map_err(Error::io("find", page))?;
     let html = fs::read(page).map_err(Error::io("read", page))?;
-    let mut best: Option<(Pdf, Option<Vec<u8>>)> = None;
+    let mut best: Option<(Vec<u8>, Option<Vec<u8>>)> = None;
     for browser_path in &browsers.programs {
         let job = PrintJob { browsers, browser_path, page_path: &absolute };
-        let (what, fault) = match job.print_pdf(sheets).map(|pdf| (job.render_png(&pdf), pdf)) {
+        let (what, fault) = match job.print_pdf().map(|pdf| (job.render_png(&pdf), pdf)) {
             Ok((Ok(png), pdf)) => {
                 best = Some((pdf, Some(png)));
                 break;
@@ -81,14 +70,9 @@ pub(crate) fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(
         ));
         return Ok(());
     };
-    if pdf.density == DENSITY_FRAGMENTS[3] {
-        messages::say(
-            "the page takes two sheets: fewer rule sets, or shorter titles, may fit on one",
-        );
-    }
     let also = if png.is_some() { " and .png" } else { "" };
     let files = [
-        (PRINTED_FILES[0], &pdf.bytes[..]),
+        (PRINTED_FILES[0], &pdf[..]),
         (PRINTED_FILES[1], png.as_deref().unwrap_or_default()),
     ];
     let check = || {
@@ -112,35 +96,15 @@ pub(crate) fn print(browsers: &Browsers, page: &Path, sheets: usize) -> Result<(
 }
 
 impl PrintJob<'_> {
-    fn print_pdf(&self, sheets: usize) -> Result<Pdf, BrowserError> {
-        let mut pdf = Pdf { bytes: Vec::new(), density: "" };
-        for density in DENSITY_FRAGMENTS {
-            pdf = Pdf {
-                bytes: self.run_browser(
-                    &["--no-pdf-header-footer"],
-                    ("--print-to-pdf=", "pdf"),
-                    density,
-                )?,
-                density,
-            };
-            if count_sheets(&pdf.bytes).is_none_or(|found| found <= sheets) {
-                break;
-            }
-        }
-        Ok(pdf)
+    fn print_pdf(&self) -> Result<Vec<u8>, BrowserError> {
+        self.run_browser(&["--no-pdf-header-footer"], ("--print-to-pdf=", "pdf"))
     }
 
-    fn render_png(&self, pdf: &Pdf) -> Result<Vec<u8>, BrowserError> {
-        // The picture shows all sheets of a page that flows.
-        let sheets =
-            count_sheets(&pdf.bytes).filter(|_| pdf.density == DENSITY_FRAGMENTS[3]).unwrap_or(1);
-        let size =
-            format!("--window-size={},{}", A4_PIXELS[0], A4_PIXELS[1].saturating_mul(sheets));
-        self.run_browser(
-            &[&size, "--force-device-scale-factor=2"],
-            ("--screenshot=", "png"),
-            pdf.density,
-        )
+    fn render_png(&self, pdf: &[u8]) -> Result<Vec<u8>, BrowserError> {
+        // The picture shows the front and the back of the first sheet.
+        let n_pages = count_sheets(pdf).unwrap_or(1).clamp(1, 2);
+        let size = format!("--window-size={},{}", A4_PIXELS[0], A4_PIXELS[1] * n_pages);
+        self.run_browser(&[&size, "--force-device-scale-factor=2"], ("--screenshot=", "png"))
     }
 
     /// Calls the browser once and returns the file that it wrote. `output` is the flag that names
@@ -149,7 +113,6 @@ impl PrintJob<'_> {
         &self,
         flags: &[&str],
         output: (&str, &str),
-        density: &str,
     ) -> Result<Vec<u8>, BrowserError> {
         // Beside the page, because a browser in a snap or a container has a temporary folder of its
         // own.
@@ -157,7 +120,7 @@ impl PrintJob<'_> {
             self.page_path.with_file_name(format!(".brief-{}.{}", std::process::id(), output.1));
         let mut target = OsString::from(output.0);
         target.push(&file);
-        let url = file_url(self.page_path.as_os_str().as_encoded_bytes(), cfg!(windows)) + density;
+        let url = file_url(self.page_path.as_os_str().as_encoded_bytes(), cfg!(windows));
         let args: Vec<OsString> =
             flags.iter().map(OsString::from).chain([target, url.into()]).collect();
         let _ = fs::remove_file(&file);

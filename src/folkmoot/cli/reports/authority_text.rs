@@ -115,27 +115,15 @@ pub(crate) fn render_rows_under(title: &str, table: &ShownTable) -> String {
     text
 }
 
-/// Renders the lines of the bodies, or only those that differ.
-pub(crate) fn render_bodies(table: &ShownTable, only_changed: bool) -> String {
-    let bodies = table.bodies.iter().filter(|body| body.is_changed || !only_changed);
-    let lines = bodies.map(|body| format!("{}: {}.", body.name, joined(&body.parts, "; ")));
+/// Renders the lines of the bodies.
+fn render_bodies(table: &ShownTable) -> String {
+    let lines = table.bodies.iter().map(|body| format!("{}: {}.", body.name, joined(&body.parts, "; ")));
     lines.map(|line| wrapped_after("  ", &visible(&line), "    ")).collect()
 }
 
-/// Renders up to so many of the differences that belong to no row.
-pub(crate) fn render_differences(table: &ShownTable, most: usize) -> String {
-    let line = |text: &String| wrapped_after("  * ", &visible(text), "    ");
-    let mut text: String = table.differences.iter().take(most).map(line).collect();
-    if table.differences.len() > most {
-        let n_more = table.differences.len() - most;
-        text += &format!("  * Differences that `folkmoot explain` lists besides: {n_more}\n");
-    }
-    text
-}
-
-/// Renders the whole table of some rule sets, without figures.
+/// Renders the whole table of a rule set, without figures.
 pub(crate) fn render_rules(authority: &Authority) -> String {
     let table = authority.shown(usize::MAX);
-    let below = render_bodies(&table, false) + &render_differences(&table, usize::MAX);
+    let below = render_bodies(&table);
     render_rows(&table) + if below.is_empty() { "" } else { "\n" } + &below
 }

@@ -1,4 +1,4 @@
-//! "Is this you?" for the terminal: what the simulation assumes, and what is known.
+//! "Check against your records:" for the terminal: what the simulation assumes, and what is known.
 
 use crate::cli::number_format::aligned_table;
 use crate::cli::run_options::{self, STOP};
@@ -11,6 +11,7 @@ use crate::stress::Halt;
 use crate::text::{message_line, visible};
 use folkmoot_base::format::count_of;
 use folkmoot_study::facts::{Counter, Habits, check_against_rules};
+use folkmoot_study::form::RECORDS;
 use std::num::NonZeroUsize;
 
 /// The table of facts has at most so many rows; those that differ come first.
@@ -40,7 +41,7 @@ pub(crate) fn count(
     Habits::of(scenarios, max_runs, counter(threads)).map_err(failure)
 }
 
-/// Warns if the simulation differs from the facts of a scenario: above a report that has no "Is this you?" of its
+/// Warns if the simulation differs from the facts of a scenario: above a report that has no "Check against your records:" of its
 /// own, or beside JSON as a message.
 ///
 /// # Errors
@@ -83,7 +84,7 @@ pub(crate) fn warn_of_disagreement(habits: &Habits, json: bool) -> Result<(), Fa
     }
 
     if json {
-        messages::say(&format!("warning: Is this you? {}", visible(&habits.agreement)));
+        messages::say(&format!("warning: {}", visible(&habits.agreement)));
         return Ok(());
     }
     messages::print(&(render(&habits.agreement) + "\n")).map(drop)
@@ -94,7 +95,7 @@ pub(crate) fn render(text: &str) -> String {
     if text.is_empty() {
         return String::new();
     }
-    wrapped(&visible(&format!("Is this you? {text}")), "")
+    wrapped(&visible(&format!("{RECORDS} {text}")), "")
 }
 
 /// Renders the facts beside their simulated values; nothing without any. `fit` is the command that

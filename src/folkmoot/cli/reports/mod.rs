@@ -2,6 +2,7 @@
 
 pub(super) mod authority_text;
 pub(super) mod balance_text;
+pub(super) mod form_text;
 pub(super) mod habits_text;
 pub(crate) mod rights_text;
 pub(super) mod rule_effect;

@@ -4,22 +4,19 @@ use super::authority_text::lines_of;
 use crate::cli::number_format::aligned_table;
 use crate::cli::trace_text::wrapped;
 use crate::scenario::Scenario;
-use crate::text::{message_line, name, shortened, width};
+use crate::text::{message_line, name, shortened};
 use folkmoot_base::format::{count, distinct, whole_percent};
 use folkmoot_base::text::verb_ending_after;
 use folkmoot_study::rights::{
-    Holder, PowerBlock, Rights, ShownPowerLine, SidePower, SideRole, describe_blocked_budgets,
+    Holder, Rights, SidePower, SideRole, describe_blocked_budgets,
     leaving_verb,
 };
 
 const HEADING: &str = "Power balance";
-const FULL_TURNOUT: &str = "if they always take part";
-const LINE_WIDTH: usize = 100;
 
 /// What a line leaves for a name, beside its size and its shares.
 const MAX_HOLDER_WIDTH: usize = 46;
 const MAX_SIDE_WIDTH: usize = 26;
-const MIN_LABEL_WIDTH: usize = 24;
 
 /// A table cuts a longer label, together with its indentation.
 const MAX_LABEL_WIDTH: usize = crate::text::NAME - 4;
@@ -196,51 +193,4 @@ fn render_holders(holders: &[Holder], max_rows: usize) -> String {
 
     let more = if n_hidden > 0 { format!("  and {n_hidden} more\n") } else { String::new() };
     aligned_table(rows) + &more
-}
-
-/// Renders the block of two rule sets; nothing if it has no line.
-pub(crate) fn render_pair(block: &PowerBlock) -> String {
-    if block.lines.is_empty() {
-        return String::new();
-    }
-
-    let widest = |set: usize, heading: &str| {
-        block.lines.iter().map(|it| width(&it.texts[set])).fold(width(heading), usize::max)
-    };
-    let free = LINE_WIDTH.saturating_sub(widest(0, "now") + widest(1, "proposed") + 10);
-
-    // Beside wide cells, the figures at full turnout get rows of their own in place of a column.
-    let has_turnout = block.lines.iter().flat_map(|line| &line.full_turnout).any(Option::is_some);
-    let has_column = has_turnout && free >= MIN_LABEL_WIDTH + width(FULL_TURNOUT);
-    let last_heading = if has_column { FULL_TURNOUT } else { "" };
-    let room = (free - width(last_heading)).clamp(MIN_LABEL_WIDTH, MAX_LABEL_WIDTH);
-
-    let mut rows = vec![[HEADING, "now", "proposed", last_heading].map(str::to_owned).to_vec()];
-    for line in &block.lines {
-        let mut parts = lines_of(&line.label, room).into_iter();
-        let first = format!("  {}", parts.next().unwrap_or_default());
-        rows.push(vec![
-            first,
-            message_line(&line.texts[0]),
-            message_line(&line.texts[1]),
-            if has_column { at_full_turnout(line) } else { String::new() },
-        ]);
-        rows.extend(parts.map(|part| vec![format!("    {part}")]));
-
-        if !has_column && line.full_turnout.iter().any(Option::is_some) {
-            let mut row = vec![format!("    {FULL_TURNOUT}")];
-            row.extend(line.full_turnout.iter().map(|it| it.map_or(String::new(), whole_percent)));
-            rows.push(row);
-        }
-    }
-
-    let table = aligned_table(rows);
-    if block.note.is_empty() { table } else { table + &wrapped(&block.note, "  ") }
-}
-
-fn at_full_turnout(line: &ShownPowerLine) -> String {
-    let sides = ["now", "proposed"].into_iter().zip(&line.full_turnout);
-    let known =
-        sides.filter_map(|(side, share)| Some(format!("{side} {}", whole_percent((*share)?))));
-    known.collect::<Vec<String>>().join(", ")
 }

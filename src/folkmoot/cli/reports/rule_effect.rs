@@ -67,10 +67,7 @@ pub(super) fn render_rule(report: &RunReport, scenario: &Scenario, most: usize) 
     let sentence = match describe_effects(&findings, most) {
         Some(effects) => effects,
         None if differences.is_empty() => "No run measures that.".to_owned(),
-        None => {
-            let answer = findings.answer(false);
-            message_line(&format!("{}. {}", answer.title, answer.assurance))
-        }
+        None => message_line(&findings.list_differences()),
     };
     block(&format!("What changes with {rules}?"), &sentence)
 }

@@ -78,7 +78,7 @@ impl Levels<'_> {
             .rights
             .describe(self.scenario, self.report.authority)
             .map_or_else(by_group, |it| it + ".");
-        let unapproved = self.report.authority.describe_unapproved(0, self.scenario);
+        let unapproved = self.report.authority.describe_unapproved(self.scenario);
         let power = unapproved.into_iter().fold(power, |text, more| format!("{text} {more}"));
 
         // Where one row has all the requests that count, the sentence gives that row's wait.

@@ -23,7 +23,7 @@ pub(crate) struct Renderer<'a> {
     pub command: &'a str,
     /// That command without the scenario's folder, as printed on plots.
     pub plot_command: &'a str,
-    /// What follows "Is this you?".
+    /// What follows "Check against your records:".
     pub habits: &'a folkmoot_study::facts::Habits,
     pub json: bool,
     /// Whether everything is printed, not one screen.

@@ -10,7 +10,7 @@ use folkmoot_model::story::authority::{BodyLine, Cell};
 use serde::Serialize;
 
 /// A row with fewer requests in all runs shows a dash.
-pub(super) const MIN_REQUESTS: u64 = 30;
+pub(crate) const MIN_REQUESTS: u64 = 30;
 const DASH: &str = "\u{2013}";
 
 /// A column with the share of the requests that end in one way.
@@ -69,13 +69,7 @@ impl Authority {
         let money = |at: usize| {
             self.figures[at].iter().flatten().map(|it| it.money_per_year).fold(0.0, f64::max)
         };
-        let rank = |at: usize| {
-            let row = &rows[at];
-            // The opening names a row that gains or loses its only approval.
-            let is_unapproved = row.pays && distinct(&row.needs_no_approval).len() > 1;
-            let is_named = is_unapproved || self.named_row == Some(at);
-            (!row.is_ever_changed(), !is_named, row.is_motion)
-        };
+        let rank = |at: usize| (!rows[at].is_ever_changed(), rows[at].is_motion);
 
         let mut chosen: Vec<usize> = (0..rows.len()).collect();
         chosen.sort_by(|a, b| rank(*a).cmp(&rank(*b)).then(money(*b).total_cmp(&money(*a))));
@@ -95,10 +89,6 @@ impl Authority {
         }
     }
 
-    /// Returns the number of rows that any rule set changes.
-    pub fn n_changed_rows(&self) -> usize {
-        self.table.rows.iter().filter(|row| row.is_ever_changed()).count()
-    }
 
     /// Returns the columns on how the requests of these rows fail; none without runs. A request that
     /// nobody answered, or that found no money, was not rejected.
@@ -247,6 +237,6 @@ fn figures_in_words(all: &[Option<RowFigures>], outcomes: &[OutcomeColumn]) -> V
 }
 
 /// Words a number of requests a year: whole from one on.
-pub(super) fn count_in_words(n: f64) -> String {
+pub(crate) fn count_in_words(n: f64) -> String {
     rounded(if n < 0.95 { n } else { n.round() }, 0)
 }

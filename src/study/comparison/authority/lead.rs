@@ -1,7 +1,7 @@
-//! The sentences that lead a comparison: which requests are concerned, how their waits change, and
-//! where nobody approves. Each is a fixed form with slots for names and numbers.
+//! Sentences on the table of who decides what: the first waits of a comparison, and where nobody
+//! approves.
 
-use super::layout::{MIN_REQUESTS, count_in_words};
+use super::layout::MIN_REQUESTS;
 use super::{Authority, side_name};
 use crate::comparison::Criterion;
 use crate::quantity::rounded;
@@ -37,77 +37,14 @@ impl Authority {
         lines
     }
 
-    /// Says which requests the rule sets treat differently, and how many they are.
-    pub fn describe_scope(&self) -> String {
-        let changed = self.changed_rows();
-        if changed.is_empty() {
-            return "Every request would take the same way.".to_owned();
-        }
-
-        // A kind that only one rule set has counts under that one.
-        let yearly = |set: usize| -> f64 {
-            changed
-                .iter()
-                .filter_map(|at| self.figures[*at][set])
-                .map(|it| it.requests_per_year)
-                .sum()
-        };
-        let n = if yearly(0) > 0.0 { yearly(0) } else { yearly(1) };
-        let amount = match n {
-            _ if self.figures.iter().flatten().all(Option::is_none) => "some requests".to_owned(),
-            ..0.05 => "hardly any request".to_owned(),
-            ..0.65 => {
-                format!("about one request in {}", with_noun(count_in_words(1.0 / n), "year"))
-            }
-            _ => format!("about {} a year", with_noun(count_in_words(n.max(1.0)), "request")),
-        };
-
-        if let [only] = changed[..] {
-            return format!("The change concerns {amount} ({}).", self.table.rows[only].label());
-        }
-        format!("The change concerns {amount}.")
-    }
-
-    /// Says where nobody has to approve under a rule set, and who may ask there; `None` if somebody
-    /// must in every row. Of several rule sets, only the rows count in which they differ in that.
-    pub fn describe_unapproved(&self, set: usize, scenario: &Scenario) -> Option<String> {
-        let is_alone = self.n_sets() == 1;
-        let row = self.table.rows.iter().find(|row| {
-            row.pays
-                && row.needs_no_approval[set]
-                && (is_alone || row.needs_no_approval.contains(&false))
-        })?;
-
+    /// Says where nobody has to approve under a single rule set, and who may ask there; `None` if
+    /// somebody must in every row.
+    pub fn describe_unapproved(&self, scenario: &Scenario) -> Option<String> {
+        let row = self.table.rows.iter().find(|row| row.pays && row.needs_no_approval[0])?;
         let kind = scenario.kinds.iter().find(|kind| kind.name == row.kind)?;
+
         let is_open = kind.admission.brought_by.is_empty() && kind.admission.holding.is_none();
-        let who = match (is_open, is_alone) {
-            (false, _) => "",
-            // A comparison may be read by a board, which has never seen the file.
-            (true, false) => ", and any member may ask",
-            (true, true) => ", and any member may ask (`brought_by` can limit that)",
-        };
-        let decides = match set {
-            _ if is_alone => "decides",
-            0 => "now decides",
-            _ => "would decide",
-        };
-        Some(format!("Whoever asks {decides} \u{201c}{}\u{201d} alone{who}.", row.label()))
-    }
-
-    /// Returns whether the rule sets differ in a check on spending.
-    pub(crate) fn differs_in_a_check(&self, scenarios: &[Scenario]) -> bool {
-        let mut paying = self.table.rows.iter().filter(|row| row.pays);
-        let has_other_stages = paying.any(|row| row.ways.iter().flatten().any(|it| it.is_changed));
-
-        let first = &scenarios[0];
-        let has_other_controls = |other: &Scenario| {
-            let [own, others] =
-                [first, other].map(|it| it.kinds.iter().map(|kind| kind.instalments));
-            !first.limits().eq(other.limits())
-                || !own.flatten().eq(others.flatten())
-                || first.organisation.audit != other.organisation.audit
-                || first.organisation.sanctions != other.organisation.sanctions
-        };
-        has_other_stages || scenarios.iter().any(has_other_controls)
+        let who = if is_open { ", and any member may ask (`brought_by` can limit that)" } else { "" };
+        Some(format!("Whoever asks decides \u{201c}{}\u{201d} alone{who}.", row.label()))
     }
 }

@@ -5,3 +5,4 @@ mod lead;
 
 pub use crate::authority::{Authority, Bar, MeanOf, RowFigures, Segment, side_name};
 pub use layout::{ShownBody, ShownRow, ShownTable, WayLine};
+pub(crate) use layout::count_in_words;

@@ -165,7 +165,7 @@ impl Comparison {
     }
 
     /// Returns the mean of a metric under a rule set; `None` if no run has a value.
-    pub(super) fn mean(&self, set: usize, id: &str) -> Option<f64> {
+    pub(crate) fn mean(&self, set: usize, id: &str) -> Option<f64> {
         Some(self.summaries.get(set)?.get(id)?.mean)
     }
 

@@ -1,6 +1,6 @@
 //! Ranks findings by what is at stake, and makes an answer of the first.
 
-use super::{AUDIT_FEES, Finding, Role, STANDSTILL, Theme};
+use super::{AUDIT_FEES, Finding, Remark, Role, STANDSTILL, Theme};
 use crate::comparison::robustness::{FirstQuestion, Verdict};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
@@ -41,11 +41,6 @@ impl Finding {
         (self.quantity.role == Role::Headline || self.quantity.id == AUDIT_FEES)
             && (self.is_nearly_counted() || self.counts())
             && self.is_gain() == Some(is_gain)
-    }
-
-    /// Returns whether it shows in fewer than half of the sets of assumptions.
-    fn is_in_minority(&self) -> bool {
-        !self.may_hold() && self.robustness.as_ref().is_some_and(|found| found.kept < 0.5)
     }
 
     /// Returns whether the second rule set works so much worse that nothing makes up for it.
@@ -167,58 +162,23 @@ impl Findings {
         }
     }
 
-    /// Says in one sentence what is traded for what. Findings of a theme that `is_told` elsewhere come last.
-    pub fn describe_trade(&self, is_told: Option<Theme>) -> String {
-        let largest = |is_gain: bool| {
-            let mut all = self.quotable().filter(|it| it.is_gain() == Some(is_gain));
-            // Missed quorums are told through the wait that they cause.
-            let is_new = |it: &&Finding| {
-                Some(it.quantity.theme) != is_told && it.quantity.id != id::MISSED_QUORUM_SHARE
-            };
-            all.find(is_new).or_else(|| self.largest(is_gain))
-        };
-        let lack = |is_gain: bool| {
-            let noun = if is_gain { "gain" } else { "drawback" };
-            if self.iter().any(|it| it.leans(is_gain)) {
-                format!("there is no notable {noun} in {}", self.setting())
-            } else {
-                format!("no {noun} shows in {}", self.setting())
-            }
-        };
+    /// Lists the findings that count, by theme, as `label: now → proposed`.
+    pub fn list_differences(&self) -> String {
+        let mut counting: Vec<&Finding> = self.iter().collect();
+        counting.retain(|it| it.counts() && it.quantity.role != Role::Other);
+        counting.stable_sort_by_key(|it| (it.quantity.theme, &it.quantity.id));
 
-        let is_price = |it: &Finding| {
-            it.quantity.role == Role::Headline && it.counts() && it.is_gain() == Some(false)
-        };
-        let rank = |is_gain| {
-            largest(is_gain).and_then(|own| self.iter().position(|it| std::ptr::eq(it, own)))
-        };
-
-        // A gain that most sets of assumptions lack must not seem to make up for a likelier price.
-        if let [Some(gain), Some(price)] = [true, false].map(largest)
-            && gain.is_in_minority()
-            && !price.is_in_minority()
-        {
-            return format!("{}.", capital(&price.clause_with_attack()));
+        let mut sentences = Vec::new();
+        for finding in counting {
+            let [now, then] = finding.levels();
+            sentences.push(format!("{}: {now} \u{2192} {then}.", capital(&finding.quantity.label)));
         }
-
-        match [true, false].map(|is_gain| largest(is_gain).map(Finding::clause_with_attack)) {
-            [Some(gain), Some(price)] if rank(false) < rank(true) => {
-                format!("{}, but {gain}.", capital(&price))
-            }
-            [Some(gain), Some(price)] => format!("{}, but {price}.", capital(&gain)),
-            // A shift of power may be the very gain or drawback that the other side lacks.
-            [Some(only), None] | [None, Some(only)] if is_told.is_some() => {
-                format!("{}.", capital(&only))
-            }
-            // A price against rules that earn no credit is not quoted. Tables list it, so it is
-            // not denied either.
-            [Some(gain), None] if self.iter().any(is_price) => format!("{}.", capital(&gain)),
-            [Some(gain), None] => format!("{}; {}.", capital(&gain), lack(false)),
-            [None, Some(price)] => format!("{}; {}.", capital(&price), lack(true)),
-            [None, None] => {
-                let Answer { title, assurance, .. } = self.answer(false);
-                format!("{title}. {assurance}").trim_end().to_owned()
-            }
+        if !sentences.is_empty() {
+            sentences.join(" ")
+        } else if self.iter().any(|it| it.quantity.role != Role::Other && it.applicable_remark() == Some(Remark::EitherWay)) {
+            "What differs in the simulated results could go either way.".to_owned()
+        } else {
+            "Little or no change in the simulated results.".to_owned()
         }
     }
 
@@ -300,7 +260,6 @@ impl Findings {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::comparison::robustness::Robustness;
     use folkmoot_base::stats::paired;
     use folkmoot_model::scenario::{PRESETS, Scenario};
 
@@ -313,41 +272,10 @@ mod tests {
         Finding::new(id, &[&scenario], paired, 1e6).for_readers(&scenario)
     }
 
-    /// Returns a finding that may vanish, and is `kept` in that share of the sets.
-    fn unsure(levels: &(&str, f64, f64), kept: f64) -> Finding {
-        let robustness = Robustness {
-            verdict: Verdict::MayVanish,
-            kept,
-            reversed: 0.0,
-            low: 0.0,
-            high: 0.0,
-            n: 160,
-            depends_on: Vec::new(),
-            second_half: None,
-            differences: Vec::new(),
-            are_leads: Vec::new(),
-            counts_as_stated: true,
-            kept_without_noise: kept,
-            reversed_without_noise: 0.0,
-        };
-        Finding { is_checked: true, robustness: Some(robustness), ..finding(levels) }
-    }
-
     fn answer(levels: &[(&str, f64, f64)]) -> String {
         let Answer { title, counterpart, .. } =
             levels.iter().map(finding).collect::<Findings>().answer(false);
         format!("{title}. {counterpart}")
-    }
-
-    #[test]
-    fn a_gain_in_a_minority_of_sets_is_not_traded_against_a_likelier_price() {
-        for (gain, price, is_told) in [(0.49, 0.5, false), (0.5, 0.8, true), (0.3, 0.3, true)] {
-            let both = [unsure(&(WAIT, 29.0, 4.0), gain), unsure(&(WORK, 1.0, 0.9), price)];
-            let trade = both.into_iter().collect::<Findings>().describe_trade(None);
-
-            assert!(trade.contains("work may fall"), "{trade}");
-            assert_eq!(trade.contains("wait"), is_told, "{trade}");
-        }
     }
 
     #[test]

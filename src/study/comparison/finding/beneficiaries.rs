@@ -16,12 +16,6 @@ pub fn benefit_metrics(scenarios: &[&Scenario]) -> Vec<String> {
 }
 
 impl Findings {
-    /// Returns whether the benefit of any group of a scenario clearly falls.
-    pub(crate) fn has_losers(&self, scenario: &Scenario) -> bool {
-        let mut benefits = scenario.groups.iter().filter_map(|it| self.get(&benefit_id(&it.name)));
-        benefits.any(|it| it.is_significant && it.size() > 1.0 && it.paired.difference < 0.0)
-    }
-
     /// Names the groups of a scenario whose benefit rises under the second rule set, and those whose
     /// benefit falls; `None` if no change counts, or if there is only one group.
     pub fn describe_beneficiaries(&self, scenario: &Scenario) -> Option<String> {

@@ -1,81 +1,100 @@
-//! What stands beside the levels of a finding in a table.
+//! The five wordings of a verdict, which every screen and page uses.
 
-use super::Finding;
+use super::{Finding, Scale};
 use crate::comparison::robustness::Verdict;
+use serde::Serialize;
 
-/// The verdict on a finding, or why it has none. The guide on verdicts defines each.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// What a report says of a difference between two rule sets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
 pub enum Remark {
-    /// Every run gives the same on both sides.
-    Same,
-    /// The difference is above its threshold, but not significant.
-    Chance,
-    /// The lead comes from doing less, running out of money or missing quorums.
-    NoCredit,
-    /// One side gives a power that the other gives not at all.
-    ByRule,
-    /// Too few sets of assumptions give a value.
-    NoVerdict,
-    Verdict(Verdict),
-    /// One side merely has more of its requests decided when the run ends.
-    EndOfRun,
+    /// The difference shows in nine of ten sets of assumptions, net of reversals.
+    Firm,
+    /// It shows in fewer, but the opposite is rare.
+    Possible,
+    /// Each rule set leads under some assumptions, or the difference could be chance.
+    EitherWay,
+    /// It is below its threshold, or only the end of the run explains it.
+    Little,
+    /// It counts as stated, and other assumptions were not tried.
+    NotChecked,
 }
 
 impl Remark {
-    /// In the order in which they apply.
-    pub const ALL: [Remark; 10] = [
-        Remark::Same,
-        Remark::EndOfRun,
-        Remark::Verdict(Verdict::Depends),
-        Remark::Chance,
-        Remark::Verdict(Verdict::TooSmall),
-        Remark::NoCredit,
-        Remark::ByRule,
-        Remark::Verdict(Verdict::Holds),
-        Remark::Verdict(Verdict::MayVanish),
-        Remark::NoVerdict,
-    ];
+    /// Says what the dots mean.
+    pub const KEY: &str = "●●● in nine of ten other sets of assumptions, net of reversals; \
+        ●●○ in fewer; ●○○ reversed in some, or chance.";
 
-    pub fn words(self) -> String {
+    /// Returns the wording without its dots, given the adjective of the outcome.
+    pub fn words(self, adjective: &str) -> String {
         match self {
-            Remark::Same => "the same".to_owned(),
-            Remark::Chance => "could be chance".to_owned(),
-            Remark::EndOfRun => "only where the run ends".to_owned(),
-            Remark::NoCredit => "no credit".to_owned(),
-            Remark::ByRule => "by the rules".to_owned(),
-            Remark::NoVerdict => "no verdict".to_owned(),
-            Remark::Verdict(verdict) => verdict.words(),
+            Remark::Firm => adjective.to_owned(),
+            Remark::Possible => format!("may be {adjective}"),
+            Remark::EitherWay => "could go either way".to_owned(),
+            Remark::Little => "little or no change".to_owned(),
+            Remark::NotChecked => "not checked".to_owned(),
+        }
+    }
+
+    /// Returns the dots before the wording, with their space; empty if it has none.
+    pub fn dots(self) -> &'static str {
+        match self {
+            Remark::Firm => "●●● ",
+            Remark::Possible => "●●○ ",
+            Remark::EitherWay => "●○○ ",
+            Remark::Little | Remark::NotChecked => "",
         }
     }
 }
 
 impl Finding {
-    /// Returns the first remark that applies; `None` for a difference that counts and is unchecked.
+    /// Returns the remark; `None` for a lead that comes from doing less, which gets no verdict.
     pub fn applicable_remark(&self) -> Option<Remark> {
-        Remark::ALL.into_iter().find(|remark| match *remark {
-            Remark::Same => self.is_identical(),
-            Remark::EndOfRun => self.is_end_effect(),
-            Remark::Chance => !self.counts() && self.size() > 1.0,
-            Remark::Verdict(Verdict::TooSmall) => !self.counts(),
-            Remark::NoCredit => self.no_credit.is_some(),
-            Remark::ByRule => self.is_by_rule(),
-            Remark::Verdict(verdict) => self.verdict() == Some(verdict),
-            Remark::NoVerdict => self.is_checked,
+        if self.is_identical() || self.is_end_effect() {
+            return Some(Remark::Little);
+        }
+        if self.verdict() == Some(Verdict::Depends) || !self.counts() && self.size() > 1.0 {
+            return Some(Remark::EitherWay);
+        }
+        if !self.counts() {
+            return Some(Remark::Little);
+        }
+        if self.no_credit.is_some() {
+            return None;
+        }
+
+        Some(match self.verdict() {
+            None => Remark::NotChecked,
+            Some(_) if self.may_hold() => Remark::Firm,
+            Some(_) => Remark::Possible,
         })
     }
 
-    /// Returns the remark in words; empty if there is none.
+    /// Returns the remark in words, without dots; empty if there is none.
     pub fn remark(&self) -> String {
-        self.applicable_remark().map(Remark::words).unwrap_or_default()
+        let (down, up) = match self.quantity.scale {
+            Scale::Time(_) => ("shorter", "longer"),
+            Scale::Index | Scale::Money(_) => ("less", "more"),
+            Scale::Number | Scale::OfHundred => ("fewer", "more"),
+            Scale::Share => ("lower", "higher"),
+        };
+        let adjective = if self.paired.difference > 0.0 { up } else { down };
+        self.applicable_remark().map(|it| it.words(adjective)).unwrap_or_default()
     }
 
-    /// Returns the remark with the sets of assumptions on which it rests: `holds (158 of 160)`.
+    /// Returns the remark as the form has it: `●●○ may be shorter`.
+    pub fn remark_with_dots(&self) -> String {
+        self.applicable_remark().map_or("", Remark::dots).to_owned() + &self.remark()
+    }
+
+    /// Returns the remark with the sets of assumptions on which it rests: `●●● shorter (158 of 160)`.
     pub fn remark_with_count(&self) -> String {
-        match (self.applicable_remark(), &self.robustness) {
-            (Some(Remark::Verdict(verdict)), Some(found)) if verdict != Verdict::TooSmall => {
-                format!("{} ({})", verdict.words(), found.describe_briefly())
+        let has_dots = self.applicable_remark().is_some_and(|it| !it.dots().is_empty());
+        match &self.robustness {
+            Some(found) if has_dots && found.verdict != Verdict::TooSmall => {
+                format!("{} ({})", self.remark_with_dots(), found.describe_briefly())
             }
-            _ => self.remark(),
+            _ => self.remark_with_dots(),
         }
     }
 }

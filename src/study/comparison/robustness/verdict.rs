@@ -46,9 +46,15 @@ impl Verdict {
         }
     }
 
-    /// Returns its name in sentences, such as `may vanish`.
+    /// Returns its wording for a table whose metrics have no adjectives, such as `●●○ may differ`.
     pub fn words(self) -> String {
-        self.id().replace('_', " ")
+        let words = match self {
+            Verdict::Holds => "●●● differs",
+            Verdict::MayVanish => "●●○ may differ",
+            Verdict::Depends => "●○○ could go either way",
+            Verdict::TooSmall => "little or no change",
+        };
+        words.to_owned()
     }
 
     /// Returns whether better knowledge of the assumptions could change it.

@@ -3,7 +3,7 @@
 
 use super::alerts::describe_alerts_of;
 use super::numbers::money;
-use super::thefts::Thefts;
+use super::released::thefts::Thefts;
 use super::verdict::Verdict;
 use crate::comparison::authority::Authority;
 use crate::comparison::finding::Finding;
@@ -71,10 +71,7 @@ impl<'a> Context<'a> {
         // Rule sets that differ only in a theft have no honest comparison, but their trials are honest.
         let authority = match compared.honest {
             Some(_) => compared.authority(),
-            None => Authority {
-                named_row: compared.stated.rights.leading_row(1),
-                ..trials.authority(&compared.scenarios)
-            },
+            None => trials.authority(&compared.scenarios),
         };
         Context {
             scenarios,

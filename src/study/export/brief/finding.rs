@@ -1,8 +1,6 @@
-//! The brief's title and lead, which rule set to choose, and what other priorities would choose.
+//! The brief's title, which rule set to choose, and what other priorities would choose.
 
 use super::context::Context;
-use crate::comparison::finding::{Finding, Role};
-
 use super::verdict::Verdict;
 use crate::experiment::brief::{Criterion, Priorities, Trials};
 use folkmoot_base::format::{self, distinct};
@@ -11,9 +9,6 @@ use folkmoot_model::story::words::{joined, list};
 
 /// The most gains that count as leading.
 const MAX_TITLE_GAINS: usize = 2;
-
-const UNTESTED_CHECK: &str =
-    "Theft was not tested, so this does not show what a check on spending prevents.";
 
 /// Returns the criteria of the leading gains.
 pub(crate) fn title_rows(context: &Context) -> Vec<Criterion> {
@@ -70,57 +65,7 @@ pub(crate) fn title(context: &Context) -> String {
     format!("{}?", joined(&names, "or"))
 }
 
-/// Returns the lead: the answer of `compare`, and how the named attacks differ.
-pub(crate) fn lead(context: &Context) -> String {
-    let mut sentences = vec![context.authority.describe_scope()];
-    for (set, view) in (1..).zip(&context.views) {
-        if context.views.len() > 1 {
-            sentences.push(format!("{}:", context.name(set)));
-        }
-        sentences.extend(view.describe_effects());
-        sentences.extend(context.thefts.as_ref().and_then(|it| it.describe_difference(set)));
-    }
-    sentences.join(" ")
-}
-
-/// Warns where the rule sets differ in a check on spending, and no attack was run.
-pub(crate) fn describe_untested_check(context: &Context) -> Option<String> {
-    has_untested_check(context).then(|| UNTESTED_CHECK.to_owned())
-}
-
-fn has_untested_check(context: &Context) -> bool {
-    context.thefts.is_none()
-        && !context.has_attack()
-        && context.authority.differs_in_a_check(context.scenarios)
-}
-
-/// Returns whether the recommended rule set is better than each other in every finding that counts.
-fn is_dominant(context: &Context) -> bool {
-    let best = context.best;
-    let beats = |other: usize| {
-        let pair = [best.min(other), best.max(other)];
-        let view = context.compared.view(pair);
-        let counting = view
-            .blocks
-            .iter()
-            .flat_map(|block| block.findings.iter())
-            .filter(|it| it.counts() && it.quantity.role != Role::Other);
-        let thefts = context.thefts.iter().flat_map(|it| it.findings(pair)).filter(Finding::counts);
-        let sides: Vec<bool> =
-            counting.cloned().chain(thefts).filter_map(|it| it.is_gain()).collect();
-        !sides.is_empty() && sides.iter().all(|is_gain| *is_gain == (best > other))
-    };
-
-    // A shift of power is neither better nor worse.
-    let shifts = context
-        .sets()
-        .skip(1)
-        .any(|set| context.compared.stated.rights.describe_shift(set).is_some());
-    !shifts && !has_untested_check(context) && context.sets().filter(|set| *set != best).all(beats)
-}
-
-/// Says which rule set to choose, if priorities are given or one is better in everything, and which
-/// do not work.
+/// Says which rule set to choose, if priorities are given, and which do not work.
 pub(crate) fn describe_choice(context: &Context, has_priorities: bool) -> String {
     let n_runs = context.trials.n();
     let chosen = context.name(context.best);
@@ -136,9 +81,6 @@ pub(crate) fn describe_choice(context: &Context, has_priorities: bool) -> String
             )
         }
         Verdict::Better(_) if has_priorities => format!("Choose {chosen}, by your priorities."),
-        Verdict::Better(_) if is_dominant(context) => {
-            format!("Choose {chosen}: it is better in every finding that counts.")
-        }
         Verdict::Inconclusive if has_priorities => {
             "By your priorities, no option is clearly best.".to_owned()
         }

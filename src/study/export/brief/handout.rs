@@ -21,7 +21,7 @@ pub struct Appendix {
 pub struct Handout {
     /// The title: the question, or the names of the rule sets.
     pub finding: String,
-    /// The lead: which requests are concerned, the largest gain and the largest price.
+    /// The lines of the form that differ, as `label: now → proposed`.
     pub price: String,
     /// The condition on which it holds; empty for none.
     pub condition: String,
@@ -43,7 +43,7 @@ pub struct Handout {
     pub decide: String,
     /// A change of a rule that helps; empty for none.
     pub change: String,
-    /// Money and power by group. The page shows the say by seat instead.
+    /// Money and power by group. The page does not show it.
     pub power: Option<Power>,
     /// What stands behind it, for researchers; empty for others.
     pub tables: Vec<Appendix>,
@@ -65,6 +65,14 @@ pub struct Handout {
     pub overview: super::Overview,
     /// The rates that the simulation assumes, and whether it agrees with the known ones; may be empty.
     pub habits: String,
+    /// What the page shows: one form, or for several amendments an overview and a form for each.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub sheets: Vec<crate::form::ComparisonForm>,
+    /// Whether the reader has named priorities, so that the page prints its choice.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub shows_choice: bool,
 }
 
 /// A change in the timeline.

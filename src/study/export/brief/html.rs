@@ -5,7 +5,7 @@
 //! the folder that askama reads.
 
 use super::handout::{Alternative, Handout};
-use super::sheet;
+use crate::form::ComparisonForm;
 use crate::stress::words::Summary;
 use askama::Template;
 use base64::Engine;
@@ -26,8 +26,7 @@ struct PageTemplate<'a> {
     page: &'a Handout,
     /// The number of rule sets as a word.
     set_count: String,
-    /// The size of the type on paper, up to 1.
-    scale: f64,
+    sheets: Vec<ComparisonForm>,
 }
 
 #[derive(Template)]
@@ -61,23 +60,31 @@ pub fn stress_html(summary: &Summary, basis: &str, command: &str) -> String {
 
 /// Renders the page as HTML. All text is escaped, and control characters are made visible.
 pub fn html(page: &Handout) -> String {
-    PageTemplate { page, set_count: count(page.sets.len() as u32), scale: sheet::scale(page) }
-        .to_string()
+    let mut sheets = page.sheets.clone();
+    sheets.iter_mut().for_each(|sheet| sheet.set_records(&page.habits));
+    PageTemplate { page, set_count: count(page.sets.len() as u32), sheets }.to_string()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::finding_tables::FindingTable;
     use super::super::{Appendix, Doubt, Episode, ListedFinding, Overview, RuleSet, TimelineRow};
     use super::*;
-    use crate::comparison::authority::{Bar, ShownBody, ShownRow, ShownTable, WayLine};
-    use crate::rights::{PowerBlock, ShownPowerLine};
-    use folkmoot_model::story::authority::Cell;
+    use crate::form::{Clause, FormCell, FormColumn, FormLine, FormSection, Standing};
 
     #[test]
     fn nothing_that_somebody_wrote_becomes_markup() {
         let evil = || "</p><img src=x onerror='alert(1)'>\"&\u{1b}[2J".to_owned();
-        let cells = || vec![Cell { text: evil(), is_changed: true }];
+        let plain = FormCell { text: evil(), note: evil(), ..FormCell::default() };
+        let cells = vec![
+            FormCell { standing: Some(Standing::Votes), ..plain.clone() },
+            FormCell { clauses: [true, false].map(|is_changed| Clause { text: evil(), is_changed }).into(), ..plain.clone() },
+            plain,
+        ];
+        let lines = vec![FormLine { heading: evil(), label: evil(), note: evil(), cells, ..FormLine::default() }];
+        let form = ComparisonForm {
+            columns: vec![FormColumn { side: "Now".to_owned(), name: evil(), summary: evil() }; 3],
+            sections: vec![FormSection { id: "rules", title: evil(), basis: evil(), lines, notes: vec![evil()] }],
+        };
         let overview = |n: usize| Overview {
             sides: vec![[evil(), evil()]; n],
             thefts: vec![ListedFinding {
@@ -87,49 +94,7 @@ mod tests {
                 others: vec![[evil(), evil()]; n - 1],
             }],
             theft_note: evil(),
-            table: ShownTable {
-                headings: vec!["a year"],
-                rows: vec![ShownRow {
-                    name: evil(),
-                    costs: evil(),
-                    is_changed: true,
-                    lines: vec![WayLine {
-                        side: "now".to_owned(),
-                        cells: cells(),
-                        figures: vec![evil()],
-                    }],
-                }],
-                bodies: vec![ShownBody { name: evil(), parts: cells(), is_changed: true }],
-                differences: vec![evil()],
-                note: evil(),
-            },
-            power: PowerBlock {
-                note: evil(),
-                lines: vec![ShownPowerLine {
-                    label: evil(),
-                    texts: vec![evil(); n],
-                    full_turnout: vec![None; n],
-                    notes: vec![evil(); n],
-                    bars: vec![Some(0.5); n],
-                }],
-            },
-            say_heading: evil(),
-            seats: vec![evil()],
-            bars: vec![Bar { label: "Who pays".to_owned(), shares: vec![1.0] }],
-            say_note: evil(),
-            findings: Vec::new(),
-            tables: vec![FindingTable {
-                omitted_rows: Vec::new(),
-                attack: Some(evil()),
-                note: evil(),
-                alerts: Vec::new(),
-                rows: vec![ListedFinding {
-                    label: evil(),
-                    note: evil(),
-                    now: evil(),
-                    others: vec![[evil(), evil()]; n - 1],
-                }],
-            }],
+            ..Overview::default()
         };
         let set = || RuleSet { name: evil(), rules: evil(), own: evil() };
         let answer =
@@ -139,6 +104,8 @@ mod tests {
             let page = Handout {
                 heading: evil(),
                 habits: String::new(),
+sheets: vec![form.clone()],
+shows_choice: true,
                 find_out_first: evil(),
                 finding: evil(),
                 price: evil(),

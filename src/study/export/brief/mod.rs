@@ -2,21 +2,18 @@
 //! self-contained HTML.
 //!
 //! ```text
-//!   results --> context --> finding, overview, appendix ... --> page --> handout --> html
+//!   results --> context --> form, choice, appendix --> page --> handout --> html
 //! ```
 
 mod appendix;
 mod context;
 mod finding;
-mod finding_tables;
 mod handout;
 mod html;
-mod overview;
 mod page;
+mod released;
 mod robustness;
 mod rule_sets;
-mod sheet;
-mod thefts;
 mod timeline;
 mod verdict;
 
@@ -36,7 +33,7 @@ pub use handout::{
 pub use html::stress_html;
 pub use html::{FONTS, html};
 #[doc(hidden)]
-pub use overview::{ListedFinding, Overview};
+pub use released::overview::{ListedFinding, Overview};
 
 #[deprecated(note = "renamed to `RuleSet`")]
 #[doc(hidden)]

@@ -1,20 +1,17 @@
 //! Generates the brief's sentences from the results, qualified by their uncertainty.
 
-use super::alerts::describe_different_attacks;
 use super::appendix::comparison_table::comparison_rows;
 use super::appendix::sensitivity::{self, nearest_reversing_condition};
 use super::context::Context;
-use super::finding_tables::FindingTable;
+use super::released::overview;
+use crate::form::ComparisonForm;
 use super::numbers::{duration_words, format_wait};
 
 use super::appendix::{power, tables};
 use super::{Episode, Handout};
-use super::{finding, overview, robustness, rule_sets, sheet, timeline};
+use super::{finding, robustness, rule_sets, timeline};
 use crate::experiment::brief::{Attempt, End, Remedy};
 use folkmoot_base::format;
-
-const MIN_ROWS: usize = 2;
-const MIN_SCALE_FOR_UNCHANGED_ROWS: f64 = 0.92;
 
 /// An example must stand for at least this share of dishonest proposals.
 const MIN_EXAMPLE_SHARE: f64 = 0.01;
@@ -41,30 +38,24 @@ pub struct PageOptions {
     pub has_priorities: bool,
     /// Whether to run the named attacks of [`crate::stress`] against each rule set.
     pub tries_thefts: bool,
-    /// What the page says under "Is this you?"; empty to leave that out.
+    /// What the page says under "Check against your records:"; empty to leave that out.
     pub habits: String,
-    /// Whether the first rule set differs from a stated fact. The lead then warns of that.
+    /// Whether the first rule set differs from a stated fact. [`Handout::price`] then says so.
     pub differs_from_facts: bool,
 }
 
-/// Builds the page, with as many rows of who decides what as fit its sheet.
-pub(crate) fn build_page(context: &Context, options: &PageOptions) -> Handout {
-    let mut page = whole_page(context, options);
-    let n_changed = context.authority.n_changed_rows();
-
-    for n_rows in (MIN_ROWS..page.overview.table.rows.len()).rev() {
-        // A changed row is worth the smallest type, and another is not.
-        let scale =
-            if n_rows < n_changed { sheet::scale(&page) } else { MIN_SCALE_FOR_UNCHANGED_ROWS };
-        if sheet::fits(&page, scale) {
-            break;
-        }
-        page.overview.table = overview::table(context, n_rows);
+/// Returns the form, or for several amendments an overview and then a form for each.
+fn sheets(context: &Context, form: &ComparisonForm) -> Vec<ComparisonForm> {
+    if context.sets().len() == 2 {
+        return vec![form.clone()];
     }
-    page
+
+    let mut sheets = vec![form.only(&["overall", "assumptions"])];
+    sheets.extend(context.sets().skip(1).map(|set| form.of_amendment(&context.compared, set)));
+    sheets
 }
 
-fn whole_page(context: &Context, options: &PageOptions) -> Handout {
+pub(crate) fn build_page(context: &Context, options: &PageOptions, form: &ComparisonForm) -> Handout {
     let has_priorities = context.compared.judges_power;
     let (common, is_same_attack, sets) = rule_sets::describe_rule_sets(context, &options.changes);
     let Context { brief, scenarios, .. } = *context;
@@ -82,32 +73,24 @@ fn whole_page(context: &Context, options: &PageOptions) -> Handout {
         if options.for_researchers { scenarios[0].describe_value_unit() } else { String::new() };
 
     let who_gains = context.main_view().who_gains;
-    let untried = if options.tries_thefts || finding::describe_untested_check(context).is_some() {
-        ""
-    } else if context.has_attack() {
-        " No other attack was tried."
-    } else {
-        " What a dishonest member could take was not tried."
-    };
-    let overview = overview::overview(context);
 
-    // What goes wrong in ordinary years comes first, and what an attack adds follows the answer.
-    let mut alerts = overview.tables.iter().map(FindingTable::describe_alerts);
-    let mut lead = Vec::from_iter(alerts.next().flatten());
-    lead.push(finding::lead(context));
-    lead.extend(alerts.flatten());
-    lead.extend(finding::describe_untested_check(context));
+    let mut lead = Vec::new();
+    for set in context.sets().skip(1) {
+        lead.extend((context.sets().len() > 2).then(|| format!("{}:", context.name(set))));
+        lead.push(form.list_differences([0, set]));
+    }
     if options.differs_from_facts {
         lead.push("The simulation of the present rules differs from your minutes.".to_owned());
     }
-    lead.extend(describe_different_attacks(&context.compared.scenarios));
 
     Handout {
         heading: options.heading.clone(),
         finding: finding::title(context),
         price: lead.join(" "),
         choice: finding::describe_choice(context, has_priorities),
-        overview,
+        overview: overview::overview(context),
+ sheets: sheets(context, form),
+ shows_choice: has_priorities,
         habits: options.habits.clone(),
         condition: switch
             .map_or_else(String::new, |it| sensitivity::describe_condition(it, context)),
@@ -140,7 +123,7 @@ fn whole_page(context: &Context, options: &PageOptions) -> Handout {
             .filter(|chart| chart.sets[0].len() > usize::from(chart.scope.is_empty())),
         timeline: timeline::timeline_rows(context),
         tables: if options.for_researchers { tables::tables(context) } else { Vec::new() },
-        note: format!("A simulation, not a forecast.{untried} {unit}").trim_end().to_owned(),
+        note: format!("A simulation, not a forecast. {unit}").trim_end().to_owned(),
         again: format!("Folkmoot {}: {}", env!("CARGO_PKG_VERSION"), options.command),
         find_out_first: robustness::first_question(context)
             .and_then(|it| it.describe())

@@ -9,7 +9,8 @@ pub use super::page::PageOptions;
 
 use super::appendix::{figures, sensitivity, tables};
 use super::context::Context;
-use super::thefts::Thefts;
+use super::released::thefts::Thefts;
+use crate::form::ComparisonForm;
 use super::{Handout, MOST_SETS, page};
 use crate::comparison::authority::Authority;
 use crate::error::{Error, refusal};
@@ -55,6 +56,9 @@ pub struct BriefReport {
     /// What each side can do.
     #[doc(hidden)]
     pub rights: Rights,
+    /// What the page shows, with a column for each rule set.
+    #[doc(hidden)]
+    pub form: ComparisonForm,
 }
 
 impl BriefReport {
@@ -127,7 +131,8 @@ impl BriefReport {
 
         let runner =
             DisputeRunner { max_replicates: request.trials, threads: request.threads, stop };
-        let rights = Rights::measure(&Vec::from_iter(request.scenarios), &runner);
+        let sets = &Vec::from_iter(request.scenarios);
+        let rights = Rights::measure(sets, &runner).and_then(|it| it.with_watched_rows(sets, &runner));
         let Some(rights) = unless_interrupted(rights)? else { return Ok(None) };
         results.comparisons.stated.rights = rights.clone();
 
@@ -136,6 +141,9 @@ impl BriefReport {
             thefts,
             ..Context::new(request.scenarios, &options.names, &results, has_priorities)
         };
+        let mut form = ComparisonForm::of_rules(sets, &options.names).with_results(&context.compared, &rights);
+        form.set_records(&options.habits);
+
         Ok(Some(BriefReport {
             rule_sets: options.names.clone(),
             recommendation: figures::advice(&context),
@@ -143,12 +151,13 @@ impl BriefReport {
             other_orders: figures::other_orders(&context),
             rows: figures::criterion_reports(&context),
             sensitivity: figures::sensitivity_findings(&context),
-            page: page::build_page(&context, options),
+            page: page::build_page(&context, options, &form),
             robustness: figures::robustness_findings(&context),
             power_balance: context.balances,
             authority: context.authority,
             results,
             rights,
+ form,
         }))
     }
 

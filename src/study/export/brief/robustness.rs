@@ -6,18 +6,10 @@ use crate::quantity::Role;
 use folkmoot_base::sort::StableSort;
 use std::cmp::Reverse;
 
-use super::finding_tables::MAX_ROWS;
 use super::verdict::Verdict;
-use crate::comparison::finding::{Finding, Remark};
-use crate::comparison::robustness::{self, FirstQuestion};
+use crate::comparison::robustness::FirstQuestion;
 use crate::experiment::brief::Trials;
 use folkmoot_model::story::words::list;
-
-const MEANINGS: [(robustness::Verdict, &str); 3] = [
-    (robustness::Verdict::Holds, "holds if it is true in nine of ten"),
-    (robustness::Verdict::MayVanish, "may vanish if it is true in under nine of ten"),
-    (robustness::Verdict::Depends, "depends if each side is ahead in some"),
-];
 
 /// Returns the small print of a rule set that leads in a metric without a lead that holds; empty for
 /// any other. `is_worse` compares the first of a pair with the second.
@@ -33,8 +25,8 @@ pub(crate) fn describe_lead(
         return String::new();
     }
     match trials.robustness_of(id, pair).map(|found| found.verdict) {
-        Some(verdict) if verdict.is_unsettled() => format!("lead {}", verdict.words()),
-        _ => "lead not confirmed".to_owned(),
+        Some(verdict) if verdict.is_unsettled() => verdict.words(),
+        _ => "not checked".to_owned(),
     }
 }
 
@@ -54,17 +46,8 @@ pub(crate) fn describe_check(context: &Context) -> String {
     let warning = coverage.warning.as_ref().map_or_else(String::new, |it| format!(" {it}."));
     let agreement = coverage.describe_agreement().map_or_else(String::new, |it| format!(" {it}"));
 
-    let shown = context.views.iter().flat_map(|view| view.shown(MAX_ROWS).concat());
-    let remarks: Vec<Remark> = shown.filter_map(Finding::applicable_remark).collect();
-    let used = MEANINGS.iter().filter(|(verdict, _)| remarks.contains(&Remark::Verdict(*verdict)));
-    let meanings: Vec<String> = used.map(|(_, meaning)| (*meaning).to_owned()).collect();
-    let legend = if meanings.is_empty() {
-        String::new()
-    } else {
-        format!(" A finding {}.", list(&meanings))
-    };
     format!(
-        "The results were tried under {} plausible sets of assumptions.{legend}{agreement}{warning}",
+        "The results were tried under {} plausible sets of assumptions.{agreement}{warning}",
         coverage.n_sets
     )
 }

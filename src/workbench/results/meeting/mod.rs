@@ -43,7 +43,7 @@ pub(crate) struct Look<'t> {
     pub named_rights: Vec<Rights>,
     /// Whether other assumptions are about to be run.
     pub is_checking: bool,
-    /// What follows "Is this you?"; empty before the last look.
+    /// What follows "Check against your records:"; empty before the last look.
     pub habits: Rates,
 }
 

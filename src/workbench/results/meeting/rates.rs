@@ -1,4 +1,4 @@
-//! What follows "Is this you?": the assumed rates in words, and as figures that can be corrected.
+//! What follows "Check against your records:": the assumed rates in words, and as figures that can be corrected.
 
 use crate::edit::key_of;
 use folkmoot_base::format::{trimmed, whole_percent};

@@ -67,7 +67,7 @@ export function habitsView({ habits, rates, agreement }) {
     const props = { class: is_guess && 'guess', disabled: state.isLocked, onchange: withValue((value) => correct({ kind, path, value })) }
     return h('label', {}, label, h('input', { type: 'text', value: text, ...props }), simulated && ` (simulated: ${simulated})`)
   }
-  return habits && h('p.small.habits', {}, h('b', {}, 'Is this you?'), rates.map(rate), h('span', {}, agreement))
+  return habits && h('p.small.habits', {}, h('b', {}, 'Check against your records:'), rates.map(rate), h('span', {}, agreement))
 }
 
 /** @param {Summary} summary */

@@ -104,7 +104,7 @@ pub(crate) fn describe_missing_credit(
         .filter(|other| *other != set && context.trials.is_behind(row, [*other, set]));
     let reasons: Option<Vec<_>> =
         behind.map(|other| context.trials.no_credit(row, [set, other])).collect();
-    Some(format!("no credit: it {}", reasons?.first()?.reason()))
+    Some(format!("no verdict: it {}", reasons?.first()?.reason()))
 }
 
 /// Formats a value of a criterion.

@@ -1,18 +1,13 @@
-//! The middle of the brief: the table of who decides what, the power balance, and the
-//! findings.
+//! The table of who decides what, voting power and the findings, for programs.
 
-use super::context::Context;
-use super::finding_tables::{FindingTable, all_rows, finding_tables};
+use crate::export::brief::context::Context;
+use super::finding_tables::all_rows;
 use super::thefts::Thefts;
-use crate::comparison::authority::{Authority, Bar, ShownTable, side_name};
-use crate::rights::PowerBlock;
-use folkmoot_base::text::{capital, counted};
+use crate::comparison::authority::{Bar, ShownTable, side_name};
+use folkmoot_base::text::capital;
 use serde::Serialize;
 
-const MAX_BODY_LINES: usize = 8;
-const MAX_DIFFERENCES: usize = 4;
-
-/// What stands between the lead and the small print.
+/// The tables of a brief that only programs get.
 #[derive(Default, Serialize)]
 pub struct Overview {
     /// What the tables call each rule set, and its author's description, which may be empty.
@@ -27,18 +22,12 @@ pub struct Overview {
     pub bars: Vec<Bar>,
     /// What voting power is.
     pub say_note: String,
-    /// The rows of all `tables` and then the findings that the page omits, each with its attack as its note.
+    /// The findings of `compare --json`, each with its attack as its note.
     pub findings: Vec<ListedFinding>,
     /// What dishonest members and a stranger can take; empty if that was not tried.
     pub thefts: Vec<ListedFinding>,
     /// What that rests on.
     pub theft_note: String,
-    /// The findings with nobody dishonest, and under attack.
-    #[serde(skip)]
-    pub(super) tables: Vec<FindingTable>,
-    /// What the page shows of power, in place of the bars.
-    #[serde(skip)]
-    pub(super) power: PowerBlock,
 }
 
 /// A row of a table of findings.
@@ -59,7 +48,6 @@ pub(crate) fn overview(context: &Context) -> Overview {
     let side = |set: usize| {
         [capital(&side_name(set, context.sets().len())), context.scenarios[set].summary.clone()]
     };
-    let tables = finding_tables(context);
     let rights = &context.compared.stated.rights;
     let voting_power = rights.voting_power.clone().or_by_seat(authority);
     let say_note = if voting_power.holders.is_empty() {
@@ -69,28 +57,14 @@ pub(crate) fn overview(context: &Context) -> Overview {
     };
 
     Overview {
-        power: rights.block(&context.sets().collect::<Vec<usize>>()),
         sides: context.sets().map(side).collect(),
-        table: table(context, Authority::MAX_ROWS),
+        table: authority.shown(usize::MAX),
         say_heading: format!("Who has the voting power over {}", authority.scope_in_words()),
         seats: voting_power.holders.iter().map(|holder| capital(&holder.name)).collect(),
         bars: voting_power.bars(),
         say_note: say_note.to_owned(),
-        findings: all_rows(&tables),
-        tables,
+        findings: all_rows(context),
         thefts: context.thefts.as_ref().map(Thefts::rows).unwrap_or_default(),
         theft_note: context.thefts.as_ref().map(Thefts::note).unwrap_or_default(),
     }
-}
-
-pub(super) fn table(context: &Context, max_rows: usize) -> ShownTable {
-    let mut table = context.authority.shown(max_rows);
-    table.bodies.truncate(MAX_BODY_LINES);
-
-    if table.differences.len() > MAX_DIFFERENCES {
-        let n_more = table.differences.split_off(MAX_DIFFERENCES - 1).len();
-        let more = counted(n_more as u32, "more difference");
-        table.differences.push(format!("And {more}, for which this page has no room."));
-    }
-    table
 }

@@ -1,14 +1,12 @@
 //! The brief's block on dishonest members: the lines of `stress` under each rule set.
 
-use super::finding_tables::describe_worth;
 use super::overview::ListedFinding;
 use crate::comparison::finding::Finding;
 use crate::experiment::brief::{BriefRequest, LEVEL};
-use crate::stress::words::{describe_condition, describe_takers};
-use crate::stress::{ComparedRow, Halt, LineComparison, Row, TheftLine, two_digits};
-use folkmoot_base::format;
+use crate::stress::words::describe_takers;
+use crate::stress::{ComparedRow, Halt, LineComparison, Row, TheftLine};
 use folkmoot_base::stats::paired;
-use folkmoot_base::text::{capital, count};
+use folkmoot_base::text::capital;
 use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
@@ -17,9 +15,6 @@ use std::sync::atomic::AtomicBool;
 const MIN_DIFFERENCE: f64 = 0.25;
 
 const NEARLY_ALL: f64 = 0.9;
-
-/// The opening gives the number of a theft's requests from so many on.
-const MIN_TOLD_REQUESTS: f64 = 50.0;
 
 /// What dishonest people take under each rule set.
 pub(crate) struct Thefts<'s> {
@@ -68,37 +63,6 @@ impl<'s> Thefts<'s> {
         Some(Finding { attack: None, threshold, ..finding })
     }
 
-    /// Returns the findings on a pair of rule sets, in the order of the rows.
-    pub(crate) fn findings(&self, pair: [usize; 2]) -> Vec<Finding> {
-        self.lines.rows().iter().filter_map(|row| self.finding(row, pair)).collect()
-    }
-
-    /// Tells of the first row in which a rule set differs from the first; `None` if none does.
-    pub(crate) fn describe_difference(&self, set: usize) -> Option<String> {
-        let mut rows = self.lines.rows();
-        rows.retain(|row| {
-            row.row != Row::More && self.finding(row, [0, set]).is_some_and(|it| it.counts())
-        });
-        let row = rows.iter().min_by_key(|row| row.row == Row::Two)?;
-
-        let [now, then] = [0, set].map(|at| row.by_set[at]);
-        let who = capital(row.label);
-        let condition = then.or(now).map(describe_condition).unwrap_or_default();
-
-        // Such a sum assumes that nobody stops a long series.
-        let n_requests = then.and_then(|it| it.attack.as_ref()).map_or(0.0, |it| it.requests[0]);
-        let series = if n_requests >= MIN_TOLD_REQUESTS {
-            format!(", by some {} requests", format::count(two_digits(n_requests)))
-        } else {
-            String::new()
-        };
-        Some(format!(
-            "{who} could steal {}{condition} instead of {}{series}.",
-            self.loss(then),
-            self.loss(now)
-        ))
-    }
-
     pub(crate) fn rows(&self) -> Vec<ListedFinding> {
         let mut listed = Vec::new();
         for row in &self.lines.rows() {
@@ -120,7 +84,7 @@ impl<'s> Thefts<'s> {
         if let Some(finding) = self.finding(row, [0, set]) {
             let [now, then] = [0, set].map(|at| row.by_set[at].map_or(0.0, TheftLine::taken));
             parts.push(if finding.counts() {
-                describe_worth(&finding)
+                finding.difference()
             } else if now.min(then) >= NEARLY_ALL * self.lines.at_stake {
                 // The sums are equal because the money runs out, not because the rules are equally tight.
                 "nearly all the money under both; how fast is not compared".to_owned()
@@ -129,17 +93,6 @@ impl<'s> Thefts<'s> {
             } else {
                 "about the same".to_owned()
             });
-        }
-
-        // The sums of rings of different sizes say less than their sizes do.
-        if let (Row::More, Some(now), Some(then)) = (row.row, row.by_set[0], row.by_set[set])
-            && now.n_members != then.n_members
-        {
-            parts.push(format!(
-                "needs {} instead of {}",
-                count(then.n_members),
-                count(now.n_members)
-            ));
         }
 
         let [now, then] = [0, set].map(|at| row.by_set[at].map(describe_takers));

@@ -1,0 +1,77 @@
+//! Section 5 of the form: what the simulated figures rest on.
+
+use super::results::Results;
+use super::{FormSection, RECORDS};
+use crate::comparison::alerts::describe_suppositions;
+use crate::rights::watched_rows::steps_in_scope;
+use crate::rights::{describe_taking_part_in, differ_in_time_to_retract};
+use folkmoot_base::format::{count_of, distinct, list};
+use folkmoot_base::text::capital;
+
+/// The place of the habits among the notes. It is empty until they have been counted.
+const PLACE_OF_RECORDS: usize = 1;
+
+const NOT_SIMULATED: &str = "Not simulated: bargaining and lobbying; whether people find the rules \
+    fair; whether the terms attract funders, or a refund tempts them to leave; whether a control \
+    deters a thief; the most that a thief would take (see the stress test).";
+
+pub(super) fn section(results: &Results, names: &[String]) -> FormSection {
+    let sets = results.sets;
+    let mut assumed = describe_taking_part(results);
+    assumed.push(if sets.iter().any(|set| set.declares_aims()) {
+        "The groups have different aims.".to_owned()
+    } else {
+        "All groups have the same aims.".to_owned()
+    });
+    if sets.iter().any(|set| differ_in_time_to_retract([sets[0], set])) {
+        assumed.push("Some who give notice withdraw it, if they have the time.".to_owned());
+    }
+    assumed.extend(describe_suppositions(sets, names));
+
+    let mut notes = vec![assumed.join(" "), String::new()];
+    notes.extend(describe_gaps(results));
+    notes.push(NOT_SIMULATED.to_owned());
+    FormSection { id: "assumptions", title: "Assumptions".to_owned(), notes, ..FormSection::default() }
+}
+
+pub(super) fn set_records(section: &mut FormSection, habits: &str) {
+    if !habits.is_empty() {
+        section.notes[PLACE_OF_RECORDS] = format!("{RECORDS} {habits}");
+    }
+}
+
+/// Words the attendance and the reading of the bodies on the changed rows, alike bodies together.
+fn describe_taking_part(results: &Results) -> Vec<String> {
+    let mut by_body = Vec::new();
+    for set in results.sets {
+        let steps = steps_in_scope(set);
+        for body in distinct(steps.iter().map(|(_, body)| *body)) {
+            let own: Vec<_> = steps.iter().copied().filter(|(_, id)| *id == body).collect();
+            let name = set.called(&set.bodies[body.idx()].name);
+            by_body.extend(describe_taking_part_in(set, &own).map(|habit| (name, habit)));
+        }
+    }
+
+    let mut sentences = Vec::new();
+    for habit in distinct(by_body.iter().map(|(_, habit)| habit)) {
+        let names = by_body.iter().filter(|(_, own)| own == habit).map(|(name, _)| name.clone());
+        sentences.push(format!("{}: each member {habit}.", capital(&list(&distinct(names)))));
+    }
+    sentences
+}
+
+/// Says which simulations and sets of assumptions are left out.
+fn describe_gaps(results: &Results) -> Vec<String> {
+    let mut gaps = Vec::new();
+    for comparison in [results.ordinary.comparison, results.stated.comparison] {
+        let n_failed: u64 = comparison.failed.iter().sum();
+        if n_failed > 0 {
+            gaps.push(format!("Not counted: {} that failed.", count_of(n_failed, "simulation")));
+        }
+        if let Some(coverage) = &comparison.coverage {
+            gaps.extend(coverage.describe_agreement());
+            gaps.extend(coverage.warning.iter().map(|warning| format!("{}.", capital(warning))));
+        }
+    }
+    distinct(gaps)
+}

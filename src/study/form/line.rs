@@ -1,0 +1,149 @@
+//! The parts of a form: sections, lines and cells.
+
+use super::verdict::FormVerdict;
+use folkmoot_base::units::Money;
+use folkmoot_model::story::authority::Row;
+use serde::Serialize;
+
+/// The lines and notes under one title.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct FormSection {
+    /// `overall`, `changes`, `rules`, `dispute`, `throughput` or `assumptions`.
+    pub id: &'static str,
+    pub title: String,
+    /// Where the cells come from: `from the rules`, or what was simulated.
+    pub basis: String,
+    pub lines: Vec<FormLine>,
+    /// Sentences in small print below the lines.
+    pub notes: Vec<String>,
+}
+
+/// One fact or figure under each rule set.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct FormLine {
+    /// What the cells measure, such as `votes_to_block`. With `about`, it identifies the line.
+    pub id: String,
+    /// The rows, steps or groups that the line is about; empty for the whole organisation.
+    pub about: Vec<Subject>,
+    /// The heading that the line shares with its neighbours; may be empty.
+    pub heading: String,
+    pub label: String,
+    /// Small print below the label; may be empty.
+    pub note: String,
+    /// One for each rule set.
+    pub cells: Vec<FormCell>,
+    /// Whether the rule sets differ here. Layouts tint such a line, or set the others in grey.
+    pub differs: bool,
+}
+
+/// What a line is about, by its names in the scenario file.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Subject {
+    /// A row of who decides what. The bounds of its costs are in major units.
+    Row {
+        kind: String,
+        cost_above: Option<f64>,
+        cost_at_most: Option<f64>,
+    },
+    Step {
+        kind: String,
+        stage: String,
+    },
+    Body(String),
+    Group(String),
+    /// A side in a dispute.
+    Side(String),
+    /// A clause that belongs to no row, such as `exit`.
+    Clause(String),
+}
+
+/// A line under one rule set.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct FormCell {
+    /// The number in the text, if there is exactly one to compare.
+    pub value: Option<f64>,
+    /// All that the cell says, apart from its note and its verdict.
+    pub text: String,
+    /// The text as sentences that each get a line; empty for a short text.
+    pub clauses: Vec<Clause>,
+    /// Small print below the text; may be empty.
+    pub note: String,
+    /// Set if the text is a group's standing, which pages draw as a badge.
+    pub standing: Option<Standing>,
+    /// The length of a bar, from 0 to 1.
+    pub bar: Option<f64>,
+    /// How a simulated figure differs from that of the first rule set.
+    pub verdict: Option<FormVerdict>,
+}
+
+/// One sentence of a rule.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Clause {
+    pub text: String,
+    /// Whether another rule set lacks the sentence.
+    pub is_changed: bool,
+}
+
+/// What a group can do about a request, if it votes as one against all others.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Standing {
+    NoVote,
+    Elects,
+    Advises,
+    Votes,
+    CanBlock,
+    CanApprove,
+}
+
+impl Standing {
+    pub(super) fn words(self) -> &'static str {
+        match self {
+            Standing::NoVote => "no vote",
+            Standing::Elects => "elects",
+            Standing::Advises => "advises",
+            Standing::Votes => "votes, cannot block",
+            Standing::CanBlock => "can block",
+            Standing::CanApprove => "can approve on its own",
+        }
+    }
+}
+
+impl Subject {
+    pub(super) fn of_row(row: &Row) -> Subject {
+        Subject::Row {
+            kind: row.kind.clone(),
+            cost_above: row.band.above.map(Money::major),
+            cost_at_most: row.band.at_most.map(Money::major),
+        }
+    }
+}
+
+impl FormLine {
+    /// Returns a line that differs if the texts or the notes of its cells do.
+    pub(super) fn new(id: &str, label: impl Into<String>, cells: Vec<FormCell>) -> FormLine {
+        let differs = cells.iter().any(|it| it.text != cells[0].text || it.note != cells[0].note);
+        FormLine { id: id.to_owned(), label: label.into(), cells, differs, ..FormLine::default() }
+    }
+}
+
+impl FormCell {
+    pub(super) fn of_text(text: impl Into<String>) -> FormCell {
+        FormCell { text: text.into(), ..FormCell::default() }
+    }
+
+    pub(super) fn of_value(value: f64, text: impl Into<String>) -> FormCell {
+        FormCell { value: Some(value), ..FormCell::of_text(text) }
+    }
+
+    pub(super) fn of_clauses(clauses: Vec<Clause>) -> FormCell {
+        let sentences: Vec<&str> = clauses.iter().map(|it| it.text.as_str()).collect();
+        FormCell { text: sentences.join(" "), clauses, ..FormCell::default() }
+    }
+
+    /// Returns the cell of something unknown, which must not read as "the same".
+    pub(super) fn not_computed() -> FormCell {
+        FormCell::of_text("not computed")
+    }
+}

@@ -1,0 +1,190 @@
+//! The fixed form of every comparison: five sections, with a column for each rule set.
+//!
+//! ```text
+//!   the rules --> changes, rules ---------------------+
+//!   staged disputes --> dispute                       +--> ComparisonForm --> terminal | page | JSON
+//!   paired runs --> throughput, assumptions ----------+
+//! ```
+//!
+//! The rules that differ decide which lines appear; the size of a result never does. A figure is
+//! about one step, row or named group. What is unknown reads "not computed", never "the same".
+//! Layouts hold no condition on a result.
+//!
+//! Start with `line`, which has the parts of a form. Each section has a module of its name.
+
+mod assumptions;
+mod changes;
+mod dispute;
+mod html;
+mod line;
+mod quorums;
+mod results;
+mod rules;
+mod throughput;
+mod verdict;
+
+pub use html::STYLE;
+pub use line::{Clause, FormCell, FormLine, FormSection, Standing, Subject};
+pub use verdict::FormVerdict;
+
+use crate::authority::side_name;
+use crate::comparison::finding::Remark;
+use crate::comparison::view::ComparedRuleSets;
+use crate::rights::Rights;
+use folkmoot_base::text::capital;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::story::authority::AuthorityTable;
+use results::Results;
+use serde::Serialize;
+
+/// The words before the simulated habits, on every screen and page.
+pub const RECORDS: &str = "Check against your records:";
+
+/// With more changed rows or rule sets than this, the form has the block "Overall".
+const MAX_WITHOUT_OVERALL: usize = 2;
+
+/// The lines that "Overall" repeats.
+const OVERALL: [&str; 4] = ["stop_share", "mean_wait", "useful_work", "money_stolen"];
+
+/// One rule set or several, as every report lays them out.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ComparisonForm {
+    /// One for each rule set; the first is the present one.
+    pub columns: Vec<FormColumn>,
+    pub sections: Vec<FormSection>,
+}
+
+/// The heading of a rule set.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct FormColumn {
+    /// `Now`, `Proposed` or `Option 2`.
+    pub side: String,
+    /// What people call the rule set.
+    pub name: String,
+    /// Its author's description; may be empty.
+    pub summary: String,
+}
+
+/// Returns the sections that need no simulation.
+pub fn sections_from_rules(sets: &[&Scenario]) -> [FormSection; 2] {
+    let table = AuthorityTable::of(sets);
+    [changes::section(sets, &table), rules::section(sets, &table)]
+}
+
+impl ComparisonForm {
+    /// Returns the form as far as it needs no simulation. There is a name for each rule set.
+    pub fn of_rules(sets: &[&Scenario], names: &[String]) -> ComparisonForm {
+        let mut columns = Vec::new();
+        for (at, (set, name)) in sets.iter().zip(names).enumerate() {
+            // A variant of the first file inherits its summary, which does not describe the variant.
+            let is_inherited = at > 0 && set.summary == sets[0].summary;
+            let summary = if is_inherited { String::new() } else { set.summary.clone() };
+            columns.push(FormColumn { side: capital(&side_name(at, sets.len())), name: name.clone(), summary });
+        }
+        ComparisonForm { columns, sections: sections_from_rules(sets).into() }
+    }
+
+    /// Adds the simulated sections to the result of [`ComparisonForm::of_rules`].
+    #[must_use]
+    pub fn with_results(mut self, compared: &ComparedRuleSets, rights: &Rights) -> ComparisonForm {
+        let results = Results::new(compared, rights);
+        throughput::add_workloads(&mut self.sections[0], results.sets, &results.authority);
+
+        if compared.test.has_chosen_metrics {
+            self.sections.push(throughput::of_chosen_metrics(&results));
+        } else {
+            self.sections.extend(dispute::section(&results));
+            self.sections.push(throughput::section(&results));
+
+            let n_changed = results.authority.changed_rows().len();
+            if n_changed.max(self.columns.len()) > MAX_WITHOUT_OVERALL {
+                self.sections.insert(0, self.overall());
+            }
+        }
+
+        throughput::add_key(&mut self.sections);
+        self.sections.push(assumptions::section(&results, &compared.names));
+        self
+    }
+
+    /// States the simulated habits among the assumptions, in the place of any earlier ones.
+    pub fn set_records(&mut self, habits: &str) {
+        if let Some(section) = self.sections.iter_mut().find(|it| it.id == "assumptions") {
+            assumptions::set_records(section, habits);
+        }
+    }
+
+    pub fn section(&self, id: &str) -> Option<&FormSection> {
+        self.sections.iter().find(|section| section.id == id)
+    }
+
+    /// Returns the block that repeats the main simulated lines, without their small print.
+    pub fn overall(&self) -> FormSection {
+        let mut lines = Vec::new();
+        for id in OVERALL {
+            let sections = self.sections.iter().filter(|section| section.id != "overall");
+            lines.extend(sections.flat_map(|it| &it.lines).filter(|line| line.id == id).cloned());
+        }
+        for line in &mut lines {
+            line.heading.clear();
+            line.cells.iter_mut().for_each(|cell| cell.note.clear());
+        }
+
+        let [title, basis] = ["Overall", "simulated"].map(str::to_owned);
+        FormSection { id: "overall", title, basis, lines, notes: Vec::new() }
+    }
+
+    /// Returns the form of the first rule set and one other, for a sheet of its own.
+    pub(crate) fn of_amendment(&self, compared: &ComparedRuleSets, set: usize) -> ComparisonForm {
+        let pair = [0, set];
+        let mut sections = Vec::from(sections_from_rules(&pair.map(|at| compared.scenarios[at])));
+        throughput::add_workloads(&mut sections[0], &compared.scenarios, &compared.authority());
+
+        for mut section in ["dispute", "throughput"].iter().filter_map(|id| self.section(id).cloned()) {
+            for line in &mut section.lines {
+                line.cells = pair.map(|at| line.cells[at].clone()).into();
+                line.differs &= line.differs_in(1);
+            }
+            sections.push(section);
+        }
+        ComparisonForm { columns: pair.map(|at| self.columns[at].clone()).into(), sections }
+    }
+
+    /// Lists the lines in which two rule sets differ, in order, as `label: now → proposed`. This
+    /// fills the released keys that hold an answer in prose, so it is never empty.
+    pub fn list_differences(&self, [from, to]: [usize; 2]) -> String {
+        let mut sentences = Vec::new();
+        for section in self.sections.iter().filter(|it| it.id != "overall") {
+            for line in section.lines.iter().filter(|line| line.differs) {
+                let [now, then] = [from, to].map(|at| line.cells[at].text.trim_end_matches('.'));
+                if now != then && (from > 0 || line.differs_in(to)) {
+                    sentences.push(format!("{}: {now} \u{2192} {then}.", line.label));
+                }
+            }
+        }
+        if sentences.is_empty() { "No line differs.".to_owned() } else { sentences.join(" ") }
+    }
+}
+
+impl FormSection {
+    /// Returns whether its cells follow from the rules alone.
+    pub fn is_from_rules(&self) -> bool {
+        ["changes", "rules"].contains(&self.id)
+    }
+}
+
+impl FormLine {
+    /// Returns whether a rule set differs from the first: by its verdict, or else by its text.
+    fn differs_in(&self, set: usize) -> bool {
+        match &self.cells[set].verdict {
+            Some(verdict) => verdict.remark != Remark::Little,
+            None => self.cells[set].text != self.cells[0].text,
+        }
+    }
+
+    /// Returns a line of simulated figures.
+    fn simulated(id: &str, label: impl Into<String>, cells: Vec<FormCell>) -> FormLine {
+        let line = FormLine::new(id, label, cells);
+        FormLine { differs: (1..line.cells.len()).any(|set| line.differs_in(set)), ..line }
+    }
+}

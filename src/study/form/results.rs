@@ -1,0 +1,99 @@
+//! Turns the findings of paired runs into the cells of a form.
+
+use super::{FormCell, FormLine, FormVerdict};
+use crate::authority::Authority;
+use crate::comparison::compare::Comparison;
+use crate::comparison::finding::{Finding, Findings, Quantity, attack_clause};
+use crate::comparison::view::ComparedRuleSets;
+use crate::quantity::STANDSTILL;
+use crate::rights::Rights;
+use folkmoot_model::scenario::Scenario;
+
+/// All that was simulated for a form.
+pub(super) struct Results<'a> {
+    pub sets: &'a [&'a Scenario],
+    pub n_runs: u64,
+    pub authority: Authority,
+    pub rights: &'a Rights,
+    /// The runs with nobody dishonest. Rule sets that differ only in their attacks have none, and
+    /// these are then the runs as stated.
+    pub ordinary: Runs<'a>,
+    /// The runs as stated, with any attack.
+    pub stated: Runs<'a>,
+}
+
+/// The runs of all rule sets under one supposition.
+pub(super) struct Runs<'a> {
+    first: &'a Scenario,
+    pub comparison: &'a Comparison,
+    /// Who does what in them, to follow "if"; `None` if everybody is honest.
+    pub attack: Option<String>,
+    /// Each further rule set against the first.
+    findings: Vec<Findings>,
+}
+
+impl<'a> Results<'a> {
+    pub(super) fn new(compared: &'a ComparedRuleSets, rights: &'a Rights) -> Results<'a> {
+        let sets = &compared.scenarios;
+        let runs = |comparison: &'a Comparison, is_stated: bool| Runs {
+            first: sets[0],
+            comparison,
+            attack: if is_stated { attack_clause(sets) } else { None },
+            findings: (1..sets.len()).map(|set| compared.block(comparison, [0, set], is_stated).findings).collect(),
+        };
+
+        Results {
+            sets,
+            n_runs: compared.n_runs,
+            authority: compared.authority(),
+            rights,
+            ordinary: runs(compared.honest.unwrap_or(compared.stated), compared.honest.is_none()),
+            stated: runs(compared.stated, true),
+        }
+    }
+
+    /// Returns whether a part of the rules differs between any two rule sets.
+    pub(super) fn differ_in<T: PartialEq>(&self, part: impl Fn(&'a Scenario) -> T) -> bool {
+        self.sets.iter().any(|set| part(set) != part(self.sets[0]))
+    }
+}
+
+impl Runs<'_> {
+    /// Returns the line of one metric.
+    pub(super) fn line(&self, id: &str, label: &str, metric: &str) -> FormLine {
+        let mut findings: Vec<Option<Finding>> = self.findings.iter().map(|all| all.get(metric).cloned()).collect();
+
+        // The columns share the level of the first rule set, so either all are an index or none is.
+        if !self.is_index(metric) {
+            findings.iter_mut().flatten().for_each(|it| it.base = None);
+        }
+
+        let mut cells = vec![match findings.iter().flatten().next() {
+            Some(finding) => FormCell::of_value(finding.paired.a, &finding.levels()[0]),
+            None => self.mean(0, metric),
+        }];
+        for (set, finding) in (1..).zip(&findings) {
+            cells.push(match finding {
+                Some(it) => FormCell { verdict: FormVerdict::of(it), ..FormCell::of_value(it.paired.b, &it.levels()[1]) },
+                None => self.mean(set, metric),
+            });
+        }
+        FormLine::simulated(id, label, cells)
+    }
+
+    /// Returns whether the first rule set's level of a metric can be shown as 100.
+    pub(super) fn is_index(&self, metric: &str) -> bool {
+        self.findings.iter().all(|all| all.get(metric).is_some_and(|it| it.base.is_some()))
+    }
+
+    /// Returns the cell of a metric that has no pair.
+    fn mean(&self, set: usize, metric: &str) -> FormCell {
+        let quantity = Quantity::of(metric, self.first);
+        let Some(mean) = self.comparison.mean(set, quantity.metric_id()) else {
+            return FormCell::not_computed();
+        };
+
+        let value = if metric == STANDSTILL { 1.0 - mean } else { mean };
+        FormCell::of_value(value, quantity.level(value, None))
+    }
+}

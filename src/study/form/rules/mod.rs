@@ -1,0 +1,14 @@
+//! To be written.
+
+use super::FormSection;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::story::authority::AuthorityTable;
+
+pub(super) fn section(_sets: &[&Scenario], _table: &AuthorityTable) -> FormSection {
+    FormSection {
+        id: "rules",
+        title: "Power balance".into(),
+        basis: "from the rules".into(),
+        ..FormSection::default()
+    }
+}

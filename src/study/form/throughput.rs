@@ -1,0 +1,220 @@
+//! Section 4 of the form: speed and effort, in a fixed order.
+
+use super::results::Results;
+use super::{FormCell, FormLine, FormSection, Subject, quorums};
+use crate::authority::Authority;
+use crate::comparison::Criterion;
+use crate::comparison::authority::count_in_words;
+use crate::comparison::finding::{Quantity, Remark, Scale};
+use crate::quantity::{STANDSTILL, duration_words};
+use folkmoot_base::format::{count_of, whole_percent};
+use folkmoot_base::rules::exit::Takes;
+use folkmoot_base::text::capital;
+use folkmoot_base::units::{Money, share_of};
+use folkmoot_model::metrics::id;
+use folkmoot_model::scenario::{Pays, Scenario};
+use folkmoot_model::story::authority::Row;
+
+pub(super) fn section(results: &Results) -> FormSection {
+    let mut lines = waits(results);
+    lines.extend(quorums::lines(results));
+    lines.extend(effort_and_failures(results));
+    lines.extend(outcomes(results));
+    with_lines(results, "Throughput: speed and effort", lines)
+}
+
+/// Returns the section with the metrics that the user has named, in their order.
+pub(super) fn of_chosen_metrics(results: &Results) -> FormSection {
+    let mut lines = Vec::new();
+    for scores in &results.ordinary.comparison.standings {
+        let id = scores.metric.id.as_str();
+        let metric = if id == id::SURVIVED { STANDSTILL } else { id };
+        let label = capital(&Quantity::of(metric, results.sets[0]).label);
+        lines.push(results.ordinary.line(metric, &label, metric));
+    }
+    with_lines(results, "The chosen metrics", lines)
+}
+
+fn with_lines(results: &Results, title: &str, lines: Vec<FormLine>) -> FormSection {
+    let basis = format!(
+        "means of {} of {}, if {}",
+        count_of(results.n_runs, "simulation"),
+        horizon(results),
+        results.ordinary.attack.as_deref().unwrap_or("everybody is honest")
+    );
+    FormSection { id: "throughput", title: title.to_owned(), basis, lines, notes: Vec::new() }
+}
+
+fn horizon(results: &Results) -> String {
+    duration_words(results.sets[0].clock.days(results.sets[0].horizon))
+}
+
+/// Returns the wait of each changed row, and below several their mean.
+fn waits(results: &Results) -> Vec<FormLine> {
+    let rows = &results.authority.table.rows;
+    let scope = results.sets[0].scope.as_deref();
+    let metric = if scope.is_some() { id::SCOPE_WAIT_DAYS } else { id::REQUEST_WAIT_DAYS };
+    let mut mean = results.ordinary.line("mean_wait", "Mean wait for a decision", metric);
+
+    let mut places = results.authority.changed_rows();
+    let pays = rows.iter().any(|row| row.pays);
+    if places.is_empty() {
+        places.extend((0..rows.len()).filter(|at| !rows[*at].is_motion && rows[*at].pays == pays));
+    }
+
+    let mut lines: Vec<FormLine> = places.iter().map(|at| wait_of_row(results, *at)).collect();
+    if let [only] = &mut lines[..] {
+        // The only row has the verdict itself. Without a pair, its own mean is that of the table.
+        let cells = if results.sets.len() > 1 { mean.cells } else { only.cells.clone() };
+        *only = FormLine { id: mean.id, cells, differs: mean.differs, ..only.clone() };
+    } else {
+        if places.iter().any(|at| rows[*at].pays) {
+            mean.note = "of those that pay, weighted by amount".to_owned();
+        }
+        lines.push(mean);
+    }
+
+    let days = lines.iter().flat_map(|line| &line.cells).filter_map(|cell| cell.value);
+    let longest = days.fold(1.0, f64::max);
+    for cell in lines.iter_mut().flat_map(|line| &mut line.cells) {
+        cell.bar = cell.value.map(|days| days / longest);
+    }
+    lines
+}
+
+fn wait_of_row(results: &Results, at: usize) -> FormLine {
+    let row = &results.authority.table.rows[at];
+    let mut cells = Vec::new();
+    for figures in &results.authority.figures[at] {
+        cells.push(match figures.map(|it| it.wait_days) {
+            Some(Some(days)) => FormCell::of_value(days, Scale::Time("day").level(days, None, 0)),
+            Some(None) => FormCell::of_text("no requests"),
+            None => FormCell::not_computed(),
+        });
+    }
+
+    let is_far = |cell: &FormCell| match (cell.value, cells[0].value) {
+        (Some(own), Some(first)) => (own - first).abs() > Criterion::Wait.threshold(0.0),
+        (own, first) => own != first,
+    };
+    let about = vec![Subject::of_row(row)];
+    FormLine {
+        note: describe_workload(&about, results.sets, &results.authority),
+        about,
+        differs: cells.iter().any(is_far),
+        ..FormLine::new("wait", format!("Wait: {}", row.label()), cells)
+    }
+}
+
+/// Fills in how many requests each changed row of section 1 has.
+pub(super) fn add_workloads(changes: &mut FormSection, sets: &[&Scenario], authority: &Authority) {
+    for line in changes.lines.iter_mut().filter(|line| line.id == "row") {
+        line.note = describe_workload(&line.about, sets, authority);
+    }
+}
+
+/// `about 13 a year, 42 % of the money requested`; empty without figures.
+fn describe_workload(about: &[Subject], sets: &[&Scenario], authority: &Authority) -> String {
+    let rows = || authority.table.rows.iter().zip(&authority.figures);
+    let is_meant = |row: &Row| about.iter().any(|subject| includes(subject, row));
+
+    // A kind that the present rules lack counts under the first rule set that has it.
+    for (at, set) in sets.iter().enumerate() {
+        let [mut n_requests, mut money, mut all_money] = [0.0; 3];
+        for (row, figures) in rows().filter_map(|(row, figures)| Some((row, figures[at]?))) {
+            let spending = if is_spending(set, row) { figures.money_per_year } else { 0.0 };
+            all_money += spending;
+            if is_meant(row) {
+                n_requests += figures.requests_per_year;
+                money += spending;
+            }
+        }
+
+        if n_requests > 0.0 {
+            let share = if money > 0.0 { share_of(money, all_money) } else { None };
+            let share = share.map(|it| format!(", {} of the money requested", whole_percent(it)));
+            return format!("about {} a year{}", count_in_words(n_requests), share.unwrap_or_default());
+        }
+    }
+    String::new()
+}
+
+fn includes(subject: &Subject, row: &Row) -> bool {
+    let Subject::Row { kind, cost_above, cost_at_most } = subject else { return false };
+    let top = row.band.at_most.map_or(f64::INFINITY, Money::major);
+    *kind == row.kind && *cost_above <= row.band.above.map(Money::major) && top <= cost_at_most.unwrap_or(f64::INFINITY)
+}
+
+/// Returns whether the money of a row leaves the organisation, which that of a budget does not.
+fn is_spending(scenario: &Scenario, row: &Row) -> bool {
+    let mut streams = scenario.sources.iter().filter(|it| scenario.kinds[it.kind.idx()].name == row.kind);
+    streams.any(|it| !it.is_attack() && matches!(it.pays, Pays::AtOnce | Pays::Work(_)) && it.refills.is_none())
+}
+
+/// Returns the hours, what goes wrong in the whole organisation, and the costs of changed controls.
+fn effort_and_failures(results: &Results) -> Vec<FormLine> {
+    let pays = results.authority.table.rows.iter().any(|row| row.pays);
+    let audits_differ = results.differ_in(|set| &set.organisation.audit);
+    let instalments_differ = results.differ_in(|set| set.kinds.iter().filter_map(|it| it.instalments).collect::<Vec<_>>());
+    let may_leave = results.sets.iter().any(|set| set.organisation.exit.takes != Takes::Nothing || set.declares_aims());
+    let period = horizon(results);
+
+    let mut lines = Vec::new();
+    let mut add = |id, label: &str, metric| lines.push(results.ordinary.line(id, label, metric));
+    add("hours", "Hours all members spend on a decision", id::GOVERNANCE_HOURS_PER_DECISION);
+    if pays {
+        add("unpaid", "Approved requests left unpaid", id::UNFUNDED_SHARE);
+    }
+    add("undecided", "Requests left undecided", id::OVERDUE_SHARE);
+    if pays {
+        add("money_runs_out", "Chance that the money runs out", id::ENDED_WITHOUT_MONEY);
+    }
+    add("standstill", "Chance of a standstill", STANDSTILL);
+
+    if audits_differ {
+        add("audit_cost", &format!("Cost of audits in {period}"), id::CONTROL_COST);
+    }
+    if instalments_differ {
+        add("time_to_deliver", "Time until work is done", id::DELIVERY_DELAY_MEDIAN_DAYS);
+    }
+    if may_leave {
+        add("members_who_leave", &format!("Members who leave in {period}"), id::EXITS);
+    }
+    lines
+}
+
+/// Returns the lines that depend most on how good requests are, and how well members judge them.
+fn outcomes(results: &Results) -> Vec<FormLine> {
+    let runs = &results.ordinary;
+    let requests = if results.authority.is_whole() { "Requests" } else { "Such requests" };
+    let mut lines = vec![
+        runs.line("not_approved", &format!("{requests} not approved"), id::SCOPE_REFUSED_SHARE),
+        runs.line("harmful_approved", &format!("{requests} approved, though harmful"), id::SCOPE_WEAK_PASSED_SHARE),
+    ];
+
+    // Useful work has no unit that a reader knows, so a single rule set has no such line.
+    if results.sets.len() > 1 {
+        let mut work = runs.line("useful_work", "Useful work", id::DELIVERED_VALUE_PER_MONTH);
+        work.note = "the value of all that gets done".to_owned();
+        if runs.is_index(id::DELIVERED_VALUE_PER_MONTH) {
+            work.note += "; now = 100";
+        }
+        lines.push(work);
+    }
+
+    if results.sets[0].facts.iter().all(|(_, facts)| facts.passed.is_none()) {
+        lines.iter_mut().for_each(|line| line.heading = "On assumed behaviour only".to_owned());
+    }
+    lines
+}
+
+/// Adds the key to the dots below the last section that has any.
+pub(super) fn add_key(sections: &mut [FormSection]) {
+    let has_dots = |section: &&mut FormSection| {
+        let cells = section.lines.iter().flat_map(|line| &line.cells);
+        cells.flat_map(|cell| &cell.verdict).any(|it| !it.remark.dots().is_empty())
+    };
+    if let Some(section) = sections.iter_mut().rfind(has_dots) {
+        section.notes.push(Remark::KEY.to_owned());
+    }
+}

@@ -1,0 +1,25 @@
+//! The verdict beside a simulated figure.
+
+use crate::comparison::finding::{Finding, Remark};
+use serde::Serialize;
+
+/// How a figure differs from that of the first rule set.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct FormVerdict {
+    pub remark: Remark,
+    /// The wording, with any dots.
+    pub text: String,
+}
+
+impl FormVerdict {
+    /// Returns the verdict on a finding; `None` for a lead that comes from doing less.
+    pub(super) fn of(finding: &Finding) -> Option<FormVerdict> {
+        Some(FormVerdict { remark: finding.applicable_remark()?, text: finding.remark_with_dots() })
+    }
+
+    /// Returns the verdict on a figure that is never simulated under other assumptions.
+    pub(super) fn unchecked(differs: bool) -> FormVerdict {
+        let remark = if differs { Remark::NotChecked } else { Remark::Little };
+        FormVerdict { remark, text: remark.words("") }
+    }
+}
