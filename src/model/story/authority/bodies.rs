@@ -2,7 +2,7 @@
 
 use super::{Cell, only_in};
 use crate::scenario::{Body, Meetings, Scenario, Schedule};
-use crate::story::constitution::{body_name, body_sentences};
+use crate::story::constitution::{body_name, body_sentences, plain};
 use crate::story::limit_words::limit_text;
 use crate::story::words::{length, list};
 use folkmoot_base::format::{distinct, whole_percent};
@@ -30,6 +30,8 @@ pub struct BodyLine {
 struct Description {
     parts: Vec<String>,
     sentences: Vec<String>,
+    /// The sentences on what the parts leave out.
+    details: Vec<String>,
 }
 
 impl BodyLine {
@@ -72,8 +74,13 @@ impl Description {
 
         let mut sentences = if is_compared { body_sentences(scenario, id) } else { Vec::new() };
         let attendance = body.meets.as_ref().map(|meets| whole_percent(meets.attendance.value()));
-        sentences.extend(attendance.map(|share| format!("We assume that {share} come.")));
-        Description { parts, sentences }
+        let attendance = attendance.map(|share| format!("We assume that {share} come."));
+        sentences.extend(attendance.clone());
+
+        let mut details =
+            if is_compared { plain::body_details(scenario, id).0 } else { Vec::new() };
+        details.extend(attendance);
+        Description { parts, sentences, details }
     }
 
     fn differs_from(&self, other: &Description) -> bool {
@@ -88,8 +95,14 @@ impl Description {
         };
 
         // Where the short parts hide the difference, the text of the rules gives it.
-        let twins = others().filter(|other| other.parts == self.parts);
-        let details = distinct(twins.flat_map(|twin| only_in(&self.sentences, &twin.sentences)));
+        let hidden = |other: &Description| {
+            if other.parts == self.parts {
+                only_in(&self.sentences, &other.sentences)
+            } else {
+                only_in(&self.details, &other.details)
+            }
+        };
+        let details = distinct(others().flat_map(hidden));
         let details = details.into_iter().map(|text| Cell { text, is_changed: true });
         self.parts.iter().map(cell).chain(details).collect()
     }

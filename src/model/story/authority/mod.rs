@@ -7,12 +7,14 @@
 
 mod bodies;
 mod differences;
+mod rule_words;
 mod scope;
 mod way;
 
 pub use bodies::BodyLine;
+pub use rule_words::describe_rule;
 pub use scope::seat_name;
-pub use way::{describe_rule, main_stages};
+pub use way::main_stages;
 
 use crate::control::{CostBand, bands};
 use crate::scenario::{Kind, Pays, Scenario, Source};
@@ -150,7 +152,7 @@ impl AuthorityTable {
 
 /// Gives a rule set the names that all of them use, the first taking precedence: labels are no
 /// differences.
-fn with_labels_of<'s>(all: &[&Scenario], scenario: &'s Scenario) -> Cow<'s, Scenario> {
+pub fn with_labels_of<'s>(all: &[&Scenario], scenario: &'s Scenario) -> Cow<'s, Scenario> {
     let names = all.iter().rev().flat_map(|set| set.names.clone()).collect();
     if scenario.names == names {
         return Cow::Borrowed(scenario);

@@ -1,13 +1,12 @@
 //! The way of a request: its stages in order, each as a body and a few words.
 
+use super::rule_words::{describe_rule, describe_terms};
 use super::{Cell, only_in, streams};
 use crate::scenario::Scenario;
-use crate::story::constitution::{body_name, stage_sentences};
-use crate::story::rule_summary::with_article;
+use crate::story::constitution::{body_name, plain, stage_sentences};
 use crate::story::words::length;
 use folkmoot_base::format::distinct;
 use folkmoot_base::rules::route::{self, Decider, Ending, Guard, Judge, Next, Route, Stage, Step};
-use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Asks, Mechanism};
 use folkmoot_base::text::capital;
 use folkmoot_base::units::{BodyId, KindId, Money, StageId};
@@ -101,7 +100,8 @@ impl<'s> Way<'s> {
         self.passages.iter().map(is_changed).collect()
     }
 
-    fn sentences(&self, passage: &Passage) -> Vec<String> {
+    /// Returns the stage of a passage and those of its branches, by their places in the route.
+    fn stages(&self, passage: &Passage) -> Vec<usize> {
         let Some((scenario, kind)) = self.kind else { return Vec::new() };
         let route = &scenario.kinds[kind.idx()].route;
 
@@ -110,8 +110,24 @@ impl<'s> Way<'s> {
             let terms = terms_of(scenario, &route[*at]);
             *at != passage.stage.idx() && passage.terms[1..].contains(&terms)
         };
-        let stages = [passage.stage.idx()].into_iter().chain((0..route.len()).filter(is_branch));
-        stages.flat_map(|at| stage_sentences(scenario, kind, at)).collect()
+        [passage.stage.idx()].into_iter().chain((0..route.len()).filter(is_branch)).collect()
+    }
+
+    fn sentences(&self, passage: &Passage) -> Vec<String> {
+        let Some((scenario, kind)) = self.kind else { return Vec::new() };
+        self.stages(passage)
+            .into_iter()
+            .flat_map(|at| stage_sentences(scenario, kind, at))
+            .collect()
+    }
+
+    /// Returns the details of a passage that the same stages lack under another rule set.
+    fn changed_details(&self, passage: &Passage, other: &Way) -> Vec<String> {
+        let (Some(own), Some(other)) = (self.kind, other.kind) else { return Vec::new() };
+        let stages = self.stages(passage).into_iter();
+        let details: Vec<String> =
+            stages.filter_map(|at| plain::changed_details(own, at, other)).flatten().collect();
+        only_in(&details, &[])
     }
 
     /// Returns its cells, marked where they differ from any of the others.
@@ -133,6 +149,8 @@ impl<'s> Way<'s> {
                 let twin = other.passages.iter().find(|it| it.text == own.text);
                 if let Some(twin) = twin.filter(|twin| is_changed && twin.terms != own.terms) {
                     details[at].extend(only_in(&self.sentences(own), &other.sentences(twin)));
+                } else if is_changed {
+                    details[at].extend(self.changed_details(own, other));
                 }
             }
         }
@@ -224,7 +242,7 @@ impl Walker<'_> {
         self.visited.push(id);
 
         let words = if self.is_one_of_several_signatures(id) {
-            "signs".to_owned() + &describe_terms(stage)
+            "signs".to_owned() + &describe_terms(self.scenario, stage)
         } else {
             describe_rule(self.scenario, stage)
         };
@@ -327,39 +345,4 @@ impl Walker<'_> {
         self.way.own_teams.extend(bodies.iter().map(key));
         Some("own team".to_owned())
     }
-}
-
-/// Words how a stage decides, without its body: `two thirds, not whoever asks`.
-pub fn describe_rule(scenario: &Scenario, stage: &Stage) -> String {
-    let rule = &stage.mechanism;
-    let is_advice = stage.on_block == Next::Continue && rule.asks() != Asks::Nothing;
-    let mut words = if is_advice {
-        "advises".to_owned()
-    } else {
-        with_article(scenario, stage, ["", ""], &|article| rule.in_few_words(article))
-    };
-
-    if rule.counts_weight() && rule.asks() != Asks::Nothing {
-        words += match rule.weighting().basis {
-            Basis::PerSeat => "",
-            Basis::Contribution => ", by money",
-            Basis::Tokens => ", by tokens",
-            Basis::Reputation => ", by reputation",
-            Basis::Mixed(_) => ", by mixed weights",
-        };
-    }
-
-    words + &describe_terms(stage)
-}
-
-/// Words the conditions of a stage, each after a comma.
-fn describe_terms(stage: &Stage) -> String {
-    let terms = [
-        (stage.recuses_proposer, ", not whoever asks"),
-        (stage.recuses_beneficiaries, ", not whoever benefits"),
-        (stage.is_at_same_meeting, ", at the same meeting"),
-        (stage.optional.is_some(), ", if asked"),
-        (stage.is_skipped_if_urgent, ", unless urgent"),
-    ];
-    terms.into_iter().filter(|(applies, _)| *applies).map(|(_, term)| term).collect()
 }

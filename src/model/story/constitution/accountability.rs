@@ -168,15 +168,35 @@ impl TextRenderer<'_> {
 .and("this limits what is committed, and also covers a request that goes on although the body has not passed it")
                 .and_if(can_object, "it does not cover one that another body has approved, and that this one may only object to")
         });
-        let wallet = body.wallet.map(|wallet| {
+        Prose::default()
+            .and_any(of_cell.map(|limit| {
+                format!(
+                    "whoever approves, the work and purchases of {name} may commit {}",
+                    self.limit_text(limit)
+                )
+            }))
+            .then(approval)
+            .then(self.wallet_clause(id, &format!("the requests of {name}")))
+            .then(self.appointment_clause(id))
+    }
+
+    /// Says which wallet pays for the requests of a body.
+    pub(super) fn wallet_clause(&self, id: BodyId, requests: &str) -> Option<Prose> {
+        let body = &self.scenario.bodies[id.idx()];
+        body.wallet.map(|wallet| {
             let holds =
                 crate::story::limit_words::wallet(self.scenario, id, &|it| self.fmt_money(it));
-            Prose::of(format!("the requests of {name} are paid only from {holds}")).and_any(
+            Prose::of(format!("{requests} are paid only from {holds}")).and_any(
                 wallet.interval().map(|every| {
                     format!("the wallet is topped up to that amount every {}", every.after_every())
                 }),
             )
-        });
+        })
+    }
+
+    /// Says how the members of a body are confirmed and removed.
+    pub(super) fn appointment_clause(&self, id: BodyId) -> Prose {
+        let body = &self.scenario.bodies[id.idx()];
         let removal = body.removal.map(|source| {
             let cause = if body.complaints.is_some() { "caught stealing or is complained of" } else { "caught stealing" };
             let bar = body.eligibility.removal_bars_for.map_or_else(String::new, |time| {
@@ -189,14 +209,6 @@ impl TextRenderer<'_> {
                 .then(self.time_to_ruling(source))
         });
         Prose::default()
-            .and_any(of_cell.map(|limit| {
-                format!(
-                    "whoever approves, the work and purchases of {name} may commit {}",
-                    self.limit_text(limit)
-                )
-            }))
-            .then(approval)
-            .then(wallet)
             .then(body.confirmation.map(|source| self.confirmation_clause(source)))
             .then(removal)
     }
@@ -257,7 +269,7 @@ impl TextRenderer<'_> {
             Some(Dismissal::Proposed(source)) => opening
                 .then(suspension)
                 .and(self.motion_text(source, "dismiss"))
-                .and("nobody with an open case has a say on it; if it fails or lapses, the accused is cleared")
+                .and("nobody with an open case has a say on it; if it fails or is not decided, the accused is cleared")
                 .and(dismissal)
                 .then(self.time_to_ruling(source)),
         }
@@ -275,7 +287,7 @@ impl TextRenderer<'_> {
             None => Prose::of(format!("the accused is suspended at once, {until} {longest}")),
             Some(source) => Prose::of(self.motion_text(source, "suspend"))
                 .and(format!("nobody with an open case has a say on it; if it passes, the accused is suspended from the next day, {until} {longest}"))
-                .and_if(sanctions.dismiss.is_none(), "if it fails or lapses, the accused is cleared"),
+                .and_if(sanctions.dismiss.is_none(), "if it fails or is not decided, the accused is cleared"),
         };
         let cap = at_most.map(|most| {
             format!(
@@ -314,7 +326,7 @@ impl TextRenderer<'_> {
     }
 
     /// The longest time for which a motion can be open.
-    fn time_to_ruling(&self, source: SourceId) -> Prose {
+    pub(super) fn time_to_ruling(&self, source: SourceId) -> Prose {
         let source = &self.scenario.sources[source.idx()];
         let Timing { worst, unless, .. } =
             self.scenario.timing(&self.scenario.kinds[source.kind.idx()], Money(0), &[source.body]);
@@ -342,7 +354,7 @@ impl TextRenderer<'_> {
             limit.request.map(|largest| format!("{} for one request", self.fmt_money(largest)));
         let totals = limit_words::totals(limit, &|amount| self.fmt_money(amount));
         let start = limit.per.map_or_else(String::new, |_| {
-            format!(" (a run starts on {})", String::from(self.scenario.starts_on))
+            format!(" (the simulation starts on {})", String::from(self.scenario.starts_on))
         });
         format!("at most {}{start}", list(&each.into_iter().chain(totals).collect::<Vec<_>>()))
     }

@@ -119,7 +119,7 @@ impl TextRenderer<'_> {
     }
 
     /// Returns all changes that must have begun before this one, directly or not.
-    fn prerequisites(&self, change: &Change) -> ChangeSet {
+    pub(super) fn prerequisites(&self, change: &Change) -> ChangeSet {
         let changes = &self.scenario.changes;
         let widen = |set: ChangeSet, _| {
             set.iter().fold(set, |set, other| {
@@ -138,7 +138,7 @@ impl TextRenderer<'_> {
         (!names.is_empty()).then(|| list(&names))
     }
 
-    fn beginning_clause(&self, change: &Change) -> Prose {
+    pub(super) fn beginning_clause(&self, change: &Change) -> Prose {
         let after = self.change_names(change.after);
         let date =
             (change.at > Ticks(0)).then(|| format!("{} after the start", self.fmt_time(change.at)));
@@ -213,7 +213,7 @@ impl TextRenderer<'_> {
         numbers.chain(survey).collect::<Vec<_>>().join(" and ")
     }
 
-    fn describe_effect(&self, effect: Effect) -> String {
+    pub(super) fn describe_effect(&self, effect: Effect) -> String {
         let scenario = self.scenario;
         let team = |cell: CellId| the_group(scenario, scenario.cells[cell.idx()].group);
         let members =
@@ -285,7 +285,7 @@ impl TextRenderer<'_> {
         }
     }
 
-    fn end_clause(&self, change: &Change) -> Prose {
+    pub(super) fn end_clause(&self, change: &Change) -> Prose {
         let has_edits = !change.edits.is_empty();
         let lasts = change.lasts.map(|lasts| {
             let unless = change.confirm.map_or_else(String::new, |after| {

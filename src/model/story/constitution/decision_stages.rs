@@ -4,7 +4,6 @@ use super::{Chapter, TextRenderer, amount_with_unit};
 use crate::scenario::Pays;
 use crate::story::rule_summary::sized_body;
 use crate::story::words::{decisions, ground, joined, list, times};
-use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::rules::route::{Decider, Ending, Judge, Next, Stage};
 use folkmoot_base::rules::{Article, Asks};
 use folkmoot_base::text::count;
@@ -87,7 +86,7 @@ impl TextRenderer<'_> {
         }
     }
 
-    fn admission_clause(&self, id: KindId) -> Prose {
+    pub(super) fn admission_clause(&self, id: KindId) -> Prose {
         let kind = &self.scenario.kinds[id.idx()];
         let rule = &kind.admission;
         let bodies: Vec<String> = rule.brought_by.iter().map(|body| self.the_body(*body)).collect();
@@ -178,59 +177,9 @@ impl TextRenderer<'_> {
         };
         let passes =
             if rule.asks() == Asks::Nothing { "it has waited that long" } else { "it passes" };
-        let queue = |most| {
-            format!(
-                "this step takes {} at a time; the others wait in order",
-                counted(most, "request")
-            )
-        };
-        let pace = |period| {
-            format!(
-                "one request enters this step every {}; the others wait in order",
-                self.fmt_time(period)
-            )
-        };
-        let office = stage.chair_office.map(|office| self.body_name(office));
-        let deputy = stage
-            .chair_office
-            .and_then(|office| self.scenario.bodies[office.idx()].eligibility.deputy);
-        let stands_in = |deputy| {
-            format!(
-                "if its holder is absent or takes no side, it passes to {}",
-                self.the_body(deputy)
-            )
-        };
-        let chair = office.or_else(|| stage.chair.map(|chair| self.scenario.people(chair.idx())));
-        let recused: Vec<_> = stage
-            .recused_groups
-            .iter()
-            .map(|group| format!("the {}", self.scenario.people(group.idx())))
-            .collect();
-        let meets = if let Decider::Body(body) = stage.decider {
-            self.scenario.bodies[body.idx()].meets.as_ref()
-        } else {
-            None
-        };
-        let has_quorum =
-            stage.at_meeting && meets.is_some_and(|meets| meets.first_quorum_for(stage).is_some());
-        let counts_recused = has_quorum && (stage.recuses_proposer || stage.recuses_groups());
         rule.provisions(&article)
             .then(rule.counts_weight().then(|| rule.weighting().provisions()))
-            .and_any(chair.map(|chair| format!("the casting vote belongs to the {chair}")))
-            .and_any(deputy.map(stands_in))
-            .and_any(
-                stage
-                    .optional
-                    .map(|share| format!("this step is optional: {share} of requests are taken to it, and the others skip it")),
-            )
-            .and_any(stage.own_quorum().map(meeting_quorum_text))
-.and_if(stage.is_at_same_meeting, same_meeting_text(route, at))
-            .and_if(stage.is_skipped_if_urgent, "an emergency skips this step")
-            .and_if(stage.recuses_proposer, "its proposer has no say")
-            .and_if(stage.recuses_beneficiaries, "nobody who benefits from it has a say")
-            .and_if(!recused.is_empty(), format!("no member of {} has a say", joined(&recused, "or")))
-            .and_if(counts_recused, "those who stand aside still count as present for the quorum of the meeting")
-            .then(self.objection_clause(kind, stage))
+            .then(self.conditions_clause(kind, at, stage))
             .and_any(
                 stage.lapses_after.map(|limit| format!("a request that is still open after {} lapses", self.fmt_time(limit))),
             )
@@ -238,8 +187,7 @@ impl TextRenderer<'_> {
             .and_any(stage.beyond.map(|higher| format!("if the request passes but exceeds their limit, it is referred to step {}, whatever it costs", higher.idx() + 1)))
 .then(self.describe_next_step(Ending::Block, rule.outcome(Ending::Block), stage.on_block))
             .then(self.describe_next_step(Ending::Lapse, "it lapses", stage.on_lapse))
-            .and_any(stage.at_a_time.map(queue))
-            .and_any(stage.one_per.map(pace))
+            .then(self.queue_clause(stage))
     }
 
     /// `a proposal above €10 000 then`.
@@ -318,7 +266,7 @@ impl TextRenderer<'_> {
     }
 
     /// Which objections count, and who says so.
-    fn objection_clause(&self, kind: KindId, stage: &Stage) -> Prose {
+    pub(super) fn objection_clause(&self, kind: KindId, stage: &Stage) -> Prose {
         let rule = &stage.mechanism;
         let grounds = rule.grounds().map(|grounds| {
             let grounds: Vec<String> = grounds.iter().map(|one| ground(*one).to_owned()).collect();
@@ -381,7 +329,12 @@ impl TextRenderer<'_> {
     }
 
     /// Where an ending leads, unless that is as for all decisions.
-    fn describe_next_step(&self, ending: Ending, case: &str, next: Next) -> Option<Prose> {
+    pub(super) fn describe_next_step(
+        &self,
+        ending: Ending,
+        case: &str,
+        next: Next,
+    ) -> Option<Prose> {
         // After sentences on objections and votes, `it` would be one of those.
         let case = case
             .strip_prefix("it ")
@@ -409,25 +362,5 @@ impl TextRenderer<'_> {
                 )))
             }
         }
-    }
-}
-
-fn meeting_quorum_text(quorum: MeetingQuorum) -> String {
-    if quorum.is_nominal() {
-        return "a meeting takes this step however few are present".to_owned();
-    }
-
-    let who = super::meetings::who_must_attend(quorum, " of its members");
-    format!(
-        "whatever its usual quorum, a meeting takes this step if, and only if, {who} are present"
-    )
-}
-
-/// Two bodies share a meeting only on a day on which both meet.
-fn same_meeting_text(route: &[Stage], at: usize) -> &'static str {
-    if route[..at].iter().any(|earlier| earlier.decider == route[at].decider) {
-        "it is taken at the same meeting as the step before it"
-    } else {
-        "it is taken on the same day as the step before it, if its body meets then"
     }
 }

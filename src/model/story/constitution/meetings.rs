@@ -10,8 +10,25 @@ use folkmoot_base::units::Ticks;
 impl TextRenderer<'_> {
     /// * `who`: those who may attend.
     pub(super) fn meetings_clause(&self, meets: &Meetings, who: &str) -> Prose {
-        let rules = &meets.convening;
-        let held = match &rules.schedule {
+        let quorum = |quorum| {
+            format!(
+                "it can decide only if {} are present",
+                who_must_attend(quorum, &format!(" of {who}"))
+            )
+        };
+        Prose::of(self.calendar_text(meets))
+            .and(
+                meets
+                    .first_quorum()
+                    .map_or_else(|| "there is no minimum attendance".to_owned(), quorum),
+            )
+            .and_any(meets.quorum.map(|_| self.without_quorum(meets)))
+            .then(self.convening_clause(meets, who))
+    }
+
+    /// Says when regular meetings are held.
+    pub(super) fn calendar_text(&self, meets: &Meetings) -> String {
+        match &meets.convening.schedule {
             Schedule::Periodic => format!("a meeting is held every {}", self.fmt_time(meets.every)),
             Schedule::Calendar(dates) => format!(
                 "a meeting is held each year on {}{}",
@@ -19,13 +36,12 @@ impl TextRenderer<'_> {
                 start(dates)
             ),
             Schedule::OnDemand => "a meeting is held only when one is called".to_owned(),
-        };
-        let quorum = |quorum| {
-            format!(
-                "it can decide only if {} are present",
-                who_must_attend(quorum, &format!(" of {who}"))
-            )
-        };
+        }
+    }
+
+    /// Gives the terms of meetings, apart from their dates and quorums.
+    pub(super) fn convening_clause(&self, meets: &Meetings, who: &str) -> Prose {
+        let rules = &meets.convening;
         let proxies = rules.proxies.map(|proxies| {
             if proxies.count_for_quorum {
                 "a member whose delegate attends is present by proxy for every quorum"
@@ -51,9 +67,7 @@ impl TextRenderer<'_> {
         } else {
             "are present"
         };
-        Prose::of(held)
-            .and(meets.first_quorum().map_or_else(|| "it has no quorum".to_owned(), quorum))
-            .and_any(meets.quorum.map(|_| self.without_quorum(meets)))
+        Prose::default()
             .and_any(proxies)
 .and_if(rules.counts_vacancies, "a vacant seat counts as an absent member")
             .and_any(meets.slots.map(slots))
@@ -154,5 +168,5 @@ pub(super) fn windows_clause(windows: &Dates) -> String {
 }
 
 fn start(dates: &Dates) -> String {
-    format!(" (a run starts on {})", dates.calendar.first_date())
+    format!(" (the simulation starts on {})", dates.calendar.first_date())
 }

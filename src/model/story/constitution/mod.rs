@@ -15,7 +15,10 @@ mod flowchart;
 mod meetings;
 mod membership;
 mod people;
+#[doc(hidden)]
+pub mod plain;
 mod proposal_outlook;
+mod stage_conditions;
 
 pub(super) use amendments::alterations;
 pub use amendments::change_title;

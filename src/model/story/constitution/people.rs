@@ -56,7 +56,7 @@ impl TextRenderer<'_> {
         }
     }
 
-    fn holdings_clause(&self, group: &Group, who: &str) -> Prose {
+    pub(super) fn holdings_clause(&self, group: &Group, who: &str) -> Prose {
         let amount = |law: Distribution,
                       is_listed: bool,
                       fixed: &dyn Fn(f64) -> String,
@@ -187,7 +187,7 @@ impl TextRenderer<'_> {
             .then(self.body_controls_clause(id))
     }
 
-    fn discussion_clause(&self, body: &Body) -> Prose {
+    pub(super) fn discussion_clause(&self, body: &Body) -> Prose {
         let holder = |group: GroupId| {
             let one_of =
                 if self.scenario.groups[group.idx()].count == 1 { "" } else { "a member of " };
@@ -212,7 +212,7 @@ impl TextRenderer<'_> {
             .and_if(body.facilitator.or(body.liaison).is_some(), "such a role gives no vote")
     }
 
-    fn identity_clause(&self, body: &Body) -> Prose {
+    pub(super) fn identity_clause(&self, body: &Body) -> Prose {
         let Identity { cost, catches, excludes } = body.identity.unwrap_or_default();
         Prose::default()
             .and_if(cost.0 > 0, format!("a further account costs {}", self.fmt_money(cost)))

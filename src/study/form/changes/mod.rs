@@ -1,14 +1,119 @@
-//! To be written.
+//! Section 1 of the form: every difference between the rule sets, in plain sentences.
+//!
+//! The people and the attack come first, then the rows whose steps differ, then all other clauses.
+//! A fact has one line, so a body's new quorum is not repeated in each row that the body decides.
 
-use super::FormSection;
+mod clauses;
+mod rows;
+mod settings;
+
+use super::{Clause, FormCell, FormLine, FormSection};
 use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
+use folkmoot_model::story::authority::{AuthorityTable, with_labels_of};
+use folkmoot_model::story::constitution::plain::{self, LaterChange, Owner, Topic};
+use settings::Settings;
 
-pub(super) fn section(_sets: &[&Scenario], _table: &AuthorityTable) -> FormSection {
-    FormSection {
-        id: "changes",
-        title: "What changes".into(),
-        basis: "from the rules".into(),
-        ..FormSection::default()
+/// Returns what differs between the rule sets, or who decides what under a single one.
+pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection {
+    let relabelled: Vec<_> = sets.iter().map(|set| with_labels_of(sets, set)).collect();
+    let sets: Vec<&Scenario> = relabelled.iter().map(AsRef::as_ref).collect();
+    let mut section =
+        FormSection { id: "changes", basis: "from the rules".into(), ..FormSection::default() };
+
+    let mut topics = topics_of(&sets);
+    if let [only] = sets[..] {
+        section.title = "Who decides what".into();
+        section.lines = rows::lines(&sets, table);
+        if only.groups.iter().any(|group| group.is_funder() || group.dues.is_some()) {
+            topics[0].retain(|topic| topic.owner == Owner::Exit);
+            section.lines.extend(clauses::lines(&topics, table, &|_| true));
+        }
+    } else {
+        add_later_changes(&sets, &mut topics);
+        section.title = "What changes".into();
+        section.lines = changed_lines(&sets, table, &topics);
+        section.notes = rows::notes(&sets, table, &section.lines);
     }
+
+    if table.has_phases {
+        section
+            .notes
+            .push("The steps are those of the first day; the rules can change later.".into());
+    }
+    section
+}
+
+/// Returns the topics of each rule set, with the settings that no rule words.
+fn topics_of(sets: &[&Scenario]) -> Vec<Vec<Topic>> {
+    let is_cost_stated = sets.iter().any(|set| !set.has_default_reference_cost);
+    let settings: Vec<Settings> =
+        sets.iter().map(|set| Settings::of(set, is_cost_stated)).collect();
+    let topics = |(set, own): (&&Scenario, &Settings)| {
+        [plain::topics(set, own.states_exit), own.topics(set, &settings)].concat()
+    };
+    sets.iter().zip(&settings).map(topics).collect()
+}
+
+fn changed_lines(
+    sets: &[&Scenario],
+    table: &AuthorityTable,
+    topics: &[Vec<Topic>],
+) -> Vec<FormLine> {
+    let is_first = |owner: &Owner| matches!(owner, Owner::Group(_) | Owner::Attack);
+    [
+        clauses::lines(topics, table, &is_first),
+        rows::lines(sets, table),
+        clauses::lines(topics, table, &|owner| !is_first(owner)),
+    ]
+    .concat()
+}
+
+/// Adds a topic for each change during a run. Its edits are worded only if they differ.
+fn add_later_changes(sets: &[&Scenario], topics: &mut [Vec<Topic>]) {
+    let all: Vec<Vec<LaterChange>> = sets.iter().map(|set| plain::later_changes(set)).collect();
+    for (changes, topics) in all.iter().zip(topics) {
+        for later in changes {
+            let is_same = |it: &LaterChange| {
+                it.change.name == later.change.name && it.change.edits == later.change.edits
+            };
+            let mut topic = later.topic.clone();
+            if !later.change.edits.is_empty() && !all.iter().all(|it| it.iter().any(is_same)) {
+                topic.sentences.extend(describe_edits(later));
+            }
+            topics.push(topic);
+        }
+    }
+}
+
+/// Words the rules that a change brings. Edits that alter no sentence are quoted.
+fn describe_edits(later: &LaterChange) -> Vec<String> {
+    let lines = match later.versions {
+        Some(sets) => changed_lines(
+            &sets,
+            &AuthorityTable::of(&sets),
+            &sets.map(|set| plain::topics(set, true)),
+        ),
+        None => Vec::new(),
+    };
+    let mut sentences: Vec<String> = lines
+        .iter()
+        .map(|line| format!("{}, from then on: {}", line.label, line.cells[1].text))
+        .collect();
+
+    // A later version has no resolved file whose settings could be compared.
+    for (path, value) in &later.change.edits {
+        if lines.is_empty() || !settings::is_worded(path) {
+            sentences.push(format!("It sets {path} to {value}."));
+        }
+    }
+    sentences
+}
+
+/// Returns a cell for each rule set, and marks the sentences that another one lacks.
+fn marked_cells(sides: &[Vec<String>]) -> Vec<FormCell> {
+    let clause = |text: &String| Clause {
+        text: text.clone(),
+        is_changed: sides.iter().any(|other| !other.contains(text)),
+    };
+    sides.iter().map(|side| FormCell::of_clauses(side.iter().map(clause).collect())).collect()
 }

@@ -1,0 +1,71 @@
+//! The rule of a stage in the few words of a cell.
+
+use crate::scenario::Scenario;
+use crate::story::rule_summary::with_article;
+use folkmoot_base::rules::deadline::Early;
+use folkmoot_base::rules::quorum::{Quorum, QuorumBase};
+use folkmoot_base::rules::route::{Next, Stage};
+use folkmoot_base::rules::weight::Basis;
+use folkmoot_base::rules::{Article, Asks, Mechanism};
+use folkmoot_base::text::exact_part;
+
+/// Words how a stage decides, without its body: `two thirds, without the proposer`.
+pub fn describe_rule(scenario: &Scenario, stage: &Stage) -> String {
+    let rule = &stage.mechanism;
+    let is_advice = stage.on_block == Next::Continue && rule.asks() != Asks::Nothing;
+    let mut words = if is_advice {
+        "advises".to_owned()
+    } else {
+        with_article(scenario, stage, ["", ""], &|article| in_few_words(rule, article))
+    };
+
+    if rule.counts_weight() && rule.asks() != Asks::Nothing {
+        words += match rule.weighting().basis {
+            Basis::PerSeat => "",
+            Basis::Contribution => ", by money",
+            Basis::Tokens => ", weighted votes",
+            Basis::Reputation => ", by reputation",
+            Basis::Mixed(_) => ", by mixed weights",
+        };
+    }
+
+    words + &describe_terms(scenario, stage)
+}
+
+/// Words the conditions of a stage, each after a comma.
+pub(super) fn describe_terms(scenario: &Scenario, stage: &Stage) -> String {
+    let terms = [
+        (stage.recuses_proposer, ", without the proposer"),
+        (stage.recuses_beneficiaries, ", without those who benefit"),
+        (stage.is_at_same_meeting, ", at the same meeting"),
+        (stage.optional.is_some(), ", if asked"),
+        (stage.is_skipped_if_urgent, ", unless urgent"),
+    ];
+    let mut words: String =
+        terms.into_iter().filter(|(applies, _)| *applies).map(|(_, term)| term).collect();
+    for group in &stage.recused_groups {
+        words += &format!(", without the {}", scenario.people(group.idx()));
+    }
+    words
+}
+
+/// Words a rule, with the votes that count towards its quorum, and with its super quorum.
+fn in_few_words(rule: &Mechanism, article: &Article) -> String {
+    let mut words = rule.in_few_words(article);
+    let Mechanism::Vote(vote) = rule else { return words };
+
+    let has_share = vote.quorum.share().is_some_and(|share| share.num > 0);
+    if has_share || matches!(vote.quorum, Quorum::ForWeight(_)) {
+        words += match vote.quorum.counted() {
+            QuorumBase::Cast => "",
+            QuorumBase::Yes => " in favour",
+            QuorumBase::YesAndAbstain => " in favour or abstaining",
+            QuorumBase::YesAndNo => " for or against",
+            QuorumBase::No => " against",
+        };
+    }
+    if let Early::Super(share) = vote.early {
+        words += &format!(", or at once with {} of all votes", exact_part(share));
+    }
+    words
+}

@@ -1,0 +1,96 @@
+//! The rules in short, plain sentences that can stand side by side with those of another rule set.
+//!
+//! The text for adoption repeats facts: the size of a group recurs in every body and step. Here a
+//! fact has one place, a step or a [`Topic`], so that one edit changes one sentence.
+
+mod bodies;
+mod organisation;
+mod rule;
+mod steps;
+
+pub(in crate::story) use bodies::body_details;
+pub use organisation::{LaterChange, later_changes};
+pub(in crate::story) use steps::changed_details;
+pub use steps::{PlainWay, way};
+
+use super::TextRenderer;
+use crate::scenario::Scenario;
+use folkmoot_base::text::{Prose, capital};
+
+/// All that a rule set says on one subject other than the steps of a request.
+#[derive(Clone, Debug)]
+pub struct Topic {
+    pub owner: Owner,
+    /// What people call the owner; empty for the organisation.
+    pub name: String,
+    /// The subject, such as `meetings`. With the owner, it identifies the topic.
+    pub aspect: &'static str,
+    pub sentences: Vec<String>,
+    /// The sentence to show if there is no other.
+    pub otherwise: &'static str,
+    /// The terms that bear on steps, seats, weights, quorums, limits or exit. They are only compared.
+    pub counted_terms: Vec<String>,
+    /// Whether a change of one sentence needs all others beside it.
+    pub is_indivisible: bool,
+}
+
+/// What a topic belongs to, by its name in the file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Owner {
+    Group(String),
+    Attack,
+    Body(String),
+    Kind(String),
+    Stream(String),
+    Change(String),
+    Exit,
+    Organisation,
+}
+
+impl Topic {
+    /// Returns a topic that bears on no count of power.
+    pub fn new(owner: &Owner, name: &str, aspect: &'static str, prose: Prose) -> Topic {
+        Topic {
+            owner: owner.clone(),
+            name: capital(name),
+            aspect,
+            sentences: prose.0,
+            otherwise: "No such rule.",
+            counted_terms: Vec::new(),
+            is_indivisible: false,
+        }
+    }
+
+    /// Sets the sentence to show if there is no other.
+    pub fn or(self, otherwise: &'static str) -> Topic {
+        Topic { otherwise, ..self }
+    }
+
+    fn counted(self) -> Topic {
+        Topic { counted_terms: self.sentences.clone(), ..self }
+    }
+
+    fn indivisible(self) -> Topic {
+        Topic { is_indivisible: true, ..self }
+    }
+}
+
+/// Returns the topics of the rules of the first day.
+pub fn topics(scenario: &Scenario, states_exit: bool) -> Vec<Topic> {
+    let text = TextRenderer { scenario };
+    [
+        text.group_topics(),
+        text.body_topics(),
+        text.kind_topics(),
+        vec![text.exit_topic(states_exit)],
+        text.general_topics(),
+        text.stream_topics(),
+    ]
+    .concat()
+}
+
+/// Returns the sentences of a text that are not yet told.
+fn without(mut text: Prose, told: &Prose) -> Prose {
+    text.0.retain(|sentence| !told.0.contains(sentence));
+    text
+}
