@@ -3,6 +3,7 @@
 
 use super::absence::{fewest_absentees, smallest_quorum};
 use super::lines::{Measure, PowerLevel, PowerLine, PowerSubject, Rank};
+use super::step_pairs::{pair_steps, resemblance};
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::rules::route::{Decider, Next};
@@ -16,10 +17,9 @@ const NO_QUORUM: &str = "no such quorum";
 
 /// What the quorum of one stage comes to on day 0.
 struct StageQuorum {
-    /// The names of the kind and of the body in the file, and the number of earlier stages with both.
-    place: (String, String, usize),
-    /// Another rule in the place of a vote is no change of its quorum.
-    rule: &'static str,
+    /// The names of the kind and of the body in the file.
+    place: (String, String),
+    stage: Stage,
     n_seats: u32,
     absentees: Option<u32>,
     /// The fewest members who can hold its meeting.
@@ -32,13 +32,12 @@ struct StageQuorum {
 pub(super) fn lines(sets: &[&Scenario]) -> Vec<PowerLine> {
     let by_set: Vec<Vec<StageQuorum>> = sets.iter().map(|set| quorums(set)).collect();
 
+    let by_set: Vec<&[StageQuorum]> = by_set.iter().map(Vec::as_slice).collect();
+
+    // The least over a route would hide a change at any other stage.
     let mut lines = Vec::new();
-    for now in &by_set[0] {
-        // The least over a route would hide a change at any other stage.
-        let same: Vec<Option<&StageQuorum>> = by_set
-            .iter()
-            .map(|all| all.iter().find(|it| it.place == now.place && it.rule == now.rule))
-            .collect();
+    for same in pair_steps(&by_set, &score_pair) {
+        let Some(now) = same[0] else { continue };
         let body = sets[0].called(&now.place.1);
         lines.push(absence_line(&body, now, &same));
         lines.push(unopposed_line(&body, now, &same));
@@ -46,6 +45,12 @@ pub(super) fn lines(sets: &[&Scenario]) -> Vec<PowerLine> {
 
     lines.retain(|line| line.by_rule_set.iter().any(|level| level.rank == Rank::Quorum));
     distinct(lines)
+}
+
+/// Scores two stages as versions of one. Another rule in a vote's place is no change of its quorum.
+fn score_pair(one: &StageQuorum, other: &StageQuorum) -> Option<u8> {
+    let is_same_rule = one.stage.mechanism.key() == other.stage.mechanism.key();
+    (one.place == other.place && is_same_rule).then(|| resemblance(&one.stage, &other.stage))
 }
 
 fn quorums(scenario: &Scenario) -> Vec<StageQuorum> {
@@ -61,13 +66,11 @@ fn quorums(scenario: &Scenario) -> Vec<StageQuorum> {
         for (at, stage) in kind.route.iter().enumerate().filter(|(_, it)| !super::only_advises(it))
         {
             let Decider::Body(body) = stage.decider else { continue };
-            let n_earlier =
-                kind.route[..at].iter().filter(|it| it.decider == stage.decider).count();
             let row = seats.row_of(SourceId::at(source), StageId::at(at));
             let electorate = seats.row(row).electorate;
             all.push(StageQuorum {
-                place: (kind.name.clone(), scenario.bodies[body.idx()].name.clone(), n_earlier),
-                rule: stage.mechanism.key(),
+                place: (kind.name.clone(), scenario.bodies[body.idx()].name.clone()),
+                stage: stage.clone(),
                 n_seats: electorate.seats,
                 absentees: fewest_absentees(start.world(), stage, row),
                 attendees: smallest_quorum(start.world(), stage, row),

@@ -55,6 +55,7 @@ pub use episode::{Episode, Goal};
 pub use evolution::has_changes_or_open_groups;
 pub use gate::{Gate, Limit, LimitState, Ruling};
 pub use left_out::LeftOut;
+pub(crate) use lines::rings::{Ring, Rings};
 #[doc(hidden)]
 pub use lines::{ComparedRow, LineComparison};
 pub use lines::{TheftBasis, TheftLine};

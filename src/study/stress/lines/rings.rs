@@ -87,15 +87,35 @@ impl Rings {
         Rings::find(rules, &PreparedRules::new(rules), &space)
     }
 
+    /// Returns the rings of some kinds of decision. Their bounds leave out all other kinds.
+    pub(crate) fn of_kinds(rules: &Scenario, kinds: &[&str]) -> Rings {
+        // An adversary can be added only to rules that have their text.
+        if rules.resolved.is_empty() {
+            return Rings::default();
+        }
+
+        let space = Space::of_rings(rules);
+        Rings::find_among(rules, &PreparedRules::new(rules), &space, &|it| kinds.contains(&it))
+    }
+
     pub(super) fn find(rules: &Scenario, prepared: &PreparedRules, space: &Space) -> Rings {
+        Rings::find_among(rules, prepared, space, &|_| true)
+    }
+
+    fn find_among(
+        rules: &Scenario,
+        prepared: &PreparedRules,
+        space: &Space,
+        is_wanted: &dyn Fn(&str) -> bool,
+    ) -> Rings {
         let mut rings = Rings::default();
         let mut probes = Vec::new();
-        for kind in &rules.kinds {
+        for kind in rules.kinds.iter().filter(|kind| is_wanted(&kind.name)) {
             // Whoever may ask has a route only once somebody does ask, so an adversary stands in.
             let mut known = BTreeSet::new();
             for surface in space.askers(&kind.name).filter(|it| known.insert(&it.asks_through)) {
                 match prepared.under(Some(&space.probe(&Cast::of_one(surface)))) {
-                    Some(probed) => probes.push((kind, probed)),
+                    Some(probed) => probes.push((kind, Scenario { seed: rules.seed, ..probed })),
                     None => rings.uncounted.push(kind.name.clone()),
                 }
             }

@@ -1,0 +1,177 @@
+//! The lines on misuse: the fewest who could pay themselves, and what the limits allow them.
+
+use super::way::RowWay;
+use super::{NO_SUCH_DECISION, RowWays, gather, name_rows, pays_out};
+use crate::form::{FormCell, FormLine, Subject};
+use crate::rights::step_counts::{Fewest, StepCounts};
+use crate::stress::{Ring, Rings};
+use folkmoot_base::format::{count, exact_money, money};
+use folkmoot_base::units::Money;
+use folkmoot_model::control::Total;
+use folkmoot_model::scenario::{Period, Scenario, Source};
+use folkmoot_model::story::authority::{Row, main_stages};
+use folkmoot_model::story::period_in_words;
+
+const DAYS_PER_YEAR: f64 = 365.0;
+
+pub(super) fn lines(sets: &[&Scenario], all_rows: &[RowWays]) -> Vec<FormLine> {
+    let rows: Vec<&RowWays> = all_rows.iter().filter(|it| pays_out(sets, it.row)).collect();
+    if rows.is_empty() {
+        return Vec::new();
+    }
+
+    let kinds: Vec<&str> = rows.iter().map(|it| it.row.kind.as_str()).collect();
+    let rings: Vec<Rings> = sets.iter().map(|set| Rings::of_kinds(set, &kinds)).collect();
+
+    let mut people = Vec::new();
+    let mut limits = Vec::new();
+    for RowWays { row, by_set } in rows {
+        let cells = by_set.iter().zip(&rings).map(|(way, rings)| cells(row, way.as_ref(), rings));
+        let (who, how_much): (Vec<FormCell>, Vec<FormCell>) = cells.unzip();
+        people.push((who, *row));
+        limits.push((how_much, *row));
+    }
+
+    let mut lines = Vec::new();
+    for (id, label, by_row) in [
+        ("smallest_ring", "Fewest who could pay themselves, against all others", people),
+        ("limits_allow", "What the limits allow them in a year", limits),
+    ] {
+        for (cells, same) in gather(by_row) {
+            lines.push(FormLine {
+                about: same.iter().map(|row| Subject::of_row(row)).collect(),
+                heading: "Misuse".into(),
+                note: if all_rows.len() > 1 { name_rows(sets[0], &same) } else { String::new() },
+                ..FormLine::new(id, label, cells)
+            });
+        }
+    }
+    lines
+}
+
+/// Returns the cell on the smallest ring of a row, and the cell on its limits.
+fn cells(row: &Row, way: Option<&RowWay>, rings: &Rings) -> (FormCell, FormCell) {
+    let Some(way) = way else {
+        return (FormCell::of_text(NO_SUCH_DECISION), FormCell::of_text(NO_SUCH_DECISION));
+    };
+
+    let floor = row.band.above.unwrap_or_default();
+    let mut own: Vec<&Ring> = rings.all.iter().collect();
+    own.retain(|ring| ring.kind == row.kind && ring.band.contains(way.cost));
+    own.retain(|ring| ring.totals.largest_cost.is_none_or(|most| most > floor));
+
+    let is_uncounted = rings.uncounted.contains(&row.kind);
+    let Some(smallest) = own.first() else {
+        // Only a limit shows that no ring exists, and not just that none was found.
+        if way.streams.is_empty() || !way.streams.iter().all(|it| is_barred(way, it.source, floor))
+        {
+            return (FormCell::not_computed(), FormCell::not_computed());
+        }
+        return (FormCell::of_text("nobody"), FormCell::of_value(0.0, "nothing"));
+    };
+
+    let against_all = own.iter().find(|ring| !ring.needs_silence());
+    let mut who = match against_all {
+        Some(ring) => FormCell::of_value(ring.n_members().into(), describe_ring(ring)),
+        None if is_uncounted => FormCell::not_computed(),
+        None => FormCell::of_text("nobody"),
+    };
+
+    let mut notes = Vec::new();
+    if smallest.needs_silence() {
+        notes.push(format!("{}{}", smallest.people, smallest.describe_condition()));
+    }
+    notes.extend(describe_thin_meeting(way, smallest));
+    who.note = notes.join("; ");
+
+    (who, limits_cell(way.world.scenario(), row, against_all.unwrap_or(smallest)))
+}
+
+/// Returns whether a limit refuses all of a stream's requests above a cost.
+fn is_barred(way: &RowWay, source: &Source, floor: Money) -> bool {
+    let scenario = way.world.scenario();
+    let of_approver =
+        scenario.approver(source, way.cost).and_then(|it| scenario.bodies[it.idx()].limit);
+    let others = scenario.limits_on(source, Default::default()).map(|(_, limit)| limit);
+
+    let mut limits = others.chain(of_approver).filter(|limit| limit.beyond.is_none());
+    limits.any(|limit| limit.largest_cost().is_some_and(|most| most <= floor))
+}
+
+fn describe_ring(ring: &Ring) -> String {
+    let bound = if ring.payers.is_proven { "" } else { "at most " };
+    match ring.n_members() {
+        1 => format!("{}, alone", ring.people),
+        _ if ring.parts.len() == 1 => format!("{bound}{}", ring.people),
+        n_members => format!("{bound}{} people: {}", count(n_members), ring.people),
+    }
+}
+
+/// Says what absences from a meeting change, since a ring is counted as if everybody attended.
+fn describe_thin_meeting(way: &RowWay, ring: &Ring) -> Option<String> {
+    if ring.n_members() == 1 || !ring.needs_meeting {
+        return None;
+    }
+
+    let main = main_stages(&way.kind.route, way.cost);
+    let steps: Vec<_> = way.all_seats().filter(|seats| main.contains(&seats.id)).collect();
+    let meetings = steps.iter().filter(|seats| seats.stage.at_meeting);
+    let counts =
+        meetings.map(|it| StepCounts::of(it)).find(|it| it.at_lowest_turnout != it.to_approve)?;
+
+    // The count of a step is that of the ring only if the ring needs nothing else.
+    let is_whole_way = steps.iter().all(|it| (it.id, it.body) == (steps[0].id, steps[0].body))
+        && !steps[0].stage.recuses_proposer
+        && way.kind.admission.holding.is_none()
+        && counts.to_approve == Fewest::Members(ring.n_members());
+    match counts.at_lowest_turnout {
+        Fewest::Members(n) if is_whole_way => Some(format!("{} at the lowest turnout", count(n))),
+        _ => Some("perhaps fewer if others miss a meeting".to_owned()),
+    }
+}
+
+fn limits_cell(scenario: &Scenario, row: &Row, ring: &Ring) -> FormCell {
+    let exact = |amount| exact_money(&scenario.currency, amount);
+    let totals = &ring.totals;
+
+    let mut notes = Vec::new();
+    let cell = match totals.all.iter().min_by_key(|total| in_a_year(total)) {
+        None if totals.has_wallet => FormCell::of_text("all that is in the account that pays"),
+        None => FormCell::of_text("no limit"),
+        Some(total) => {
+            let yearly = in_a_year(total);
+            let text = match total.period {
+                None => format!("{}, never renewed", exact(yearly)),
+                Some(period) if yearly == total.amount => {
+                    format!("{} {}", exact(yearly), period_in_words(period))
+                }
+                Some(period) => {
+                    notes.push(format!("{} {}", exact(total.amount), period_in_words(period)));
+                    format!("about {} a year", money(&scenario.currency, yearly))
+                }
+            };
+            FormCell::of_value(yearly.major(), text)
+        }
+    };
+
+    if let Some(most) = totals.largest_cost
+        && row.band.at_most.is_none_or(|top| most < top)
+        && totals.all.iter().all(|total| most < total.amount)
+    {
+        notes.push(format!("at most {} a request", exact(most)));
+    }
+    if totals.refers {
+        notes.push("more needs a further step".to_owned());
+    }
+    FormCell { note: notes.join("; "), ..cell }
+}
+
+/// Returns what a total allows in a mean year. All of a longer period's sum can go in one year.
+fn in_a_year(total: &Total) -> Money {
+    let days = match total.period {
+        Some(Period::Fixed(length) | Period::Rolling(length)) => length.in_days(),
+        Some(Period::Calendar(per, _)) => per.mean_days(),
+        None => return total.amount,
+    };
+    Money((total.amount.0 as f64 * (DAYS_PER_YEAR / days).max(1.0)).round() as u64)
+}

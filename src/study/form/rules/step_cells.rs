@@ -1,0 +1,208 @@
+//! Puts the counts of one step into words, for one line and for four.
+
+use super::gather;
+use super::way::{RowWay, StreamWay};
+use crate::form::FormCell;
+use crate::rights::only_advises;
+use crate::rights::step_counts::{Fewest, StepCounts};
+use crate::rights::step_seats::{StageSeats, body_name, members};
+use folkmoot_base::format::{count, exact_money, list, verb_ending};
+use folkmoot_base::rules::{Asks, Ending, GameForm, Step};
+use folkmoot_base::text::verb_ending_after;
+use folkmoot_base::units::BodyId;
+use folkmoot_model::story::authority::main_stages;
+use folkmoot_model::story::members_in_words;
+
+/// The members of more groups than this are not named.
+const MAX_NAMED_GROUPS: usize = 3;
+
+/// What the form can say of one step under one rule set.
+#[derive(Clone, PartialEq)]
+pub(super) struct StepCells {
+    pub counts: StepCounts,
+    pub summary: FormCell,
+    /// A cell for each of the four counts; `None` for a step that needs no votes in favour.
+    pub by_count: Option<[FormCell; 4]>,
+}
+
+/// A stage as the requests of one stream meet it.
+pub(super) struct StepOnWay<'a> {
+    pub way: &'a RowWay<'a>,
+    pub stream: &'a StreamWay<'a>,
+    pub seats: &'a StageSeats<'a>,
+}
+
+impl StepCells {
+    pub(super) fn of_review(way: &RowWay, body: BodyId) -> StepCells {
+        let counts = StepCounts::of_review(members(way.world, body).len() as u32);
+        let mut summary = count_cell(counts.to_block, Some(counts.n_seats));
+        summary.text += " can cancel the later instalments, if all vote";
+
+        if let Some(floor) = way.kind.instalments.and_then(|terms| terms.cost_above) {
+            summary.note =
+                format!("only above {}", exact_money(&way.world.scenario().currency, floor));
+        }
+        if counts.n_seats == 0 {
+            summary = FormCell::not_computed();
+        }
+        StepCells { counts, summary, by_count: None }
+    }
+}
+
+impl StepOnWay<'_> {
+    pub(super) fn cells(&self) -> StepCells {
+        let counts = StepCounts::of(self.seats);
+        if self.seats.stage.mechanism.asks() == Asks::Objection {
+            return StepCells { counts, summary: self.objection(counts), by_count: None };
+        }
+
+        let cell = |fewest: Fewest, of: Option<u32>, remark: Option<String>| FormCell {
+            note: join_notes([self.name_heaviest(fewest), remark]),
+            ..count_cell(fewest, of)
+        };
+        let then = |ending| self.sequel(ending).map(|sequel| format!("then {sequel}"));
+        let mut absences = cell(counts.absences, None, then(Ending::Lapse));
+        if !self.seats.is_weighted() || counts.absences == Fewest::Members(counts.n_seats) {
+            absences.note = join_notes([then(Ending::Lapse)]);
+        }
+
+        let by_count = [
+            cell(counts.to_approve, Some(counts.n_seats), self.conditions()),
+            cell(counts.at_lowest_turnout, counts.lowest_turnout, None),
+            cell(counts.to_block, None, then(Ending::Block)),
+            absences,
+        ];
+        StepCells { counts, summary: self.summary(counts), by_count: Some(by_count) }
+    }
+
+    fn summary(&self, counts: StepCounts) -> FormCell {
+        let text = match (counts.to_approve, counts.to_block) {
+            _ if counts.n_seats == 0 => "has no voters on the first day".to_owned(),
+            (Fewest::Impossible, _) => "cannot approve, even if all agree".to_owned(),
+            (Fewest::Members(1), _) if counts.n_seats == 1 => "one person decides".to_owned(),
+            (Fewest::Members(yes), Fewest::Members(no)) => {
+                let lowest = match counts.at_lowest_turnout {
+                    Fewest::Members(fewer) if fewer == yes => String::new(),
+                    fewest => format!(" ({} at the lowest turnout)", count_cell(fewest, None).text),
+                };
+                let approvers = count_cell(counts.to_approve, Some(counts.n_seats)).text;
+                format!(
+                    "{approvers} approve{}{lowest}; {} block{}",
+                    verb_ending(yes),
+                    count(no),
+                    verb_ending(no)
+                )
+            }
+            (_, Fewest::Impossible) => "passes, even if all are against".to_owned(),
+            _ => return FormCell::not_computed(),
+        };
+
+        let note = join_notes([
+            self.conditions(),
+            self.name_heaviest(counts.to_approve).map(|names| format!("to approve: {names}")),
+            self.sequel(Ending::Block).map(|sequel| format!("if blocked, {sequel}")),
+            self.sequel(Ending::Lapse).map(|sequel| format!("if undecided, {sequel}")),
+        ]);
+        FormCell { note, ..FormCell::of_text(text) }
+    }
+
+    fn objection(&self, counts: StepCounts) -> FormCell {
+        let n_objectors = match counts.to_block {
+            Fewest::Members(n_objectors) => n_objectors,
+            Fewest::Impossible => return FormCell::of_text("passes, even if all object"),
+            Fewest::NotComputed => return FormCell::not_computed(),
+        };
+
+        let mut cell = count_cell(counts.to_block, Some(counts.n_seats));
+        cell.text = format!("passes unless {} object{}", cell.text, verb_ending(n_objectors));
+        cell.text.extend(self.sequel(Ending::Block).map(|sequel| format!("; then {sequel}")));
+        cell.note = join_notes([self.conditions(), self.name_heaviest(counts.to_block)]);
+        cell
+    }
+
+    /// Says when the step is taken, and what else its counts depend on.
+    fn conditions(&self) -> Option<String> {
+        let StageSeats { id, stage, .. } = *self.seats;
+        let is_within_limit = self.stream.within_limit.contains(&id);
+        let is_main = main_stages(&self.way.kind.route, self.way.cost).contains(&id);
+        let all = [
+            (!is_within_limit, "only above the limit"),
+            (is_within_limit && !is_main, "only if referred"),
+            (stage.optional.is_some(), "optional"),
+            (only_advises(stage), "advice only"),
+            (self.seats.panel.is_some(), "drawn by lot"),
+            (self.seats.judges.is_some(), "an objection can be overruled"),
+            (self.seats.may_lose_asker, "one voter fewer if one of them asks"),
+            (stage.recuses_beneficiaries, "those who benefit do not vote"),
+        ];
+        let true_ones: Vec<&str> = all.iter().filter(|it| it.0).map(|it| it.1).collect();
+        (!true_ones.is_empty()).then(|| true_ones.join("; "))
+    }
+
+    /// Says what follows a block or a lapse; `None` if that ends the request, or for mere advice.
+    fn sequel(&self, ending: Ending) -> Option<String> {
+        if only_advises(self.seats.stage) {
+            return None;
+        }
+
+        let next = match self.way.after(self.seats.id, ending) {
+            Step::Enter(id) | Step::Escalate(id) => &self.stream.seats[id.idx()],
+            Step::Passed => return Some("the request passes".to_owned()),
+            Step::Revise(..) | Step::Rejected | Step::Lapsed | Step::Withdrawn => return None,
+        };
+        let Some(body) = next.body else { return Some("the request goes on".to_owned()) };
+
+        let name = body_name(self.way.world.scenario(), body);
+        Some(match next.stage.mechanism.asks() {
+            Asks::Objection => format!("the {name} can object"),
+            Asks::Ballot if next.held.len() > 1 => {
+                format!("the {name} vote{}", verb_ending_after(&name))
+            }
+            _ => format!("the {name} decide{}", verb_ending_after(&name)),
+        })
+    }
+
+    /// Says who the members of a count are; `None` if any members will do.
+    fn name_heaviest(&self, fewest: Fewest) -> Option<String> {
+        let seats = self.seats;
+        let Fewest::Members(n_members @ 1..) = fewest else { return None };
+        if seats.stage.mechanism.play() != Ok(GameForm::Seats) {
+            return Some("counted by group".to_owned());
+        }
+        if seats.is_even() || n_members as usize == seats.held.len() {
+            return None;
+        }
+        if !seats.is_weighted() {
+            return Some("the chair breaks a tie".to_owned());
+        }
+
+        let heaviest = &seats.held[..n_members as usize];
+        let by_group = gather(heaviest.iter().map(|(party, _)| (seats.group_of(*party), party)));
+        if by_group.len() > MAX_NAMED_GROUPS || by_group.iter().any(|(group, _)| group.is_none()) {
+            return Some("those with the most votes".to_owned());
+        }
+
+        let scenario = seats.world.scenario();
+        let mut names = Vec::new();
+        for (group, own) in by_group {
+            let size = scenario.groups[group?].count;
+            names.push(members_in_words(&scenario.people(group?), own.len() as u32, size));
+        }
+        Some(format!("{}, with the most votes", list(&names)))
+    }
+}
+
+fn count_cell(fewest: Fewest, of: Option<u32>) -> FormCell {
+    match (fewest, of) {
+        (Fewest::Members(n), Some(all)) => {
+            FormCell::of_value(n.into(), format!("{} of {}", count(n), count(all)))
+        }
+        (Fewest::Members(n), None) => FormCell::of_value(n.into(), count(n)),
+        (Fewest::Impossible, _) => FormCell::of_text("no number is enough"),
+        (Fewest::NotComputed, _) => FormCell::not_computed(),
+    }
+}
+
+fn join_notes(notes: impl IntoIterator<Item = Option<String>>) -> String {
+    notes.into_iter().flatten().collect::<Vec<_>>().join("; ")
+}

@@ -1,0 +1,124 @@
+//! The stages that the requests of one row can enter under one rule set.
+
+use crate::rights::step_seats::StageSeats;
+use folkmoot_base::rules::route::{self, Decider, Step};
+use folkmoot_base::rules::{Asks, Ending, Next, Route};
+use folkmoot_base::units::{BodyId, Money, SourceId, StageId};
+use folkmoot_model::scenario::{Kind, Pays, Scenario, Source};
+use folkmoot_model::story::authority::Row;
+use folkmoot_model::world::World;
+use std::collections::BTreeSet;
+
+/// The requests of one row on the first day.
+pub(super) struct RowWay<'w> {
+    pub world: &'w World<'w>,
+    pub kind: &'w Kind,
+    /// A cost that stands for the whole row.
+    pub cost: Money,
+    /// The streams of such requests; empty if nobody brings any.
+    pub streams: Vec<StreamWay<'w>>,
+}
+
+/// The way of the requests of one stream.
+pub(super) struct StreamWay<'w> {
+    pub source: &'w Source,
+    /// The seats in every stage of the route.
+    pub seats: Vec<StageSeats<'w>>,
+    /// The stages that a request within all limits can enter.
+    pub within_limit: BTreeSet<StageId>,
+    /// The stages that any request can enter.
+    pub entered: BTreeSet<StageId>,
+    /// The route of a request beyond the limit of the body that approves it, if it is referred.
+    pub route_beyond: Option<Route>,
+}
+
+impl<'w> RowWay<'w> {
+    /// Returns the way of a row; `None` if the rule set lacks its kind of decision.
+    pub(super) fn of(world: &'w World<'w>, row: &Row) -> Option<RowWay<'w>> {
+        let scenario = world.scenario();
+        let at = scenario.kinds.iter().position(|kind| kind.name == row.kind)?;
+        let cost = if row.is_motion { Money(0) } else { row.band.cost() };
+
+        // Motions, and then attacks, stand in only where nobody brings ordinary requests.
+        let rank = |source: &Source| (source.is_attack(), source.is_motion);
+        let sources = scenario.sources.iter().enumerate().filter(|(_, it)| it.kind.idx() == at);
+        let best = sources.clone().map(|(_, source)| rank(source)).min();
+        let sources = sources.filter(|(_, source)| Some(rank(source)) == best);
+
+        let streams = sources.map(|(id, _)| StreamWay::of(world, SourceId::at(id), cost)).collect();
+        Some(RowWay { world, kind: &scenario.kinds[at], cost, streams })
+    }
+
+    /// Returns the seats of every stage that asks anybody, once for each stream.
+    pub(super) fn all_seats(&self) -> impl Iterator<Item = &StageSeats<'w>> {
+        let all =
+            self.streams.iter().flat_map(|it| it.entered.iter().map(|id| &it.seats[id.idx()]));
+        all.filter(|seats| seats.body.is_some())
+    }
+
+    pub(super) fn allows_proxies(&self) -> bool {
+        self.all_seats().any(|seats| seats.stage.mechanism.delegation().is_some())
+    }
+
+    /// Returns the body that can cancel the later instalments of some of a row's requests.
+    pub(super) fn reviewers(&self, row: &Row) -> Option<BodyId> {
+        let terms = self.kind.instalments?;
+        let is_too_cheap =
+            terms.cost_above.zip(row.band.at_most).is_some_and(|(floor, top)| top <= floor);
+        if terms.count < 2 || is_too_cheap || row.is_motion {
+            return None;
+        }
+        terms.reviewed_by
+    }
+
+    /// Returns where a request goes after an ending, once its revisions are used up.
+    pub(super) fn after(&self, stage: StageId, ending: Ending) -> Step {
+        route::advance(&self.kind.route, stage, ending, self.cost, u8::MAX)
+    }
+}
+
+impl<'w> StreamWay<'w> {
+    fn of(world: &'w World<'w>, id: SourceId, cost: Money) -> StreamWay<'w> {
+        let scenario = world.scenario();
+        let source = &scenario.sources[id.idx()];
+        let route = &scenario.kinds[source.kind.idx()].route;
+
+        let route_beyond = route_beyond(scenario, source, cost);
+        let within_limit = reachable_stages(route, cost);
+        let mut entered = within_limit.clone();
+        entered.extend(route_beyond.iter().flat_map(|route| reachable_stages(route, cost)));
+
+        let seats = (0..route.len()).map(|at| StageSeats::of(world, id, StageId::at(at))).collect();
+        StreamWay { source, seats, within_limit, entered, route_beyond }
+    }
+}
+
+fn route_beyond(scenario: &Scenario, source: &Source, cost: Money) -> Option<Route> {
+    if source.pays == Pays::Nothing {
+        return None;
+    }
+
+    let approver = Decider::Body(scenario.approver(source, cost)?);
+    let mut route = scenario.kinds[source.kind.idx()].route.clone();
+    let target = route.iter().filter(|it| it.decider == approver).find_map(|it| it.beyond)?;
+    for stage in route.iter_mut().filter(|it| it.decider == approver) {
+        stage.on_pass = Next::Escalate(target);
+    }
+    Some(route)
+}
+
+fn reachable_stages(route: &Route, cost: Money) -> BTreeSet<StageId> {
+    let mut found = BTreeSet::new();
+    let mut open = vec![route::begin(route, cost)];
+    while let Some(step) = open.pop() {
+        let (Step::Enter(id) | Step::Escalate(id)) = step else { continue };
+        open.extend(route::bypass(route, step, cost));
+
+        if found.insert(id) {
+            let only_waits = route[id.idx()].mechanism.asks() == Asks::Nothing;
+            let endings: &[Ending] = if only_waits { &[Ending::Pass] } else { &Ending::ALL };
+            open.extend(endings.iter().map(|it| route::advance(route, id, *it, cost, u8::MAX)));
+        }
+    }
+    found
+}

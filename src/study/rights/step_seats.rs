@@ -1,0 +1,133 @@
+//! Who has a say in one stage on the first day, and which of those seats belong to a group.
+
+use folkmoot_base::power::{Assembly, Participants, Seat, Seating};
+use folkmoot_base::rules::{Asks, Stage};
+use folkmoot_base::sort::StableSort;
+use folkmoot_base::units::{BodyId, GroupId, PartyId, SourceId, StageId};
+use folkmoot_model::control::without_casting_vote;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::world::World;
+use std::cmp::Reverse;
+
+/// The seats of a stage, without those of groups that must stand aside.
+pub(crate) struct StageSeats<'w> {
+    pub world: &'w World<'w>,
+    pub id: StageId,
+    pub stage: &'w Stage,
+    /// The body that is asked; `None` if time alone decides.
+    pub body: Option<BodyId>,
+    pub judges: Option<BodyId>,
+    /// The heaviest seats come first.
+    pub held: Vec<(PartyId, Seat)>,
+    /// The number of seats that are drawn by lot, unless all have a say.
+    pub panel: Option<u32>,
+    /// Whether a member who asks can lose a vote by that.
+    pub may_lose_asker: bool,
+}
+
+impl<'w> StageSeats<'w> {
+    pub(crate) fn of(world: &'w World<'w>, source_id: SourceId, id: StageId) -> StageSeats<'w> {
+        let scenario = world.scenario();
+        let source = &scenario.sources[source_id.idx()];
+        let stage = &scenario.kinds[source.kind.idx()].route[id.idx()];
+        let only_waits = stage.mechanism.asks() == Asks::Nothing;
+
+        let row = world.seats().row_of(source_id, id);
+        let n_seats = world.seats().row(row).electorate.seats as usize;
+        let askers = &scenario.bodies[source.body.idx()].groups;
+
+        let mut held = Vec::new();
+        let mut may_lose_asker = false;
+        for (run, party, weight) in
+            world.seats().holders(row, world.parties().active()).take(n_seats)
+        {
+            let group = GroupId::at(scenario.group_of(party));
+            if !scenario.is_group_recused(stage, group, source_id) {
+                held.push((party, Seat { group: run, weight }));
+                may_lose_asker |= stage.recuses_proposer && askers.contains(&group);
+            }
+        }
+        held.stable_sort_by_key(|(_, seat)| Reverse(seat.weight));
+
+        StageSeats {
+            world,
+            id,
+            stage,
+            body: if only_waits { None } else { stage.decider.body(source.own_body) },
+            judges: stage.judges(source.own_body),
+            panel: scenario.panel(stage, 0).filter(|size| (*size as usize) < held.len()),
+            held,
+            may_lose_asker,
+        }
+    }
+
+    /// Returns whether the seats differ by more than a casting vote.
+    pub(crate) fn is_weighted(&self) -> bool {
+        let votes = |(_, seat): &(PartyId, Seat)| without_casting_vote(self.stage, seat.weight);
+        self.held.first().map(votes) != self.held.last().map(votes)
+    }
+
+    /// Returns whether all seats weigh exactly the same.
+    pub(crate) fn is_even(&self) -> bool {
+        self.held.iter().all(|(_, seat)| seat.weight == self.held[0].1.weight)
+    }
+
+    /// Returns the group for which a member's seat counts.
+    pub(crate) fn group_of(&self, party: PartyId) -> Option<usize> {
+        group_of_seat(self.world.scenario(), self.body?, party)
+    }
+
+    /// Returns the players of the stage. A stand-in, who is in no group, holds each elected seat.
+    pub(crate) fn participants(&self) -> Participants {
+        let scenario = self.world.scenario();
+        let player = |body: Option<BodyId>, party: PartyId| match body
+            .and_then(|body| group_of_seat(scenario, body, party))
+        {
+            Some(_) => party,
+            None => PartyId::at(self.world.parties().active().len() + party.idx()),
+        };
+
+        let mut seats: Vec<_> =
+            self.held.iter().map(|(party, seat)| (player(self.body, *party), *seat)).collect();
+        seats.stable_sort_by_key(|(party, _)| *party);
+        let seating = self.panel.map_or(Seating::Own, Seating::Panel);
+        let mut participants = Participants::from(Assembly { seats, seating });
+
+        if let Some(body) = self.judges {
+            let mut judges = members(self.world, body);
+            judges.retain(|it| {
+                !self.stage.recused_groups.contains(&GroupId::at(scenario.group_of(*it)))
+            });
+            judges.iter_mut().for_each(|party| *party = player(Some(body), *party));
+            judges.sort_unstable();
+            participants.judges = Some(judges);
+        }
+        participants
+    }
+}
+
+/// Returns the group for which a seat counts; `None` if it depends on an election.
+pub(crate) fn group_of_seat(scenario: &Scenario, body: BodyId, party: PartyId) -> Option<usize> {
+    let group = scenario.group_of(party);
+    let is_elected_to = |id: &BodyId| {
+        let body = &scenario.bodies[id.idx()];
+        body.elected.is_some() && !body.ex_officio.contains(&GroupId::at(group))
+    };
+
+    let among = &scenario.bodies[body.idx()].eligibility.among;
+    let is_elected = is_elected_to(&body) || !among.is_empty() && among.iter().all(is_elected_to);
+    (!is_elected).then_some(group)
+}
+
+/// Returns the members of a body on the first day.
+pub(crate) fn members(world: &World, body: BodyId) -> Vec<PartyId> {
+    world.seats().members(body).filter(|party| world.parties().active()[party.idx()]).collect()
+}
+
+/// Returns what people call a body.
+pub(crate) fn body_name(scenario: &Scenario, body: BodyId) -> String {
+    match scenario.cells.iter().find(|cell| cell.body == body) {
+        Some(cell) => scenario.people(cell.group.idx()),
+        None => scenario.called(&scenario.bodies[body.idx()].name),
+    }
+}
