@@ -5,12 +5,12 @@ use super::command_line::Line;
 use super::number_format::{aligned_table, prefixed};
 use super::printing::{self, Browsers};
 use super::progress::with_variant_bar;
+use super::reports::form_text::render_sections;
 use super::run_options::{self, STOP};
 use super::scenario::EditOptions;
 use super::terminal::comparison_bar::ComparisonBar;
 use super::variant::{self, Alternative, Files};
 use super::{Failure, Output, habits_text, messages, take_home};
-use super::reports::form_text::render_sections;
 use crate::error::{Error, refusal};
 use crate::experiment::brief::{BriefRequest, Priorities, brief};
 use crate::export::brief::html;
@@ -154,7 +154,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         for_researchers: args.readers.is_some(),
         heading: heading(&variants)?,
         has_priorities: args.priority.is_some(),
-        tries_thefts: (args.json || args.readers.is_some()) && !args.quick && !args.sets.is_honest(),
+        tries_thefts: (args.json || args.readers.is_some())
+            && !args.quick
+            && !args.sets.is_honest(),
         command: reproducing_command(args, priority, trials, variants[0].scenario.seed),
     };
     let is_attacked = variants.iter().any(|it| it.scenario.organisation.adversary.is_some());
@@ -201,7 +203,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         messages::say("--quick skips the check of other assumptions: omit it to get the verdicts");
     }
     if report.form.columns[1..].iter().any(|column| column.summary.is_empty()) {
-        messages::say("hint: give the amendment a `summary = \"...\"` that says why it is proposed; it follows the title");
+        messages::say(
+            "hint: give the amendment a `summary = \"...\"` that says why it is proposed; it follows the title",
+        );
     }
     Ok(run_options::exit_code_after(report.n_failed()))
 }
@@ -209,7 +213,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
 /// Renders the title, what changes, any choice and the habits.
 fn render_summary(report: &BriefReport, options: &PageOptions, habits: &str) -> String {
     let page = &report.page;
-    let mut text = format!("{}\n{}\n", page.finding, render_sections(&report.form, &["changes", "overall"]));
+    let mut text =
+        format!("{}\n{}\n", page.finding, render_sections(&report.form, &["changes", "overall"]));
 
     if options.has_priorities || options.for_researchers {
         let decide = format!("{} {}", page.decide, page.condition);

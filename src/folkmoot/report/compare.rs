@@ -217,7 +217,8 @@ impl CompareReport<'_> {
 
 impl Serialize for CompareReport<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let form = form_of_rules(self.variants).with_results(&self.rule_sets(), &self.comparison.rights);
+        let form =
+            form_of_rules(self.variants).with_results(&self.rule_sets(), &self.comparison.rights);
         self.to_json(&form).serialize(serializer)
     }
 }

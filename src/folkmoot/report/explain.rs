@@ -136,7 +136,7 @@ impl RuleDiffReport {
             changes: constitution::redlines(scenarios),
             shifts: constitution::shifts(scenarios),
             authority: Authority::of_rules(&scenarios),
-form: ComparisonForm::of_rules(&scenarios, &scenarios.map(Scenario::display_name)),
+            form: ComparisonForm::of_rules(&scenarios, &scenarios.map(Scenario::display_name)),
         }
     }
 }

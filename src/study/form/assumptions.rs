@@ -31,7 +31,12 @@ pub(super) fn section(results: &Results, names: &[String]) -> FormSection {
     let mut notes = vec![assumed.join(" "), String::new()];
     notes.extend(describe_gaps(results));
     notes.push(NOT_SIMULATED.to_owned());
-    FormSection { id: "assumptions", title: "Assumptions".to_owned(), notes, ..FormSection::default() }
+    FormSection {
+        id: "assumptions",
+        title: "Assumptions".to_owned(),
+        notes,
+        ..FormSection::default()
+    }
 }
 
 pub(super) fn set_records(section: &mut FormSection, habits: &str) {

@@ -3,10 +3,10 @@
 use super::results::Results;
 use super::{FormCell, FormLine, FormSection, Subject};
 use crate::comparison::finding::{Quantity, attack_clause, loss_metric};
-use folkmoot_model::attack::Role;
 use crate::rights::{SideFigures, SidePower, SideRole, describe_time_to_decide};
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::rules::exit::Takes;
+use folkmoot_model::attack::Role;
 use folkmoot_model::metrics::id;
 
 /// Staged disputes have few runs, so smaller differences in a share are noise.
@@ -35,19 +35,34 @@ pub(super) fn section(results: &Results) -> Option<FormSection> {
 
     let title = "Power balance in a dispute".to_owned();
     let basis = "simulated: one side opposes every request, or leaves".to_owned();
-    (!lines.is_empty()).then(|| FormSection { id: "dispute", title, basis, lines, notes: Vec::new() })
+    (!lines.is_empty()).then(|| FormSection {
+        id: "dispute",
+        title,
+        basis,
+        lines,
+        notes: Vec::new(),
+    })
 }
 
 /// Returns a line with one share of a side under each rule set.
-fn share_line(id: &str, label: String, power: &SidePower, share: fn(&SideFigures) -> Option<f64>) -> FormLine {
+fn share_line(
+    id: &str,
+    label: String,
+    power: &SidePower,
+    share: fn(&SideFigures) -> Option<f64>,
+) -> FormLine {
     let cell = |figures: &SideFigures| match share(figures) {
-        Some(share) => FormCell { bar: Some(share), ..FormCell::of_value(share, whole_percent(share)) },
+        Some(share) => {
+            FormCell { bar: Some(share), ..FormCell::of_value(share, whole_percent(share)) }
+        }
         None => FormCell::not_computed(),
     };
 
     let line = FormLine::new(id, label, power.by_rule_set.iter().map(cell).collect());
     let is_far = |cell: &FormCell| {
-        cell.value.zip(line.cells[0].value).is_none_or(|(own, first)| (own - first).abs() >= MIN_DIFFERENCE)
+        cell.value
+            .zip(line.cells[0].value)
+            .is_none_or(|(own, first)| (own - first).abs() >= MIN_DIFFERENCE)
     };
     FormLine {
         about: vec![Subject::Side(power.side.role.key().to_owned())],
@@ -67,9 +82,15 @@ fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
         return vec![usual];
     }
 
-    let label = if side.members > 1 { "\u{2013} if they always take part" } else { "\u{2013} if it always takes part" };
-    let mut present = share_line("stop_share_if_present", label.to_owned(), power, |it| it.stop_share_if_present);
-    present.note = distinct(results.sets.iter().filter_map(|set| side.describe_taking_part(set))).join(" ");
+    let label = if side.members > 1 {
+        "\u{2013} if they always take part"
+    } else {
+        "\u{2013} if it always takes part"
+    };
+    let mut present =
+        share_line("stop_share_if_present", label.to_owned(), power, |it| it.stop_share_if_present);
+    present.note =
+        distinct(results.sets.iter().filter_map(|set| side.describe_taking_part(set))).join(" ");
     vec![usual, present]
 }
 
@@ -90,10 +111,16 @@ fn describe_parts(figures: &SideFigures) -> String {
 fn withdrawal(results: &Results, funders: &SidePower) -> FormLine {
     let label = format!("Money the {} can withdraw", funders.side.name);
     let mut line = share_line("withdraw_share", label, funders, |it| it.withdraw_share);
-    line.note = format!("of all that would be paid in, if all decide to leave {}", describe_time_to_decide(results.sets[0]));
+    line.note = format!(
+        "of all that would be paid in, if all decide to leave {}",
+        describe_time_to_decide(results.sets[0])
+    );
 
-    for ((cell, figures), set) in line.cells.iter_mut().zip(&funders.by_rule_set).zip(results.sets) {
-        let Some((all, refund)) = figures.withdraw_money.zip(figures.refund_money) else { continue };
+    for ((cell, figures), set) in line.cells.iter_mut().zip(&funders.by_rule_set).zip(results.sets)
+    {
+        let Some((all, refund)) = figures.withdraw_money.zip(figures.refund_money) else {
+            continue;
+        };
         let money = Quantity::of(id::MONEY_PAID_IN, set);
         let [refunded, unpaid] = [refund, all - refund].map(|sum| money.level(sum.max(0.0), None));
         cell.note = format!("{refunded} refunded, {unpaid} never paid in");

@@ -79,7 +79,11 @@ impl ComparisonForm {
             // A variant of the first file inherits its summary, which does not describe the variant.
             let is_inherited = at > 0 && set.summary == sets[0].summary;
             let summary = if is_inherited { String::new() } else { set.summary.clone() };
-            columns.push(FormColumn { side: capital(&side_name(at, sets.len())), name: name.clone(), summary });
+            columns.push(FormColumn {
+                side: capital(&side_name(at, sets.len())),
+                name: name.clone(),
+                summary,
+            });
         }
         ComparisonForm { columns, sections: sections_from_rules(sets).into() }
     }
@@ -140,7 +144,9 @@ impl ComparisonForm {
         let mut sections = Vec::from(sections_from_rules(&pair.map(|at| compared.scenarios[at])));
         throughput::add_workloads(&mut sections[0], &compared.scenarios, &compared.authority());
 
-        for mut section in ["dispute", "throughput"].iter().filter_map(|id| self.section(id).cloned()) {
+        for mut section in
+            ["dispute", "throughput"].iter().filter_map(|id| self.section(id).cloned())
+        {
             for line in &mut section.lines {
                 line.cells = pair.map(|at| line.cells[at].clone()).into();
                 line.differs &= line.differs_in(1);

@@ -17,12 +17,17 @@ pub(super) fn lines(results: &Results) -> Vec<FormLine> {
     for set in results.sets {
         for (stage, body) in steps_in_scope(set) {
             let forum = (set.bodies[body.idx()].name.as_str(), stage.at_meeting);
-            if has_quorum(set, stage, body) && forums.iter().all(|known| (known.1, known.2) != forum) {
+            if has_quorum(set, stage, body)
+                && forums.iter().all(|known| (known.1, known.2) != forum)
+            {
                 forums.push((set, forum.0, forum.1));
             }
         }
     }
-    forums.into_iter().map(|(set, body, at_meeting)| line(results, body, &set.called(body), at_meeting)).collect()
+    forums
+        .into_iter()
+        .map(|(set, body, at_meeting)| line(results, body, &set.called(body), at_meeting))
+        .collect()
 }
 
 fn line(results: &Results, body: &str, name: &str, at_meeting: bool) -> FormLine {
@@ -30,11 +35,14 @@ fn line(results: &Results, body: &str, name: &str, at_meeting: bool) -> FormLine
     let mut turnouts = Vec::new();
     for (at, set) in results.sets.iter().enumerate() {
         let mut steps = steps_in_scope(set);
-        steps.retain(|(stage, id)| set.bodies[id.idx()].name == body && stage.at_meeting == at_meeting);
+        steps.retain(|(stage, id)| {
+            set.bodies[id.idx()].name == body && stage.at_meeting == at_meeting
+        });
         turnouts.extend(describe_taking_part_in(set, &steps));
 
         let with_quorum = steps.iter().find(|(stage, id)| has_quorum(set, stage, *id));
-        let share = with_quorum.and_then(|(_, id)| results.rights.watched.get(at)?.missed_share((*id, at_meeting)));
+        let share = with_quorum
+            .and_then(|(_, id)| results.rights.watched.get(at)?.missed_share((*id, at_meeting)));
         cells.push(match (with_quorum, share) {
             _ if steps.is_empty() => FormCell::of_text("no such step"),
             (None, _) => FormCell::of_text("no minimum"),
@@ -59,5 +67,9 @@ fn line(results: &Results, body: &str, name: &str, at_meeting: bool) -> FormLine
     }
 
     let label = format!("{} lack{} a quorum", capital(name), verb_ending_after(name));
-    FormLine { about: vec![Subject::Body(body.to_owned())], note, ..FormLine::simulated(id, label, cells) }
+    FormLine {
+        about: vec![Subject::Body(body.to_owned())],
+        note,
+        ..FormLine::simulated(id, label, cells)
+    }
 }

@@ -39,7 +39,9 @@ impl<'a> Results<'a> {
             first: sets[0],
             comparison,
             attack: if is_stated { attack_clause(sets) } else { None },
-            findings: (1..sets.len()).map(|set| compared.block(comparison, [0, set], is_stated).findings).collect(),
+            findings: (1..sets.len())
+                .map(|set| compared.block(comparison, [0, set], is_stated).findings)
+                .collect(),
         };
 
         Results {
@@ -61,7 +63,8 @@ impl<'a> Results<'a> {
 impl Runs<'_> {
     /// Returns the line of one metric.
     pub(super) fn line(&self, id: &str, label: &str, metric: &str) -> FormLine {
-        let mut findings: Vec<Option<Finding>> = self.findings.iter().map(|all| all.get(metric).cloned()).collect();
+        let mut findings: Vec<Option<Finding>> =
+            self.findings.iter().map(|all| all.get(metric).cloned()).collect();
 
         // The columns share the level of the first rule set, so either all are an index or none is.
         if !self.is_index(metric) {
@@ -74,7 +77,10 @@ impl Runs<'_> {
         }];
         for (set, finding) in (1..).zip(&findings) {
             cells.push(match finding {
-                Some(it) => FormCell { verdict: FormVerdict::of(it), ..FormCell::of_value(it.paired.b, &it.levels()[1]) },
+                Some(it) => FormCell {
+                    verdict: FormVerdict::of(it),
+                    ..FormCell::of_value(it.paired.b, &it.levels()[1])
+                },
                 None => self.mean(set, metric),
             });
         }

@@ -133,7 +133,11 @@ fn describe_workload(about: &[Subject], sets: &[&Scenario], authority: &Authorit
         if n_requests > 0.0 {
             let share = if money > 0.0 { share_of(money, all_money) } else { None };
             let share = share.map(|it| format!(", {} of the money requested", whole_percent(it)));
-            return format!("about {} a year{}", count_in_words(n_requests), share.unwrap_or_default());
+            return format!(
+                "about {} a year{}",
+                count_in_words(n_requests),
+                share.unwrap_or_default()
+            );
         }
     }
     String::new()
@@ -142,21 +146,30 @@ fn describe_workload(about: &[Subject], sets: &[&Scenario], authority: &Authorit
 fn includes(subject: &Subject, row: &Row) -> bool {
     let Subject::Row { kind, cost_above, cost_at_most } = subject else { return false };
     let top = row.band.at_most.map_or(f64::INFINITY, Money::major);
-    *kind == row.kind && *cost_above <= row.band.above.map(Money::major) && top <= cost_at_most.unwrap_or(f64::INFINITY)
+    *kind == row.kind
+        && *cost_above <= row.band.above.map(Money::major)
+        && top <= cost_at_most.unwrap_or(f64::INFINITY)
 }
 
 /// Returns whether the money of a row leaves the organisation, which that of a budget does not.
 fn is_spending(scenario: &Scenario, row: &Row) -> bool {
-    let mut streams = scenario.sources.iter().filter(|it| scenario.kinds[it.kind.idx()].name == row.kind);
-    streams.any(|it| !it.is_attack() && matches!(it.pays, Pays::AtOnce | Pays::Work(_)) && it.refills.is_none())
+    let mut streams =
+        scenario.sources.iter().filter(|it| scenario.kinds[it.kind.idx()].name == row.kind);
+    streams.any(|it| {
+        !it.is_attack() && matches!(it.pays, Pays::AtOnce | Pays::Work(_)) && it.refills.is_none()
+    })
 }
 
 /// Returns the hours, what goes wrong in the whole organisation, and the costs of changed controls.
 fn effort_and_failures(results: &Results) -> Vec<FormLine> {
     let pays = results.authority.table.rows.iter().any(|row| row.pays);
     let audits_differ = results.differ_in(|set| &set.organisation.audit);
-    let instalments_differ = results.differ_in(|set| set.kinds.iter().filter_map(|it| it.instalments).collect::<Vec<_>>());
-    let may_leave = results.sets.iter().any(|set| set.organisation.exit.takes != Takes::Nothing || set.declares_aims());
+    let instalments_differ = results
+        .differ_in(|set| set.kinds.iter().filter_map(|it| it.instalments).collect::<Vec<_>>());
+    let may_leave = results
+        .sets
+        .iter()
+        .any(|set| set.organisation.exit.takes != Takes::Nothing || set.declares_aims());
     let period = horizon(results);
 
     let mut lines = Vec::new();
@@ -189,7 +202,11 @@ fn outcomes(results: &Results) -> Vec<FormLine> {
     let requests = if results.authority.is_whole() { "Requests" } else { "Such requests" };
     let mut lines = vec![
         runs.line("not_approved", &format!("{requests} not approved"), id::SCOPE_REFUSED_SHARE),
-        runs.line("harmful_approved", &format!("{requests} approved, though harmful"), id::SCOPE_WEAK_PASSED_SHARE),
+        runs.line(
+            "harmful_approved",
+            &format!("{requests} approved, though harmful"),
+            id::SCOPE_WEAK_PASSED_SHARE,
+        ),
     ];
 
     // Useful work has no unit that a reader knows, so a single rule set has no such line.

@@ -179,7 +179,9 @@ impl Dispute<'_> {
         figures.withdraw_money = mean_of(&compare(&self.calm_runs, &later, &sum));
         figures.withdraw_share = mean_of(&compare(&self.calm_runs, &later, &share));
 
-        let refund = |calm: &Accounts, staged: &Accounts| Some(staged.refunds_of(&groups).min(sum(calm, staged)?));
+        let refund = |calm: &Accounts, staged: &Accounts| {
+            Some(staged.refunds_of(&groups).min(sum(calm, staged)?))
+        };
         figures.refund_money = mean_of(&compare(&self.calm_runs, &later, &refund));
         Ok(())
     }

@@ -163,7 +163,11 @@ impl Rights {
     ///
     /// # Errors
     /// As [`Rights::with_disputes`].
-    pub fn with_watched_rows(mut self, scenarios: &[&Scenario], runner: &DisputeRunner) -> Result<Rights, Halt> {
+    pub fn with_watched_rows(
+        mut self,
+        scenarios: &[&Scenario],
+        runner: &DisputeRunner,
+    ) -> Result<Rights, Halt> {
         let watch = |it: &&Scenario| watched_rows::WatchedRows::of(it, runner);
         self.watched = scenarios.iter().map(watch).collect::<Result<_, _>>()?;
         Ok(self)

@@ -78,7 +78,8 @@ pub(crate) fn steps_in_scope(scenario: &Scenario) -> Vec<(&Stage, BodyId)> {
 /// Returns whether a stage needs a minimum of members to attend or to vote.
 pub(crate) fn has_quorum(scenario: &Scenario, stage: &Stage, body: BodyId) -> bool {
     let meets = scenario.bodies[body.idx()].meets.as_ref();
-    stage.at_meeting && meets.is_some_and(|it| it.first_quorum_for(stage).is_some()) || has_quorum_of_votes(stage)
+    stage.at_meeting && meets.is_some_and(|it| it.first_quorum_for(stage).is_some())
+        || has_quorum_of_votes(stage)
 }
 
 fn has_quorum_of_votes(stage: &Stage) -> bool {
@@ -91,7 +92,10 @@ impl WatchedRows {
         let Some(scope) = scenario.scope.as_deref() else { return Ok(watched) };
         let has_attack = scenario.organisation.adversary.is_some();
 
-        if steps_in_scope(scenario).into_iter().any(|(stage, body)| has_quorum(scenario, stage, body)) {
+        if steps_in_scope(scenario)
+            .into_iter()
+            .any(|(stage, body)| has_quorum(scenario, stage, body))
+        {
             let honest = if has_attack { without_attack(scenario) } else { None };
             for run in watch(honest.as_ref().unwrap_or(scenario), scope, N_HONEST_RUNS, runner)? {
                 for (forum, calls) in run.calls {
@@ -104,19 +108,28 @@ impl WatchedRows {
         }
 
         watched.is_attacked = has_attack
-            && (scope.is_whole() || watch(scenario, scope, N_ATTACKED_RUNS, runner)?.iter().any(|run| run.is_attacked));
+            && (scope.is_whole()
+                || watch(scenario, scope, N_ATTACKED_RUNS, runner)?
+                    .iter()
+                    .any(|run| run.is_attacked));
         Ok(watched)
     }
 
     /// Returns how often a forum lacks a quorum at the first call; `None` if no request came to it.
     pub(crate) fn missed_share(&self, forum: Forum) -> Option<f64> {
         let Calls { meetings, items, votes } = self.calls.get(&forum)?;
-        let missed = [meetings, items, votes].map(|it| share_of(it.n_missed.into(), it.n_all.into()));
+        let missed =
+            [meetings, items, votes].map(|it| share_of(it.n_missed.into(), it.n_all.into()));
         Some(1.0 - missed.into_iter().flatten().map(|share| 1.0 - share).product::<f64>())
     }
 }
 
-fn watch(scenario: &Scenario, scope: &ReportScope, n_runs: u64, runner: &DisputeRunner) -> Result<Vec<WatchedRows>, Halt> {
+fn watch(
+    scenario: &Scenario,
+    scope: &ReportScope,
+    n_runs: u64,
+    runner: &DisputeRunner,
+) -> Result<Vec<WatchedRows>, Halt> {
     let n_runs = n_runs.min(runner.max_replicates);
     if n_runs == 0 {
         return Ok(Vec::new());
@@ -126,7 +139,9 @@ fn watch(scenario: &Scenario, scope: &ReportScope, n_runs: u64, runner: &Dispute
         let mut worker = Worker::for_metrics(scenario, &[], runner.stop);
         move |replicate: u64| {
             let mut observer = Observer::default();
-            worker.run_watched(replicate, &mut |world, events| observer.observe(world, scope, events))?;
+            worker.run_watched(replicate, &mut |world, events| {
+                observer.observe(world, scope, events)
+            })?;
             Some(observer.seen)
         }
     };
@@ -165,13 +180,16 @@ impl Observer {
                     if sitting == Some(body) && self.waiting.contains_key(&proposal) =>
                 {
                     sitting = None;
-                    self.calls((body, true)).items.count(matches!(event, Event::StageQuorumMissed(..)));
+                    self.calls((body, true))
+                        .items
+                        .count(matches!(event, Event::StageQuorumMissed(..)));
                 }
                 Event::StageEnded(proposal, stage, ending) => {
                     if let Some(forum) = self.waiting.remove(&proposal)
                         && has_quorum_of_votes(&world.route_of(proposal)[stage.idx()])
                     {
-                        let is_missed = ending == Ending::Lapse && had_too_few(world, proposal, stage);
+                        let is_missed =
+                            ending == Ending::Lapse && had_too_few(world, proposal, stage);
                         self.calls(forum).votes.count(is_missed);
                     }
                 }
@@ -209,10 +227,13 @@ fn is_in_scope(world: &World, scope: &ReportScope, proposal: ProposalId) -> bool
 
 /// Returns whether a vote that closed today would have failed with all its ballots in favour.
 fn had_too_few(world: &World, proposal: ProposalId, id: StageId) -> bool {
-    let mut closings = world.closings().iter().filter(|it| (it.proposal, it.stage) == (proposal, id));
+    let mut closings =
+        world.closings().iter().filter(|it| (it.proposal, it.stage) == (proposal, id));
     closings.any(|closing| {
         let count = Count { yes: closing.count.cast(), ..Count::default() };
-        let facts = Facts { count, elapsed: Ticks(u32::MAX), ..Facts::all_spoken(closing.electorate) };
-        !closing.expired && world.route_of(proposal)[id.idx()].mechanism.verdict(&facts) != Verdict::Pass
+        let facts =
+            Facts { count, elapsed: Ticks(u32::MAX), ..Facts::all_spoken(closing.electorate) };
+        !closing.expired
+            && world.route_of(proposal)[id.idx()].mechanism.verdict(&facts) != Verdict::Pass
     })
 }

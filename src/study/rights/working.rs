@@ -188,15 +188,14 @@ impl TakingPart {
                     format!("reads a request every {it} days")
                 }
             }),
-            shares(&self.diligences)
-                .map(|it| format!("answers {it} of written votes out of duty")),
+            shares(&self.diligences).map(|it| format!("answers {it} of written votes out of duty")),
         ]
         .into_iter()
         .flatten()
         .collect();
 
-(!clauses.is_empty()).then(|| list(&clauses))
-}
+        (!clauses.is_empty()).then(|| list(&clauses))
+    }
 
     fn add(&mut self, scenario: &Scenario, stage: &Stage, body: &Body, id: GroupId) {
         let group = &scenario.groups[id.idx()];
@@ -255,7 +254,10 @@ impl Side {
 }
 
 /// Words how the members of some bodies take part in their stages, to follow "each member".
-pub(crate) fn describe_taking_part_in(scenario: &Scenario, steps: &[(&Stage, BodyId)]) -> Option<String> {
+pub(crate) fn describe_taking_part_in(
+    scenario: &Scenario,
+    steps: &[(&Stage, BodyId)],
+) -> Option<String> {
     let mut inputs = TakingPart::default();
     for (stage, id) in steps {
         let body = &scenario.bodies[id.idx()];

@@ -10,6 +10,7 @@ mod disks;
 mod ending;
 mod facts;
 pub mod folders;
+mod form;
 #[cfg(feature = "parquet")]
 mod parquet;
 mod patterns;

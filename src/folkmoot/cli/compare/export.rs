@@ -88,7 +88,7 @@ fn rule_set_plots<'t>(
     rights.voting_power = rights.voting_power.or_by_seat(&authority);
     if !rights.voting_power.holders.is_empty() {
         plots[0].1 = Picture {
- title: "Power balance".to_owned(),
+            title: "Power balance".to_owned(),
             question: describe_sides(report),
             note: "Everybody is honest.".to_owned(),
             command,
@@ -220,9 +220,7 @@ fn contrast_plot<'t>(report: &CompareReport, view: &View, command: &'t str) -> P
         question: format!("From {from} to {to}"),
         note,
         command,
-        drawn: Chart::Arrows(
-            view.shown().concat().into_iter().map(effect).collect(),
-        ),
+        drawn: Chart::Arrows(view.shown().concat().into_iter().map(effect).collect()),
     }
 }
 

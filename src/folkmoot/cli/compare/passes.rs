@@ -62,7 +62,8 @@ impl Passes<'_> {
         if !has_chosen_metrics {
             let runner =
                 DisputeRunner { max_replicates: replicates, threads: request.threads, stop: &STOP };
-            comparison.rights = Rights::measure(&scenarios, &runner)?.with_watched_rows(&scenarios, &runner)?;
+            comparison.rights =
+                Rights::measure(&scenarios, &runner)?.with_watched_rows(&scenarios, &runner)?;
         }
 
         let mut report =

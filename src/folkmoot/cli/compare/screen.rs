@@ -13,16 +13,19 @@ use folkmoot_study::form::ComparisonForm;
 
 /// Renders the part that needs no runs. Beside several amendments, the counts are left to `--all`.
 pub(super) fn render_rules(form: &ComparisonForm, all: bool) -> String {
-    let ids: &[&str] = if all || form.columns.len() <= 2 { &["changes", "rules"] } else { &["changes"] };
+    let ids: &[&str] =
+        if all || form.columns.len() <= 2 { &["changes", "rules"] } else { &["changes"] };
     render_columns(form) + &render_sections(form, ids)
 }
 
 /// Renders the simulated part.
 pub(super) fn render_results(report: &CompareReport, form: &ComparisonForm, all: bool) -> String {
-    let mut text = render_sections(form, &["dispute", "throughput", "assumptions", "overall"]) + "\n";
+    let mut text =
+        render_sections(form, &["dispute", "throughput", "assumptions", "overall"]) + "\n";
     text.extend(robustness::describe_skipping(report).map(|it| wrapped(&it, "")));
     if !all {
-        return text + "More: --all (every metric, with intervals, and the requests that ended differently)\n";
+        return text
+            + "More: --all (every metric, with intervals, and the requests that ended differently)\n";
     }
 
     for other in 1..report.variants.len() {

@@ -71,10 +71,8 @@ pub(crate) fn print(browsers: &Browsers, page: &Path) -> Result<(), Failure> {
         return Ok(());
     };
     let also = if png.is_some() { " and .png" } else { "" };
-    let files = [
-        (PRINTED_FILES[0], &pdf[..]),
-        (PRINTED_FILES[1], png.as_deref().unwrap_or_default()),
-    ];
+    let files =
+        [(PRINTED_FILES[0], &pdf[..]), (PRINTED_FILES[1], png.as_deref().unwrap_or_default())];
     let check = || {
         if fs::read(page).is_ok_and(|now| now == html) {
             Ok(())
@@ -109,11 +107,7 @@ impl PrintJob<'_> {
 
     /// Calls the browser once and returns the file that it wrote. `output` is the flag that names
     /// the file, and its extension.
-    fn run_browser(
-        &self,
-        flags: &[&str],
-        output: (&str, &str),
-    ) -> Result<Vec<u8>, BrowserError> {
+    fn run_browser(&self, flags: &[&str], output: (&str, &str)) -> Result<Vec<u8>, BrowserError> {
         // Beside the page, because a browser in a snap or a container has a temporary folder of its
         // own.
         let file: PathBuf =

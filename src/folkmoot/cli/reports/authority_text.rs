@@ -117,7 +117,8 @@ pub(crate) fn render_rows_under(title: &str, table: &ShownTable) -> String {
 
 /// Renders the lines of the bodies.
 fn render_bodies(table: &ShownTable) -> String {
-    let lines = table.bodies.iter().map(|body| format!("{}: {}.", body.name, joined(&body.parts, "; ")));
+    let lines =
+        table.bodies.iter().map(|body| format!("{}: {}.", body.name, joined(&body.parts, "; ")));
     lines.map(|line| wrapped_after("  ", &visible(&line), "    ")).collect()
 }
 

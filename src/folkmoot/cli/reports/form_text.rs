@@ -41,7 +41,8 @@ impl Layout {
     fn new(form: &ComparisonForm, section: &FormSection) -> Layout {
         let n_sets = form.columns.len();
         let labels = if n_sets > 2 { NARROW_LABELS } else { WIDE_LABELS };
-        let first = if section.is_from_rules() { (LINE_WIDTH - labels) / n_sets } else { FIGURE_WIDTH };
+        let first =
+            if section.is_from_rules() { (LINE_WIDTH - labels) / n_sets } else { FIGURE_WIDTH };
         let others = (LINE_WIDTH - labels - first) / (n_sets - 1).max(1);
 
         let further = (0..n_sets - 1).map(|at| labels + first + at * others);
@@ -52,7 +53,8 @@ impl Layout {
     }
 
     fn render(&self, section: &FormSection) -> String {
-        let basis = if section.basis.is_empty() { String::new() } else { format!(" ({})", section.basis) };
+        let basis =
+            if section.basis.is_empty() { String::new() } else { format!(" ({})", section.basis) };
         let title = visible(&format!("{}{basis}", section.title)).into_owned();
         let has_columns = section.lines.iter().any(|line| line.cells[0].clauses.is_empty());
 
@@ -75,9 +77,11 @@ impl Layout {
         let part = |of: &dyn Fn(&FormCell) -> String| -> Vec<String> {
             line.cells.iter().map(|cell| visible(of(cell).trim_end()).into_owned()).collect()
         };
-        let verdict = |cell: &FormCell| cell.verdict.as_ref().map(|it| it.text.clone()).unwrap_or_default();
+        let verdict =
+            |cell: &FormCell| cell.verdict.as_ref().map(|it| it.text.clone()).unwrap_or_default();
         let whole = part(&|cell| format!("{}  {}", cell.text, verdict(cell)));
-        let [texts, verdicts, notes] = [part(&|it| it.text.clone()), part(&verdict), part(&|it| it.note.clone())];
+        let [texts, verdicts, notes] =
+            [part(&|it| it.text.clone()), part(&verdict), part(&|it| it.note.clone())];
 
         let label = visible(&line.label);
         let mut text = if !line.cells[0].clauses.is_empty() {
@@ -120,7 +124,11 @@ impl Layout {
 
     fn fit(&self, texts: &[String]) -> bool {
         let ends = self.starts[1..].iter().map(|next| next - 2).chain([LINE_WIDTH]);
-        self.starts.iter().zip(ends).zip(texts).all(|((start, end), text)| start + width(text) <= end)
+        self.starts
+            .iter()
+            .zip(ends)
+            .zip(texts)
+            .all(|((start, end), text)| start + width(text) <= end)
     }
 
     /// Renders texts that fit their columns. A longer label gets a line above them.

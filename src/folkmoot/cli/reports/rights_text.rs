@@ -8,8 +8,7 @@ use crate::text::{message_line, name, shortened};
 use folkmoot_base::format::{count, distinct, whole_percent};
 use folkmoot_base::text::verb_ending_after;
 use folkmoot_study::rights::{
-    Holder, Rights, SidePower, SideRole, describe_blocked_budgets,
-    leaving_verb,
+    Holder, Rights, SidePower, SideRole, describe_blocked_budgets, leaving_verb,
 };
 
 const HEADING: &str = "Power balance";

@@ -89,7 +89,6 @@ impl Authority {
         }
     }
 
-
     /// Returns the columns on how the requests of these rows fail; none without runs. A request that
     /// nobody answered, or that found no money, was not rejected.
     fn outcome_columns(&self, rows: &[usize]) -> Vec<OutcomeColumn> {

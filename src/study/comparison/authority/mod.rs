@@ -4,5 +4,5 @@ mod layout;
 mod lead;
 
 pub use crate::authority::{Authority, Bar, MeanOf, RowFigures, Segment, side_name};
-pub use layout::{ShownBody, ShownRow, ShownTable, WayLine};
 pub(crate) use layout::count_in_words;
+pub use layout::{ShownBody, ShownRow, ShownTable, WayLine};

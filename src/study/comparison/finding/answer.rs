@@ -175,7 +175,9 @@ impl Findings {
         }
         if !sentences.is_empty() {
             sentences.join(" ")
-        } else if self.iter().any(|it| it.quantity.role != Role::Other && it.applicable_remark() == Some(Remark::EitherWay)) {
+        } else if self.iter().any(|it| {
+            it.quantity.role != Role::Other && it.applicable_remark() == Some(Remark::EitherWay)
+        }) {
             "What differs in the simulated results could go either way.".to_owned()
         } else {
             "Little or no change in the simulated results.".to_owned()

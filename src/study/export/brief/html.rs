@@ -77,13 +77,28 @@ mod tests {
         let plain = FormCell { text: evil(), note: evil(), ..FormCell::default() };
         let cells = vec![
             FormCell { standing: Some(Standing::Votes), ..plain.clone() },
-            FormCell { clauses: [true, false].map(|is_changed| Clause { text: evil(), is_changed }).into(), ..plain.clone() },
+            FormCell {
+                clauses: [true, false].map(|is_changed| Clause { text: evil(), is_changed }).into(),
+                ..plain.clone()
+            },
             plain,
         ];
-        let lines = vec![FormLine { heading: evil(), label: evil(), note: evil(), cells, ..FormLine::default() }];
+        let lines = vec![FormLine {
+            heading: evil(),
+            label: evil(),
+            note: evil(),
+            cells,
+            ..FormLine::default()
+        }];
         let form = ComparisonForm {
             columns: vec![FormColumn { side: "Now".to_owned(), name: evil(), summary: evil() }; 3],
-            sections: vec![FormSection { id: "rules", title: evil(), basis: evil(), lines, notes: vec![evil()] }],
+            sections: vec![FormSection {
+                id: "rules",
+                title: evil(),
+                basis: evil(),
+                lines,
+                notes: vec![evil()],
+            }],
         };
         let overview = |n: usize| Overview {
             sides: vec![[evil(), evil()]; n],
@@ -104,8 +119,8 @@ mod tests {
             let page = Handout {
                 heading: evil(),
                 habits: String::new(),
-sheets: vec![form.clone()],
-shows_choice: true,
+                sheets: vec![form.clone()],
+                shows_choice: true,
                 find_out_first: evil(),
                 finding: evil(),
                 price: evil(),

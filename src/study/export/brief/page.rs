@@ -3,9 +3,9 @@
 use super::appendix::comparison_table::comparison_rows;
 use super::appendix::sensitivity::{self, nearest_reversing_condition};
 use super::context::Context;
+use super::numbers::{duration_words, format_wait};
 use super::released::overview;
 use crate::form::ComparisonForm;
-use super::numbers::{duration_words, format_wait};
 
 use super::appendix::{power, tables};
 use super::{Episode, Handout};
@@ -55,7 +55,11 @@ fn sheets(context: &Context, form: &ComparisonForm) -> Vec<ComparisonForm> {
     sheets
 }
 
-pub(crate) fn build_page(context: &Context, options: &PageOptions, form: &ComparisonForm) -> Handout {
+pub(crate) fn build_page(
+    context: &Context,
+    options: &PageOptions,
+    form: &ComparisonForm,
+) -> Handout {
     let has_priorities = context.compared.judges_power;
     let (common, is_same_attack, sets) = rule_sets::describe_rule_sets(context, &options.changes);
     let Context { brief, scenarios, .. } = *context;
@@ -89,8 +93,8 @@ pub(crate) fn build_page(context: &Context, options: &PageOptions, form: &Compar
         price: lead.join(" "),
         choice: finding::describe_choice(context, has_priorities),
         overview: overview::overview(context),
- sheets: sheets(context, form),
- shows_choice: has_priorities,
+        sheets: sheets(context, form),
+        shows_choice: has_priorities,
         habits: options.habits.clone(),
         condition: switch
             .map_or_else(String::new, |it| sensitivity::describe_condition(it, context)),

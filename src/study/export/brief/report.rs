@@ -10,13 +10,13 @@ pub use super::page::PageOptions;
 use super::appendix::{figures, sensitivity, tables};
 use super::context::Context;
 use super::released::thefts::Thefts;
-use crate::form::ComparisonForm;
 use super::{Handout, MOST_SETS, page};
 use crate::comparison::authority::Authority;
 use crate::error::{Error, refusal};
 use crate::experiment::brief::{
     self as experiment, AnalysisOptions, Brief, BriefRequest, Priorities,
 };
+use crate::form::ComparisonForm;
 use crate::rights::{DisputeRunner, Rights};
 use crate::runs::variants::unless_interrupted;
 use folkmoot_model::metrics::PowerBalance;
@@ -132,7 +132,8 @@ impl BriefReport {
         let runner =
             DisputeRunner { max_replicates: request.trials, threads: request.threads, stop };
         let sets = &Vec::from_iter(request.scenarios);
-        let rights = Rights::measure(sets, &runner).and_then(|it| it.with_watched_rows(sets, &runner));
+        let rights =
+            Rights::measure(sets, &runner).and_then(|it| it.with_watched_rows(sets, &runner));
         let Some(rights) = unless_interrupted(rights)? else { return Ok(None) };
         results.comparisons.stated.rights = rights.clone();
 
@@ -141,7 +142,8 @@ impl BriefReport {
             thefts,
             ..Context::new(request.scenarios, &options.names, &results, has_priorities)
         };
-        let mut form = ComparisonForm::of_rules(sets, &options.names).with_results(&context.compared, &rights);
+        let mut form =
+            ComparisonForm::of_rules(sets, &options.names).with_results(&context.compared, &rights);
         form.set_records(&options.habits);
 
         Ok(Some(BriefReport {
@@ -157,7 +159,7 @@ impl BriefReport {
             authority: context.authority,
             results,
             rights,
- form,
+            form,
         }))
     }
 

@@ -21,7 +21,9 @@ pub(super) fn all_rows(context: &Context) -> Vec<ListedFinding> {
     let mut rows = Vec::new();
     for (is_attacked, id) in distinct(keys) {
         let columns = if is_attacked { &attacked } else { &honest };
-        let Some(mut row) = row(columns.iter().map(|it| it.get(&id).cloned()).collect()) else { continue };
+        let Some(mut row) = row(columns.iter().map(|it| it.get(&id).cloned()).collect()) else {
+            continue;
+        };
         if is_attacked {
             row.note = format!("if {}", attack_clause(&compared.scenarios).unwrap_or_default());
         }
@@ -33,7 +35,8 @@ pub(super) fn all_rows(context: &Context) -> Vec<ListedFinding> {
 /// Returns the findings on each further rule set, with nobody dishonest or under attack.
 fn columns(context: &Context, is_attacked: bool) -> Vec<Findings> {
     let compared = &context.compared;
-    let comparison = if is_attacked { compared.stated } else { compared.honest.unwrap_or(compared.stated) };
+    let comparison =
+        if is_attacked { compared.stated } else { compared.honest.unwrap_or(compared.stated) };
 
     let mut columns = Vec::new();
     for (set, view) in (1..).zip(&context.views) {

@@ -1,9 +1,9 @@
 //! The table of who decides what, voting power and the findings, for programs.
 
-use crate::export::brief::context::Context;
 use super::finding_tables::all_rows;
 use super::thefts::Thefts;
 use crate::comparison::authority::{Bar, ShownTable, side_name};
+use crate::export::brief::context::Context;
 use folkmoot_base::text::capital;
 use serde::Serialize;
 

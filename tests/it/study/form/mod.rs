@@ -1,0 +1,5 @@
+//! The fixed form in which `compare`, `explain` and the brief report a comparison.
+
+mod changes;
+mod counts;
+mod rules;
