@@ -19,7 +19,7 @@ pub(crate) fn render_columns(form: &ComparisonForm) -> String {
     let mut text = String::new();
     for column in &form.columns {
         let line = format!("{}: \u{2018}{}\u{2019}. {}", column.side, column.name, column.summary);
-        text += &wrapped_after("", &visible(&line), "  ");
+        text += &wrapped_after("", &visible(line.trim_end()), "  ");
     }
     text
 }
@@ -79,11 +79,13 @@ impl Layout {
         };
         let verdict =
             |cell: &FormCell| cell.verdict.as_ref().map(|it| it.text.clone()).unwrap_or_default();
-        let whole = part(&|cell| format!("{}  {}", cell.text, verdict(cell)));
+        let with_verdict = |cell: &FormCell| format!("{}  {}", cell.text, verdict(cell));
+        let whole = part(&with_verdict);
         let [texts, verdicts, notes] =
             [part(&|it| it.text.clone()), part(&verdict), part(&|it| it.note.clone())];
 
         let label = visible(&line.label);
+        let small_print = paragraph(&line.note, "      ");
         let mut text = if !line.cells[0].clauses.is_empty() {
             paragraph(&label, "  ") + &self.render_clauses(line)
         } else if self.fit(&whole) {
@@ -91,14 +93,19 @@ impl Layout {
         } else if self.fit(&texts) && self.fit(&verdicts) {
             self.row("  ", &label, &texts) + &self.row("", "", &verdicts)
         } else {
-            paragraph(&label, "  ") + &self.stacked(&whole)
+            // Each note follows its own text, so that a rule set is named only once.
+            let texts = part(&|cell| match cell.note.as_str() {
+                "" => with_verdict(cell),
+                note => format!("{} ({note})", with_verdict(cell).trim_end()),
+            });
+            return paragraph(&label, "  ") + &self.stacked(&texts) + &small_print;
         };
 
         if notes.iter().any(|note| !note.is_empty()) {
             let are_in_columns = self.fit(&texts) && self.fit(&notes);
             text += &if are_in_columns { self.row("", "", &notes) } else { self.stacked(&notes) };
         }
-        text + &paragraph(&line.note, "      ")
+        text + &small_print
     }
 
     /// Renders each sentence on a line of its own, with a star before those that differ.

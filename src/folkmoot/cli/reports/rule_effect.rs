@@ -111,7 +111,7 @@ pub(super) fn render_attack(report: &RunReport, scenario: &Scenario, most: usize
         let doubt = if it.is_significant || it.is_identical() {
             ""
         } else {
-            "; the difference could be chance"
+            "; the difference could go either way"
         };
         format!(
             "Without {}, {} of the money paid in would be lost{doubt}.",

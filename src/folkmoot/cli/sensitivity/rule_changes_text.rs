@@ -16,7 +16,7 @@ pub(crate) fn render(request: &ReformRequest, report: &RuleChangeReport, again: 
     for (letter, reform) in ('A'..).zip(&report.found.finalists) {
         let doubt = match reform.effects[0].and_then(|effect| effect.is_gain) {
             _ if reform.helps() => "",
-            Some(true) => " The gain is too small to matter.",
+            Some(true) => " Little or no change.",
             Some(false) | None => " No significant improvement.",
         };
         text += "\n";

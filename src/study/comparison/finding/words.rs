@@ -78,9 +78,9 @@ impl Finding {
         match self.verdict() {
             _ if self.is_by_rule() => "How much depends on our assumptions.",
             Some(Verdict::Holds) => "This holds under other assumptions.",
-            Some(Verdict::Depends) => "That depends on our assumptions.",
-            Some(Verdict::MayVanish) => "This may vanish under other assumptions.",
-            Some(Verdict::TooSmall) => "This is too small to count.",
+            Some(Verdict::Depends) => "This could go either way.",
+            Some(Verdict::MayVanish) => "This may not hold under other assumptions.",
+            Some(Verdict::TooSmall) => "This is little or no change.",
             None => "This is not checked under other assumptions.",
         }
     }

@@ -102,7 +102,7 @@ fn line(difference: &Difference, topics: &[&Topic], table: &AuthorityTable) -> F
 
     // An attack is no clause of the rules, and has its own figure below.
     if !difference.is_counted && topics[0].owner != Owner::Attack {
-        line.note = "not counted below".to_owned();
+        line.note = "not counted in the next section".to_owned();
     }
     line
 }

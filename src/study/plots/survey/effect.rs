@@ -121,7 +121,7 @@ impl Survey {
                 return format!("{label}: about the same under every setting, {span}");
             }
             _ if seen.size() <= 1.0 => {
-                return format!("{label}: {span}, too small a difference to count");
+                return format!("{label}: {span}, little or no change");
             }
             _ => {}
         }
@@ -139,7 +139,7 @@ impl Survey {
         if !seen.is_exact && seen.sights.iter().filter_map(|it| it.summary).all(|it| it.n == 1) {
             text += ", but one run per setting is too few to test differences";
         } else if !seen.counts() {
-            text += ", but the differences could be chance";
+            text += ", but the differences could go either way";
         }
         text
     }
@@ -243,7 +243,7 @@ mod tests {
     #[test]
     fn settings_are_named_only_if_their_difference_is_significant_and_above_the_threshold() {
         let table: [(&[&[f64]], &str); 9] = [
-            (&[LOW, FOUR_POINTS_MORE], "20 % to 24 %, too small a difference to count."),
+            (&[LOW, FOUR_POINTS_MORE], "20 % to 24 %, little or no change."),
             (
                 &[LOW, SIX_POINTS_MORE],
                 "20 % to 26 %. It is lowest with a = 0, and highest with a = 1.",
@@ -279,11 +279,11 @@ mod tests {
         let runs = [LOW, &[0.0, 0.3, 0.9]];
         assert!(
             describe("formal_power_top", &runs)
-                .ends_with("20 % to 40 %, but the differences could be chance.")
+                .ends_with("20 % to 40 %, but the differences could go either way.")
         );
         assert!(
             describe("stop_share_funders", &runs)
-                .ends_with("20 % to 40 %, but the differences could be chance.")
+                .ends_with("20 % to 40 %, but the differences could go either way.")
         );
     }
 

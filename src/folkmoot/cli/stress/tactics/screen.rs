@@ -85,9 +85,9 @@ impl Screen<'_> {
                 )
             }
             Some(group) => {
-                format!("the gain for the {} could be chance", self.scenario.called(group))
+                format!("for the {} it could go either way", self.scenario.called(group))
             }
-            None => "that could be chance".to_owned(),
+            None => "that could go either way".to_owned(),
         };
         format!("The best gains {} on average, but {doubt}.", percent(outcome.own.mean))
     }

@@ -92,8 +92,8 @@ fn draw_heat_map(
 ) {
     let told = match seen.size() {
         _ if seen.counts() || seen.range().is_none() => "",
-        ..=1.0 => "; too close to count",
-        _ => "; could be chance",
+        ..=1.0 => "; little or no change",
+        _ => "; could go either way",
     };
     let room = panel::add_heading(
         canvas,
