@@ -1,6 +1,6 @@
 //! Lays out a form as HTML, for the brief, the meeting view and the slides.
 
-use super::{ComparisonForm, FormLine, FormSection, Standing};
+use super::{ComparisonForm, FormCell, FormLine, FormSection, Standing};
 use askama::Template;
 use folkmoot_base::format::with_unbroken_numbers;
 use folkmoot_base::text::visible_lines;
@@ -35,6 +35,11 @@ fn typeset(text: &str) -> String {
 /// Groups the neighbouring lines that share a heading.
 fn by_heading(section: &FormSection) -> impl Iterator<Item = &[FormLine]> {
     section.lines.chunk_by(|one, other| one.heading == other.heading)
+}
+
+/// Returns the cells to print. What the rules have in common is printed once, across all columns.
+fn distinct_cells<'a>(section: &FormSection, line: &'a FormLine) -> &'a [FormCell] {
+    if section.is_from_rules() && !line.differs { &line.cells[..1] } else { &line.cells }
 }
 
 /// Returns the class of a line: cells from the rules are tinted where they differ, and simulated

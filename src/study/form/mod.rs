@@ -100,7 +100,8 @@ impl ComparisonForm {
             self.sections.extend(dispute::section(&results));
             self.sections.push(throughput::section(&results));
 
-            let n_changed = results.authority.changed_rows().len();
+            // One clause can affect many rows, and is still a single change.
+            let n_changed = results.authority.changed_rows().len().min(self.sections[0].lines.len());
             if n_changed.max(self.columns.len()) > MAX_WITHOUT_OVERALL {
                 self.sections.insert(0, self.overall());
             }

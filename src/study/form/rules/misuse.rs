@@ -3,9 +3,10 @@
 use super::way::RowWay;
 use super::{NO_SUCH_DECISION, RowWays, gather, name_rows, pays_out};
 use crate::form::{FormCell, FormLine, Subject};
+use crate::quantity::Scale;
 use crate::rights::step_counts::{Fewest, StepCounts};
 use crate::stress::{Ring, Rings};
-use folkmoot_base::format::{count, exact_money, money};
+use folkmoot_base::format::{count, exact_money};
 use folkmoot_base::units::Money;
 use folkmoot_model::control::Total;
 use folkmoot_model::scenario::{Period, Scenario, Source};
@@ -147,7 +148,8 @@ fn limits_cell(scenario: &Scenario, row: &Row, ring: &Ring) -> FormCell {
                 }
                 Some(period) => {
                     notes.push(format!("{} {}", exact(total.amount), period_in_words(period)));
-                    format!("about {} a year", money(&scenario.currency, yearly))
+                    let money = Scale::Money(scenario.currency.clone());
+                    format!("about {} a year", money.level(yearly.major(), None, 0))
                 }
             };
             FormCell::of_value(yearly.major(), text)
