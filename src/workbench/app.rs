@@ -136,9 +136,12 @@ impl<H: Host> App<H> {
                 session.answers = Some(answers);
                 Ok(session)
             }),
-            Source::Tables(tables) => self.start("", |revision| {
-                self.host.create("our-rules", &editor::text_of_tables(&tables)?, revision)
-            }),
+            Source::Tables(tables) => {
+                let notice = editor::describe_left_out(&tables).unwrap_or_default();
+                self.start(&notice, |revision| {
+                    self.host.create("our-rules", &editor::text_of_tables(&tables)?, revision)
+                })
+            }
             Source::Meeting { stem, setup } => {
                 // No file is written for a meeting that cannot be opened.
                 let notice = setup.notice()?;

@@ -160,6 +160,26 @@ task('a makerspace lets one director sign more, with the figures of compare', as
   assert.match(await bench.save(), /passed = "95%"/)
 })
 
+task('an association fits the screen without a warning, and takes aims and terms of exit', async (bench, page) => {
+  await bench.paste(bylaws('association').replace('may approve', 'may approve\tRemarks'))
+  assert.match(await text(page, '.notice'), /^Left out: the column ‘Remarks’\./)
+  await bench.set({
+    'Contributors: Decides': 'no vote', 'Contributors: Aims': 'other priorities', 'Steering committee: Proxies': 'allowed',
+    'Members: Each pays': '70 000 a year for 3 years', 'Refund': 'its unspent money', 'Notice to leave': '6 months',
+  })
+  await bench.propose()
+  await bench.set({ 'Notice to leave': '1 year, payments stay due' })
+  await page.getByText('now: 6 months').waitFor()
+
+  assert.doesNotMatch(await text(page, '.tables'), /warning/)
+  assert.deepEqual(await page.$$eval('.tables .scroll', (all) => all.map((it) => it.scrollWidth - it.clientWidth)), [0, 0])
+  await inspect(bench, page, 'association')
+
+  await bench.click('Show what happens')
+  const saved = await bench.save()
+  for (const line of ['ideal = [1]', 'takes = "own_uncommitted"', 'tranches_stay_due = true']) assert.ok(saved.includes(line), saved)
+})
+
 task('by keyboard alone, a wrong value is refused and a cell is set; a refused clipboard shows the text', async (bench, page) => {
   const tabTo = async (label) => {
     for (let n = 0; !(await page.getByLabel(label, { exact: true }).evaluate((it) => it === document.activeElement)); n++) {

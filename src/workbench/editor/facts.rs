@@ -1,6 +1,7 @@
 //! Corrects a rate under "Check against your records:": states it as a fact, and matches the assumptions to it.
 
 use crate::edit::{Tree, apply, join, quoted, read_amount, rewrite};
+use crate::editor::authority::requests_a_year;
 use crate::editor::correct;
 use crate::rejection::Rejection;
 use crate::results::TRIALS_BEFORE_CHECK;
@@ -10,8 +11,11 @@ use folkmoot_base::text::{capital, visible};
 use folkmoot_model::scenario::{Problems, Scenario, number};
 use folkmoot_study::facts::{Counter, Habits, Rate, check_against_rules, fit_to_facts};
 
-/// Special meetings are stated for so many years, since they may be rarer than one a year.
-const YEARS_OF_MEETINGS: f64 = 10.0;
+/// What may be rarer than once a year, such as a special meeting, is stated for so many years.
+const YEARS_OF_RARE_EVENTS: f64 = 10.0;
+
+/// The tables' estimate of a workload stands if the simulated one is within this share of it.
+const MAX_GAP_OF_ESTIMATE: f64 = 0.15;
 
 /// States the fact at a path below those of a kind, on both sides, and returns what was matched.
 pub(crate) fn state_fact(
@@ -28,9 +32,12 @@ pub(crate) fn state_fact(
 
     let baseline = &pair.sides[0];
     let stated = with_fact(baseline, rate, value)?;
-    let scenario = &session.load_side(&stated, None)?.scenario;
-    check_against_rules(scenario)?;
-    let load = |edits: &[_]| Some(Scenario::load_text(&pair.path, &stated, edits).ok()?.0);
+    let stated = session.load_side(&stated, None)?;
+    check_against_rules(&stated.scenario)?;
+
+    let held = with_counts_held(&stated)?;
+    let scenario = &session.load_side(&held, None)?.scenario;
+    let load = |edits: &[_]| Some(Scenario::load_text(&pair.path, &held, edits).ok()?.0);
     let fitted = fit_to_facts(scenario, &load, counter)?;
 
     correct(session, "This figure does not fit the rules.", &|side| {
@@ -40,6 +47,27 @@ pub(crate) fn state_fact(
         apply("", &with_fact(side, rate, value)?, &edits)
     })?;
     Ok(fitted.sentences.join(" "))
+}
+
+/// Returns a text in which guessed numbers of requests are facts too. Matching a rate changes how
+/// many ideas are submitted, and would otherwise move the workload.
+fn with_counts_held(side: &Side) -> Result<String, Problems> {
+    let mut tree = side.authored.clone();
+    for (kind, _) in &side.scenario.facts {
+        tree.put(&format!("{}.decided_is_guess", join("facts", kind)), None);
+    }
+    rewrite("", &side.text, tree)
+}
+
+/// Returns the yearly requests behind a rate as the tables show them, or as they are simulated if
+/// that is clearly another number.
+fn guessed_count(scenario: &Scenario, rate: &Rate) -> f64 {
+    let requests = scenario.sources.iter().filter(|it| !it.is_attack() && !it.is_motion);
+    let own = requests.filter(|source| scenario.kinds[source.kind.idx()].name == rate.kind);
+    let estimate: f64 = own.map(requests_a_year).sum();
+
+    let is_near = (rate.n_decided - estimate).abs() <= MAX_GAP_OF_ESTIMATE * estimate;
+    if is_near { estimate } else { rate.n_decided }
 }
 
 /// Reads a count in a year, or a percentage as a share.
@@ -59,16 +87,24 @@ fn read_rate(rate: &Rate, typed: &str) -> Result<f64, Rejection> {
     })
 }
 
-/// Every fact needs the number of requests beside it. Until that is stated, the simulated one stands in
-/// as a guess.
+/// Every fact needs the number of requests beside it. Until that is stated, a guess stands in.
 fn with_fact(side: &Side, rate: &Rate, value: f64) -> Result<String, Problems> {
     let mut tree = side.authored.clone();
     let facts = join("facts", &rate.kind);
+    let is_first = tree.at(&facts).is_none();
+    let guess = guessed_count(&side.scenario, rate);
+
+    // Rounded to whole requests a year, a small workload would be held at another level.
+    let is_rare = (guess.round().max(1.0) - guess).abs() > MAX_GAP_OF_ESTIMATE * guess;
+    if is_first && is_rare && rate.path != "decided" {
+        tree.set(&format!("{facts}.over"), &quoted(&format!("{YEARS_OF_RARE_EVENTS} years")));
+    }
+
     let days = tree.at(&format!("{facts}.over")).map(Tree::plain).and_then(number);
     let count = |yearly: f64| plain((yearly * days.map_or(1.0, |days| days / 365.0)).max(1.0), 0);
 
-    if tree.at(&facts).is_none() {
-        tree.set(&format!("{facts}.decided"), &count(rate.n_decided));
+    if is_first {
+        tree.set(&format!("{facts}.decided"), &count(guess));
         tree.set(&format!("{facts}.decided_is_guess"), "true");
     }
     if rate.path == "decided" {
@@ -79,8 +115,8 @@ fn with_fact(side: &Side, rate: &Rate, value: f64) -> Result<String, Problems> {
         "decided" => count(value),
         _ if rate.is_share => quoted(&format!("{}%", plain(100.0 * value, 1))),
         _ => quoted(&format!(
-            "{} per {YEARS_OF_MEETINGS} years",
-            plain(YEARS_OF_MEETINGS * value, 0)
+            "{} per {YEARS_OF_RARE_EVENTS} years",
+            plain(YEARS_OF_RARE_EVENTS * value, 0)
         )),
     };
     tree.set(&format!("{facts}.{}", rate.path), &value);

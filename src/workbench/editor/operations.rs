@@ -123,14 +123,19 @@ pub enum Operation {
 }
 
 impl Operation {
-    /// Returns what its sender should know: a line of settings of 0.2.0 meant one objection.
-    pub(crate) fn notice(&self, session: &Session) -> Option<&'static str> {
+    /// Returns what its sender should know: what a paste leaves out, or that a line of settings of
+    /// 0.2.0 meant one objection.
+    pub(crate) fn notice(&self, session: &Session) -> Option<String> {
+        if let Operation::Tables { edit: authority::TableEdit::PasteTables { text }, .. } = self {
+            return authority::describe_left_out(text);
+        }
+
         let Operation::Settings { settings } = self else { return None };
         let scenario = &session.pair.as_ref()?.sides[0].scenario;
         let n_funders = funders_step(scenario)?.1.seats(&scenario.groups);
-        (settings.contains_key("funders_only_object") && usual_objections(n_funders) > 1).then_some(
+        (settings.contains_key("funders_only_object") && usual_objections(n_funders) > 1).then(||
             "\u{2018}Funders only object\u{2019} now needs two objections, where version 0.2.0 needed one. \
-             Change that in the tables.",
+             Change that in the tables.".to_owned()
         )
     }
 

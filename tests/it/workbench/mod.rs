@@ -1,5 +1,6 @@
 //! The crate `folkmoot-workbench`, and its server.
 
+mod charters;
 mod map;
 mod partnerships;
 mod requests;

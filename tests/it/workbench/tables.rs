@@ -33,7 +33,7 @@ pub(super) struct Page {
 }
 
 impl Page {
-    fn of(session: Session) -> Page {
+    pub(super) fn of(session: Session) -> Page {
         Page { session, selection: Selection::default(), is_proposed: false }
     }
 
@@ -64,7 +64,12 @@ impl Page {
         self.edit(json!({ "edit": "set_row", "row": row, "field": field, "value": value }))
     }
 
-    fn set_cell(&mut self, row: &Value, column: &Value, value: &str) -> Result<(), String> {
+    pub(super) fn set_cell(
+        &mut self,
+        row: &Value,
+        column: &Value,
+        value: &str,
+    ) -> Result<(), String> {
         let path = &row["path"];
         let above = &row["above"];
         self.edit(json!({ "edit": "set_cell", "row": path, "above": above, "column": column, "value": value }))
@@ -176,8 +181,8 @@ fn a_wrong_cell_is_refused_with_its_row_its_column_and_what_is_allowed() {
         ),
         (
             "Contract\t\tBoard",
-            "Contract\t\tOther members",
-            "column ‘asked by’: expected a row of the first table that has a vote",
+            "Contract\t\t",
+            "column ‘asked by’: expected a name from the first table",
         ),
         (
             "Other members",

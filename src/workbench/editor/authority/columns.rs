@@ -7,10 +7,16 @@ use super::values::Manner;
 use crate::edit::Tree;
 use folkmoot_base::format::distinct;
 
-/// Returns whether a row is a body. A group that only sits in other bodies is none.
+/// How the cell `decides` begins for a group that only sits in other bodies.
+pub(super) const SITS_AS: &str = "as ";
+
+/// Returns whether a row is a body. A group that only asks, or sits in other bodies, is none.
 pub(super) fn is_body(row: &Row) -> bool {
-    Manner::read(row.get(Field::Decides)).is_some_and(|manner| manner != Manner::NoVote)
-        || row.path.starts_with("bodies.") && row.get(Field::Decides) != Manner::NoVote.to_string()
+    let decides = row.get(Field::Decides);
+    match Manner::read(decides) {
+        Some(manner) => manner != Manner::NoVote,
+        None => row.path.starts_with("bodies.") && !decides.starts_with(SITS_AS),
+    }
 }
 
 /// Returns the names of the columns, those in `preferred` first. A team has one only if a stage names it.

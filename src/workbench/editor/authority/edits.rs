@@ -1,5 +1,7 @@
 //! The edits that the page can make in the tables, before any of them is written into a scenario.
 
+use super::aims::SAME_AIMS;
+use super::columns::SITS_AS;
 use super::tables::{Band, Field, Kind, OWN_TEAM, Row, Tables, is_same_name, refusal};
 use super::values::{Manner, allowed, read_money, spelled, tidy, without_guess};
 use super::word::{ALLOWED_WORDS, Word};
@@ -135,7 +137,7 @@ impl Tables {
     ) -> Result<(), Rejection> {
         let old = self.row(path).ok_or_else(no_such_row)?.clone();
         let fields = match path.split('.').next() {
-            Some("") => &Field::GENERAL[..],
+            Some("") => &Field::ABOVE_TABLES[..],
             Some("decisions") => &Field::OF_DECISIONS,
             _ => &Field::OF_PEOPLE,
         };
@@ -180,7 +182,7 @@ impl Tables {
     pub(super) fn refuse_other_circumstances(&self, old: &Tables) -> Result<(), Rejection> {
         let kinds = self.kinds.iter().map(|kind| &kind.row);
         let rows = self.people.iter().chain(kinds).filter(|row| !row.path.is_empty());
-        let fields = [&Field::GENERAL[..], &[Field::AYear, Field::Typically]].concat();
+        let fields = [&Field::GENERAL[..], &[Field::Aims, Field::AYear, Field::Typically]].concat();
 
         for row in rows.chain([&self.general]) {
             let Some(earlier) = old.row(&row.path) else { continue };
@@ -385,6 +387,7 @@ pub(super) fn read_value(
     let expected = allowed(field, tables.currency());
     match field {
         Field::Organisation | Field::Currency if typed.is_empty() => Ok(typed),
+        Field::Aims if typed.is_empty() && row.group.is_some() => Ok(SAME_AIMS.to_owned()),
         Field::Currency => {
             let has_digit = typed.contains(|letter: char| letter.is_ascii_digit());
             if has_digit || typed.chars().count() > MAX_CURRENCY_LENGTH {
@@ -413,7 +416,7 @@ pub(super) fn read_value(
         }
         // That is how the tables word a group which only sits in other bodies.
         Field::Decides
-            if typed.strip_prefix("as ").and_then(|it| tables.people_in(it)).is_some() =>
+            if typed.strip_prefix(SITS_AS).and_then(|it| tables.people_in(it)).is_some() =>
         {
             Ok(Manner::NoVote.to_string())
         }

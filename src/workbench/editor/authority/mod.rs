@@ -6,11 +6,16 @@
 //!
 //! Its rows, and the words in which a row is read back, are those of the reports' table of who decides what.
 
+mod aims;
 mod columns;
 mod edits;
+mod exit;
 mod faults;
+mod margins;
+mod payments;
 mod read;
 mod seats;
+mod shares;
 mod stages;
 mod tables;
 mod text;
@@ -20,6 +25,8 @@ mod word;
 mod write;
 
 pub(super) use edits::TableEdit;
+pub(super) use read::requests_a_year;
+pub(crate) use text::describe_left_out;
 pub(super) use view::view;
 
 use crate::edit::key_of;
@@ -239,6 +246,10 @@ fn shown(side: &Side, rows: &[authority::Row], unwritten: &Unwritten, revision: 
 
     for row in &mut tables.people {
         let Some(entered) = unwritten.tables.person(row.name()) else { continue };
+        // Those who only ask keep the column that they were given, until a cell of it is filled.
+        if row.path.starts_with("bodies.") && !columns::is_body(row) && columns::is_body(entered) {
+            row.set(Field::Decides, Manner::AnyDay.to_string());
+        }
         if awaits_its_ballot(side, row, entered) {
             for field in [Field::Decides, Field::Quorum, Field::Proxies, Field::TakePart] {
                 row.set(field, entered.get(field));

@@ -1,10 +1,15 @@
 //! Reads the two tables from a rule set.
 
-use super::stages::{Costs, OWN_CELL, columns_of, route_of, votes_of};
+use super::aims::Aims;
+use super::columns::SITS_AS;
+use super::exit::{Notice, Refund};
+use super::payments::{Payments, Pledge};
+use super::shares::share_in_words;
+use super::stages::{Costs, OWN_CELL, columns_of, mentions, route_of, votes_of};
 use super::tables::{Band, Field, Kind, OWN_TEAM, Row, Stream, Tables, is_same_name};
 use super::values::{
-    A_REQUEST, GUESS, Manner, Meetings, ONCE, PROXIES, Quorum, Sum, Term, in_hundredths,
-    length_of_period, share_in_words, spelled, sums_in_words,
+    GUESS, Manner, Meetings, ONCE, PROXIES, Quorum, Sum, Term, in_hundredths, length_of_period,
+    limits_in_words, spelled,
 };
 use super::word::Word;
 use crate::edit::{Tree, join, key_of, kind_path};
@@ -25,6 +30,7 @@ const SEE_DETAILS: &str = "see Details";
 pub(super) fn tables(side: &Side, rows: &[authority::Row]) -> Tables {
     let mut reader = Reader { side, tables: Tables::default() };
     reader.read_general();
+    reader.read_exit();
     reader.list_people();
     reader.tables.people = reader.tables.people.iter().map(|row| reader.person(row)).collect();
 
@@ -40,6 +46,15 @@ pub(super) fn column_name<'t>(tables: &'t Tables, body: &str) -> Option<&'t str>
     }
     let is_it = |row: &&Row| !row.path.starts_with("people.") && key_of(&row.path) == body;
     tables.people.iter().find(is_it).map(Row::name)
+}
+
+/// Estimates how many requests a source submits in a year.
+pub(crate) fn requests_a_year(source: &Source) -> f64 {
+    match &source.dates {
+        Some(dates) => dates.month_names().len() as f64,
+        None if source.selective => SUBMITTED_SHARE * (365.0 * source.per_day),
+        None => 365.0 * source.per_day,
+    }
 }
 
 struct Reader<'s> {
@@ -75,6 +90,19 @@ impl Reader<'_> {
         general.set(Field::Costs, costs.map(|it| it.in_words(currency, ONCE)).unwrap_or_default());
     }
 
+    fn read_exit(&mut self) {
+        let exit = &self.side.scenario.organisation.exit;
+        let notice = Notice {
+            length: self.side.authored.at("exit.notice.length").map(|it| it.plain().to_owned()),
+            payments_stay_due: exit.tranches_stay_due,
+        };
+        let notice = if exit.fork.is_some() { SEE_DETAILS.to_owned() } else { notice.to_string() };
+        let refund = Refund::read(self.value("exit.takes").map_or("", Tree::plain));
+
+        self.tables.general.set(Field::Notice, notice);
+        self.tables.general.set(Field::Refund, refund.map_or(SEE_DETAILS, |it| it.words));
+    }
+
     /// Adds a row with only a name for each body, and for each group that is not a body's own.
     fn list_people(&mut self) {
         let scenario = &self.side.scenario;
@@ -88,7 +116,12 @@ impl Reader<'_> {
 
         for body in &scenario.bodies {
             let is_own = |group: &&Group| {
-                let is_only = body.groups.len() == 1 && !has_namesake(group);
+                // Results speak of a group by the name that it was given, so it keeps its row.
+                let is_named = scenario
+                    .names
+                    .get(&group.name)
+                    .is_some_and(|name| !is_same_name(name, &scenario.called(&body.name)));
+                let is_only = body.groups.len() == 1 && !has_namesake(group) && !is_named;
                 let is_free = self.row_of_group(&group.name).is_none();
                 has_own_members(body) && is_free && (group.name == body.name || is_only)
             };
@@ -141,26 +174,45 @@ impl Reader<'_> {
         if let Some(group) = own {
             row.set(Field::People, format::count(group.count));
             row.set(Field::Pays, self.payments(group));
+            row.set(Field::Aims, Aims::of_ideal(&group.ideal).map_or(SEE_DETAILS, |it| it.words));
         }
 
         let is_group = listed.path.starts_with("people.");
         match scenario.bodies.iter().find(|body| body.name == key && !is_group) {
-            Some(body) => {
+            Some(body) if !(own_key == Some(key) && self.only_asks(body)) => {
                 self.read_seats(&mut row, body);
                 self.read_manner(&mut row);
                 row.set(Field::MayApprove, self.limit(&listed.path));
             }
-            None => row.set(Field::Decides, self.describe_seats_of(key)),
+            _ => row.set(Field::Decides, self.describe_seats_of(key)),
         }
         row
+    }
+
+    /// Returns whether a body does nothing but bring the requests of one group.
+    fn only_asks(&self, body: &Body) -> bool {
+        let Side { scenario, authored, .. } = self.side;
+        let is_named_in =
+            |section: &str| authored.child(section).is_some_and(|it| mentions(it, &body.name));
+        let has_only_its_kind =
+            authored.at(&join("bodies", &body.name)).is_some_and(|it| it.entries().len() == 1);
+
+        has_only_its_kind
+            && body.groups.len() == 1
+            && scenario.sources.iter().any(|it| scenario.bodies[it.body.idx()].name == body.name)
+            && !["decisions", "bodies", "cells", "changes"].into_iter().any(is_named_in)
     }
 
     fn describe_seats_of(&self, group: &str) -> String {
         let scenario = &self.side.scenario;
         let has_it = |body: &&Body| groups_of(scenario, body).any(|it| it.name == group);
-        let bodies = scenario.bodies.iter().filter(has_it);
+        let bodies = scenario.bodies.iter().filter(has_it).filter(|body| !self.only_asks(body));
         let names: Vec<String> = bodies.map(|body| self.name_of_body(&body.name)).collect();
-        if names.is_empty() { Manner::NoVote.to_string() } else { format!("as {}", list(&names)) }
+        if names.is_empty() {
+            Manner::NoVote.to_string()
+        } else {
+            format!("{SITS_AS}{}", list(&names))
+        }
     }
 
     fn payments(&self, group: &Group) -> String {
@@ -170,11 +222,24 @@ impl Reader<'_> {
             return SEE_DETAILS.to_owned();
         }
 
-        let each = in_hundredths(pledged(group) / f64::from(group.count.max(1)));
-        let pledge = (each.0 > 0).then_some(Sum { amount: each, every: None });
+        let each = pledged(group) / f64::from(group.count.max(1));
+        let pledge = match group.tranches {
+            Some(tranches) if tranches.count > 1 => {
+                let amount = in_hundredths(each / f64::from(tranches.count));
+                let every = self.value(&format!("{}.tranches.every", self.group_path(group)));
+                let every =
+                    every.map_or_else(|| tranches.every.to_string(), |it| it.plain().to_owned());
+                Pledge { part: Sum { amount, every: Some(every) }, n_parts: tranches.count.into() }
+            }
+            _ => Pledge::at_once(in_hundredths(each)),
+        };
+
         let dues = self.value(&format!("{}.dues", self.group_path(group)));
-        let sums: Vec<Sum> = pledge.into_iter().chain(dues.and_then(|it| self.sum(it))).collect();
-        sums_in_words(&sums, self.tables.currency(), ONCE)
+        let payments = Payments {
+            pledge: (each > 0.0).then_some(pledge),
+            dues: dues.and_then(|it| self.sum(it)),
+        };
+        payments.in_words(self.tables.currency()).unwrap_or_else(|| SEE_DETAILS.to_owned())
     }
 
     fn limit(&self, path: &str) -> String {
@@ -186,7 +251,7 @@ impl Reader<'_> {
         if sums.is_empty() {
             return SEE_DETAILS.to_owned();
         }
-        sums_in_words(&sums, self.tables.currency(), A_REQUEST)
+        limits_in_words(&sums, self.tables.currency())
     }
 
     fn read_seats(&self, row: &mut Row, body: &Body) {
@@ -229,7 +294,7 @@ impl Reader<'_> {
         let (manner, quorum, taking_part) = match (votes.first(), meets) {
             (Some(vote), _) if is_by_ballot => {
                 let length = vote.child("period").map_or("", Tree::plain).to_owned();
-                let turnout = row.group.as_ref().map(|group| format!("{group}.turnout"));
+                let turnout = self.tables.voters_of(row).map(|group| format!("{group}.turnout"));
                 (Manner::Ballot(length), vote.child("quorum"), turnout)
             }
             (_, Some(meets)) => {
@@ -312,10 +377,12 @@ impl Reader<'_> {
 
         let facts = self.side.scenario.facts.iter().find(|(key, _)| key == key_of(&kind.row.path));
         let yearly = match facts {
-            Some((_, facts)) if !facts.decided_is_guess => {
-                format::trimmed(365.0 * f64::from(facts.decided) / facts.over.in_days(), 1)
+            Some((_, facts)) => {
+                let guess = if facts.decided_is_guess { GUESS } else { "" };
+                let n = 365.0 * f64::from(facts.decided) / facts.over.in_days();
+                format!("{guess}{}", format::trimmed(n, 1))
             }
-            _ => {
+            None => {
                 let n: f64 = kind.streams.iter().map(|stream| stream.requests_a_year).sum();
                 format!("{GUESS}{}", format::trimmed(n, usize::from(n < 3.0)))
             }
@@ -339,17 +406,8 @@ impl Reader<'_> {
             _ => join("proposals", &source.name),
         };
 
-        match &source.dates {
-            Some(dates) => {
-                let requests_a_year = dates.month_names().len() as f64;
-                Stream { path, ideas_a_year: None, requests_a_year }
-            }
-            None => {
-                let ideas = 365.0 * source.per_day;
-                let share = if source.selective { SUBMITTED_SHARE } else { 1.0 };
-                Stream { path, ideas_a_year: Some(ideas), requests_a_year: share * ideas }
-            }
-        }
+        let ideas_a_year = source.dates.is_none().then_some(365.0 * source.per_day);
+        Stream { path, ideas_a_year, requests_a_year: requests_a_year(source) }
     }
 }
 

@@ -29,6 +29,27 @@ impl Tables {
             && n_seats == self.n_candidates(row)
     }
 
+    /// Returns whether a group with members of its own brings requests. A scenario takes requests
+    /// only from a body, so the group needs one even if it has no vote.
+    pub(super) fn is_applicant(&self, row: &Row) -> bool {
+        let mut askers =
+            self.kinds.iter().filter_map(|it| self.people_in(it.row.get(Field::AskedBy)));
+        !row.path.starts_with("cells.")
+            && self.sources_of(row).is_empty()
+            && askers.any(|askers| askers.iter().any(|asker| asker.name() == row.name()))
+    }
+
+    /// Returns the path of the group whose turnout is that of a body's ballots: the body's own
+    /// group, or else the one group without a vote of its own that fills all seats.
+    pub(super) fn voters_of(&self, row: &Row) -> Option<String> {
+        match self.sources_of(row)[..] {
+            [only] if row.get(Field::By).is_empty() && only.path.starts_with("people.") => {
+                only.group.clone()
+            }
+            _ => row.group.clone(),
+        }
+    }
+
     /// Gives the row in some place a seat for everybody that it is chosen from.
     pub(super) fn seat_all(&mut self, at: usize) {
         if let Some(n) = self.n_candidates(&self.people[at]) {

@@ -64,3 +64,12 @@ pub(super) fn votes_of<'t>(scenario: &'t Tree, body: &str) -> Vec<&'t Tree> {
     let votes = routes.flatten().filter_map(|stage| stage.child("vote"));
     votes.filter(|vote| vote.child("body").is_some_and(|it| it.plain() == body)).collect()
 }
+
+/// Returns whether a name is a value anywhere in a tree.
+pub(super) fn mentions(tree: &Tree, name: &str) -> bool {
+    match tree {
+        Tree::Leaf { plain, .. } => plain == name,
+        Tree::List(elements) => elements.iter().any(|element| mentions(element, name)),
+        Tree::Table(entries) => entries.iter().any(|(_, value)| mentions(value, name)),
+    }
+}

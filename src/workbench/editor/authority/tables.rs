@@ -35,13 +35,28 @@ pub enum Field {
     AskedBy,
     AYear,
     Typically,
+    Notice,
+    Refund,
+    Aims,
 }
 
 impl Field {
     pub(super) const GENERAL: [Field; 4] =
         [Field::Organisation, Field::Currency, Field::Balance, Field::Costs];
 
-    pub(super) const OF_PEOPLE: [Field; 11] = [
+    pub(super) const OF_EXIT: [Field; 2] = [Field::Notice, Field::Refund];
+
+    /// The general circumstances, and then the terms of exit, which are rules.
+    pub(super) const ABOVE_TABLES: [Field; 6] = [
+        Field::Organisation,
+        Field::Currency,
+        Field::Balance,
+        Field::Costs,
+        Field::Notice,
+        Field::Refund,
+    ];
+
+    pub(super) const OF_PEOPLE: [Field; 12] = [
         Field::Name,
         Field::People,
         Field::Pays,
@@ -53,6 +68,7 @@ impl Field {
         Field::Proxies,
         Field::TakePart,
         Field::MayApprove,
+        Field::Aims,
     ];
 
     pub(super) const OF_DECISIONS: [Field; 5] =
@@ -80,6 +96,9 @@ impl Field {
             Field::AskedBy => "asked by",
             Field::AYear => "a year",
             Field::Typically => "typically",
+            Field::Notice => "notice to leave",
+            Field::Refund => "refund",
+            Field::Aims => "aims",
         }
     }
 
@@ -93,7 +112,12 @@ impl Field {
         Field::GENERAL.contains(&self)
             || matches!(
                 self,
-                Field::Name | Field::TakePart | Field::Decision | Field::AYear | Field::Typically
+                Field::Name
+                    | Field::Aims
+                    | Field::TakePart
+                    | Field::Decision
+                    | Field::AYear
+                    | Field::Typically
             )
     }
 }
@@ -278,9 +302,17 @@ fn looks_like_a_date(cell: &str) -> bool {
     (2..=3).contains(&parts.len()) && (n_numbers == 3 || has_month && n_numbers == parts.len() - 1)
 }
 
+/// Returns whether a cell is like `50% + 1`, which of five people can mean three or four.
+fn is_half_plus_one(cell: &str) -> bool {
+    let text = cell.to_lowercase().replace(' ', "").replace("plus", "+").replace("one", "1");
+    text.starts_with("50%+1") || text.starts_with("half+1")
+}
+
 pub(super) fn refusal(row: &str, column: &str, expected: &str, found: &str) -> Rejection {
     let hint = if looks_like_a_date(found) {
         " That looks like a date, which spreadsheets make of fractions: write \u{2018}two thirds\u{2019}, or a percentage."
+    } else if is_half_plus_one(found) {
+        " For a simple majority, write \u{2018}more than half\u{2019}."
     } else {
         ""
     };

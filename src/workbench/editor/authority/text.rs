@@ -2,8 +2,9 @@
 
 use super::edits::{read_cell, read_value};
 use super::faults::Faults;
+use super::margins;
 use super::tables::{Band, Field, Kind, OWN_TEAM, Row, Tables, is_same_name, refusal};
-use super::values::{allowed, in_lower_case, read_money, tidy};
+use super::values::{allowed, in_lower_case, read_money, spelled, tidy};
 use crate::rejection::Rejection;
 use folkmoot_base::format::{distinct, exact_money, joined};
 use folkmoot_base::text::{guarded, unguarded};
@@ -25,7 +26,7 @@ pub(super) fn copy(tables: &Tables) -> String {
     };
 
     let mut lines = Vec::new();
-    for field in Field::GENERAL {
+    for field in Field::ABOVE_TABLES {
         lines.push([headings(&[field]), values(&tables.general, &[field])].concat());
     }
 
@@ -89,6 +90,12 @@ pub(super) fn paste(text: &str, old: &Tables) -> Result<Tables, Rejection> {
     Ok(tables)
 }
 
+/// Says which rows and columns of pasted tables are skipped; `None` if all are read.
+pub(crate) fn describe_left_out(text: &str) -> Option<String> {
+    let left_out = Sheet::read(text).ok()?.left_out;
+    (!left_out.is_empty()).then(|| format!("Left out: {}.", joined(&left_out, "and")))
+}
+
 /// The cells of a pasted text, by table.
 #[derive(Default)]
 struct Sheet {
@@ -96,12 +103,14 @@ struct Sheet {
     people: Grid,
     decisions: Grid,
     faults: Faults,
+    /// A phrase for each column of remarks and each row of totals.
+    left_out: Vec<String>,
 }
 
 #[derive(Default)]
-struct Grid {
-    headings: Vec<String>,
-    rows: Vec<Vec<String>>,
+pub(super) struct Grid {
+    pub headings: Vec<String>,
+    pub rows: Vec<Vec<String>>,
 }
 
 impl Sheet {
@@ -120,8 +129,8 @@ impl Sheet {
             } else if has(Field::Decision) && has(Field::AskedBy) {
                 sheet.decisions.headings = cells;
                 is_in_decisions = Some(true);
-            } else if let Some(field) = find_field(&first, &Field::GENERAL)
-                && (filled.len() <= 2 || is_in_decisions.is_none())
+            } else if let Some(field) = find_field(&first, &Field::ABOVE_TABLES)
+                && (is_in_decisions.is_none() || is_line_of(field, &filled))
             {
                 if sheet.general.iter().any(|(earlier, _)| *earlier == field) {
                     let expected = "another name, since this one begins a line above the tables";
@@ -139,7 +148,7 @@ impl Sheet {
                     Some(false) => sheet.people.rows.push(cells),
                     None if at == 0 && filled.len() == 1 && is_title(&first) => {}
                     None if filled.len() == 2 => {
-                        let headings = Field::GENERAL
+                        let headings = Field::ABOVE_TABLES
                             .map(|field| format!("\u{2018}{}\u{2019}", field.heading()));
                         let unknown =
                             refusal("", "above the tables", &joined(&headings, "or"), filled[0]);
@@ -152,6 +161,7 @@ impl Sheet {
             }
         }
 
+        sheet.left_out = margins::strip(&mut sheet.people, &mut sheet.decisions);
         if sheet.people.rows.is_empty() || sheet.decisions.rows.is_empty() {
             return Err(missing_headings("no more than one table"));
         }
@@ -169,6 +179,15 @@ impl Sheet {
         let sums = cells.filter(|cell| cell.contains(|letter: char| letter.is_ascii_digit()));
         sums.flat_map(|cell| cell.chars()).find(|letter| CURRENCY_SIGNS.contains(*letter))
     }
+}
+
+/// Returns whether the filled cells of a line below some headings state a field, and are no row.
+fn is_line_of(field: Field, filled: &[&String]) -> bool {
+    if Field::OF_EXIT.contains(&field) {
+        // A decision may be called `Refund`.
+        return matches!(filled, [_, value] if spelled(field, value, "").is_some());
+    }
+    filled.len() <= 2
 }
 
 /// Returns whether the only cell of a first line is a title, and no row that has lost its tabs.
@@ -217,7 +236,7 @@ fn lines_of(text: &str) -> Result<Vec<Vec<String>>, Rejection> {
     Ok(lines)
 }
 
-fn find_field(heading: &str, fields: &[Field]) -> Option<Field> {
+pub(super) fn find_field(heading: &str, fields: &[Field]) -> Option<Field> {
     let heading = in_lower_case(heading).replace("organization", "organisation");
     fields.iter().copied().find(|field| field.heading() == heading.trim_end_matches(':'))
 }
@@ -304,6 +323,10 @@ fn read_people(tables: &mut Tables, grid: &Grid, old: &Tables) -> Result<(), Rej
     for (at, line) in lines.iter().enumerate() {
         let mut row = tables.people[at].clone();
         for field in &Field::OF_PEOPLE[1..] {
+            // Tables that were copied before they had this column must not erase the aims.
+            if *field == Field::Aims && line.get(*field).is_none() {
+                continue;
+            }
             let typed = line.get(*field).unwrap_or_default();
             let value = read_value(tables, &row, *field, typed);
             if let Some(value) = tables.faults.note(row.name(), value) {

@@ -1,5 +1,9 @@
 //! Reads the values of the tables as people type them, and spells each in one way.
 
+use super::aims::Aims;
+use super::exit::{Notice, Refund};
+use super::payments::Payments;
+use super::shares::{read_share, share_in_words};
 use super::tables::Field;
 use crate::edit::read_amount;
 use folkmoot_base::format::{self, list};
@@ -54,45 +58,6 @@ pub(super) fn read_count(text: &str) -> Option<u32> {
     let number = read_amount(text, "")?;
     let is_count = number.fract() <= 0.0 && (1.0..=f64::from(MAX_COUNT)).contains(&number);
     is_count.then_some(number as u32)
-}
-
-pub(super) struct Share {
-    pub value: f64,
-    pub toml: String,
-}
-
-/// Reads `2/3`, `two thirds`, `10 %` or `0.1`.
-pub(super) fn read_share(text: &str) -> Option<Share> {
-    let text = match text.trim_start_matches("a ").replace('-', " ").as_str() {
-        "half" | "\u{bd}" => "50%".to_owned(),
-        "third" | "one third" | "\u{2153}" => "1/3".to_owned(),
-        "quarter" | "one quarter" | "\u{bc}" => "25%".to_owned(),
-        "two thirds" | "\u{2154}" => "2/3".to_owned(),
-        "three quarters" | "\u{be}" => "3/4".to_owned(),
-        _ => text.replace(" out of ", "/").replace(' ', "").replace(',', "."),
-    };
-
-    let share = if let Some((above, below)) = text.split_once('/') {
-        let value = f64::from(above.parse::<u32>().ok()?) / f64::from(below.parse::<u32>().ok()?);
-        Share { value, toml: text.clone() }
-    } else {
-        let value = match text.strip_suffix('%') {
-            Some(percent) => percent.parse::<f64>().ok()? / 100.0,
-            None => text.parse().ok()?,
-        };
-        Share { value, toml: format!("{}%", format::plain(100.0 * value, 2)) }
-    };
-    (0.0..=1.0).contains(&share.value).then_some(share)
-}
-
-pub(super) fn share_in_words(toml: &str) -> String {
-    match toml {
-        "1/3" => "a third".to_owned(),
-        "2/3" => "two thirds".to_owned(),
-        "3/4" => "three quarters".to_owned(),
-        // A spreadsheet would make a date of a bare fraction.
-        _ => toml.replace('%', " %").replace('/', " out of "),
-    }
 }
 
 /// Reads `3 months`, `two years`, `a year` or `month`, and returns it as a scenario writes it.
@@ -150,6 +115,7 @@ pub(super) fn read_money(text: &str, currency: &str) -> Option<Money> {
 }
 
 /// An amount, which may recur.
+#[derive(PartialEq)]
 pub(super) struct Sum {
     pub amount: Money,
     pub every: Option<String>,
@@ -180,20 +146,21 @@ impl Sum {
 }
 
 pub(super) const ONCE: &str = "once";
-pub(super) const A_REQUEST: &str = "a request";
+const A_REQUEST: &str = "a request";
 
-/// Reads one sum, or two of which only one recurs.
-pub(super) fn read_sums(text: &str, currency: &str, single: &str) -> Option<Vec<Sum>> {
+/// Reads what a body may approve: one sum, or two of which only one recurs.
+pub(super) fn read_limits(text: &str, currency: &str) -> Option<Vec<Sum>> {
     let text = in_lower_case(text);
     let parts = text.split(" and ").filter(|part| !part.is_empty());
-    let sums: Vec<Sum> = parts.map(|it| Sum::read(it, currency, single)).collect::<Option<_>>()?;
+    let sums: Vec<Sum> =
+        parts.map(|it| Sum::read(it, currency, A_REQUEST)).collect::<Option<_>>()?;
 
     let n_recurring = sums.iter().filter(|sum| sum.every.is_some()).count();
     (n_recurring <= 1 && sums.len() - n_recurring <= 1).then_some(sums)
 }
 
-pub(super) fn sums_in_words(sums: &[Sum], currency: &str, single: &str) -> String {
-    let words: Vec<String> = sums.iter().map(|sum| sum.in_words(currency, single)).collect();
+pub(super) fn limits_in_words(sums: &[Sum], currency: &str) -> String {
+    let words: Vec<String> = sums.iter().map(|sum| sum.in_words(currency, A_REQUEST)).collect();
     words.join(" and ")
 }
 
@@ -378,19 +345,23 @@ pub(super) fn read_yearly(text: &str) -> Option<f64> {
 /// Returns the standard spelling of a value that is no name; `None` if it cannot be read.
 pub(super) fn spelled(field: Field, typed: &str, currency: &str) -> Option<String> {
     let text = in_lower_case(typed);
-    if text.is_empty() && !matches!(field, Field::People | Field::Decides) {
+    if text.is_empty()
+        && !matches!(field, Field::People | Field::Decides | Field::Notice | Field::Refund)
+    {
         return Some(text);
     }
 
     let (is_guess, rest) = without_guess(&text);
     let guess = if is_guess { GUESS } else { "" };
-    let sums = |single| Some(sums_in_words(&read_sums(&text, currency, single)?, currency, single));
     match field {
         Field::People => read_count(&text).map(format::count),
         // A bare sum is more likely dues without their period than a single gift.
         Field::Pays if read_money(&text, currency).is_some_and(|sum| sum.0 > 0) => None,
-        Field::Pays => sums(ONCE),
-        Field::MayApprove => sums(A_REQUEST),
+        Field::Pays => Payments::read(&text, currency)?.in_words(currency),
+        Field::MayApprove => Some(limits_in_words(&read_limits(&text, currency)?, currency)),
+        Field::Notice => Notice::read(&text).map(|notice| notice.to_string()),
+        Field::Refund => Refund::read(&text).map(|refund| refund.words.to_owned()),
+        Field::Aims => Aims::read(&text).map(|aims| aims.words.to_owned()),
         Field::Costs => {
             let sum = Sum::read(&text, currency, ONCE).filter(|sum| sum.every.is_some())?;
             Some(sum.in_words(currency, ONCE))
@@ -422,7 +393,15 @@ pub(super) fn allowed(field: Field, currency: &str) -> String {
         |examples| format!("a sum in the currency of the tables, such as {}", quoted(examples));
     match field {
         Field::People => format!("a whole number from 1 to {}", format::count(MAX_COUNT)),
-        Field::Pays => sum(&["\u{a4}50 a month", "\u{a4}10 000 once"]),
+        Field::Pays => {
+            sum(&["\u{a4}50 a month", "\u{a4}10 000 once", "\u{a4}5 000 a year for 3 years"])
+        }
+        Field::Notice => {
+            let examples = quoted(&["90 days", "none", "1 year, payments stay due"]);
+            format!("a length of time, such as {examples}")
+        }
+        Field::Refund => quoted(&Refund::ALL.map(|refund| refund.words)),
+        Field::Aims => quoted(&Aims::SCALE.map(|aims| aims.words)),
         Field::MayApprove => sum(&["\u{a4}1 500 a month", "\u{a4}500 a request"]),
         Field::Costs => sum(&["\u{a4}700 a month"]),
         Field::Balance | Field::Above | Field::Typically => sum(&["\u{a4}2 500"]),

@@ -1,5 +1,7 @@
 //! The two tables as the page lays them out.
 
+use super::aims::Aims;
+use super::exit::Refund;
 use super::read::column_name;
 use super::stages::{Costs, columns_of, route_of};
 use super::tables::{Field, Kind, Row, Tables};
@@ -63,6 +65,8 @@ struct Decision {
     limit: String,
     costs: String,
     can_split: bool,
+    /// Whether a cell can exclude whoever asks. In a motion, the accused never has a say.
+    can_recuse: bool,
     /// Those of its kind.
     values: Vec<Value>,
     cells: Vec<Cell>,
@@ -112,7 +116,7 @@ pub(crate) fn view(
     }
     View {
         is_proposed,
-        general: viewer.values(&tables.general, Some(&now.general), &Field::GENERAL),
+        general: viewer.values(&tables.general, Some(&now.general), &Field::ABOVE_TABLES),
         people: tables.people.iter().map(|row| viewer.person(row)).collect(),
         columns: tables.columns.clone(),
         decisions,
@@ -144,24 +148,28 @@ impl Viewer<'_> {
     fn value(&self, row: &Row, now: Option<&Row>, field: Field) -> Value {
         let text = row.get(field).trim();
         let others = self.tables.people.iter().filter(|other| other.path != row.path);
-        let names = others.filter(|other| field == Field::From || columns::is_body(other));
+        let names = others.filter(|other| field != Field::By || columns::is_body(other));
 
-        let is_closed = field.is_reference() && field != Field::From || field == Field::Proxies;
+        let may_be_empty = matches!(field, Field::By | Field::AskedBy | Field::Proxies);
+        let is_closed = may_be_empty || matches!(field, Field::Aims | Field::Refund);
         let mut options: Vec<&str> = match field {
             Field::Decides => MANNERS.to_vec(),
             Field::Proxies => vec![PROXIES],
+            Field::Refund => Refund::ALL.map(|refund| refund.words).to_vec(),
+            Field::Aims if row.group.is_some() => Aims::SCALE.map(|aims| aims.words).to_vec(),
             _ if field.is_reference() => names.map(Row::name).collect(),
             _ => Vec::new(),
         };
         if is_closed {
-            options = distinct([""].into_iter().chain(options).chain([text]));
+            options = distinct(may_be_empty.then_some("").into_iter().chain(options).chain([text]));
         }
 
         Value {
             field,
             heading: capital(field.heading()),
             text: text.to_owned(),
-            is_guess: matches!(field, Field::TakePart | Field::AYear) && without_guess(text).0,
+            is_guess: matches!(field, Field::TakePart | Field::AYear | Field::Notice)
+                && without_guess(text).0,
             now: differing(now.map_or("", |now| now.get(field).trim()), text),
             allowed: capital(&allowed(field, self.tables.currency())),
             options: options.into_iter().map(str::to_owned).collect(),
@@ -223,6 +231,7 @@ impl Viewer<'_> {
                 _ => costs,
             },
             can_split: pays,
+            can_recuse: !kind.streams.is_empty(),
             values: self.values(&kind.row, now.map(|now| &now.row), &fields),
             cells: self
                 .tables

@@ -1,8 +1,7 @@
 //! The words of a body's cell, and the stages that they stand for.
 
-use super::values::{
-    USUAL_PERIOD, in_lower_case, read_count, read_share, read_time, share_in_words,
-};
+use super::shares::{read_seats_of, read_share, share_in_words};
+use super::values::{USUAL_PERIOD, in_lower_case, read_count, read_time};
 use crate::edit::Tree;
 use folkmoot_base::text::count;
 use folkmoot_model::scenario::MECHANISMS;
@@ -164,7 +163,11 @@ impl Rule {
             return read_count(number).map(Rule::Sign);
         }
 
-        Threshold::read(text)
+        // `4 of 6` counts seats, however many of them vote.
+        match read_seats_of(text.trim_start_matches("at least ").trim_end_matches(" members")) {
+            Some(fraction) => Threshold::read(&format!("{fraction} of all")),
+            None => Threshold::read(text),
+        }
     }
 
     fn of_stage(stage: &Tree) -> Option<Rule> {

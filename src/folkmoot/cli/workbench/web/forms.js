@@ -81,7 +81,11 @@ function bodyView(path, { seats }) {
 export function form(title, edit, fields, action) {
   const onsubmit = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault()
-    if (await send('edit', { ...edit, ...Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target))) })) closeDialog()
+    const answer = await send('edit', { ...edit, ...Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target))) })
+    if (!answer) return
+
+    if (answer.notice) change({ notice: answer.notice })
+    closeDialog()
   }
   return [title, h('form', { id: 'form', onsubmit }, fields), h('button.primary', { type: 'submit', form: 'form' }, action)]
 }

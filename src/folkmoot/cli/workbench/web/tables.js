@@ -64,9 +64,8 @@ export function tablesView(editor, tables) {
         h('span.spacer'),
         h('span.sides', { role: 'group', 'aria-label': 'An edit changes' }, side('Now', false), side('Proposed', true))),
       peopleView(tables),
+      add('Add a group or a body', 'add_people'),
       h('div.general', {},
-        add('Add a group or a body', 'add_people'),
-        h('span.spacer'),
         tables.general.map((value) => h('label', {}, h('small', {}, value.heading), valueView('', value, value.heading)))),
       h('div.head', {}, h('h2', {}, 'Who decides what?'), h('small', {}, 'A request goes from left to right, and must pass every filled cell.')),
       decisionsView(tables, selected),
@@ -85,10 +84,11 @@ function valueView(row, { field, text, is_guess, now, allowed, options, is_close
   const onchange = onEdit(text, (value) => ({ edit: 'set_row', row, field, value }))
   const props = { value: text, onchange, 'aria-label': label, class: [is_guess && 'guess', now && 'proposed'].filter(Boolean).join(' ') }
   const list = options.length > 0 ? `${label} options`.replace(/\s/g, '-') : null
+  const input = h('input', { ...props, type: 'text', title: allowed, autocomplete: 'off', list, vars: { letters: text.length } })
   return [
     is_closed
-      ? h('select', props, options.map((value) => h('option', { value }, value || '\u2013')))
-      : h('input', { ...props, type: 'text', title: allowed, placeholder: '\u2013', autocomplete: 'off', list, vars: { letters: text.length } }),
+      ? h('select', { ...props, disabled: options.length < 2 }, options.map((value) => h('option', { value }, value || '\u2013')))
+      : h('span.wrapping', {}, h('span', { class: text ? props.class : `${props.class} blank`, 'aria-hidden': true }, text || '\u2013'), input),
     !is_closed && list && h('datalist', { id: list }, options.map((value) => h('option', { value }))),
     now && h('small.now', {}, `now: ${now}`),
   ]
@@ -208,7 +208,7 @@ function readingView({ recusal }, decision) {
   return h('section.reading', { 'aria-label': 'The selected row' },
     h('p', {}, h('b', {}, `${decision.label}. `), `${decision.way}.`),
     decision.bodies.map((line) => h('p.small', {}, line)),
-    h('p.boxes', {}, decision.cells.filter(({ text, fixed }) => text && !fixed).map(box)))
+    h('p.boxes', {}, decision.cells.filter(({ text, fixed, recuses }) => text && !fixed && (decision.can_recuse || recuses)).map(box)))
 }
 
 /** @type {Record<string, [label: string, key: string, about: string]>} */

@@ -36,7 +36,7 @@ export interface TableCell {
 }
 export interface TableDecision {
   path: string, label: string, above: number | null, limit: string, costs: string, can_split: boolean, values: TableValue[], cells: TableCell[],
-  others: FixedStage[], way: string, bodies: string[], warning: string | null,
+  can_recuse: boolean, others: FixedStage[], way: string, bodies: string[], warning: string | null,
 }
 export interface Tables {
   is_proposed: boolean, general: TableValue[], people: { path: string, name: string, values: TableValue[] }[], columns: string[],

@@ -55,6 +55,14 @@ impl Writer<'_> {
         if change.has(Field::Typically) {
             self.write_cost(&kind, &change)?;
         }
+
+        // The accused never has a say in a motion, so a recusal would only earn a warning.
+        let is_motion = kind.streams.is_empty() && !self.sources_of(&kind.row).is_empty();
+        if is_motion && earlier.is_none_or(|earlier| earlier.bands != kind.bands) {
+            for word in kind.bands.iter_mut().flat_map(|band| band.cells.values_mut()) {
+                word.recuses = false;
+            }
+        }
         self.write_route(&kind, earlier);
         Ok(())
     }
@@ -131,7 +139,9 @@ impl Writer<'_> {
         let wanted = read_yearly(typed).ok_or_else(|| row.refusal(Field::AYear, "a number"))?;
 
         let estimate = kind.streams.iter().map(|stream| stream.requests_a_year).sum();
-        let stated = read_yearly(change.old.get(Field::AYear));
+        let facts = join("facts", key_of(&row.path));
+        let shown = without_guess(change.old.get(Field::AYear)).1;
+        let stated = if self.tree.at(&facts).is_some() { read_yearly(shown) } else { None };
         let factor = wanted / stated.unwrap_or(estimate);
         for stream in &kind.streams {
             let reason = "some of these requests come on fixed dates, or none come";
@@ -141,7 +151,6 @@ impl Writer<'_> {
             self.set_text(&format!("{}.arrivals", stream.path), &rate);
         }
 
-        let facts = join("facts", key_of(&row.path));
         let mut keys = self.tree.at(&facts).map_or(&[][..], Tree::entries).iter();
         let has_rates = keys.any(|(key, _)| {
             !["over", "decided", "decided_is_guess", "fitted"].contains(&key.as_str())

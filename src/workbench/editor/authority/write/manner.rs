@@ -2,11 +2,10 @@
 
 use super::{Change, USUAL_PERIOD, Writer};
 use crate::edit::{Tree, join, key_of, quoted};
-use crate::editor::authority::stages::route_of;
+use crate::editor::authority::shares::read_share;
+use crate::editor::authority::stages::{route_of, votes_of};
 use crate::editor::authority::tables::{Field, Row};
-use crate::editor::authority::values::{
-    Manner, Meetings, Quorum, read_count, read_share, without_guess,
-};
+use crate::editor::authority::values::{Manner, Meetings, Quorum, read_count, without_guess};
 use crate::rejection::Rejection;
 
 /// Who is assumed to take part in a body of up to so many seats, and in a larger one.
@@ -45,6 +44,11 @@ impl Writer<'_> {
         }
         if changed.contains(&Field::Proxies) {
             self.write_proxies(change)?;
+        } else if changed.contains(&Field::Quorum)
+            && !row.get(Field::Proxies).is_empty()
+            && change.old.get(Field::Quorum).is_empty() != row.get(Field::Quorum).is_empty()
+        {
+            self.count_proxies(change);
         }
         if is_other_way || change.has(Field::TakePart) {
             self.write_taking_part(change, manner.as_ref())?;
@@ -59,7 +63,7 @@ impl Writer<'_> {
             self.remove(&change.path("meets"));
             self.remove(&join("ranges", &change.path("meets.attendance")));
         }
-        if let Some(group) = &change.new.group
+        if let Some(group) = self.new.voters_of(&change.new)
             && matches!(Manner::read(change.old.get(Field::Decides)), Some(Manner::Ballot(_)))
         {
             self.remove(&format!("{group}.turnout"));
@@ -130,18 +134,56 @@ impl Writer<'_> {
             return Ok(());
         }
 
-        let expected = "nothing, since those who are chosen or work in a team vote in person";
-        let group = row.group.as_ref().filter(|group| group.starts_with("people."));
-        let group = group.ok_or_else(|| row.refusal(Field::Proxies, expected))?;
-        let trusts = format!("{group}.trusts");
-        if self.tree.at(&trusts).is_none() {
-            let to = quoted(key_of(group));
-            self.set(&trusts, &format!("[{{ to = {to}, share = \"{GIVING_PROXIES}\" }}]"));
+        let groups = self.groups_with_proxies(row);
+        if groups.is_empty() {
+            let expected = "nothing, since those who are elected or work in a team vote in person";
+            return Err(row.refusal(Field::Proxies, expected));
         }
-        if self.tree.at(&change.path("meets")).is_some() {
-            self.set_text(&change.path("meets.proxies"), "count");
+
+        for group in &groups {
+            // A group of one has no colleague, and turns to another group of the body.
+            let is_alone = self.tree.at(&format!("{group}.count")).map(Tree::plain) == Some("1");
+            let other = groups.iter().find(|other| *other != group);
+            let to = quoted(key_of(if is_alone { other.unwrap_or(group) } else { group }));
+
+            let trusts = format!("{group}.trusts");
+            if self.tree.at(&trusts).is_none() {
+                self.set(&trusts, &format!("[{{ to = {to}, share = \"{GIVING_PROXIES}\" }}]"));
+            }
         }
+        self.count_proxies(change);
         Ok(())
+    }
+
+    /// Returns the paths of the groups that are no teams, and all of whose members sit in a body.
+    fn groups_with_proxies(&self, body: &Row) -> Vec<String> {
+        let mut rows = vec![body];
+        if self.tree.at(&format!("{}.drawn", body.path)).is_none() && body.get(Field::By).is_empty()
+        {
+            rows.extend(self.new.sources_of(body));
+        }
+        let groups = rows.into_iter().filter_map(|row| row.group.clone());
+        groups.filter(|group| group.starts_with("people.")).collect()
+    }
+
+    /// Lets proxies count for the quorum of a body's meetings, if there is one.
+    fn count_proxies(&mut self, change: &Change) {
+        let row = &change.new;
+        if self.tree.at(&change.path("meets")).is_none() {
+            return;
+        }
+
+        let has_quorum = !row.get(Field::Quorum).is_empty()
+            || votes_of(&self.tree, key_of(&row.path))
+                .iter()
+                .any(|it| it.child("quorum").is_some());
+        // Until the body has a vote, only this key remembers that proxies are allowed.
+        let votes = self.new.words_of(row.name()).any(|word| word.rule.mechanism() == "vote");
+        if has_quorum || !votes {
+            self.set_text(&change.path("meets.proxies"), "count");
+        } else {
+            self.remove(&change.path("meets.proxies"));
+        }
     }
 
     /// Writes how many take part. A share that the user has given is marked as known.
@@ -154,7 +196,10 @@ impl Writer<'_> {
         let (is_guess, typed) = without_guess(row.get(Field::TakePart));
         let share = read_share(typed).map(|share| share.toml);
 
-        let path = match (manner, &row.group) {
+        // The members of another row keep their own habits until somebody states a share.
+        let is_stated = share.is_some() || change.has(Field::TakePart);
+        let voters = if is_stated { self.new.voters_of(row) } else { row.group.clone() };
+        let path = match (manner, &voters) {
             (Some(Manner::Meets(_)), _) => change.path("meets.attendance"),
             (Some(Manner::Ballot(_)), Some(group)) if group.starts_with("people.") => {
                 format!("{group}.turnout")

@@ -1,6 +1,8 @@
 //! Writes into a scenario what differs between two versions of its tables, and nothing else.
 
+mod interests;
 mod kinds;
+mod links;
 mod manner;
 mod people;
 mod routes;
@@ -27,16 +29,20 @@ seed     = 7
 
 /// Returns a text, whose tables are `old`, with the tables `new`. It may not be a valid scenario.
 pub(super) fn write(text: &str, old: &Tables, new: &Tables) -> Result<String, Rejection> {
-    let mut writer = Writer { tree: Tree::parse("", text)?, old, new: new.clone() };
+    let before = Tree::parse("", text)?;
+    let mut writer = Writer { tree: before.clone(), old, new: new.clone() };
     writer.assign_keys();
     writer.write_general();
     let written = writer.write_people();
     writer.new.faults.note("", written);
     writer.write_kinds();
+    let written = writer.write_exit();
+    writer.new.faults.note("", written);
     writer.new.faults.check()?;
 
     writer.remove_people()?;
     writer.link_limits();
+    writer.link_stages(&before);
     Ok(rewrite("", text, writer.tree)?)
 }
 
@@ -205,7 +211,7 @@ impl Writer<'_> {
 
     /// Returns the row of a body that a field names.
     fn body_named_by(&self, row: &Row, field: Field) -> Result<Row, Rejection> {
-        let body = self.new.person(row.get(field)).filter(|body| is_body(body));
-        body.cloned().ok_or_else(|| row.refusal(field, "a row of the first table that has a vote"))
+        let body = self.new.person(row.get(field)).filter(|it| !it.path.starts_with("people."));
+        body.cloned().ok_or_else(|| row.refusal(field, "a name from the first table"))
     }
 }

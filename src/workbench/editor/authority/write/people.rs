@@ -1,12 +1,11 @@
-//! Writes who is there: groups, their payments, and the seats and limits of bodies.
+//! Writes who is there: groups, and the seats and limits of bodies.
 
 use super::{Change, Writer, as_toml};
 use crate::edit::{Tree, join, key_of, quoted};
 use crate::editor::authority::columns::is_body;
+use crate::editor::authority::payments::Payments;
 use crate::editor::authority::tables::{Field, Row, Tables};
-use crate::editor::authority::values::{
-    A_REQUEST, ONCE, Term, calendar_period, read_count, read_sums,
-};
+use crate::editor::authority::values::{Term, calendar_period, read_count, read_limits};
 use crate::editor::parts::{name_lists, remove_elements, remove_ranges_of};
 use crate::rejection::Rejection;
 use folkmoot_base::format::distinct;
@@ -52,6 +51,7 @@ impl Writer<'_> {
         self.write_members(change)?;
         self.new.people[at] = change.new.clone();
         self.write_payments(change)?;
+        self.write_aims(change)?;
         self.write_manner(change)?;
         self.write_limit(change)
     }
@@ -85,8 +85,9 @@ impl Writer<'_> {
         let key = key_of(&change.new.path).to_owned();
         let body = join("bodies", &key);
         let had_body = !change.is_new() && !change.old.path.starts_with("people.");
+        let needs_body = is_body(&change.new) || self.new.is_applicant(&change.new);
 
-        if is_body(&change.new) && !had_body {
+        if needs_body && !had_body {
             if self.tree.at(&body).is_some() {
                 return Err(change.new.needs_details(Field::Decides, "a body has its key already"));
             }
@@ -99,7 +100,10 @@ impl Writer<'_> {
             if let Some(group) = &change.new.group {
                 self.seat(group, &key);
             }
-        } else if !is_body(&change.new) && had_body {
+        } else if !needs_body
+            && had_body
+            && (change.has(Field::Decides) || self.old.is_applicant(&change.old))
+        {
             let group = change.new.group.clone().filter(|group| group.starts_with("people."));
             let expected = "when it decides, since it is a team or has no members of its own";
             change.new.path = group.ok_or_else(|| change.new.refusal(Field::Decides, expected))?;
@@ -162,13 +166,13 @@ impl Writer<'_> {
             self.remove(&change.path("elected"));
             self.remove(&change.path("among"));
 
-            let sums = read_sums(change.new.get(Field::Pays), self.new.currency(), ONCE);
-            let is_funder = matches!(sums.as_deref(), Some([only]) if only.every.is_none());
+            let payments = Payments::read(change.new.get(Field::Pays), self.new.currency());
+            let is_funder = matches!(payments, Some(Payments { pledge: Some(_), dues: None }));
             let archetype =
                 if is_funder { "institutional_funder" } else { "community_representative" };
             self.set_text(&format!("{group}.archetype"), archetype);
             self.set(&format!("{group}.count"), &people(&change.new)?.to_string());
-            if is_body(&change.new) {
+            if change.new.path.starts_with("bodies.") {
                 self.seat(&group, &key);
             }
             change.new.group = Some(group);
@@ -302,35 +306,13 @@ impl Writer<'_> {
         Ok(())
     }
 
-    fn write_payments(&mut self, change: &Change) -> Result<(), Rejection> {
-        let row = &change.new;
-        if !change.has(Field::Pays) || row.group.is_none() && row.get(Field::Pays).is_empty() {
-            return Ok(());
-        }
-
-        let expected = "nothing, since its members come from other rows";
-        let group = row.group.as_ref().ok_or_else(|| row.refusal(Field::Pays, expected))?;
-        let is_plain = read_sums(change.old.get(Field::Pays), self.old.currency(), ONCE).is_some();
-        if !is_plain || group.starts_with("cells.") {
-            return Err(row.needs_details(Field::Pays, "one sum does not describe what they pay"));
-        }
-
-        let sums = read_sums(row.get(Field::Pays), self.new.currency(), ONCE).unwrap_or_default();
-        match sums.iter().find(|sum| sum.every.is_none()) {
-            Some(pledge) => self.set(&format!("{group}.pledge"), &as_toml(pledge.amount)),
-            None => self.remove(&format!("{group}.pledge")),
-        }
-        self.write_recurring(&format!("{group}.dues"), sums.iter().find(|it| it.every.is_some()));
-        Ok(())
-    }
-
     fn write_limit(&mut self, change: &Change) -> Result<(), Rejection> {
         let row = &change.new;
         if !change.has(Field::MayApprove) {
             return Ok(());
         }
 
-        let sums = read_sums(row.get(Field::MayApprove), self.new.currency(), A_REQUEST);
+        let sums = read_limits(row.get(Field::MayApprove), self.new.currency());
         let sums = sums.unwrap_or_default();
         if sums.is_empty() {
             self.remove(&change.path("limit"));

@@ -1,0 +1,79 @@
+//! What people add to the tables in a spreadsheet, and is no rule: remarks and totals.
+
+use super::tables::{Field, is_same_name};
+use super::text::{Grid, find_field};
+use super::values::in_lower_case;
+use folkmoot_base::format::distinct;
+use folkmoot_base::text::visible;
+use folkmoot_model::table::is_total_label;
+
+/// The headings of remarks, in the singular. Any other unknown heading may be a misspelt rule.
+const REMARKS: [&str; 7] =
+    ["remark", "note", "comment", "description", "source", "article", "clause"];
+
+/// Takes the remarks and totals out of both tables, and returns a phrase for each.
+pub(super) fn strip(people: &mut Grid, decisions: &mut Grid) -> Vec<String> {
+    let mut left_out = people.strip_remarks(&[]);
+    left_out.extend(decisions.strip_remarks(&people.names()));
+
+    // A group or a decision can be called `Total`. Some other row or heading then names it.
+    let rows = people.rows.iter().chain(&decisions.rows);
+    let others = rows.filter(|row| total_label(row).is_none()).flatten();
+    let cells: Vec<String> = others.chain(&decisions.headings).cloned().collect();
+
+    left_out.extend(people.strip_totals(&cells));
+    left_out.extend(decisions.strip_totals(&cells));
+    distinct(left_out)
+}
+
+/// Returns the label of a row that has a word for a sum, and otherwise only numbers.
+fn total_label(row: &[String]) -> Option<&String> {
+    let mut texts = row.iter().filter(|cell| cell.contains(char::is_alphabetic));
+    let label = texts.next()?;
+    (texts.next().is_none() && is_total_label(label)).then_some(label)
+}
+
+/// Returns whether a cell is a name, or a list with that name in it.
+fn lists(cell: &str, name: &str) -> bool {
+    let mut parts = cell.split([',', ';', '&', '+']).flat_map(|part| part.split(" and "));
+    parts.any(|part| is_same_name(part.trim(), name))
+}
+
+impl Grid {
+    fn names(&self) -> Vec<String> {
+        let column = self.headings.iter().position(|it| find_field(it, &[Field::Name]).is_some());
+        self.rows.iter().filter_map(|row| row.get(column?).cloned()).collect()
+    }
+
+    /// Empties the columns of remarks, unless one of the `bodies` has such a name.
+    fn strip_remarks(&mut self, bodies: &[String]) -> Vec<String> {
+        let mut left_out = Vec::new();
+        for (at, heading) in self.headings.iter_mut().enumerate() {
+            let is_remark = REMARKS.contains(&in_lower_case(heading).trim_end_matches([':', 's']));
+            if !is_remark || bodies.iter().any(|body| is_same_name(body, heading)) {
+                continue;
+            }
+
+            left_out.push(format!("the column \u{2018}{}\u{2019}", visible(heading)));
+            heading.clear();
+            self.rows.iter_mut().filter_map(|row| row.get_mut(at)).for_each(String::clear);
+        }
+
+        self.rows.retain(|row| row.iter().any(|cell| !cell.is_empty()));
+        left_out
+    }
+
+    /// Removes the rows of totals that none of the `other_cells` names.
+    fn strip_totals(&mut self, other_cells: &[String]) -> Vec<String> {
+        let mut left_out = Vec::new();
+        for row in std::mem::take(&mut self.rows) {
+            match total_label(&row) {
+                Some(label) if !other_cells.iter().any(|cell| lists(cell, label)) => {
+                    left_out.push(format!("the row \u{2018}{}\u{2019}", visible(label)));
+                }
+                _ => self.rows.push(row),
+            }
+        }
+        left_out
+    }
+}

@@ -1,0 +1,129 @@
+//! Keeps the links between stages in step with an edit, since no cell shows them.
+//!
+//! Only a link that the edit makes or breaks is touched. Otherwise an amendment would be credited
+//! with a change that nobody proposed.
+
+use super::Writer;
+use crate::edit::{Tree, join};
+use crate::editor::authority::stages::{Costs, body_of, mentions, route_of};
+use folkmoot_base::units::Money;
+
+const SAME_MEETING: &str = "same_meeting";
+
+impl Writer<'_> {
+    /// Mends every route, given the scenario as it was `before` the edit.
+    pub(super) fn link_stages(&mut self, before: &Tree) {
+        for kind in self.paths_in("decisions") {
+            let old = Route { scenario: before, stages: route_of(before, &kind) };
+            let mut stages = route_of(&self.tree, &kind).to_vec();
+
+            // An appeal can itself lead to a further one.
+            while let Some(at) = (Route { scenario: &self.tree, stages: &stages }).lost_appeal(old)
+            {
+                stages.remove(at);
+            }
+
+            let new = Route { scenario: &self.tree, stages: &stages };
+            let linked = (0..stages.len()).map(|at| new.with_same_meeting(at, old)).collect();
+            self.tree.put(&format!("{kind}.route"), Some(Tree::List(linked)));
+        }
+    }
+}
+
+#[derive(Clone, Copy)]
+struct Route<'t> {
+    scenario: &'t Tree,
+    stages: &'t [Tree],
+}
+
+impl<'t> Route<'t> {
+    /// Finds a stage that is only entered by escalation, and to which nothing leads any longer.
+    fn lost_appeal(self, old: Route) -> Option<usize> {
+        let is_lost = |name: &str| old.leads_to(name) && !self.leads_to(name);
+        self.stages
+            .iter()
+            .position(|stage| stage.child("only").is_some() && stage.name().is_some_and(is_lost))
+    }
+
+    /// Returns whether the ending of a stage, or some limit, sends requests to the named stage.
+    fn leads_to(self, name: &str) -> bool {
+        let mut keys = self.stages.iter().flat_map(Tree::entries);
+        keys.any(|(key, next)| key.starts_with("on_") && mentions(next, name))
+            || is_beyond_a_limit(self.scenario, name)
+    }
+
+    /// Returns a stage that is taken up at once if its body meets on the day of the one before.
+    fn with_same_meeting(self, at: usize, old: Route) -> Tree {
+        let mut stage = self.stages[at].clone();
+        let origin = old.stages.iter().position(|it| it.name() == stage.name());
+        let followed = origin.is_some_and(|at| old.follows_on_same_day(at));
+        let stated = origin.and_then(|at| old.stages[at].child(SAME_MEETING));
+
+        if !self.follows_on_same_day(at) {
+            if followed || origin.is_none() {
+                stage.put(SAME_MEETING, None);
+            }
+        } else if let Some(stated) = stated {
+            stage.set(SAME_MEETING, stated.plain());
+        } else if !followed && stage.child(SAME_MEETING).is_none() {
+            stage.set(SAME_MEETING, "true");
+        }
+        stage
+    }
+
+    /// Returns whether some request comes to a stage straight from a meeting on the same dates.
+    fn follows_on_same_day(self, at: usize) -> bool {
+        let stage = &self.stages[at];
+        let Some(meets) = self.dated_meetings(stage) else { return false };
+        if ["at_a_time", "one_per", "only"].iter().any(|key| stage.child(key).is_some()) {
+            return false;
+        }
+
+        let has_same_dates =
+            |other: &Tree| ["months", "day"].iter().all(|key| other.child(key) == meets.child(key));
+        self.stages_before(at)
+            .into_iter()
+            .filter_map(|it| self.dated_meetings(it))
+            .any(has_same_dates)
+    }
+
+    /// Returns the stages that precede another for some cost, or send it what exceeds their limit.
+    fn stages_before(self, at: usize) -> Vec<&'t Tree> {
+        let stage = &self.stages[at];
+        let earlier = self.stages[..at].iter().filter(|it| it.child("only").is_none());
+        let limits = self.stages.iter().map(Costs::of_stage).flat_map(|it| [it.above, it.at_most]);
+
+        let mut before = Vec::new();
+        for cost in limits.flatten().chain([Money(u64::MAX)]) {
+            if Costs::of_stage(stage).contains(cost) {
+                before.extend(earlier.clone().rfind(|it| Costs::of_stage(it).contains(cost)));
+            }
+        }
+
+        let name = stage.name().unwrap_or_default();
+        before.extend(
+            earlier.filter(|it| self.body(it).is_some_and(|it| is_beyond_a_limit(it, name))),
+        );
+        before
+    }
+
+    fn body(self, stage: &Tree) -> Option<&'t Tree> {
+        self.scenario.at(&join("bodies", body_of(stage)?))
+    }
+
+    /// Returns the meetings at which a vote or consent is sought, if they are in named months.
+    fn dated_meetings(self, stage: &Tree) -> Option<&'t Tree> {
+        let rule = stage.child("vote").or(stage.child("consent"))?;
+        if rule.child("period").is_some() || stage.child("at").map(Tree::plain) == Some("any_day") {
+            return None;
+        }
+        let meets = self.body(stage)?.child("meets")?;
+        meets.child("months").is_some().then_some(meets)
+    }
+}
+
+/// Returns whether some limit within a table sends what exceeds it to the named stage.
+fn is_beyond_a_limit(table: &Tree, stage: &str) -> bool {
+    table.child("beyond").map(Tree::plain) == Some(stage)
+        || table.entries().iter().any(|(_, inner)| is_beyond_a_limit(inner, stage))
+}
