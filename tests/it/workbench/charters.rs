@@ -159,6 +159,21 @@ fn a_group_keeps_its_row_although_all_its_members_sit_on_the_board() {
 }
 
 #[test]
+fn a_body_in_which_a_group_sits_can_be_renamed() {
+    // Rules that are just what their tables say are written anew, from cells such as `as Board`.
+    let tables = copied(&mut Page::pasted(FUND));
+    let mut worker = Worker::new(|_, _| ());
+    post(&mut worker, "open", json!({ "tables": tables })).unwrap();
+    let rename = json!({
+        "op": "tables", "edit": "set_row", "row": "bodies.board", "field": "name", "value": "Panel"
+    });
+    post(&mut worker, "edit", rename).unwrap();
+
+    let meeting = post(&mut worker, "meeting", json!({})).unwrap();
+    assert_eq!(meeting["texts"][0], text_of(&tables.replace("Board", "Panel")).unwrap());
+}
+
+#[test]
 fn bodies_decide_on_one_day_for_as_long_as_they_meet_in_the_same_months() {
     let key = "decisions.annual_budget.route.board.same_meeting";
     let mut page = Page::pasted(ASSOCIATION).proposing();

@@ -1,6 +1,6 @@
 //! Bodies whose members come from other rows: either all of those sit, or some are elected.
 
-use super::columns::is_body;
+use super::columns::{SITS_AS, is_body};
 use super::tables::{Field, Row, Tables};
 use super::values::{Manner, read_count};
 use folkmoot_base::format;
@@ -47,6 +47,17 @@ impl Tables {
                 only.group.clone()
             }
             _ => row.group.clone(),
+        }
+    }
+
+    /// Replaces a cell such as `as Board` with `no vote` once that body is renamed or removed.
+    /// The cell only describes seats, and is worded anew when the tables are next read.
+    pub(super) fn forget_stale_seats(&mut self) {
+        for at in 0..self.people.len() {
+            let bodies = self.people[at].get(Field::Decides).strip_prefix(SITS_AS);
+            if bodies.is_some_and(|bodies| self.people_in(bodies).is_none()) {
+                self.people[at].set(Field::Decides, Manner::NoVote.to_string());
+            }
         }
     }
 

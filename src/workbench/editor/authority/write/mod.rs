@@ -63,6 +63,7 @@ pub(super) fn complete(tables: &mut Tables) -> Result<(), Rejection> {
     if tables.kinds.is_empty() {
         return Err(refusal("", "decision", "at least one", ""));
     }
+    tables.forget_stale_seats();
     tables.add_needed_bodies();
     tables.columns = columns::listed(tables, &tables.columns);
     Ok(())
