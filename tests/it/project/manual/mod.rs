@@ -45,29 +45,64 @@ fn the_readme_is_short_and_gives_the_two_commands_exactly() {
     }
 }
 
-/// The output on that page is itself compared with the program's.
-#[test]
-fn the_table_of_the_readme_has_the_figures_that_compare_prints() {
-    let page = read("docs/partnership-or-funder-control.md");
-    let readme = read("README.md");
-    let rows: Vec<&str> = readme.lines().filter_map(|line| line.strip_prefix("| **")).collect();
-    assert_eq!(rows.len(), 5);
+/// A line of the block "Overall", without its small print.
+#[derive(Debug, Default, PartialEq)]
+struct OverallLine<'a> {
+    label: &'a str,
+    figures: Vec<&'a str>,
+    verdicts: Vec<&'a str>,
+}
 
-    for (column, name) in [(2, "partnership"), (3, "partnership_budgets")] {
-        let command =
-            format!("$ folkmoot compare scenarios/funder_control.toml scenarios/{name}.toml\n");
-        let (_, output) = page.split_once(&command).unwrap();
-
-        for row in &rows {
-            let (label, _) = row.split_once("**").unwrap();
-            let line = output.lines().find(|line| line.starts_with(&format!("  {label}"))).unwrap();
-            let printed: Vec<&str> =
-                line.split("  ").map(str::trim).filter(|it| !it.is_empty()).collect();
-
-            let cells: Vec<&str> = row.split('|').map(str::trim).collect();
-            assert_eq!([cells[1], cells[column]], printed[1..3], "{name}: {label}");
+impl<'a> OverallLine<'a> {
+    /// Adds figures and verdicts in any mixture, since a terminal can put verdicts on the next line.
+    fn add(&mut self, texts: impl Iterator<Item = &'a str>) {
+        for text in texts.map(str::trim).filter(|text| !text.is_empty()) {
+            if text.contains(|letter: char| letter.is_ascii_digit()) {
+                self.figures.push(text);
+            } else {
+                self.verdicts.push(text);
+            }
         }
     }
+}
+
+/// Reads the first block "Overall" of a transcript.
+fn overall_lines(transcript: &str) -> Vec<OverallLine<'_>> {
+    const LABEL_INDENT: usize = 2;
+    const NOTE_INDENT: usize = 6;
+
+    let (_, block) = transcript.split_once("\nOverall").expect("the excerpt has the block");
+    let mut lines = Vec::new();
+    for line in block.lines().skip(1).take_while(|line| line.starts_with(' ')) {
+        let indent = line.len() - line.trim_start().len();
+        let mut texts = line.trim_start().split("  ");
+        if indent == LABEL_INDENT {
+            lines.push(OverallLine { label: texts.next().unwrap(), ..OverallLine::default() });
+        }
+        if indent != NOTE_INDENT {
+            lines.last_mut().expect("a label comes first").add(texts);
+        }
+    }
+    lines
+}
+
+/// The transcript of the worked comparison is itself compared with the program's output.
+#[test]
+fn the_table_of_the_readme_is_the_overall_block_that_its_command_prints() {
+    let readme = read("README.md");
+    let mut table = Vec::new();
+    for row in readme.lines().filter_map(|line| line.strip_prefix("| **")) {
+        let (label, rest) = row.split_once("**").unwrap();
+        let mut line = OverallLine { label, ..OverallLine::default() };
+        line.add(rest.split('|').skip(1).flat_map(|cell| cell.split("<br>")));
+        table.push(line);
+    }
+    assert_eq!(table.len(), 6);
+
+    let command = readme.lines().find(|line| line.starts_with("folkmoot compare ")).unwrap();
+    let page = read("docs/partnership-or-funder-control.md");
+    let (_, transcript) = page.split_once(&format!("$ {command}\n")).expect("the page runs it");
+    assert_eq!(table, overall_lines(transcript));
 }
 
 /// Returns whether the target of a link exists, with the heading that it names.
