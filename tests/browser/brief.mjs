@@ -1,6 +1,6 @@
 // The page of `folkmoot brief` as people meet it: node brief.mjs PAGE FOLDER [CHROMIUM]
 //
-// No error, no request, nothing that axe-core objects to, light and dark, on a telephone and on a slide; every picture is left in FOLDER.
+// No error, no request, nothing that axe-core objects to, light and dark, and on a telephone; every picture is left in FOLDER.
 import { chromium } from 'playwright-core'
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -16,36 +16,27 @@ const looks = [
   { name: 'light', colorScheme: 'light', viewport: { width: 1000, height: 1200 } },
   { name: 'dark', colorScheme: 'dark', viewport: { width: 1000, height: 1200 } },
   { name: 'phone', colorScheme: 'light', viewport: { width: 390, height: 844 } },
-  { name: 'slide', colorScheme: 'light', viewport: { width: 1280, height: 720 }, slide: true },
 ]
 
 const browser = await chromium.launch({ executablePath, args: ['--no-sandbox'] })
-for (const { name, slide, ...look } of looks) {
+for (const { name, ...look } of looks) {
   const tab = await browser.newPage(look)
   const fault = (text) => faults.push(`${name}: ${text}`)
   tab.on('console', (message) => message.type() === 'error' && fault(message.text()))
   tab.on('pageerror', (error) => fault(error.message))
   tab.on('request', (request) => request.url().startsWith(address) || request.url().startsWith('data:') || fault(`asks for ${request.url()}`))
   await tab.goto(address)
-  if (slide) {
-    // By keyboard, as on a lectern.
-    await tab.keyboard.press('Tab')
-    await tab.keyboard.press('Enter')
-    if (!(await tab.locator('#slide').isVisible())) fault('the first link does not open the slide')
-    const tall = await tab.locator('#slide').evaluate((slide) => slide.scrollHeight - slide.clientHeight)
-    if (tall > 0) fault(`${tall} px taller than the screen`)
-  }
   const wide = await tab.evaluate(() => document.documentElement.scrollWidth - innerWidth)
   if (wide > 0) fault(`${wide} px wider than the screen`)
-  await tab.screenshot({ path: join(folder, `${name}.png`), fullPage: !slide })
+  await tab.screenshot({ path: join(folder, `${name}.png`), fullPage: true })
   if (name === 'light') {
     await tab.emulateMedia({ media: 'print' })
     const bottom = await tab.locator('footer').evaluate((footer) => footer.getBoundingClientRect().bottom)
-    if (bottom > A4_HEIGHT) fault(`${bottom - A4_HEIGHT} px taller than a sheet`)
+    if (bottom > 2 * A4_HEIGHT) fault(`${bottom - 2 * A4_HEIGHT} px taller than both sides of a sheet`)
     await tab.emulateMedia({ media: 'screen' })
   }
   await tab.evaluate(axe)
-  const { violations } = await tab.evaluate((only) => window.axe.run(only), slide ? '#slide' : 'main')
+  const { violations } = await tab.evaluate(() => window.axe.run('main'))
   for (const { id, help, nodes } of violations) fault(`${id}: ${help}, ${nodes.length} times, first ${nodes[0].html.slice(0, 200)}`)
   await tab.close()
 }

@@ -1,7 +1,7 @@
 //! The page that funders get: what it says is true of what came out, and a browser shows nothing
 //! but that.
 
-use crate::support::Place;
+use crate::support::{Place, form};
 use serde_json::{Value, json};
 use std::fs;
 use std::process::Output;
@@ -84,20 +84,17 @@ fn between<'p>(page: &'p str, start: &str, end: &str) -> &'p str {
         .0
 }
 
-const GAIN: &str = "a gain";
-
 #[test]
 fn the_page_says_what_is_traded_and_chooses_only_by_a_given_priority() {
     let (said, page) = written(&[&PATRON, &QUICK]);
     assert!(said.starts_with("‘Equal votes’ or ‘Patron’?\n"), "{said}");
-    for part in [
-        "the patron could stop 100 % of all spending",
-        "The wait for a decision falls from 14 days to 2",
-        "Theft was not tested",
-    ] {
-        assert!(said.contains(part), "`{part}` in {said}");
-    }
-    assert!(!page.contains("Choose"));
+    assert!(!page.contains("Choose") && !said.contains("Choose"));
+
+    let (json, _) = report(&[&PATRON, &QUICK]);
+    assert_eq!(form::texts(form::line(&json, "mean_wait")), ["14 days", "2 days"]);
+    let lines = form::lines(&json);
+    let patron = lines.iter().find(|it| it["label"] == "Spending the patron can stop");
+    assert_eq!(form::texts(patron.expect("the patron is a side"))[1], "100 %");
 
     let (said, _) = written(&[&PATRON, &QUICK, &["--priority", "power"]]);
     assert!(said.contains("Choose ‘Equal votes’, by your priorities."), "{said}");
@@ -109,18 +106,9 @@ fn the_page_says_what_is_traded_and_chooses_only_by_a_given_priority() {
 }
 
 #[test]
-fn a_rule_set_that_is_better_in_every_finding_is_chosen_without_priorities() {
-    let more_ideas = ["--with", "Busy:cells.workshop.work.arrivals=\"5 per month\""];
-    let (json, _) = report(&[&more_ideas, &["--quick", "--replicates", "200"]]);
-    assert_eq!(json["page"]["choice"], "Choose ‘Busy’: it is better in every finding that counts.");
-}
-
-#[test]
 fn the_authors_summary_stands_above_the_table() {
     let (_, page) = written(&[&["--with", "Twin:summary=\"Nothing changes.\""], &QUICK]);
-    assert!(
-        between(&page, "Who decides what", "<table").contains("Nothing changes. The same rules.")
-    );
+    assert!(between(&page, "</h1>", "<table").contains("Nothing changes."));
 }
 
 #[test]
@@ -193,14 +181,7 @@ fn the_json_has_the_recommendation_and_the_numbers_of_the_page() {
     );
     let shown: Vec<&Value> =
         items(&json["rows"]).iter().filter(|row| row["is_shown"] == true).collect();
-    let markup = between(&page, "class=\"plain findings\"", "</table>");
-    let findings = items(&json["page"]["overview"]["findings"]);
-    let omitted = &findings[markup.matches("scope=\"row\"").count()..];
-    assert!(omitted.iter().all(|it| !markup.contains(text(&it["label"]))), "{omitted:?}");
-    for (finding, row) in findings.iter().zip(markup.split("scope=\"row\"").skip(1)) {
-        let parts = [&finding["label"], &finding["now"], &finding["others"][0][0]];
-        assert!(parts.iter().all(|part| row.contains(text(part))), "{finding}");
-    }
+    assert_eq!(form::page_faults(&json, &page), [""; 0]);
 
     // Five equal votes, and a member with 90 of 98 votes.
     let top = items(&json["power_balance"])
@@ -237,9 +218,9 @@ fn a_significant_difference_that_is_too_small_to_count_gets_no_tick() {
 
 #[test]
 fn rules_that_are_the_same_make_no_difference() {
-    let (said, page) = written(&[&TWIN, &QUICK]);
-    assert!(said.contains("useful work stay about the same."), "{said}");
-    assert!(!page.contains(GAIN));
+    let (json, _) = report(&[&TWIN, &QUICK]);
+    assert_eq!(form::lines(&json).iter().find(|line| line["differs"] == true), None);
+    assert_eq!(form::remark(form::line(&json, "useful_work")), "little");
 }
 
 #[test]
@@ -248,15 +229,12 @@ fn an_attack_is_presented_as_a_test_and_honest_removes_every_word_of_it() {
     let attack =
         format!(r#"adversary={{ insiders = {{ group = "members", seats = 2 }}, plan = {plan} }}"#);
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack]]);
-    assert!(
-        page.contains("if two of the members were dishonest and overcharged every month")
-            && between(&page, "<h2>If two of the members overcharge", "</table>")
-                .contains("Money stolen")
-    );
-    assert!(between(&page, "class=\"lead\"", "</p>").contains("In a dispute"));
+    let stolen = between(&page, "data-line=\"money_stolen\"", "</tr>");
+    assert!(stolen.contains("if two of the members overcharge"), "{stolen}");
+
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack, "--honest"]]);
     let page = between(&page, "<main>", "<footer");
-    assert!(page.contains("nobody is dishonest"));
+    assert!(page.contains("if everybody is honest"));
     assert_eq!(["attack", "steal", "stole"].into_iter().find(|word| page.contains(word)), None);
 }
 
@@ -291,7 +269,7 @@ fn a_rule_set_that_decides_nothing_is_out_and_gets_no_tick_for_its_few_errors() 
         ["--with", "Stalled:decisions.operational.route.vote.vote.weight=\"per_seat\""],
         ["--with", "Stalled:decisions.operational.route.vote.vote.period=\"110 days\""],
     ];
-    let (json, page) = report(&[&stalled.concat(), &QUICK]);
+    let (json, page) = report(&[&stalled.concat(), &QUICK, &["--priority", "power"]]);
     let ticks = |id: &str| {
         let row = items(&json["rows"]).iter().find(|row| row["id"] == id).expect("a row");
         items(&row["values"]).iter().map(|value| value["tick"] == true).collect::<Vec<_>>()

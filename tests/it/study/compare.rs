@@ -1,6 +1,6 @@
 //! Comparisons: the same random numbers on both sides, so that whatever differs is the rule.
 
-use crate::support::{WINDOW, command, folkmoot, load, printed};
+use crate::support::{WINDOW, command, folkmoot, form, load, printed};
 use expect_test::expect;
 use folkmoot::event::Outcome;
 use folkmoot::experiment::compare::{CompareRequest, Comparison, compare};
@@ -197,23 +197,73 @@ fn a_comparison_reads_in_plain_words() {
         metrics,
     ]);
     expect![[r#"
+        Now: ‘Partners can object’.
+        Proposed: ‘Day’.
+
+        What changes (from the rules)
+          Operational, above €10 000
+              now        The core team must agree at a meeting; any one member can block; the proposer may
+                         not take part.
+                       * Then it passes unless two of the stakeholders object within 3 days.
+                         If the stakeholders block it, the stakeholders decide within 7 days by a majority;
+                         at least half of all votes must be cast.
+              proposed   The core team must agree at a meeting; any one member can block; the proposer may
+                         not take part.
+                       * Then it passes unless two of the stakeholders object within 1 day.
+                         If the stakeholders block it, the stakeholders decide within 7 days by a majority;
+                         at least half of all votes must be cast.
+          Unchanged: Operational, up to €10 000; Budget; Strategy; Dismissal.
+
+        Power balance (from the rules)              now                         proposed
+         Each group, voting as one against all others
+          Each of: lead funder (70 % of the money), institutional funder (12 % of the money), domain expert
+          (3 % of the money), community (3 % of the money)
+                                                    votes, cannot block         votes, cannot block
+                                                    stakeholders: 1 of 6 seats  stakeholders: 1 of 6 seats
+          Strategic partners (12 % of the money)    votes, cannot block         votes, cannot block
+                                                    stakeholders: 2 of 6 seats  stakeholders: 2 of 6 seats
+          Core team                                 can block                   can block
+                                                    core team: 4 of 4 seats     core team: 4 of 4 seats
+          All who pay, together                     can block                   can block
+                                                    stakeholders: 6 of 6 seats  stakeholders: 6 of 6 seats
+         How few it takes at each step
+          Core team: consent
+              both       4 of 4 approve (1 at the lowest turnout); 1 blocks
+          Stakeholders: right to object
+              both       passes unless 2 of 6 object; then the stakeholders vote (an objection can be
+                         overruled)
+          Stakeholders: vote
+              both       4 of 6 approve (2 at the lowest turnout); 3 block (only if referred)
+         Misuse
+          Fewest who could pay themselves, against all others
+              both       7 people: all four of the core team and three of the stakeholders (all four of the
+                         core team if nobody objects; perhaps fewer if others miss a meeting)
+          What the limits allow them in a year      no limit                    no limit
+         Leaving
+          An outvoted funder can leave with a refund before the request is paid
+                                                    no                          no
+              both       the money is committed as soon as it is approved
+
+        The chosen metrics (means of 20 simulations of two years, if three of the core team overcharge)
+                                                    now           proposed
+          Harmful or dishonest requests passed      48 %          53 %  little or no change
+          Long wait                                 11 days       11 days  little or no change
+          Captured                                  75 %          95 %  ●○○ could go either way
+          ●●● in nine of ten other sets of assumptions, net of reversals; ●●○ in fewer; ●○○ reversed in
+          some, or chance.
+
+        Assumptions
+          All groups have the same aims.
+          Check against your records: The simulation decides about 52 operational requests a year, of which
+          1 in 28 fail. The stakeholders object to 1 in 22 of those that reach them. If your minutes differ,
+          give their figures under [facts.operational].
+          Not simulated: bargaining and lobbying; whether people find the rules fair; whether the terms
+          attract funders, or a refund tempts them to leave; whether a control deters a thief; the most that
+          a thief would take (see the stress test).
+
+        Other assumptions were not tried: that takes 100 replicates.
         From ‘Partners can object’ to ‘Day’
-
-        No clear difference shows in how the work goes if three of the core team overcharge. What differs
-        there could be chance.
-
-                                                now      proposed
-        If three of the core team overcharge
-          harmful or dishonest requests passed  48 %     53 %      too small
-          captured                              75 %     95 %      could be chance
-          long wait                             11 days  11 days   too small
           Under both rule sets the money runs out in month 21 to 22 of 24 (45 % to 70 % of runs).
-
-        Check against your records: The simulation decides about 52 operational requests a year, of which 1 in 28 fail. The
-        stakeholders object to 1 in 22 of those that reach them. If your minutes differ, give their figures
-        under [facts.operational].
-        20 runs of two years each; not a forecast. Other assumptions were not tried: that takes 100
-        replicates.
 
         A  partnership: folkmoot run scenarios/partnership.toml --seed 7 --replicates 20
         B  day: folkmoot run scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicates 20
@@ -225,7 +275,7 @@ fn a_comparison_reads_in_plain_words() {
 
         metric             A               B               difference              runs  pairing  p      best
         harm_passed_share  48.2 %          53.1 %          +4.83 (+1.47 to +8.18)  20    x8.16    0.022  A 80 %, B 20 %
-        delay_p90_days     11.4 days       11.4 days       -0.04 (-1.10 to +1.02)  20    x2.28    0.938  no credit
+        delay_p90_days     11.4 days       11.4 days       -0.04 (-1.10 to +1.02)  20    x2.28    0.938  no verdict
         captured           75.0 % of runs  95.0 % of runs  +20.0 (-1.7 to +41.7)   20    x1.47    0.250  A 60 %, B 40 %
 
         2771 requests were submitted in A, 2715 in B, 2709 of them in both.
@@ -276,39 +326,41 @@ fn a_comparison_reads_in_plain_words() {
     "#]].assert_eq(&told);
 }
 
-/// Runs a comparison, and returns its answer on one line and the metric ids of its table.
-fn verdict_and_rows(options: &[&str]) -> (String, Vec<String>) {
+/// Runs a comparison, and returns its section on throughput and the metric ids of its table.
+fn throughput_and_rows(options: &[&str]) -> (String, Vec<String>) {
     let text = printed(&[&["compare", PARTNERSHIP, "--replicates", "20"], options].concat());
-    let verdict = text.split("\n\n").nth(1).expect("there is an answer").replace('\n', " ");
+    let throughput = text.split("\n\n").filter(|it| it.starts_with("Throughput")).collect();
     // Only the lines of the table have columns that are two spaces apart.
     let table = text.lines().skip_while(|line| !line.starts_with("metric ")).skip(1);
-    (verdict, table.map_while(|line| Some(line.split_once("  ")?.0.to_owned())).collect())
+    (throughput, table.map_while(|line| Some(line.split_once("  ")?.0.to_owned())).collect())
 }
 
 #[test]
 #[ignore = "slow"]
 fn the_answer_is_about_honest_runs_and_the_table_of_metrics_comes_on_request() {
     let board = "scenarios/board_approval.toml";
-    let (honest, _) = verdict_and_rows(&[board, "--honest"]);
-    let (answer, rows) = verdict_and_rows(&[board]);
-    assert!(
-        honest.contains("(weighted by amount) rises from ")
-            && answer.starts_with(honest.trim_end()),
-        "{honest}\n{answer}"
-    );
+    let (honest, _) = throughput_and_rows(&[board, "--honest"]);
+    let (answer, rows) = throughput_and_rows(&[board]);
+    assert!(honest.contains("if everybody is honest"), "{honest}");
+    assert_eq!(answer, honest);
     assert!(rows.is_empty(), "{rows:?}");
-    let (_, all) = verdict_and_rows(&[board, "--all"]);
+    let (_, all) = throughput_and_rows(&[board, "--all"]);
     assert!(all.len() > 50, "{all:?}");
-    assert_eq!(verdict_and_rows(&[board, "--metrics", &all[..12].join(",")]).1, all[..12]);
+    assert_eq!(throughput_and_rows(&[board, "--metrics", &all[..12].join(",")]).1, all[..12]);
 }
 
 #[test]
 fn equal_rule_sets_have_no_significant_difference_and_chosen_metrics_are_still_shown() {
-    let (verdict, rows) = verdict_and_rows(&["--with", "copy:people.core.count=4"]);
-    assert!(verdict.contains("Every run gives the same numbers"), "{verdict}");
+    let copy = ["--with", "copy:people.core.count=4"];
+    let line = [&["compare", PARTNERSHIP, "--replicates", "4", "--json"][..], &copy].concat();
+    let report: Value = serde_json::from_str(&printed(&line)).expect("it is JSON");
+    assert_eq!(report["pairs"][0]["answer"], "No line differs.");
+    assert_eq!(form::remark(form::line(&report, "mean_wait")), "little");
+
+    let (_, rows) = throughput_and_rows(&copy);
     assert!(rows.is_empty(), "{rows:?}");
     assert_eq!(
-        verdict_and_rows(&["--with", "copy:people.core.count=4", "--metrics", "backlog"]).1,
+        throughput_and_rows(&["--with", "copy:people.core.count=4", "--metrics", "backlog"]).1,
         ["backlog"]
     );
 }

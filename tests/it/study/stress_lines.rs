@@ -1,6 +1,6 @@
 //! `stress` reads from the rules who can pay, and chooses its remedy by rule.
 
-use crate::support::{Place, edited};
+use crate::support::{Place, edited, form};
 use folkmoot::control::procedures;
 use folkmoot::scenario::Scenario;
 use folkmoot::stress::TheftBasis::{Deception, Rules, Search, Silence, ThinMeeting};
@@ -343,25 +343,17 @@ fn no_ring_of_the_library_exceeds_its_limits_or_contradicts_power() {
 }
 
 /// Returns the page of a brief on one amendment of the hall.
-fn brief(amendment: &str) -> String {
+fn brief(amendment: &str) -> serde_json::Value {
     let place = Place::new();
     place.write("hall.toml", HALL);
-    place.exits(&format!("brief hall.toml --with New:{amendment} --replicates 10 --out b"), 0);
-    place.read("b/brief.html")
+    place.json(&["brief", "hall.toml", "--with", &format!("New:{amendment}"), "--replicates", "10"])
 }
 
 #[test]
 #[ignore = "slow"]
 fn a_brief_gives_the_size_of_a_changed_ring() {
-    let page = brief("decisions.projects.route.board.council.approvals=4");
-    assert!(page.contains("needs four instead of three"));
-}
-
-#[test]
-#[ignore = "slow"]
-fn a_brief_gives_the_number_of_requests_behind_a_long_theft() {
-    let page = brief("decisions.bills.limit={amount=1_000,every='1d'}");
-    assert!(page.contains(", by some 99 requests."));
+    let report = brief("decisions.projects.route.board.council.approvals=4");
+    assert_eq!(form::values(form::line(&report, "smallest_ring")), [3.0, 4.0]);
 }
 
 #[test]

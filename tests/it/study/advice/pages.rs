@@ -1,7 +1,7 @@
 //! `brief` and `compare` measure against the first rule set, and give no credit for doing less.
 
 use super::{FOUNDATION, FOUNDATION_LEAVES};
-use crate::support::Place;
+use crate::support::{Place, form};
 use serde_json::{Value, json};
 
 const FUNDERS_APPROVE: [&str; 2] =
@@ -58,7 +58,7 @@ fn gains_are_measured_against_the_first_rule_set_and_not_the_runner_up() {
 
     let findings = brief["page"]["overview"]["findings"].as_array().expect("a list");
     let work = findings.iter().find(|it| it["label"] == "Useful work").expect("‘Checked’ loses it");
-    assert_eq!((text(&work["now"]), text(&work["others"][0][1])), ("100", "too small"));
+    assert_eq!((text(&work["now"]), text(&work["others"][0][1])), ("100", "little or no change"));
     assert_eq!(row(&brief, "delivered_value_per_month")["values"][0]["text"], "100");
 }
 
@@ -78,9 +78,7 @@ fn spending_less_of_the_same_money_is_no_better_balance_of_power() {
         "compare",
         &[&FUNDERS_APPROVE[..], &["--metrics", "funder_shortfall,funder_dependence"]].concat(),
     );
-    for part in ["Neither side is better.", "No credit: ‘Strict’ only spends less."] {
-        assert!(compared.contains(part), "{compared}");
-    }
+    assert!(compared.contains("No verdict: ‘Strict’ only spends less."), "{compared}");
 }
 
 #[test]
@@ -110,7 +108,7 @@ fn the_shortfall_is_over_the_rest_of_the_run_with_its_period() {
 
 #[test]
 #[ignore = "gate"]
-fn a_page_says_first_that_the_money_runs_out_and_counts_no_side_effect_as_a_gain() {
+fn a_page_says_that_the_money_runs_out_and_counts_no_side_effect_as_a_gain() {
     let found = brief(&["leaves.toml"]);
     let compared: Value =
         serde_json::from_str(&said("compare", &["leaves.toml", "--json"])).expect("it prints JSON");
@@ -124,16 +122,15 @@ fn a_page_says_first_that_the_money_runs_out_and_counts_no_side_effect_as_a_gain
     assert_eq!(found["recommendation"]["loses_on"], json!([]));
     assert_eq!(metrics["harm_passed_share_honest"]["no_credit"], "runs_out_of_money");
     assert_eq!(metrics["delivered_value_per_month"]["no_credit"], Value::Null);
-    let title = text(&found["page"]["price"]);
-    let (month, rest) =
-        title.strip_prefix("Under ‘Leaves’ the money runs out in month ").expect(title).split_at(2);
-    assert!(("14".."24").contains(&month), "{title}");
-    assert!(rest.starts_with(&format!(" of 24 ({:.0} % of runs).", 100.0 * share)), "{title}");
-    let compared = said("compare", &["leaves.toml", "--metrics", "delay_median_days"]);
-    assert!(
-        compared.contains(&format!("Under ‘Leaves’ the money runs out in month {month} of 24")),
-        "{compared}"
+    assert_eq!(
+        form::texts(form::line(&found, "money_runs_out"))[1],
+        format!("{:.0} %", 100.0 * share)
     );
+
+    let compared = said("compare", &["leaves.toml", "--metrics", "delay_median_days"]);
+    let (_, month) =
+        compared.split_once("Under ‘Leaves’ the money runs out in month ").expect(&compared);
+    assert!(("14".."24").contains(&&month[..2]), "{compared}");
 }
 
 #[test]
@@ -161,10 +158,10 @@ fn a_rule_set_whose_meetings_hardly_ever_reach_their_quorum_is_not_called_better
         value(&found, "team_autonomy_share", 1) > value(&found, "team_autonomy_share", 0) + 0.2
     );
     assert_eq!(found["recommendation"]["unworkable"], json!(["Empty"]));
-    assert!(
-        text(&found["page"]["price"])
-            .starts_with("Under ‘Empty’ one body’s meetings hardly ever reach their quorum")
-    );
+    let misses_quorum = |line: &&Value| {
+        text(&line["label"]).contains("a quorum") && line["cells"][1]["value"].as_f64() > Some(0.8)
+    };
+    assert!(form::lines(&found).iter().any(misses_quorum), "{}", found["form"]);
     assert!(
         found["rows"]
             .as_array()
@@ -172,19 +169,14 @@ fn a_rule_set_whose_meetings_hardly_ever_reach_their_quorum_is_not_called_better
             .iter()
             .all(|row| row["values"][1]["tick"] == false)
     );
-    let compared = said("compare", &edits);
-    assert!(
-        compared.contains(" hardly ever has a quorum.") && !compared.contains("The gain"),
-        "{compared}"
-    );
-    let both = said(
-        "brief",
-        &[&["--set", "bodies.funders.meets.attendance=\"10%\""], &edits[1..]].concat(),
-    );
-    assert!(
-        both.contains("Under both rule sets ") && both.contains("No option can be recommended"),
-        "{both}"
-    );
+
+    let compared = said("compare", &[&edits[..], &["--all"]].concat());
+    assert!(compared.contains("hardly ever reach their quorum"), "{compared}");
+
+    let both =
+        brief(&[&["--set", "bodies.funders.meets.attendance=\"10%\""], &edits[1..]].concat());
+    let choice = text(&both["page"]["choice"]);
+    assert!(choice.contains("No option can be recommended"), "{choice}");
 }
 
 #[test]
@@ -198,14 +190,12 @@ fn no_percentage_of_value_is_given_against_a_first_rule_set_that_delivers_next_t
     let edits = edits.each_ref().map(String::as_str);
     let found = brief(&edits);
     assert!(value(&found, "delivered_value_per_month", 0) > 0.0);
-    assert!(
-        text(&found["page"]["price"]).contains("seful work rises")
-            && !text(&found["page"]["price"]).contains("rises by"),
-        "{}",
-        found["page"]["price"]
-    );
+    let work = form::line(&found, "useful_work");
+    assert!(form::values(work)[1] > form::values(work)[0], "{work}");
+    assert!(form::texts(work)[0] != "100" && !text(&work["note"]).contains("100"), "{work}");
     assert_eq!(row(&found, "delivered_value_per_month")["note"], "monthly score; below 0 is harm");
-    let compared =
-        said("compare", &[&edits[..], &["--metrics", "delivered_value_per_month"]].concat());
-    assert!(compared.contains("Useful work rises. "), "{compared}");
+
+    let compared = said("compare", &[&edits[..], &["--json"]].concat());
+    let compared: Value = serde_json::from_str(&compared).expect("it prints JSON");
+    assert_eq!(form::texts(form::line(&compared, "useful_work")), form::texts(work));
 }

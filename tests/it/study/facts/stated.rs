@@ -1,7 +1,7 @@
 //! What the user stated stays, is understood, and is what the table shows.
 
 use super::{place_with, printed};
-use crate::support::{Place, edited, try_edited};
+use crate::support::{Place, edited, form, try_edited};
 use folkmoot::scenario::Scenario;
 use folkmoot_model::story::authority::AuthorityTable;
 
@@ -55,7 +55,9 @@ fn another_month_is_no_finding_but_worse_ideas_are() {
     let findings = |edit: &str| {
         let report = place.json(&["compare", "now.toml", "--with", edit, "--replicates", "40"]);
         let all = report["pairs"][0]["findings"].as_array().unwrap().iter();
-        all.filter(|it| it["remark"] == "").map(|it| it["id"].to_string()).collect::<String>()
+        all.filter(|it| it["remark"] == "not checked")
+            .map(|it| it["id"].to_string())
+            .collect::<String>()
     };
     assert_eq!(findings("late:bodies.board.meets.months=['November']"), "");
     assert!(findings("worse:proposals.grants.merit=0.1").contains("delivered_value_per_month"));
@@ -145,14 +147,17 @@ fn a_row_has_every_step_that_a_request_can_take() {
 }
 
 #[test]
-fn without_an_approval_the_lead_says_who_may_ask() {
+fn without_an_approval_the_form_says_who_may_ask() {
     let line = format!(
         "compare now.toml --with free:{ROUTE}=[{{timelock.delay=\"0days\"}}] --replicates 4"
     );
-    for (limit, is_open) in [("", true), ("decisions.grant.brought_by = ['applicants']", false)] {
-        let screen = printed(&place_with(YEARLY, limit), &line);
-        assert!(screen.contains("Whoever asks would decide"), "{screen}");
-        assert_eq!(screen.contains("any member may ask"), is_open, "{screen}");
+    for (limit, who) in [
+        ("", "any member, alone"),
+        ("decisions.grant.brought_by = ['applicants']", "one of the applicants, alone"),
+    ] {
+        let report = place_with(YEARLY, limit).json(&line.split(' ').collect::<Vec<_>>());
+        assert!(form::texts(form::line(&report, "row"))[1].contains("No approval is needed"));
+        assert_eq!(form::texts(form::line(&report, "smallest_ring"))[1], who);
     }
 }
 

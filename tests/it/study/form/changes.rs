@@ -1,6 +1,6 @@
 //! Section 1 of the form states every difference, and each one once.
 
-use crate::support::scenarios::{edited, try_edited};
+use crate::support::{edited, try_edited};
 use folkmoot::scenario::Scenario;
 use folkmoot::story::authority::AuthorityTable;
 use folkmoot_study::form::{FormSection, sections_from_rules};

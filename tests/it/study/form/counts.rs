@@ -1,6 +1,6 @@
 //! The four counts of every shipped step, against an enumeration and against simulated votes.
 
-use crate::support::scenarios::{load, shipped_scenarios};
+use crate::support::{load, shipped_scenarios};
 use folkmoot::engine::Simulation;
 use folkmoot::event::Event;
 use folkmoot::rules::meeting_quorum::{Attendees, Presence};

@@ -1,6 +1,6 @@
 //! The cells of the power balance that follow from the rules.
 
-use crate::support::scenarios::edited;
+use crate::support::edited;
 use folkmoot::scenario::{PRESETS, Scenario};
 use folkmoot_study::form::{FormLine, sections_from_rules};
 

@@ -123,17 +123,17 @@ fn a_longer_notice_opens_although_it_withholds_the_same() {
 }
 
 #[test]
-fn those_whom_a_longer_notice_keeps_are_listed_but_not_in_the_opening() {
+fn those_whom_a_longer_notice_keeps_are_among_all_findings() {
     let place = Place::new();
     place.write("club.toml", CLUB);
     let screen = place.exits(
-        "compare club.toml --with Longer:exit.notice.length='300d' --quick --replicates 30 \
+        "compare club.toml --with Longer:exit.notice.length='300d' --quick --replicates 30 --all \
          --set people.members.exit_threshold=0.7 --set exit.takes='nothing' --set treasury.balance=50000",
         0,
     );
 
-    let (opening, tables) = screen.split_once("Power balance").expect("it has the block");
-    assert!(tables.contains("who leave") && !opening.contains("who leave"), "{screen}");
+    let (_, findings) = screen.split_once("\nIf everybody is honest").expect("it has findings");
+    assert!(findings.contains("who leave"), "{screen}");
 }
 
 #[test]
@@ -177,7 +177,7 @@ fn the_block_fits_the_screen_beside_the_names_of_the_remaining_approvers() {
     let files = ["scenarios/funder_control.toml", "scenarios/partnership.toml"];
     let screen = printed(&["compare", files[0], files[1], "--honest", "--quick", "--replicates=5"]);
 
-    assert!(screen.contains("\n    if they always take part"), "{screen}");
+    assert!(screen.contains("– if they always take part"), "{screen}");
     assert!(screen.lines().all(|line| line.chars().count() <= 100), "{screen}");
 }
 

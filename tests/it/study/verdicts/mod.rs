@@ -78,8 +78,8 @@ fn a_file_compared_with_its_copy_has_no_finding() {
     let report = place.json(&args);
     let found = verdicts(&report);
     assert!(found.len() > 40 && found.iter().all(|it| *it == "too_small"), "{found:?}");
-    let text = place.printed(&args);
-    assert!(text.contains(" the same."), "{text}");
+    assert_eq!(report["pairs"][0]["answer"], "No line differs.");
+    let text = place.printed(&[&args[..], &["--all"]].concat());
     assert!(!text.contains("Find out first"), "{text}");
 }
 
@@ -129,7 +129,7 @@ fn a_skipped_check_is_said() {
 fn verdicts_are_the_same_bytes_on_any_number_of_threads() {
     let place = board_with("");
     let [one, three] = ["1", "3"].map(|threads| {
-        let args = ["compare", "board.toml", "--with", PANEL, "--replicates", "100"];
+        let args = ["compare", "board.toml", "--with", PANEL, "--replicates", "100", "--all"];
         let text = place.printed(&[&args[..], &["--threads", threads, "--out", threads]].concat());
         (text, place.results(threads))
     });

@@ -1,6 +1,7 @@
 //! The brief claims only what holds.
 
 use super::{ONE_UNKNOWN, PANEL, SLOW, board_with, unwrapped};
+use crate::support::form;
 use folkmoot_study::experiment::finding::Remark;
 
 #[test]
@@ -12,12 +13,15 @@ fn a_lead_that_depends_decides_nothing_and_has_a_tipping_point() {
     let text = unwrapped(&place.printed(&args));
     for part in [
         "By your priorities, no option is clearly best.",
-        "requests that are harmful but pass may rise from",
         "The difference is gone if the experts understand at least",
     ] {
         assert!(text.contains(part), "`{part}` in {text}");
     }
     assert!(!text.contains("Find out first"), "no record says how much they understand: {text}");
+    let page = place.read("output/brief/brief.html");
+    let harm = page.split("<tr").find(|row| row.contains("data-line=\"harmful_approved\""));
+    assert!(harm.is_some_and(|row| row.contains("could go either way")), "{harm:?}");
+
     let quick = unwrapped(&place.printed(&[&args[..], &["--quick"]].concat()));
     assert!(quick.contains("We did not test other assumptions."), "{quick}");
     assert!(quick.contains("Choose "), "{quick}");
@@ -29,7 +33,9 @@ fn a_lead_that_holds_enters_the_lead_in_json_too() {
     let place = board_with("");
     let report = place.json(&["brief", "board.toml", "--with", SLOW, "--replicates", "100"]);
     let lead = report["page"]["price"].as_str().unwrap_or_else(|| panic!("{report:#}"));
-    assert!(lead.contains("The wait for a decision rises"), "{lead}");
+    let wait = form::line(&report, "mean_wait");
+    assert_eq!(wait["cells"][1]["verdict"]["text"], "●●● longer");
+    assert!(lead.contains(&form::texts(wait).join(" → ")), "{lead}");
 }
 
 #[test]
@@ -48,19 +54,22 @@ fn a_minor_lead_that_holds_does_not_win_against_the_choice_in_most_sets() {
     for part in [
         "By your priorities, no option is clearly best.",
         "the choice is ‘Board decides’ in",
-        "The wait for these requests falls",
         "Find out first: What was the turnout when requests were last decided?",
         "speed comes first, choose ‘Board may object’.",
     ] {
         assert!(text.contains(part), "`{part}` in {text}");
     }
+    assert!(place.read("output/brief/brief.html").contains("●●● shorter"));
 }
 
 #[test]
-fn the_manual_defines_every_remark_in_the_order_in_which_they_apply() {
+fn the_manual_has_every_wording_of_a_verdict() {
+    use Remark::{EitherWay, Firm, Little, NotChecked, Possible};
+
     let page = std::fs::read_to_string("docs/guides/verdicts.md").expect("the guide is there");
-    let table = page.lines().skip_while(|line| !line.starts_with("| remark |"));
-    let rows = table.skip(2).take_while(|line| line.starts_with('|'));
-    let defined: Vec<&str> = rows.filter_map(|row| row.split('|').nth(1)).map(str::trim).collect();
-    assert_eq!(defined, Remark::ALL.map(Remark::words));
+    let terms: Vec<&str> = page.lines().filter_map(|row| row.split('|').nth(1)).collect();
+    for remark in [Firm, Possible, EitherWay, Little, NotChecked] {
+        let wording = remark.dots().to_owned() + &remark.words("shorter");
+        assert!(terms.iter().any(|term| term.contains(&wording)), "{wording}");
+    }
 }

@@ -1,7 +1,7 @@
 //! Voting power is about spending, and the output says who holds the rest.
 
 use super::{parse, text};
-use crate::support::{Place, code, stderr, stdout};
+use crate::support::{Place, code, form, stderr, stdout};
 use folkmoot::story::power_notes;
 
 const MOTIONS: &str = "proposals.motions = { body = 'b', kind = 'policy', arrivals = '1 per day', size = 1 }\n\
@@ -122,13 +122,11 @@ fn a_brief_of_the_three_steps_tells_what_delegating_alone_does() {
         &["--honest", "--quick", "--replicates", "60"],
     ]
     .concat();
-    let said = stdout(&Place::new().folkmoot(&args));
-    assert!(
-        said.contains(
-            "\u{2018}Funders approve large requests\u{2019}: In a dispute, the core team could stop"
-        ),
-        "{said}"
-    );
+    let report = Place::new().json(&args);
+    let lines = form::lines(&report);
+    let staff = lines.iter().find(|it| it["label"] == "Spending the core team can stop");
+    let shares = form::values(staff.expect("the core team is a side"));
+    assert!(shares[1] > shares[0] + 0.2, "{shares:?}");
 }
 
 #[test]

@@ -12,10 +12,10 @@ mod stress;
 mod untold;
 
 use crate::engine::random;
-use crate::support::{Place, code, stderr};
+use crate::support::{Place, code, form, stderr};
 use changes::{CHANGES, worsened};
 use expect_test::expect_file;
-use reading::{plot_faults, prose_faults, screen_faults};
+use reading::{line_faults, plot_faults, prose_faults, screen_faults};
 use serde_json::Value;
 use shapes::{AMENDED, SHAPES, Shape};
 use toml::Table;
@@ -69,20 +69,19 @@ impl Audit {
         wrong.into_iter().chain(texts.flat_map(prose_faults)).collect()
     }
 
-    /// Checks that the screen of `compare` opens with the known effect, and that the brief follows it.
+    /// Checks that the form of `compare` has the known effect, and that the brief follows it.
     fn effect_faults(&self) -> Vec<String> {
         let screen = self.printed("compare now.toml new.toml");
-        let answer = screen.split("\n\n").nth(1).unwrap_or_default();
-        let clause = if self.shape.shortens() { "falls from" } else { "rises from" };
-        let sentences = answer.replace('\n', " ");
-        let mut clauses = sentences.split([';', ',']).flat_map(|it| it.split(". "));
-        let is_told = clauses.any(|it| it.contains("he wait ") && it.contains(clause))
-            && answer.lines().count() <= 5;
-        let untold =
-            (!is_told).then(|| format!("compare does not open with `{clause}`:\n{screen}"));
+        let report = self.json("compare now.toml new.toml");
+        let wait = form::line(&report, "mean_wait");
+        let days = form::values(wait);
+
+        let is_told = (days[1] < days[0]) == self.shape.shortens()
+            && !["little", "either_way"].contains(&form::remark(wait));
+        let untold = (!is_told).then(|| format!("compare does not tell the effect: {wait}"));
         untold
             .into_iter()
-            .chain(screen_faults(&screen))
+            .chain(line_faults(&screen))
             .chain(self.choice_faults("now.toml new.toml"))
             .collect()
     }
@@ -111,13 +110,7 @@ impl Audit {
                 .map(|it| it.as_str().unwrap_or("nothing"));
 
         let screen = self.printed("compare now.toml new.toml --out compared");
-        let is_its_row = |line: &str| {
-            line.split("  ")
-                .map(str::trim)
-                .filter(|it| !it.is_empty())
-                .take(3)
-                .eq([label, before, after])
-        };
+        let is_in_form = |report| form::texts(form::line(report, "mean_wait")) == [before, after];
         let brief = self.json("brief now.toml new.toml --quick");
         let line = find(&brief["page"]["overview"]["findings"], "label", label);
         let run = self.printed("run now.toml --out ran");
@@ -135,7 +128,8 @@ impl Audit {
             name.contains("contrasts_") && svg.contains(before) && svg.contains(after)
         };
         let agree = [
-            ("the screen", screen.lines().any(is_its_row)),
+            ("the form", is_in_form(&compared) && is_in_form(&brief)),
+            ("the screen", form::screen_faults(&compared, &screen).is_empty()),
             ("the brief", line["now"] == before && line["others"][0][0] == after),
             ("the plot", plots.iter().any(is_in_plot)),
             ("run", present(&ran) == present(&compared)),

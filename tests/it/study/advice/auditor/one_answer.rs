@@ -1,28 +1,14 @@
-//! A brief and `compare` agree in every finding and alert. The page and the screen are read as text.
+//! A brief and `compare` agree in every line of the form. The page and the screen are read as text.
 
 use super::shapes::SHAPES;
 use super::{Audit, assert_silent};
-use crate::support::Place;
+use crate::support::{Place, form};
 use serde_json::Value;
 
-/// Each alert has one of these phrases.
-const ALERTS: [&str; 6] = [
-    "Not all face the same attack",
-    " out in month ",
-    "runs out between payments",
-    "hardly ever reach their quorum",
-    "Slates are left out",
-    "electors do not see",
-];
-
 /// A finding, as a reader sees it.
-#[derive(Debug, PartialEq)]
 struct Line {
     label: String,
     levels: [String; 2],
-    remark: String,
-    /// Empty if everybody is honest.
-    attack: String,
 }
 
 fn text_of(value: &Value) -> String {
@@ -33,19 +19,11 @@ fn single_spaced(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// Returns the pieces of text between the tags of some HTML, without blank ones.
-fn pieces(html: &str) -> Vec<String> {
-    let texts = html.split('<').filter_map(|part| part.split_once('>'));
-    texts.map(|(_, text)| single_spaced(text)).filter(|text| !text.is_empty()).collect()
-}
-
 fn lines_of_compare(pair: &Value) -> Vec<Line> {
     let findings = pair["findings"].as_array().expect("it has findings");
     let line = |it: &Value| Line {
         label: text_of(&it["label"]).to_lowercase(),
         levels: [0, 1].map(|side| single_spaced(&text_of(&it["levels"][side]))),
-        remark: text_of(&it["remark"]),
-        attack: text_of(&it["attack"]),
     };
     findings.iter().map(line).collect()
 }
@@ -58,74 +36,15 @@ fn without_scope(label: &str) -> &str {
     label.split_once(" in \u{201c}").map_or(label, |(finding, _)| finding)
 }
 
-fn lines_of_page(html: &str) -> Vec<Line> {
-    let mut lines = Vec::new();
-    for table in html.split("<table class=\"plain findings\">").skip(1) {
-        let table = table.split("</table>").next().unwrap_or_default();
-        let attack = match pieces(table)[0].strip_prefix("If ") {
-            // `compare` does not run the named attacks.
-            Some("somebody is dishonest") => continue,
-            Some("everybody is honest") | None => String::new(),
-            Some(attack) => attack.to_owned(),
-        };
-
-        for row in table.split("<tr>").skip(2) {
-            let (head, cells) = row.split_once("</th>").expect("a row has a label");
-            let cells = pieces(cells);
-            let worth = cells.get(2).map_or("", String::as_str);
-            lines.push(Line {
-                label: pieces(head)[0].to_lowercase(),
-                levels: [cells[0].clone(), cells[1].clone()],
-                // The page puts "a gain" or "a drawback" before the remark.
-                remark: worth.split("; ").filter(|part| !part.starts_with("a ")).collect(),
-                attack: attack.clone(),
-            });
-        }
-    }
-    lines
-}
-
-/// Returns each alert of a text, from its phrase to the end of its sentence.
-fn alerts(text: &str) -> Vec<&str> {
-    let starts = ALERTS.iter().flat_map(|phrase| text.match_indices(phrase));
-    starts.filter_map(|(at, _)| text[at..].split(". ").next()).collect()
-}
-
 /// Runs both commands with these arguments, and returns where they disagree.
 fn faults(place: &Place, arguments: &[&str]) -> Vec<String> {
     let with = |command| [&[command], arguments].concat();
-    let screen = single_spaced(&place.printed(&with("compare")));
-    let pair = &place.json(&with("compare"))["pairs"][0];
-    let lead = single_spaced(&place.printed(&with("brief")));
+    let screen = place.printed(&with("compare"));
+    let report = place.json(&with("compare"));
+    place.printed(&with("brief"));
 
-    let compared = lines_of_compare(pair);
-    let listed = lines_of_page(&place.read("output/brief/brief.html"));
-    let mut faults = Vec::new();
-    for line in listed.iter().filter(|line| !compared.contains(line)) {
-        faults.push(format!("only the brief has {line:?}"));
-    }
-
-    // Both leave out an attacked finding that only repeats an honest one; the JSON has those too.
-    let rows = screen.to_lowercase();
-    let is_on_screen = |it: &&Line| rows.contains(&format!("{} {}", it.label, it.levels.join(" ")));
-    let mut shown: Vec<&Line> = compared.iter().filter(is_on_screen).collect();
-    // The block on power has such lines too, outside the tables of findings.
-    shown.retain(|it| !it.label.starts_with("voting power of the "));
-    assert!(!shown.is_empty(), "no row was recognised in: {screen}");
-    for line in shown {
-        let is_repeat = |it: &Line| (&it.label, &it.levels) == (&line.label, &line.levels);
-        if !listed.iter().any(is_repeat) {
-            faults.push(format!("only `compare` has {line:?}"));
-        }
-    }
-
-    if alerts(&lead) != alerts(&screen) {
-        faults.push(format!("the alerts are {:?}, and {:?}", alerts(&lead), alerts(&screen)));
-    }
-    if !lead.contains(&single_spaced(&text_of(&pair["answer"]))) {
-        faults.push(format!("the lead is not {}: {lead}", pair["answer"]));
-    }
-    faults
+    let page = place.read("output/brief/brief.html");
+    [form::screen_faults(&report, &screen), form::page_faults(&report, &page)].concat()
 }
 
 /// Checks a scenario against a variant of it, without verdicts.
@@ -149,7 +68,7 @@ fn assert_agreement_on_the_flagship(options: &[&str]) {
     let found = faults(&place, &[&rule_sets, options].concat());
     assert!(found.is_empty(), "{found:#?}");
     let page = single_spaced(&place.read("output/brief/brief.html"));
-    assert!(!alerts(&page).is_empty());
+    assert!(page.contains("Money stolen"));
 }
 
 #[test]
@@ -189,10 +108,13 @@ fn every_answer_sets_large_audit_fees_against_a_shorter_wait() {
     let options =
         ["now.toml", "--with", AUDITED, "--with", sooner, "--replicates", "50", "--quick"];
 
-    for command in [&["compare"][..], &["brief"], &["brief", "--interactive"]] {
-        let said = single_spaced(&place.printed(&[command, &options].concat()));
-        assert!(said.contains("cost of audits and training rises from €0 to €24 000"), "{said}");
+    for command in ["compare", "brief"] {
+        let report = place.json(&[&[command][..], &options].concat());
+        assert_eq!(form::texts(form::line(&report, "audit_cost")), ["€0", "€24 000"]);
     }
+
+    place.printed(&[&["brief", "--interactive"][..], &options].concat());
+    assert!(single_spaced(&place.read("output/brief/brief.html")).contains("€24 000"));
 }
 
 #[test]

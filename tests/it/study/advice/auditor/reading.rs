@@ -3,6 +3,12 @@
 /// Returns the faults of a screen that must fit 40 lines of 100 characters.
 pub fn screen_faults(text: &str) -> Vec<String> {
     let n_lines = text.lines().count();
+    let long = (n_lines > 40).then(|| format!("{n_lines} lines"));
+    long.into_iter().chain(line_faults(text)).collect()
+}
+
+/// Returns the faults of a report of any length, whose lines must fit 100 characters.
+pub fn line_faults(text: &str) -> Vec<String> {
     let prose = text.lines().filter(|line| {
         !["To reproduce:", "Plots:", "Tables:"].iter().any(|it| line.starts_with(it))
     });
@@ -10,8 +16,7 @@ pub fn screen_faults(text: &str) -> Vec<String> {
         .clone()
         .filter(|line| line.chars().count() > 100)
         .map(|line| format!("a wide line: {line}"));
-    let long = (n_lines > 40).then(|| format!("{n_lines} lines"));
-    long.into_iter().chain(wide).chain(prose.flat_map(prose_faults)).collect()
+    wide.chain(prose.flat_map(prose_faults)).collect()
 }
 
 /// Returns the keys, ids and claims of safety in a text.

@@ -1,7 +1,7 @@
 //! No amendment goes untold: each brief states a single edit, and none denies that anything differs.
 
 use super::authority::{items, organisations, place_with};
-use super::reading::screen_faults;
+use super::reading::line_faults;
 use super::{assert_silent, edits};
 use serde_json::{Value, json};
 
@@ -64,11 +64,12 @@ fn page_faults(page: &str, brief: &Value) -> Vec<String> {
     let unwanted = DENIALS.iter().chain(&NOTES_TO_THE_AUTHOR).filter(|it| body.contains(*it));
     let mut faults: Vec<String> = unwanted.map(|it| format!("the page says `{it}`")).collect();
 
-    if !["step differs", "<mark>", "changed term"].iter().any(|mark| body.contains(mark)) {
+    let changes = body.split("form-section ").find(|it| it.starts_with("form-changes"));
+    if !changes.is_some_and(|it| it.contains("<b>")) {
         faults.push("the change is not stated".to_owned());
     }
 
-    let is_judged = body.contains("no drawback shows") || body.contains("Choose ");
+    let is_judged = body.contains("Choose ");
     if items(&brief["rights"]["lines"]).iter().any(is_other_count)
         && (is_judged || !body.contains("Power balance"))
     {
@@ -100,7 +101,7 @@ fn audit(n_organisations: usize) {
             let run = place.json(&[&["run", "--plots", "none"], &files[1..]].concat());
             let faults = [
                 page_faults(&place.read("page/brief.html"), &brief),
-                screen_faults(&screen),
+                line_faults(&screen),
                 explain_faults(&brief, &place.json(&["explain", "now.toml", "new.toml"])),
                 run_faults(&brief, &run),
             ];
@@ -129,7 +130,8 @@ fn the_auditor_speaks_of_a_denial_a_missing_mark_and_an_ignored_veto() {
         json!({ "measure": "fewest_to_stop", "by_rule_set": [{ "value": 1 }, { "value": 7 }] });
     let brief = json!({ "rights": { "lines": [line] } });
 
-    assert_eq!(page_faults("<mark>17 sign</mark> Power balance", &brief), [""; 0]);
+    let page = "form-section form-changes <b>17 sign</b> Power balance";
+    assert_eq!(page_faults(page, &brief), [""; 0]);
     assert_eq!(page_faults("It makes hardly any difference.", &brief).len(), 3);
     assert_eq!(explain_faults(&brief, &json!({ "shifts": [] })).len(), 1);
 }
