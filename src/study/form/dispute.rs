@@ -31,10 +31,14 @@ pub(super) fn section(results: &Results) -> Option<FormSection> {
     {
         lines.push(withdrawal(results, funders));
     }
+
+    let mut basis = "simulated".to_owned();
+    if !lines.is_empty() {
+        basis += ": one side opposes every request, or leaves";
+    }
     lines.extend(theft(results));
 
     let title = "Power balance in a dispute".to_owned();
-    let basis = "simulated: one side opposes every request, or leaves".to_owned();
     (!lines.is_empty()).then(|| FormSection {
         id: "dispute",
         title,
@@ -89,8 +93,14 @@ fn stop_lines(results: &Results, power: &SidePower) -> Vec<FormLine> {
     };
     let mut present =
         share_line("stop_share_if_present", label.to_owned(), power, |it| it.stop_share_if_present);
-    present.note =
-        distinct(results.sets.iter().filter_map(|set| side.describe_taking_part(set))).join(" ");
+    let habits: Vec<_> = results.sets.iter().map(|set| side.describe_taking_part(set)).collect();
+    if let [shared] = distinct(habits.iter().flatten())[..] {
+        present.note.clone_from(shared);
+    } else {
+        for (cell, habit) in present.cells.iter_mut().zip(habits) {
+            cell.note = habit.unwrap_or_default();
+        }
+    }
     vec![usual, present]
 }
 

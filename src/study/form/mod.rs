@@ -101,7 +101,8 @@ impl ComparisonForm {
             self.sections.push(throughput::section(&results));
 
             // One clause can affect many rows, and is still a single change.
-            let n_changed = results.authority.changed_rows().len().min(self.sections[0].lines.len());
+            let n_changed =
+                results.authority.changed_rows().len().min(self.sections[0].lines.len());
             if n_changed.max(self.columns.len()) > MAX_WITHOUT_OVERALL {
                 self.sections.insert(0, self.overall());
             }

@@ -69,7 +69,8 @@ fn waits(results: &Results) -> Vec<FormLine> {
         *only = FormLine { id: mean.id, cells, differs: mean.differs, ..only.clone() };
     } else {
         if places.iter().any(|at| rows[*at].pays) {
-            mean.note = "of those that pay, weighted by amount".to_owned();
+            let which = if results.authority.is_whole() { "all" } else { "the affected" };
+            mean.note = format!("of {which} requests for money, weighted by amount");
         }
         lines.push(mean);
     }
@@ -199,7 +200,7 @@ fn effort_and_failures(results: &Results) -> Vec<FormLine> {
 /// Returns the lines that depend most on how good requests are, and how well members judge them.
 fn outcomes(results: &Results) -> Vec<FormLine> {
     let runs = &results.ordinary;
-    let requests = if results.authority.is_whole() { "Requests" } else { "Such requests" };
+    let requests = if results.authority.is_whole() { "Requests" } else { "Affected requests" };
     let mut lines = vec![
         runs.line("not_approved", &format!("{requests} not approved"), id::SCOPE_REFUSED_SHARE),
         runs.line(

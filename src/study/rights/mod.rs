@@ -25,6 +25,7 @@ mod metric_notes;
 mod metrics;
 mod offices;
 mod quorums;
+pub(crate) mod reachable;
 mod side_lines;
 mod sides;
 mod silence;

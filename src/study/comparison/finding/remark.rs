@@ -22,8 +22,8 @@ pub enum Remark {
 
 impl Remark {
     /// Says what the dots mean.
-    pub const KEY: &str = "●●● in nine of ten other sets of assumptions, net of reversals; \
-        ●●○ in fewer; ●○○ reversed in some, or chance.";
+    pub const KEY: &str = "●●● holds under nearly all other assumptions tried; \
+        ●●○ holds less often; ●○○ may be chance, or turn the other way.";
 
     /// Returns the wording without its dots, given the adjective of the outcome.
     pub fn words(self, adjective: &str) -> String {

@@ -1,9 +1,10 @@
 //! The lines for the rows of who decides what, and the notes on the rows that have none.
 
 use super::marked_cells;
+use crate::form::rules::name_rows;
 use crate::form::{FormCell, FormLine, Subject};
 use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::{AuthorityTable, Row, describe_band};
+use folkmoot_model::story::authority::{AuthorityTable, Row};
 use folkmoot_model::story::constitution::plain;
 
 /// Returns the lines of the rows whose steps differ, or of a single rule set's paying rows.
@@ -56,26 +57,10 @@ pub(super) fn notes(sets: &[&Scenario], table: &AuthorityTable, lines: &[FormLin
     }
 
     let mut notes = Vec::new();
-    for (opening, rows) in [("Affected, with the same steps", concerned), ("Unchanged", unchanged)]
-    {
+    for (opening, rows) in [("This applies to", concerned), ("Unchanged", unchanged)] {
         if !rows.is_empty() {
             notes.push(format!("{opening}: {}.", name_rows(sets[0], &rows)));
         }
     }
     notes
-}
-
-/// Names rows, with adjacent bands of one kind as one band.
-fn name_rows(scenario: &Scenario, rows: &[&Row]) -> String {
-    let mut joined: Vec<Row> = Vec::new();
-    for row in rows {
-        match joined.last_mut() {
-            Some(last) if last.kind == row.kind && last.band.at_most == row.band.above => {
-                last.band.at_most = row.band.at_most;
-                last.costs = describe_band(scenario, last.band);
-            }
-            _ => joined.push((*row).clone()),
-        }
-    }
-    joined.iter().map(Row::label).collect::<Vec<_>>().join("; ")
 }

@@ -19,7 +19,7 @@ struct GroupColumn<'w> {
 pub(super) fn lines(sets: &[&Scenario], rows: &[RowWays]) -> Vec<FormLine> {
     let heading = match rows {
         [] => return Vec::new(),
-        [only] if sets.len() > 1 && !only.row.is_ever_changed() => format!(
+        [only] => format!(
             "Each group, voting as one against all others ({})",
             name_rows(sets[0], &[only.row])
         ),
@@ -78,7 +78,7 @@ fn label(columns: &[GroupColumn], name: &str) -> String {
     if distinct(&shares).len() == 1 {
         shares.truncate(1);
     }
-    format!("{called} ({} of the money)", shares.join(" \u{2192} "))
+    format!("{called} ({} of contributions)", shares.join(" \u{2192} "))
 }
 
 impl GroupColumn<'_> {

@@ -4,6 +4,7 @@ use super::way::RowWay;
 use super::{NO_SUCH_DECISION, RowWays, gather, name_rows, pays_out};
 use crate::form::{FormCell, FormLine, Subject};
 use crate::quantity::Scale;
+use crate::rights::only_advises;
 use crate::rights::step_counts::{Fewest, StepCounts};
 use crate::stress::{Ring, Rings};
 use folkmoot_base::format::{count, exact_money};
@@ -42,7 +43,7 @@ pub(super) fn lines(sets: &[&Scenario], all_rows: &[RowWays]) -> Vec<FormLine> {
             lines.push(FormLine {
                 about: same.iter().map(|row| Subject::of_row(row)).collect(),
                 heading: "Misuse".into(),
-                note: if all_rows.len() > 1 { name_rows(sets[0], &same) } else { String::new() },
+                note: name_rows(sets[0], &same),
                 ..FormLine::new(id, label, cells)
             });
         }
@@ -104,7 +105,7 @@ fn describe_ring(ring: &Ring) -> String {
     match ring.n_members() {
         1 => format!("{}, alone", ring.people),
         _ if ring.parts.len() == 1 => format!("{bound}{}", ring.people),
-        n_members => format!("{bound}{} people: {}", count(n_members), ring.people),
+        n_members => format!("{bound}{} people, such as {}", count(n_members), ring.people),
     }
 }
 
@@ -127,6 +128,17 @@ fn describe_thin_meeting(way: &RowWay, ring: &Ring) -> Option<String> {
         && counts.to_approve == Fewest::Members(ring.n_members());
     match counts.at_lowest_turnout {
         Fewest::Members(n) if is_whole_way => Some(format!("{} at the lowest turnout", count(n))),
+        Fewest::Members(_) if steps.iter().all(|it| !it.stage.recuses_proposer) => {
+            // The ring must carry every step, so the hardest one gives a lower bound.
+            let needed =
+                steps.iter().filter(|it| it.stage.optional.is_none() && !only_advises(it.stage));
+            let fewest = needed.filter_map(|it| match StepCounts::of(it).at_lowest_turnout {
+                Fewest::Members(n) => Some(n),
+                Fewest::Impossible | Fewest::NotComputed => None,
+            });
+            let n = fewest.max().filter(|n| *n < ring.n_members())?;
+            Some(format!("perhaps only {} at the lowest turnout", count(n)))
+        }
         _ => Some("perhaps fewer if others miss a meeting".to_owned()),
     }
 }

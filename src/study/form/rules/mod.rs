@@ -113,7 +113,7 @@ fn gather<K: PartialEq, T>(all: impl IntoIterator<Item = (K, T)>) -> Vec<(K, Vec
 }
 
 /// Names some rows, and joins the adjacent bands of a kind.
-fn name_rows(scenario: &Scenario, rows: &[&Row]) -> String {
+pub(super) fn name_rows(scenario: &Scenario, rows: &[&Row]) -> String {
     let mut joined: Vec<Row> = Vec::new();
     for &row in rows {
         match joined.last_mut() {

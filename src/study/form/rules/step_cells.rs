@@ -132,7 +132,7 @@ impl StepOnWay<'_> {
             (only_advises(stage), "advice only"),
             (self.seats.panel.is_some(), "drawn by lot"),
             (self.seats.judges.is_some(), "an objection can be overruled"),
-            (self.seats.may_lose_asker, "one voter fewer if one of them asks"),
+            (self.seats.may_lose_asker, "whoever asks has no vote, so fewer may then block"),
             (stage.recuses_beneficiaries, "those who benefit do not vote"),
         ];
         let true_ones: Vec<&str> = all.iter().filter(|it| it.0).map(|it| it.1).collect();

@@ -1,10 +1,11 @@
 //! The stages that the requests of one row can enter under one rule set.
 
+use crate::rights::reachable::{entered_stages, reachable_stages, route_beyond};
 use crate::rights::step_seats::StageSeats;
-use folkmoot_base::rules::route::{self, Decider, Step};
-use folkmoot_base::rules::{Asks, Ending, Next, Route};
+use folkmoot_base::rules::route::{self, Step};
+use folkmoot_base::rules::{Ending, Route};
 use folkmoot_base::units::{BodyId, Money, SourceId, StageId};
-use folkmoot_model::scenario::{Kind, Pays, Scenario, Source};
+use folkmoot_model::scenario::{Kind, Source};
 use folkmoot_model::story::authority::Row;
 use folkmoot_model::world::World;
 use std::collections::BTreeSet;
@@ -85,40 +86,9 @@ impl<'w> StreamWay<'w> {
 
         let route_beyond = route_beyond(scenario, source, cost);
         let within_limit = reachable_stages(route, cost);
-        let mut entered = within_limit.clone();
-        entered.extend(route_beyond.iter().flat_map(|route| reachable_stages(route, cost)));
+        let entered = entered_stages(scenario, source, cost);
 
         let seats = (0..route.len()).map(|at| StageSeats::of(world, id, StageId::at(at))).collect();
         StreamWay { source, seats, within_limit, entered, route_beyond }
     }
-}
-
-fn route_beyond(scenario: &Scenario, source: &Source, cost: Money) -> Option<Route> {
-    if source.pays == Pays::Nothing {
-        return None;
-    }
-
-    let approver = Decider::Body(scenario.approver(source, cost)?);
-    let mut route = scenario.kinds[source.kind.idx()].route.clone();
-    let target = route.iter().filter(|it| it.decider == approver).find_map(|it| it.beyond)?;
-    for stage in route.iter_mut().filter(|it| it.decider == approver) {
-        stage.on_pass = Next::Escalate(target);
-    }
-    Some(route)
-}
-
-fn reachable_stages(route: &Route, cost: Money) -> BTreeSet<StageId> {
-    let mut found = BTreeSet::new();
-    let mut open = vec![route::begin(route, cost)];
-    while let Some(step) = open.pop() {
-        let (Step::Enter(id) | Step::Escalate(id)) = step else { continue };
-        open.extend(route::bypass(route, step, cost));
-
-        if found.insert(id) {
-            let only_waits = route[id.idx()].mechanism.asks() == Asks::Nothing;
-            let endings: &[Ending] = if only_waits { &[Ending::Pass] } else { &Ending::ALL };
-            open.extend(endings.iter().map(|it| route::advance(route, id, *it, cost, u8::MAX)));
-        }
-    }
-    found
 }
