@@ -57,8 +57,7 @@ pub struct ScenarioFile {
     /// Display name of this rule set, such as `Partners can object`. Absent: the name of the file.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub title: String,
-    /// Your own description of this rule set, which a brief prints above the table of who decides
-    /// what. Absent: none.
+    /// Your own description of this rule set, which a brief prints below its title. Absent: none.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub summary: String,
     /// Currency symbol, such as `€`. Absent: none.

@@ -13,7 +13,7 @@ const PLACE_OF_RECORDS: usize = 1;
 
 const NOT_SIMULATED: &str = "Not simulated: bargaining and lobbying; whether people find the rules \
     fair; whether the terms attract funders, or a refund tempts them to leave; whether a control \
-    deters a thief; the most that a thief would take (see the stress test).";
+    deters a thief; the most that a thief would take.";
 
 pub(super) fn section(results: &Results, names: &[String]) -> FormSection {
     let sets = results.sets;

@@ -133,7 +133,7 @@ fn withdrawal(results: &Results, funders: &SidePower) -> FormLine {
         };
         let money = Quantity::of(id::MONEY_PAID_IN, set);
         let [refunded, unpaid] = [refund, all - refund].map(|sum| money.level(sum.max(0.0), None));
-        cell.note = format!("{refunded} refunded, {unpaid} never paid in");
+        cell.note = format!("{refunded} refunded, {unpaid} of later payments withheld");
     }
     line
 }

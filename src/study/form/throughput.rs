@@ -194,6 +194,10 @@ fn effort_and_failures(results: &Results) -> Vec<FormLine> {
     if may_leave {
         add("members_who_leave", &format!("Members who leave in {period}"), id::EXITS);
     }
+
+    if let Some(line) = lines.iter_mut().find(|line| line.id == "standstill") {
+        line.note = "no more money, members or decisions".to_owned();
+    }
     lines
 }
 
@@ -209,6 +213,7 @@ fn outcomes(results: &Results) -> Vec<FormLine> {
             id::SCOPE_WEAK_PASSED_SHARE,
         ),
     ];
+    lines[1].note = "they cost more than they are worth".to_owned();
 
     // Useful work has no unit that a reader knows, so a single rule set has no such line.
     if results.sets.len() > 1 {

@@ -74,7 +74,7 @@ fn cells(row: &Row, way: Option<&RowWay>, rings: &Rings) -> (FormCell, FormCell)
 
     let against_all = own.iter().find(|ring| !ring.needs_silence());
     let mut who = match against_all {
-        Some(ring) => FormCell::of_value(ring.n_members().into(), describe_ring(ring)),
+        Some(ring) => FormCell::of_value(ring.n_members().into(), describe_ring(way, ring)),
         None if is_uncounted => FormCell::not_computed(),
         None => FormCell::of_text("nobody"),
     };
@@ -100,11 +100,13 @@ fn is_barred(way: &RowWay, source: &Source, floor: Money) -> bool {
     limits.any(|limit| limit.largest_cost().is_some_and(|most| most <= floor))
 }
 
-fn describe_ring(ring: &Ring) -> String {
+fn describe_ring(way: &RowWay, ring: &Ring) -> String {
+    // A proposer who may not vote need not hold the same seats as the others.
+    let has_recusal = way.all_seats().any(|seats| seats.stage.recuses_proposer);
     let bound = if ring.payers.is_proven { "" } else { "at most " };
     match ring.n_members() {
         1 => format!("{}, alone", ring.people),
-        _ if ring.parts.len() == 1 => format!("{bound}{}", ring.people),
+        _ if ring.parts.len() == 1 && !has_recusal => format!("{bound}{}", ring.people),
         n_members => format!("{bound}{} people, such as {}", count(n_members), ring.people),
     }
 }

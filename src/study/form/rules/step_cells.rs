@@ -127,12 +127,12 @@ impl StepOnWay<'_> {
         let is_main = main_stages(&self.way.kind.route, self.way.cost).contains(&id);
         let all = [
             (!is_within_limit, "only above the limit"),
-            (is_within_limit && !is_main, "only if referred"),
+            (is_within_limit && !is_main, "only if an earlier step refers it"),
             (stage.optional.is_some(), "optional"),
             (only_advises(stage), "advice only"),
             (self.seats.panel.is_some(), "drawn by lot"),
             (self.seats.judges.is_some(), "an objection can be overruled"),
-            (self.seats.may_lose_asker, "whoever asks has no vote, so fewer may then block"),
+            (self.seats.may_lose_asker, "the proposer has no vote, so fewer may block"),
             (stage.recuses_beneficiaries, "those who benefit do not vote"),
         ];
         let true_ones: Vec<&str> = all.iter().filter(|it| it.0).map(|it| it.1).collect();

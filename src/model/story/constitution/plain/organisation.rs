@@ -128,8 +128,9 @@ impl TextRenderer<'_> {
                 "recovery" => ("recovery of thefts", "Nothing is recovered."),
                 _ => ("sanctions", "No sanctions."),
             };
-            topics
-                .push(topic(aspect, self.without_times_to_ruling(clause.sentences)).or(otherwise));
+            let own = topic(aspect, self.without_times_to_ruling(clause.sentences)).or(otherwise);
+            // Dues count towards each group's share of the contributions.
+            topics.push(if aspect == "dues" { own.counted() } else { own });
         }
 
         let reference = self.format_major_units(scenario.value.size_one());

@@ -10,7 +10,7 @@ use crate::story::words::list;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{self, Decider, Ending, Next, Stage, Step};
 use folkmoot_base::text::{Prose, is_plural, verb_ending_after};
-use folkmoot_base::units::{KindId, Money, StageId};
+use folkmoot_base::units::{BodyId, KindId, Money, StageId};
 
 /// A kind of decision under one rule set.
 type KindIn<'s> = (&'s Scenario, KindId);
@@ -51,6 +51,8 @@ pub fn way(sets: &[&Scenario], set: usize, row: &Row) -> PlainWay {
         walker.describe(stage, if place == 0 { "" } else { "then " });
     }
 
+    // A limit that changes is stated once, as a clause, and not again on each of its rows.
+    let is_kept = |limit: &String| sets.iter().all(|it| limit_texts(it).contains(limit));
     let mut background = Prose::default();
     for stage in walker.visited.iter().map(|id| &kind.route[id.idx()]) {
         let Decider::Body(body) = stage.decider else { continue };
@@ -67,11 +69,19 @@ pub fn way(sets: &[&Scenario], set: usize, row: &Row) -> PlainWay {
         // A limit does not bind a body if another approves later.
         let is_last = walker.main.last().is_some_and(|last| kind.route[last.idx()] == *stage);
         if row.pays && (stage.beyond.is_some() || is_last || sets.len() == 1) {
-            background = background.and_any(walker.text.body_limit_text(body));
+            background = background.and_any(walker.text.body_limit_text(body).filter(is_kept));
         }
     }
-    background = background.and_any(walker.text.kind_limit_text(kind));
+    background = background.and_any(walker.text.kind_limit_text(kind).filter(is_kept));
     PlainWay { steps: walker.sentences, background: folkmoot_base::format::distinct(background.0) }
+}
+
+/// Words the spending limits of all bodies and kinds of decision.
+fn limit_texts(scenario: &Scenario) -> Vec<String> {
+    let text = TextRenderer { scenario };
+    let of_bodies = (0..scenario.bodies.len()).map(|at| text.body_limit_text(BodyId::at(at)));
+    let of_kinds = scenario.kinds.iter().map(|kind| text.kind_limit_text(kind));
+    of_bodies.chain(of_kinds).flatten().collect()
 }
 
 /// Returns the details of a stage that its counterpart lacks; `None` if it has no counterpart.
