@@ -81,7 +81,11 @@ pub fn brief_files(session: &Session) -> Result<Vec<(String, String)>, Rejection
     }
     let mut files = Vec::new();
     for (name, side, title) in sides {
-        let edits = [&side.shared_defaults[..], &[("title".to_owned(), quoted(&title))]].concat();
+        let mut edits = side.shared_defaults.clone();
+        edits.push(("title".to_owned(), quoted(&title)));
+        let kept = session.named.iter().find(|it| it.name == title && !it.summary.is_empty());
+        edits.extend(kept.map(|it| ("summary".to_owned(), quoted(&it.summary))));
+
         let text = apply(&name, &snapshot(&side), &with_seed(&edits, Some(side.scenario.seed)))?;
         files.push((name, text));
     }

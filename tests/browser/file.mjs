@@ -9,7 +9,7 @@ import { after } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { deflateSync } from 'node:zlib'
 import {
-  JOB_WAIT, PARTNERSHIP, WAIT_MS, assertFitsTheScreen, describeValley, inspect, launchBrowser, launchFirefox, openFile, openWorkbench, test,
+  JOB_WAIT, PARTNERSHIP, WAIT_MS, assertFitsTheScreen, describeValley, goToSlide, inspect, launchBrowser, launchFirefox, openFile, openWorkbench, test,
 } from './harness.mjs'
 
 const browser = await launchBrowser()
@@ -39,14 +39,12 @@ function task(name, steps) {
   })
 }
 
-/** Returns all that the meeting view says, and the means behind its figures. */
+/** Returns all that the meeting view says. */
 async function screen(page) {
   await settled(page)
   await page.waitForSelector('.flows')
-  return page.evaluate(() => [
-    ...['.lede', '.figures', '.charts', '.named', '.flows', '.funders .part', '.lever'].map((selector) => document.querySelector(selector).textContent),
-    ...[...document.querySelectorAll('.figure')].map(({ dataset }) => dataset.means),
-  ])
+  return page.evaluate(() => ['.lede', '.comparison', '.money-left', '.named', '.flows', '.funders .part', '.lever']
+    .map((selector) => document.querySelector(selector).textContent))
 }
 
 async function prepare({ page, click }) {
@@ -63,7 +61,7 @@ async function prepare({ page, click }) {
     await page.locator('.named').getByText(name).waitFor()
   }
   await page.getByLabel('Half stay away').click()
-  await page.locator('h1', { hasText: 'If half stay away' }).waitFor()
+  await page.locator('h1', { hasText: 'if half stay away' }).waitFor()
 }
 
 async function saveAs({ page, click }, name, button = 'Download with slides') {
@@ -122,10 +120,10 @@ test('Firefox shows the same for the link and the file, and after an edit and a 
     assert.deepEqual(await screen(page), shown.expected)
   }
   await page.locator('::-p-text(Twice the requests)').click()
-  await page.waitForSelector('h1::-p-text(With these events)')
+  await page.waitForSelector('h1::-p-text(twice the requests)')
   await page.reload()
   await page.waitForSelector('header ::-p-text(Stress test)')
-  await page.waitForSelector('h1::-p-text(With these events)')
+  await page.waitForSelector('h1::-p-text(twice the requests)')
 })
 
 task('a link that is cut off, empty or too large gives a message', async (open) => {
@@ -143,7 +141,7 @@ task('a released page opens, and a job leaves the page free and ends when it is 
   const page = await open(file)
   await page.locator('[type=file]').setInputFiles('tests/releases/8ca13560/workbench/take-home.html')
   await page.getByText('figures may differ').waitFor()
-  await page.locator('.figure .before').first().waitFor()
+  await page.locator('.comparison .columns2').waitFor()
   const { click } = tools(page)
   await click('Stress test')
   await click('Close')
@@ -164,7 +162,7 @@ function profileOf(commit) {
 
 /** Checks that the page shows the meeting that 0.3.0 stored as a link and in a browser. */
 async function assertShowsStoredMeeting(page) {
-  await page.waitForSelector('h1:has-text("With these events")')
+  await page.waitForSelector('h1:has-text(", and ")')
   await page.locator('.named').getByText('Meet more often').waitFor()
   assert.match(await text(page, '.lever >> nth=0'), /4\s000/)
 }
@@ -210,7 +208,7 @@ task('a tab does not overwrite what another has made of the same meeting', async
   await second.goto(site)
   await second.getByText('Continue our-rules').click()
   await second.getByLabel('Half stay away').click()
-  await second.locator('h1', { hasText: 'If half stay away' }).waitFor()
+  await second.locator('h1', { hasText: 'if half stay away' }).waitFor()
   await second.close()
 
   await first.getByLabel('Twice the requests').click()
@@ -280,12 +278,8 @@ test('Firefox takes pasted bylaws, and presents their amendment', async (context
 
   await click('Show what happens')
   await page.locator('#present').click()
-  for (const title of ['Who decides what', 'Today', 'Today', 'The amendment']) {
-    await page.waitForSelector(`.slide[aria-busy=false][data-slide="${title}"]`)
-    await page.keyboard.press('ArrowRight')
-  }
-  await page.waitForSelector('.results-of-slide ::-p-text(Wait for)')
-  if (!(await page.$('.flows'))) await page.keyboard.press('y')
+  await goToSlide(page, 'The amendment: speed and effort')
+  await page.keyboard.press('y')
   await page.waitForSelector('h1::-p-text(rises from)')
   await assertFitsTheScreen(page)
   await page.keyboard.press('y')

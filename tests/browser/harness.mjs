@@ -174,7 +174,7 @@ export async function assertFitsTheScreen(page) {
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {
       const range = new Range()
       range.selectNode(node)
-      if (node.data.trim() && !node.parentElement.matches('.stacks i, .for-readers *')) texts.push(...[...range.getClientRects()].map((box) => [node, box]))
+      if (node.data.trim() && !node.parentElement.matches('.form thead *, .for-readers *')) texts.push(...[...range.getClientRects()].map((box) => [node, box]))
     }
     // A line's box is taller than its letters.
     const overlap = (one, other) => one.left + 1 < other.right && other.left + 1 < one.right && one.top + 10 < other.bottom && other.top + 10 < one.bottom
@@ -187,7 +187,7 @@ export async function assertFitsTheScreen(page) {
   assert.deepEqual(faults, [], await page.evaluate(() => document.querySelector('h1').innerText))
 }
 
-/** Steps through a presentation with the arrow key, and returns the title, the question and the sentence of each slide. */
+/** Steps through a presentation with the arrow key, and returns the title, the question, the sentence and the lines of each slide. */
 export async function walkThroughDeck(report, page, view) {
   const words = async (selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ')
   const [before, slides] = [page.viewportSize(), []]
@@ -200,20 +200,51 @@ export async function walkThroughDeck(report, page, view) {
     const isHidden = await page.getByText('→ reveal').isVisible()
     const question = isHidden ? await words('h1') : null
     if (isHidden) {
-      assert.equal(await page.locator('.slide :is(.stacks, .chart, .attacks, .flows, .results-of-slide)').count(), 0)
+      assert.equal(await page.locator('.slide :is(.form, .chart, .flows)').count(), 0)
       await assertFitsTheScreen(page)
       if (process.env.FOLKMOOT_PICTURES) await page.screenshot({ path: `${process.env.FOLKMOOT_PICTURES}/${view}-${at}-question.png` })
       await page.keyboard.press('ArrowRight')
-      await page.getByText('→ next').waitFor()
+      await page.getByText(/→ (next|more)/).waitFor()
     }
 
-    slides.push({ title: await words('.topic b'), question, sentence: await words('h1') })
+    const lines = []
+    slides.push({ lines, title: await words('.topic b'), question, sentence: await words('h1') })
     await inspect(report, page, `${view}-${at}`, at === 2 ? [[1280, 720], [390, 844]] : [[1280, 720]])
-    await assertFitsTheScreen(page)
-    await page.keyboard.press('ArrowRight')
+    for (let continues = true; continues;) {
+      await assertFitsTheScreen(page)
+      lines.push(...await linesOnScreen(page, '.slide'))
+      continues = await page.getByText('→ more').isVisible()
+      await page.keyboard.press('ArrowRight')
+    }
   }
 
   await page.keyboard.press('Escape')
   await page.setViewportSize(before)
   return slides
+}
+
+/** Presses the right arrow until the result of the slide with this title is on screen. */
+export async function goToSlide(page, title) {
+  for (;;) {
+    await page.waitForSelector('.slide[aria-busy=false]')
+    if (await page.$(`.slide[data-slide="${title}"] .lines`)) return
+    await page.keyboard.press('ArrowRight')
+  }
+}
+
+/** Returns the id, the label and the texts of each line of the form that is shown inside an element. */
+export function linesOnScreen(page, selector = '.comparison') {
+  return page.$$eval(`${selector} [data-line]:not([data-off-page])`, (rows) => rows.map((row) => {
+    const text = (cell) => [...cell.querySelectorAll('.level, .standing, p')].map((it) => it.textContent).join(' ')
+    const cells = [...row.querySelectorAll('td')].flatMap((cell) => Array(cell.colSpan).fill(text(cell)))
+    return [row.dataset.line, row.querySelector('th').firstChild.data, ...cells].map((it) => it.replace(/\s+/g, ' ').trim())
+  }))
+}
+
+/** The meeting view must have the lines of the form of `compare`. Under an event, its order and its base of useful work are its own. */
+export async function assertShowsForm(page, { sections }) {
+  const expected = sections.flatMap(({ lines }) => lines).map(({ id, label, cells }) => [id, label, ...cells.map(({ text }) => text)])
+  const hasEvent = Boolean(await page.$('.under-event'))
+  const comparable = (lines) => (hasEvent ? new Set(lines.filter(([id]) => id !== 'useful_work').map(String)) : lines)
+  assert.deepEqual(comparable(await linesOnScreen(page)), comparable(expected))
 }

@@ -5,7 +5,9 @@ import { once } from 'node:events'
 import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { after } from 'node:test'
-import { JOB_WAIT, PARTNERSHIP, describeValley, inspect, launchBrowser, openFile, openWorkbench, test, walkThroughDeck } from './harness.mjs'
+import {
+  JOB_WAIT, PARTNERSHIP, assertShowsForm, describeValley, inspect, launchBrowser, linesOnScreen, openFile, openWorkbench, test, walkThroughDeck,
+} from './harness.mjs'
 
 const browser = await launchBrowser()
 after(() => browser.close())
@@ -25,7 +27,9 @@ function task(name, text, steps) {
 
 const text = async (page, selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ')
 const settled = (page, runs = 200, checked = '[data-checked=true]') => page.waitForSelector(`.findings:not(.stale)[data-runs="${runs}"]${checked}`)
-const means = (page) => page.$$eval('.figure', (all) => Object.fromEntries(all.map(({ dataset }) => [dataset.figure, JSON.parse(dataset.means)])))
+const figures = async (page) => (await linesOnScreen(page, '.form-throughput')).map((line) => line.slice(2))
+
+const countSheets = async (page) => (await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g).length
 
 function number(words, pattern) {
   assert.match(words, pattern)
@@ -36,34 +40,9 @@ function assertNear(found, expected, margin) {
   assert.ok(Math.abs(found - expected) <= margin, `${found} is not within ${margin} of ${expected}`)
 }
 
-/** The metrics of the requests that an amendment concerns, by the start of their labels. */
-const SCOPED = {
-  'wait for': 'scope_wait_days',
-  'requests not approved': 'scope_refused_share',
-  'requests that are harmful but pass': 'scope_weak_passed_share',
-  'requests that are good but not approved': 'scope_good_refused_share',
-}
-
-/** Returns the committee's voting power on each side, from runs that end before anybody can leave. */
-function firstPowerOfCore(bench, command) {
-  const { scenarios } = JSON.parse(bench.shell(`${command} --set horizon=14days --replicates 2 --no-verdicts --json`))
-  return scenarios.map(({ power_balance }) => power_balance.groups.find(({ group }) => group === 'core').formal_power)
-}
-
-/** The figures on a page must be the means of `compare`, for this command of the workbench. */
-async function assertAsCompare(bench, page, command, runs, committee = 'Steering committee') {
-  const { pairs: [{ metrics, findings }] } = JSON.parse(bench.shell(`${command} --replicates ${runs} --no-verdicts --json`))
-  const say = firstPowerOfCore(bench, command).map((share) => Math.round(100 * share))
-  assert.equal(await text(page, `[data-say="${committee}"] td:last-child`), `${say[0]} % ${say[1]} %`)
-  const shown = Object.entries(await means(page))
-  assert.equal(shown.length, 4)
-  for (const [id, own] of shown) {
-    const label = (await text(page, `[data-figure="${id}"]`)).toLowerCase()
-    const scoped = Object.entries(SCOPED).find(([start]) => label.startsWith(start))?.[1]
-    // A finding on one row pools its requests over the runs, as the table does.
-    const { a, b } = findings.find((it) => it.id === scoped) ?? metrics[scoped ?? id]
-    assert.ok([a, b].every((mean, side) => Math.abs(own[side] - mean) <= 1e-9 * mean), `${label}: ${own} instead of ${[a, b]}`)
-  }
+/** The form on a page must be that of `compare`, for this command of the workbench. */
+async function assertAsCompare(bench, page, command, runs) {
+  await assertShowsForm(page, JSON.parse(bench.shell(`${command} --replicates ${runs} --no-verdicts --json`)).form)
 }
 
 /** Clicks the slider at one of its five stops. */
@@ -102,47 +81,41 @@ async function addAndRemove({ page, click }, noun, name, check) {
 
 task('walk-through: from names and amounts to a page on a phone, by mouse', null, async (bench, page, context) => {
   await page.evaluate(() => addEventListener('click', () => (globalThis.clicks = (globalThis.clicks ?? 0) + 1), true))
-  const headline = () => text(page, '.lede')
   await describeValley(bench)
   await settled(page)
   assert.match(await text(page, '.map'), /Foundation €600 000 City €250 000 Trust €50 000 .*Steering committee .*Water Food Housing Youth Research/)
   assert.doesNotMatch(await text(page, 'body'), /warning|theft|stole|dishonest/i)
-  assertNear(number(await headline(), /^The Steering committee has (\d+) % of the voting power/), 88, 8)
+  assert.match(await text(page, '.form-dispute'), /Spending the Steering committee can stop \d+ %/)
   await inspect(bench, page, 'meeting')
-  const first = await means(page)
+  const first = await figures(page)
 
-  await addAndRemove(bench, 'funder', 'Lottery', async () => assert.match(await page.locator('.chart').getAttribute('aria-label'), /starts at €1\s000\s000/))
-  assert.deepEqual(await means(page), first)
-  await addAndRemove(bench, 'team', 'Energy', async () => assert.ok((await means(page)).money_spent[0] > first.money_spent[0]))
-  await addAndRemove(bench, 'body', 'Advisers', async () => assert.match(await text(page, '.say'), /Advisers/))
+  await addAndRemove(bench, 'funder', 'Lottery', async () => assert.match(await text(page, '.form-rules'), /Lottery/))
+  assert.deepEqual(await figures(page), first)
+  await addAndRemove(bench, 'team', 'Energy', async () => assert.notDeepEqual(await figures(page), first))
+  await addAndRemove(bench, 'body', 'Advisers', async () => assert.match(await text(page, '.form-rules'), /Advisers/))
   await bench.click('Water')
   await inspect(bench, page, 'part')
   await page.getByLabel('Name', { exact: true }).fill('Clean water')
   await bench.click('Close')
   await page.locator('.request[title*="Clean water"]').first().waitFor()
   await settled(page)
-  assert.deepEqual(await means(page), first)
+  assert.deepEqual(await figures(page), first)
 
   await moveLimit(page, 2)
   await settled(page)
-  assertNear(number(await headline(), /The wait for “.*” falls from ([\d.]+) days to (0\.\d|the same day)/), 6.6, 1)
-  assertNear(number(await text(page, '.figures'), /decide alone [\d.]+ % now (\d+) %/), 38, 3)
-  assert.match(await text(page, '.rights'), /Power balance Now Proposed .*pending the Steering committee can stop/)
-  assert.match(await text(page, '.habits'), /^Is this you\? .*equests decided a year/)
-  assert.match(await text(page, '.figures'), /Wait for “.*” [\d.]+ days now [\d.]+ days .* Requests that are harmful but pass in “.*” \d+ of 100 now/)
+  assertNear(number(await text(page, '.form-throughput [data-line=mean_wait]'), /([\d.]+) days .* ●●● shorter/), 6.6, 1)
+  assert.match(await text(page, '.habits'), /^Check against your records: .*equests decided a year/)
   await page.getByLabel('A community seat').click()
   await page.waitForSelector('.seats i:nth-child(6).new')
   await settled(page)
-  assertNear(number(await text(page, '[data-say=Community]'), /(\d+) %$/), 13, 4)
+  assert.match(await text(page, '.form-rules'), /Community/)
 
   await page.getByLabel(NOTICE).click()
   await settled(page)
-  const runsOut = new RegExp(`^If ${NOTICE}, the money runs out in month (\\d+) of 24 The amendment does not make it last longer\\.`)
-  assertNear(number(await headline(), runsOut), 21, 2)
-  assertNear(number(await text(page, '[data-figure=money_spent]'), /€([\d ]+) without the event/), 660_000, 40_000)
-  assertNear((await means(page)).money_spent[0], 530_000, 30_000)
+  assert.equal(await text(page, 'h1'), `The amendment, if ${NOTICE}`)
+  assertNear(number(await text(page, '.run-out'), /^Runs out in month (\d+)/), 21, 2)
   await bench.click('Take all back')
-  await page.locator('.figure .before').first().waitFor({ state: 'detached' })
+  await page.locator('.comparison .columns2').waitFor({ state: 'detached' })
   await settled(page)
   assert.doesNotMatch(await text(page, '.findings'), /\bgain|better|fewer|sooner|up from|down from/i)
   await moveLimit(page, 2)
@@ -161,13 +134,13 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   assert.doesNotMatch(await text(page, 'dialog'), /\bcore\b|seed|replicate/)
   await bench.click('Close')
 
-  // The printout has what was ticked and nothing else, on one sheet.
+  // The printout has what was ticked and nothing else, and the whole form.
   await page.emulateMedia({ media: 'print' })
   const ticked = new RegExp(`^Amendment: A team .* Amendment: A community seat .* Event: ${NOTICE}\\. Printed on \\d+ \\w+ \\d{4}\\.$`)
   assert.match(await text(page, '.printed'), ticked)
   assert.doesNotMatch(await text(page, 'main'), /pays half|stays away|Click a part/)
   if (process.env.FOLKMOOT_PICTURES) await page.screenshot({ path: `${process.env.FOLKMOOT_PICTURES}/printout.png`, fullPage: true })
-  assert.equal((await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g).length, 1)
+  assert.ok(await countSheets(page) <= 3)
   await page.emulateMedia({ media: null })
 
   const home = await takeHome(bench)
@@ -201,9 +174,8 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await assertAsCompare(bench, phone, command, 200)
   await inspect(bench, phone, 'home')
   const slides = await walkThroughDeck(bench, phone, 'slide')
-  assert.deepEqual(slides.map((slide) => slide.title), ['Who decides what', 'Today', 'The amendment', NOTICE, 'The worst attack', 'Side by side'])
-  assert.match(slides[2].sentence, /(could stop|would have) \d+ %.* \(now /)
-  assert.match(slides[4].sentence, /^Today .* could take €\d/)
+  const amendment = ['what changes', 'power balance', 'speed and effort'].map((aspect) => `The amendment: ${aspect}`)
+  assert.deepEqual(slides.map((slide) => slide.title), ['Who decides what', 'Today', ...amendment, NOTICE, 'Side by side'])
   await moveLimit(phone, 3)
   await phone.locator('.passage ins').getByText('6 000').waitFor()
   await settled(phone, 200, '')
@@ -217,9 +189,42 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   }
   const preview = await openFile(browser, home, bench.faults, { ...PHONE, javaScriptEnabled: false })
   context.after(() => preview.context().close())
-  assert.match(await text(preview, 'main'), new RegExp(`These controls need scripts.*If ${NOTICE}, the money runs out.*Spent on work.*Money left`))
+  assert.match(await text(preview, 'main'), new RegExp(`These controls need scripts.*if ${NOTICE}.*Chance that the money runs out.*Money left`))
   assert.ok(await preview.getByLabel(NOTICE).isDisabled() && await preview.getByLabel(NOTICE).isChecked())
   if (process.env.FOLKMOOT_PICTURES) await preview.screenshot({ path: `${process.env.FOLKMOOT_PICTURES}/no-scripts.png`, fullPage: true })
+})
+
+task('form: it keeps its place while results arrive, and compare, the slides and their printout have its lines', PARTNERSHIP, async (bench, page) => {
+  await settled(page)
+  await inspect(bench, page, 'today')
+  await page.evaluate(() => {
+    const top = (section) => Math.round(section.getBoundingClientRect().top - document.querySelector('.comparison').getBoundingClientRect().top)
+    globalThis.layouts = new Set()
+    new MutationObserver(() => {
+      const blocks = [...document.querySelectorAll('.comparison .form-section, .comparison + *')]
+      if (document.querySelector('.comparison .columns2')) globalThis.layouts.add(blocks.map(top).join())
+    }).observe(document.body, { subtree: true, childList: true, characterData: true })
+  })
+  await page.getByLabel('Funders must approve').click()
+  await settled(page)
+  const layouts = await page.evaluate(() => [...globalThis.layouts])
+  assert.equal(layouts.length, 1, layouts.join(' | '))
+  await assertProposalAsCompare(bench, page)
+
+  await bench.click('Keep this amendment')
+  await answer(page, { Name: 'Approval', Summary: 'Funders <b>vote</b> on large requests.' })
+  await bench.click('Keep')
+  await page.locator('.lede', { hasText: 'Funders <b>vote</b>' }).waitFor()
+  await settled(page)
+  await inspect(bench, page, 'form')
+
+  const lines = await linesOnScreen(page)
+  const slides = await walkThroughDeck(bench, page, 'form')
+  assert.deepEqual(slides.filter(({ title }) => title.startsWith('Approval')).flatMap((slide) => slide.lines), lines)
+
+  await bench.click('Present')
+  await inspect(bench, page, 'last-slide', [[390, 844]])
+  assert.ok(await countSheets(page) >= slides.length)
 })
 
 const MARKUP = '</script><b>'
@@ -247,7 +252,7 @@ task('start: by keyboard alone, with markup for a name, and the answers can be r
   await page.locator('dialog').waitFor({ state: 'detached' })
   await press(page.getByLabel('A team may spend alone'), 'ArrowRight')
   await press(page.getByRole('checkbox', { name: 'pays half' }), 'Space')
-  await page.locator('h1', { hasText: `If ${MARKUP} pays half` }).waitFor()
+  await page.locator('h1', { hasText: `if ${MARKUP} pays half` }).waitFor()
   await press(page.locator('button.request[tabindex="0"]').first(), 'ArrowLeft', 'Enter')
   await page.locator('dialog .lane').first().waitFor()
   await page.keyboard.press('Escape')
@@ -266,7 +271,7 @@ task('start: by keyboard alone, with markup for a name, and the answers can be r
   for (const javaScriptEnabled of [true, false]) {
     const home = await openFile(browser, join(bench.folder, 'home/brief.html'), bench.faults, { javaScriptEnabled })
     context.after(() => home.context().close())
-    await home.locator(javaScriptEnabled ? '.flows' : '.chart').waitFor()
+    await home.locator(javaScriptEnabled ? '.flows' : '.comparison').waitFor()
     assert.equal(await home.locator('.part b').first().innerText(), MARKUP)
   }
 })
@@ -293,7 +298,7 @@ task('amendments: three are kept beside the present rules, and settings travel a
   await page.getByText('offer no what-if ‘no_such’').waitFor()
   assert.ok(!(await page.getByLabel('Meet twice as often').isChecked()))
   await paste('{“team_limit”:[“3000”],"twice_the_requests":[]}')
-  await page.locator('h1', { hasText: 'If there are twice the requests' }).waitFor()
+  await page.locator('h1', { hasText: 'if there are twice the requests' }).waitFor()
   assert.match(await text(page, '.lever'), /€3 000 1 000 2 000 3 000 4 000/)
   await bench.click('Details')
   await bench.click('Make the brief')
@@ -307,10 +312,10 @@ async function answer(page, fields, choices = []) {
   for (const choice of choices) await page.getByLabel(choice, { exact: true }).click()
 }
 
-async function assertProposalAsCompare(bench, page, committee) {
-  await page.locator('.figure .before').first().waitFor()
+async function assertProposalAsCompare(bench, page) {
+  await page.locator('.comparison .columns2').waitFor()
   await settled(page, 200, '')
-  await assertAsCompare(bench, page, await page.locator('.findings').getAttribute('data-command'), 200, committee)
+  await assertAsCompare(bench, page, await page.locator('.findings').getAttribute('data-command'), 200)
 }
 
 task('shapes: a fund of five donors with an advisory board, by mouse', null, async (bench, page) => {
@@ -335,7 +340,7 @@ task('shapes: a fund of five donors with an advisory board, by mouse', null, asy
   await inspect(bench, page, 'tables-of-a-fund')
   await bench.click('Show what happens')
   await page.getByLabel('Funders must approve').click()
-  await assertProposalAsCompare(bench, page, 'Secretariat')
+  await assertProposalAsCompare(bench, page)
   assert.match(await text(page, '.map'), /majority.* now: two can object.* Advisory Board advises.* Secretariat/)
 })
 
@@ -354,8 +359,8 @@ task('shapes: a co-operative of sixty households, by mouse', null, async (bench,
   }
   await bench.click('Close')
   await page.getByRole('checkbox', { name: 'General meeting: a quorum of 10 %' }).click()
-  await assertProposalAsCompare(bench, page, 'Management committee')
-  assert.match(await text(page, '[data-say=Households]'), /together can stop every request above £5 000/)
+  await assertProposalAsCompare(bench, page)
+  assert.match(await text(page, '.form-rules'), /Households.* can block/)
   await inspect(bench, page, 'cooperative')
 })
 
@@ -363,7 +368,7 @@ task('jobs: suggestions become amendments, and the present rules get a brief', r
   await bench.click('Details')
   await bench.click('Make the brief')
   await finishJob(page)
-  assert.match(bench.shell('cat output/workbench/partnership/brief/brief.html'), /The funders have \d+\s% of the voting power[^]*Money left/)
+  assert.match(bench.shell('cat output/workbench/partnership/brief/brief.html'), /Who decides what[^]*Spending the funders can stop/)
   await bench.click('Meeting view')
   await bench.click('Suggest better rules')
   await page.locator('dialog h2', { hasText: 'Better rules' }).waitFor()
@@ -371,7 +376,7 @@ task('jobs: suggestions become amendments, and the present rules get a brief', r
   await inspect(bench, page, 'suggestions')
   assert.match(await page.locator('.finding').first().innerText(), /gain, holds/)
   await page.getByRole('button', { name: 'Try it' }).first().click()
-  await page.locator('.figure .before').first().waitFor()
+  await page.locator('.comparison .columns2').waitFor()
 })
 
 task('jobs: a stress test runs to its end, with an attack to watch and a change to try', PARTNERSHIP.replace('"2 years"', '"90 days"'), async (bench, page) => {
@@ -380,11 +385,11 @@ task('jobs: a stress test runs to its end, with an attack to watch and a change 
   assert.doesNotMatch(await text(page, 'dialog'), /First result|folkmoot trace/)
   await inspect(bench, page, 'stress')
   await page.getByRole('button', { name: 'Watch it' }).first().click()
-  await page.locator('h1', { hasText: 'If insiders attack as in the stress test' }).waitFor()
+  await page.locator('h1', { hasText: 'if insiders attack as in the stress test' }).waitFor()
   await page.locator('button.request.dishonest').first().waitFor()
   await bench.click('Show')
   await page.getByRole('button', { name: 'Try it' }).first().click()
-  await page.locator('.figure .before').first().waitFor()
+  await page.locator('.comparison .columns2').waitFor()
   await settled(page, 200, '')
   assert.match(await text(page, '.what-ifs'), /The amendment: /)
 })
@@ -392,6 +397,6 @@ task('jobs: a stress test runs to its end, with an attack to watch and a change 
 task('a window that is too short is explained, and a button lengthens it', PARTNERSHIP.replace('"72 hours"', '"1 day"'), async (bench, page) => {
   assert.match(await text(page, '.notes .problem:has(button:not(.link))'), /After 1 day too few members of ‘stakeholders’ have read a request/)
   await page.getByRole('button', { name: /^Allow \d+ days/ }).click()
-  await page.locator('.figure .before').first().waitFor()
+  await page.locator('.comparison .columns2').waitFor()
   await page.locator('.notes .problem').waitFor({ state: 'detached' })
 })

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after } from 'node:test'
-import { FUND, PARTNERSHIP, assertFitsTheScreen, inspect, launchBrowser, openWorkbench, test } from './harness.mjs'
+import { FUND, PARTNERSHIP, assertFitsTheScreen, goToSlide, inspect, launchBrowser, openWorkbench, test } from './harness.mjs'
 
 const browser = await launchBrowser()
 after(() => browser.close())
@@ -82,10 +82,8 @@ task('six bodies with long names fit a slide, a phone and a sheet', null, async 
   await inspect(bench, page, 'six-bodies')
 
   await bench.click('Present')
-  for (const title of ['Who decides what', 'Today', 'Today', 'The amendment']) {
-    await page.waitForSelector(`.slide[aria-busy=false][data-slide="${title}"]`)
-    await page.keyboard.press('ArrowRight')
-  }
+  await goToSlide(page, 'The amendment: speed and effort')
+  await page.keyboard.press('y')
   await page.waitForSelector('.slide .flows')
   await assertFitsTheScreen(page)
   await inspect(bench, page, 'six-bodies-slide', [[1280, 720], [390, 844]])

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after } from 'node:test'
-import { inspect, launchBrowser, openWorkbench, test, walkThroughDeck } from './harness.mjs'
+import { assertShowsForm, inspect, launchBrowser, openWorkbench, test, walkThroughDeck } from './harness.mjs'
 
 const browser = await launchBrowser()
 after(() => browser.close())
@@ -67,17 +67,13 @@ async function assertAmendmentAsCompare(bench, page, amend) {
   await bench.propose()
   await amend()
   await bench.click('Show what happens')
-  await page.locator('.figure .before').first().waitFor()
+  await page.locator('.comparison .columns2').waitFor()
   await page.waitForSelector('.findings:not(.stale)[data-runs="200"]')
   await bench.save()
 
-  const { pairs: [{ metrics, findings }] } = JSON.parse(bench.shell('folkmoot compare now.toml our-rules.toml --replicates 200 --no-verdicts --json'))
-  const shown = await page.$$eval('.figure', (all) => all.map(({ dataset }) => [dataset.figure, JSON.parse(dataset.means)]))
-  const wait = findings.find(({ id }) => id === 'scope_wait_days')
-  const expected = [metrics.money_spent, wait].map(({ a, b }) => [a, b].map((mean) => mean.toPrecision(9)))
-  const found = shown.filter(([id]) => /money_spent|wait|delay/.test(id)).map(([, means]) => means.map((mean) => mean.toPrecision(9)))
-  assert.deepEqual(found, expected)
-  return wait
+  const { form, pairs: [{ findings }] } = JSON.parse(bench.shell('folkmoot compare now.toml our-rules.toml --replicates 200 --no-verdicts --json'))
+  await assertShowsForm(page, form)
+  return findings.find(({ id }) => id === 'scope_wait_days')
 }
 
 task('a workshop is entered by mouse, with the same text as by one paste', async (bench, page) => {
@@ -131,11 +127,11 @@ task('an amendment is marked in its cell, moves voting power, and is presented',
   await inspect(bench, page, 'tables')
 
   await bench.click('Show what happens')
-  await page.locator('.lede', { hasText: /The Board would have \d+\s% of the voting power/ }).waitFor()
+  await page.locator('.comparison .columns2').waitFor()
   await page.waitForSelector('.findings:not(.stale)[data-runs="200"]')
   await inspect(bench, page, 'workshop')
   const slides = await walkThroughDeck(bench, page, 'workshop')
-  assert.match(slides[2].sentence, /^The Board would have \d+ % of the voting power over “.*” \(now 100 %\)$/)
+  assert.match(slides.flatMap(({ lines }) => lines).join('\n'), /^standing,Full members.*,elects,can block$/m)
 })
 
 task('residents send large expenses to their meeting, with the figures of compare', async (bench, page) => {

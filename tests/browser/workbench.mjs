@@ -37,7 +37,7 @@ task('a week: the page shows the numbers of the command in its footer', PARTNERS
   await bench.type(WINDOW, '7 days')
   await bench.results(1000)
   assert.match(await page.locator('h1').innerText(), /^Under the baseline the money runs out/)
-  assert.match(await page.locator('.headline').innerText(), /money stolen (falls|may fall) from [\d.]+\s% to |seful work (rises|may rise) by/)
+  assert.match(await page.locator('.headline').innerText(), /(Money stolen|Useful work): [^→]+ → /)
   const { metrics } = JSON.parse(bench.shell(`${await page.locator('footer code').innerText()} --json`)).pairs[0]
   const numbers = async (row) => (await bench.row(row).innerText()).match(/\d([\d\s.]*\d)?/g).map((digits) => Number(digits.replace(/\s/g, '')))
   // Figures have two significant digits. The wait earns no credit, so its row has a remark in place of the interval.

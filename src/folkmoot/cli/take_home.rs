@@ -7,6 +7,7 @@ use super::variant::Alternative;
 use super::{Failure, messages, run_options};
 use crate::scenario::{Problem, Problems, Scenario, portable, unreadable};
 use folkmoot_model::input::{Limit, decode};
+use folkmoot_study::form;
 use folkmoot_workbench::edit::{TextFile, apply};
 use folkmoot_workbench::editor::MAX_NAMED_PROPOSALS;
 use folkmoot_workbench::rejection::Rejection;
@@ -20,7 +21,9 @@ use std::sync::OnceLock;
 use std::sync::atomic::Ordering;
 
 macro_rules! embedded {
-    ($($name:literal),*) => { [$(($name, include_str!(concat!("workbench/web/", $name)))),*] };
+    ($($name:literal),*) => {
+        [("form.css", form::STYLE), $(($name, include_str!(concat!("workbench/web/", $name)))),*]
+    };
 }
 
 /// The styles and scripts of the page, which the server has too.
@@ -29,7 +32,7 @@ pub(crate) const FILES: &[(&str, &str)] = &embedded![
     "base.css", "editor.css", "results.css", "pages.css", "meeting.css", "main.js", "api.js", "dom.js", "store.js", "controls.js",
     "editor.js", "route.js", "results.js", "panels.js", "story.js", "toolbar.js", "dialogs.js", "start.js", "meeting.js", "map.js",
     "what_ifs.js", "figures.js", "requests.js", "forms.js", "jobs.js", "link.js", "memory.js", "refusal.js", "offline.js", "page.js",
-    "stored.js", "workers.js", "tables.css", "tables.js", "slides.css", "slides.js",
+    "form.js", "paging.js", "stored.js", "workers.js", "tables.css", "tables.js", "slides.css", "slides.js",
     "requests.css", "clock.js", "frames.js", "saving.js"
 ];
 

@@ -61,3 +61,8 @@ fn badge(standing: &Standing) -> &'static str {
         Standing::CanApprove => "approves",
     }
 }
+
+/// Returns whether a form has several columns, and any line to put in them.
+fn has_head(form: &ComparisonForm) -> bool {
+    form.columns.len() > 1 && form.sections.iter().any(|section| !section.lines.is_empty())
+}

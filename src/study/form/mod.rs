@@ -15,14 +15,17 @@
 mod assumptions;
 mod changes;
 mod dispute;
+mod event;
 mod html;
 mod line;
+mod pending;
 mod quorums;
 mod results;
 mod rules;
 mod throughput;
 mod verdict;
 
+pub use event::SimulatedForm;
 pub use html::STYLE;
 pub use line::{Clause, FormCell, FormLine, FormSection, Standing, Subject};
 pub use verdict::FormVerdict;
@@ -74,6 +77,12 @@ pub fn sections_from_rules(sets: &[&Scenario]) -> [FormSection; 2] {
 impl ComparisonForm {
     /// Returns the form as far as it needs no simulation. There is a name for each rule set.
     pub fn of_rules(sets: &[&Scenario], names: &[String]) -> ComparisonForm {
+        let sections = sections_from_rules(sets).into();
+        ComparisonForm { sections, ..ComparisonForm::of_columns(sets, names) }
+    }
+
+    /// Returns a form with its headings, and no section yet.
+    pub fn of_columns(sets: &[&Scenario], names: &[String]) -> ComparisonForm {
         let mut columns = Vec::new();
         for (at, (set, name)) in sets.iter().zip(names).enumerate() {
             // A variant of the first file inherits its summary, which does not describe the variant.
@@ -85,14 +94,16 @@ impl ComparisonForm {
                 summary,
             });
         }
-        ComparisonForm { columns, sections: sections_from_rules(sets).into() }
+        ComparisonForm { columns, sections: Vec::new() }
     }
 
     /// Adds the simulated sections to the result of [`ComparisonForm::of_rules`].
     #[must_use]
     pub fn with_results(mut self, compared: &ComparedRuleSets, rights: &Rights) -> ComparisonForm {
         let results = Results::new(compared, rights);
-        throughput::add_workloads(&mut self.sections[0], results.sets, &results.authority);
+        if let Some(changes) = self.sections.first_mut() {
+            throughput::add_workloads(changes, results.sets, &results.authority);
+        }
 
         if compared.test.has_chosen_metrics {
             self.sections.push(throughput::of_chosen_metrics(&results));

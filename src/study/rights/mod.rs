@@ -123,6 +123,11 @@ impl Rights {
         Rights { sides: Vec::new(), voting_power, lines, watched: Vec::new() }
     }
 
+    /// As [`Rights::of_rules`], without the lines, which no form needs.
+    pub fn without_lines(scenarios: &[&Scenario]) -> Rights {
+        Rights { voting_power: VotingPower::of(scenarios), ..Rights::default() }
+    }
+
     /// Adds what the sides can do to the result of [`Rights::of_rules`] for the same scenarios.
     ///
     /// # Errors

@@ -8,10 +8,14 @@ use crate::edit::{Tree, apply};
 use crate::rejection::Rejection;
 use crate::roles::describe_changed_rows;
 use crate::session::{NamedProposal, Pair, Session, Settings};
+use folkmoot_base::text::visible;
 use folkmoot_study::command_line::Edit;
 use serde::Serialize;
 
 pub const MAX_NAMED_PROPOSALS: usize = 3;
+
+/// A summary must leave room on its slide.
+const MAX_SUMMARY_LENGTH: usize = 300;
 
 #[derive(Serialize)]
 pub struct Meeting {
@@ -70,8 +74,16 @@ fn describe_proposal(pair: &Pair, changes: &[String]) -> String {
 }
 
 /// Keeps the draft under a name, in place of any proposal of that name.
-pub(crate) fn keep(session: &mut Session, name: &str) -> Result<(), Rejection> {
+pub(crate) fn keep(session: &mut Session, name: &str, summary: &str) -> Result<(), Rejection> {
     let name = checked_name(name, "Name")?.to_owned();
+    let summary = visible(summary.trim()).into_owned();
+    let length = summary.chars().count();
+    if length > MAX_SUMMARY_LENGTH {
+        return Err(Rejection::invalid(format!(
+            "Summary: expected at most {MAX_SUMMARY_LENGTH} characters, found {length}."
+        )));
+    }
+
     let pair = session.valid_pair()?;
     if pair.is_unchanged() {
         return Err(Rejection::invalid("There is no amendment yet. Change a rule first."));
@@ -81,7 +93,7 @@ pub(crate) fn keep(session: &mut Session, name: &str) -> Result<(), Rejection> {
     if named.len() == MAX_NAMED_PROPOSALS {
         return Err(Rejection::invalid("Three amendments are kept already. Remove one first."));
     }
-    named.push(NamedProposal { name, texts: session.texts.clone() });
+    named.push(NamedProposal { name, summary, texts: session.texts.clone() });
     session.set_named(named);
     Ok(())
 }

@@ -82,6 +82,8 @@ pub enum Operation {
     },
     KeepProposal {
         name: String,
+        #[serde(default)]
+        summary: String,
     },
     RecallProposal {
         name: String,
@@ -174,7 +176,7 @@ impl Operation {
             Operation::Try { edits, keeps_draft } => {
                 meeting::try_edits(session, usize::from(keeps_draft), &edits)?
             }
-            Operation::KeepProposal { name } => meeting::keep(session, &name)?,
+            Operation::KeepProposal { name, summary } => meeting::keep(session, &name, &summary)?,
             Operation::RecallProposal { name } => meeting::recall(session, &name)?,
             Operation::ForgetProposal { name } => meeting::forget(session, &name),
             Operation::Revert { path } => copy_value(session, &path, 0)?,

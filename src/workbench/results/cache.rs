@@ -1,17 +1,18 @@
 //! Makes the runs behind every result, and keeps those of recent rule sets. So an undo runs nothing, an edit of
 //! the same rows only the draft, and a slide only what the meeting view has not run.
 
-use super::Halt;
 use super::course::{Course, N_CHARTED_RUNS, N_DATES, run_trials};
 use super::findings::LOOKS;
 use super::meeting::Rates;
 use super::memo::{Memo, Pause, key_of};
+use super::{Depth, Halt};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::AuthorityTable;
 use folkmoot_study::error::Error;
 use folkmoot_study::experiment::brief::{RangeRunner, Trials};
 use folkmoot_study::experiment::robustness::Worlds;
 use folkmoot_study::facts::{Counter, Habits};
+use folkmoot_study::form::{FormSection, sections_from_rules};
 use folkmoot_study::requests::Log;
 use folkmoot_study::rights::{DisputeRunner, Rights};
 use folkmoot_study::runs::sha256;
@@ -50,6 +51,7 @@ pub(super) struct Cache {
     runs: Memo<Runs>,
     logs: Memo<Option<Arc<Log>>>,
     rights: Memo<Option<Rights>>,
+    sections: Memo<Option<[FormSection; 2]>>,
     worlds: Memo<Option<Arc<Worlds>>>,
     habits: Memo<Option<Rates>>,
     pub threads: usize,
@@ -80,7 +82,8 @@ impl Cache {
                 |log| log.as_ref().map_or(1, |it| it.requests().count()),
                 pause,
             ),
-            rights: Memo::new(2 * MAX_PAIRS, |_| 1, pause),
+            rights: Memo::new(4 * MAX_PAIRS, |_| 1, pause),
+            sections: Memo::new(MAX_PAIRS, |_| 1, pause),
             worlds: Memo::new(MAX_PAIRS, |_| 1, pause),
             habits: Memo::new(MAX_PAIRS, |_| 1, pause),
             threads,
@@ -101,6 +104,20 @@ impl Cache {
         let one = self.first_runs(scenarios[0], n, stop)?;
         let other = self.first_runs(scenarios[1], n, stop)?;
         Ok((Trials::side_by_side(&[&one.trials, &other.trials], n), [one.courses, other.courses]))
+    }
+
+    /// Returns trials 0 to `n - 1` of any number of rule sets.
+    pub(super) fn trials(
+        &self,
+        sets: &[&Scenario],
+        n: usize,
+        stop: &AtomicBool,
+    ) -> Result<Trials, Halt> {
+        let mut parts = Vec::new();
+        for set in sets {
+            parts.push(self.first_runs(set, n, stop)?.trials);
+        }
+        Ok(Trials::side_by_side(&Vec::from_iter(&parts), n))
     }
 
     fn first_runs(&self, scenario: &Scenario, n: usize, stop: &AtomicBool) -> Result<Runs, Halt> {
@@ -135,23 +152,38 @@ impl Cache {
         self.logs.get(&sha256(scenario.resolved.as_bytes()), stop, &record)
     }
 
-    /// Returns the power balance of a pair. With some runs, that includes what its sides can do.
+    /// Returns the sections of the form that need no runs.
+    pub(super) fn sections(
+        &self,
+        sets: &[&Scenario],
+        stop: &AtomicBool,
+    ) -> Result<[FormSection; 2], Halt> {
+        self.sections.get(&key_of(sets), stop, &|| Ok(sections_from_rules(sets)))
+    }
+
+    /// Returns the sides of some rule sets, with the figures that a depth includes.
     pub(super) fn rights(
         &self,
-        pair: [&Scenario; 2],
-        n_runs: usize,
+        sets: &[&Scenario],
+        n: usize,
+        depth: Depth,
         stop: &AtomicBool,
     ) -> Result<Rights, Halt> {
-        let differs = pair[0].resolved != pair[1].resolved;
-        let sets = if differs { &pair[..] } else { &pair[..1] };
-        let of_rules = self.rights.get(&key_of(sets), stop, &|| Ok(Rights::of_rules(sets)))?;
-        if n_runs == 0 || !differs {
-            return Ok(of_rules);
+        let key = key_of(sets);
+        let runner =
+            |n: usize| DisputeRunner { max_replicates: n as u64, threads: self.threads, stop };
+        let n = n.min(super::TRIALS_BEFORE_CHECK);
+        let n_watched = if depth >= Depth::Requests { n } else { 0 };
+        let n_disputes = if depth >= Depth::Disputes { n } else { 0 };
+
+        let mut rights = self.rights.get(&key, stop, &|| Ok(Rights::without_lines(sets)))?;
+        if n_watched > 0 {
+            let watch = || rights.clone().with_watched_rows(sets, &runner(n)).map_err(halt_of);
+            rights = self.rights.get(&format!("{key} {n}"), stop, &watch)?;
         }
 
-        let runner = DisputeRunner { max_replicates: n_runs as u64, threads: self.threads, stop };
-        let stage = || of_rules.clone().with_disputes(sets, &runner).map_err(halt_of);
-        self.rights.get(&format!("{} {n_runs}", key_of(sets)), stop, &stage)
+        let stage = || rights.clone().with_disputes(sets, &runner(n_disputes)).map_err(halt_of);
+        self.rights.get(&format!("{key} {n_watched} {n_disputes}"), stop, &stage)
     }
 
     /// Returns the runs of a pair under other assumptions, if they have been made.

@@ -2,10 +2,8 @@
 
 use folkmoot_base::units::{BodyId, Money};
 use folkmoot_model::event::{Event, Outcome};
-use folkmoot_model::metrics::report_scope::{ReportScope, ScopeMetric};
 use folkmoot_model::metrics::{Recorder, id};
 use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
 use folkmoot_model::world::World;
 use folkmoot_study::error::Error;
 use folkmoot_study::experiment::brief::Trials;
@@ -35,9 +33,6 @@ pub(crate) struct Course {
     pub n_harmful: u32,
     /// `money_uncommitted` after each tick of [`charted_ticks`].
     pub money_left: Vec<f64>,
-    /// Of all requests, whatever the scope: those that are harmful but pass, and those that are good but not approved.
-    pub harmful_passed: Option<f64>,
-    pub good_refused: Option<f64>,
     /// By body, the share of its meetings that missed their quorum.
     pub missed_quorum: Vec<Option<f64>>,
 }
@@ -67,9 +62,7 @@ impl Course {
         }
     }
 
-    fn read(&mut self, scenario: &Scenario, whole: &ReportScope, record: &Recorder) {
-        self.harmful_passed = ScopeMetric::WeakPassed.value_in(whole, record);
-        self.good_refused = ScopeMetric::GoodRefused.value_in(whole, record);
+    fn read(&mut self, scenario: &Scenario, record: &Recorder) {
         self.missed_quorum = (0..scenario.bodies.len())
             .map(|at| record.missed_quorum_share(BodyId::at(at)))
             .collect();
@@ -103,7 +96,6 @@ pub(crate) fn run_trials(
 ) -> Result<Option<(Trials, Vec<Course>)>, Error> {
     let n_runs = replicates.end - replicates.start;
     let ticks = &charted_ticks(scenario);
-    let whole = &AuthorityTable::whole_scope(scenario);
     let pool = Pool::start(threads, n_runs, scenario.demand.bytes(), stop)?;
     let mut courses = Vec::new();
     let trials = Trials::of_runs(scenario, &mut |metrics| {
@@ -124,7 +116,7 @@ pub(crate) fn run_trials(
                 };
                 let mut run = worker.run_watched(replicate, watch)?;
                 if let Some(record) = worker.record() {
-                    course.read(scenario, whole, record);
+                    course.read(scenario, record);
                 }
 
                 let spent = run.metrics.pop().flatten();

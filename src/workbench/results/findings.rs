@@ -5,11 +5,11 @@
 //! part over the criteria. By the union bound, the chance that a draft without any effect is ever
 //! given a finding is at most 5 %, as far as Student's p values hold.
 
+use folkmoot_model::metrics::id;
 use folkmoot_model::metrics::report_scope::ScopeMetric;
-use folkmoot_model::metrics::{NET_LOSS, id};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::experiment::brief::{Criterion, Trials};
-use folkmoot_study::experiment::finding::{AUDIT_FEES, Finding, Findings, Role, Theme};
+use folkmoot_study::experiment::finding::{AUDIT_FEES, Finding, Findings, Role};
 use folkmoot_study::experiment::robustness::Worlds;
 use folkmoot_study::experiment::view::SignificanceTest;
 
@@ -47,12 +47,6 @@ pub(crate) fn findings_of(
     findings.iter().filter(applies).cloned().chain(total).collect()
 }
 
-/// Returns the finding on the money stolen, as a sum unless some of it is recovered.
-pub(crate) fn theft_of(findings: &Findings) -> Option<&Finding> {
-    let theft = findings.theft()?;
-    if theft.quantity.id == NET_LOSS { Some(theft) } else { findings.get(id::MONEY_DIVERTED) }
-}
-
 /// Returns the finding on a criterion: that on the scope, if one takes its place.
 pub(crate) fn finding_on(findings: &Findings, row: Criterion) -> Option<&Finding> {
     row.in_scope()
@@ -70,11 +64,6 @@ pub(crate) fn row_of(finding: &Finding) -> Option<Criterion> {
     let is_it =
         |row: &Criterion| row.finding_id() == id || row.in_scope().is_some_and(|it| it.id() == *id);
     Criterion::EVERY.iter().copied().find(is_it)
-}
-
-/// Returns whether a finding is about what happens. The block on power tells the others.
-pub(crate) fn is_outcome(finding: &Finding) -> bool {
-    finding.quantity.theme != Theme::Power
 }
 
 /// Returns what the meeting view calls a criterion.
@@ -100,16 +89,6 @@ pub(crate) fn level(
     };
     let quoted = findings.get(row.finding_id()).map(|it| it.levels()[side].clone());
     quoted.or_else(alone).unwrap_or_else(|| "\u{2013}".to_owned())
-}
-
-/// Returns the title, whether it holds, and the price or gain beside it.
-pub(crate) fn answer(findings: &Findings, is_final: bool) -> [String; 3] {
-    if !is_final && findings.quotable().next().is_none() {
-        return ["No clear difference so far", "More runs are on their way.", ""]
-            .map(str::to_owned);
-    }
-    let answer = findings.answer(false);
-    [answer.title, answer.assurance, answer.counterpart]
 }
 
 /// Returns the test of the look after so many trials.

@@ -1,7 +1,7 @@
 //! One look at the trials: the headline, the table of criteria, the balance of power and the
 //! timeline.
 
-use super::findings::{LOOKS, MAX_TRIALS, MIN_TRIALS, answer, level, row_of};
+use super::findings::{LOOKS, MAX_TRIALS, MIN_TRIALS, level, row_of};
 use crate::session::Pair;
 use folkmoot_base::format;
 use folkmoot_base::format::distinct;
@@ -12,7 +12,6 @@ use folkmoot_model::story::indirect_leader;
 use folkmoot_model::story::plan_in_words;
 use folkmoot_study::experiment::brief::{Criterion, Trials, bounds};
 use folkmoot_study::experiment::finding::{Finding, Findings, Scale};
-use folkmoot_study::experiment::robustness::Verdict;
 use folkmoot_study::export::brief::alerts::describe_alerts;
 use folkmoot_study::export::brief::numbers::{describe_shortfall_period, duration_words};
 use serde_json::{Value, json};
@@ -135,8 +134,10 @@ fn headline(pair: &Pair, trials: &Trials, findings: &Findings) -> [String; 2] {
             "Change a rule to see what it does.".to_owned(),
         ];
     }
-    let [title, assurance, counterpart] = answer(findings, trials.n() >= MAX_TRIALS);
-    [title, format!("{assurance} {counterpart}").trim_end().to_owned()]
+    if trials.n() < MAX_TRIALS && findings.quotable().next().is_none() {
+        return ["No clear difference so far", "More runs are on their way."].map(str::to_owned);
+    }
+    ["From the baseline to the draft".to_owned(), findings.list_differences()]
 }
 
 pub(crate) fn assumption(scenario: &Scenario) -> String {
@@ -186,10 +187,9 @@ fn table_row(
 }
 
 fn difference_cell(finding: &Finding, n_trials: usize) -> Value {
-    let missing_credit = finding.describe_missing_credit(["the baseline", "the draft"]);
     let verdict = match (finding.counts(), finding.is_gain()) {
         _ if !finding.is_significant || finding.size() < NEGLIGIBLE_SIZE => "unclear",
-        _ if missing_credit.is_some() => "uncredited",
+        _ if finding.no_credit.is_some() => "uncredited",
         (true, Some(true)) => "better",
         (true, _) => "worse",
         (false, _) => "minor",
@@ -207,16 +207,11 @@ fn difference_cell(finding: &Finding, n_trials: usize) -> Value {
     let marks = values.map(|value| {
         axis_position(towards_worse * value / finding.threshold.max(f64::MIN_POSITIVE))
     });
-    let interval = match missing_credit.filter(|_| verdict == "uncredited") {
-        Some(why) => format!("no credit: {why}"),
-        None => finding.interval(),
-    };
-    let robustness = match (finding.verdict(), verdict) {
-        (Some(Verdict::Depends), _) => Some(Verdict::Depends.words()),
-        (_, "unclear") => None,
-        (Some(found), _) => Some(found.words()),
-        (None, _) => Some(if finding.is_checked { "no verdict" } else { "checking" }.to_owned()),
-    };
+    let interval = finding.interval();
+
+    // An unclear difference has its remark as its text.
+    let has_remark = verdict != "unclear" && finding.applicable_remark().is_some();
+    let robustness = has_remark.then(|| finding.remark_with_dots());
     json!({ "values": values, "marks": marks, "verdict": verdict, "text": text, "interval": interval, "robustness": robustness })
 }
 

@@ -5,6 +5,7 @@ mod cache;
 mod course;
 mod findings;
 mod flow;
+mod forms;
 mod frame;
 mod meeting;
 mod memo;
@@ -13,6 +14,7 @@ mod story;
 mod table;
 
 pub use findings::MAX_TRIALS;
+pub(crate) use forms::DRAFT;
 pub(crate) use meeting::slides;
 pub use meeting::{RequestPicture, Summary};
 pub(crate) use story::story;
@@ -25,10 +27,9 @@ use findings::LOOKS;
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::error::Error;
 use folkmoot_study::experiment::brief::RangeRunner;
+use forms::FormMaker;
 use meeting::{Comparison, Look, Rates};
-use memo::Memo;
 use serde_json::{Value, json};
-use slides::Thefts;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -42,7 +43,6 @@ pub type Publish<'a> = &'a dyn Fn(&'static str, Value);
 #[derive(Clone)]
 pub struct Runner {
     cache: Arc<Cache>,
-    thefts: Arc<Memo<Option<Thefts>>>,
 }
 
 /// The look after which other assumptions are checked.
@@ -53,7 +53,7 @@ pub const TRIALS_BEFORE_CHECK: usize = 200;
 pub(crate) enum Depth {
     /// The first figures wait for nothing but their trials.
     Trials,
-    /// Also where requests go.
+    /// Also where requests go, and the quorums that they miss.
     Requests,
     /// Also the staged disputes.
     Disputes,
@@ -88,10 +88,7 @@ impl Runner {
 
     /// Returns one whose copies call `pause` while they wait for each other's runs.
     pub fn for_sharing(threads: usize, pause: fn()) -> Runner {
-        Runner {
-            cache: Arc::new(Cache::new(threads, pause)),
-            thefts: Arc::new(Memo::new(1, |_| 1, pause)),
-        }
+        Runner { cache: Arc::new(Cache::new(threads, pause)) }
     }
 
     pub(crate) fn threads(&self) -> usize {
@@ -135,6 +132,9 @@ impl Runner {
         let scenarios = task.pair.scenarios();
         let n = match step {
             Step::First => {
+                let form = self.forms(0, Depth::Trials, stop).of_draft(task)?;
+                publish("form", json!({ "title": forms::title_of(task), "form": form }));
+
                 let n_known =
                     self.cache.n_known(scenarios[0]).min(self.cache.n_known(scenarios[1]));
                 LOOKS.into_iter().rfind(|n| *n <= n_known).unwrap_or(LOOKS[0])
@@ -153,10 +153,7 @@ impl Runner {
         let is_shown = n <= TRIALS_BEFORE_CHECK || !matches!(step, Step::Look(_));
         let mut shown = None;
         if is_shown {
-            let look = Look {
-                is_checking: !is_check,
-                ..self.look(task, n.min(TRIALS_BEFORE_CHECK), stop)?
-            };
+            let look = self.look(task, n.min(TRIALS_BEFORE_CHECK), stop)?;
             publish("meeting", json!(look.summary()));
             shown = Some(look.proposal);
         }
@@ -219,25 +216,18 @@ impl Runner {
         Ok((look.summary(), RequestPicture::of_proposal(&look.proposal)))
     }
 
-    /// Runs the proposal and the events under other assumptions.
+    /// Runs the proposal under other assumptions.
     pub fn check(&self, task: &Staged, stop: &AtomicBool) -> Result<(), Halt> {
-        self.cache.check(task.pair.scenarios(), stop)?;
-        self.check_events(task, stop)
+        self.cache.check(task.pair.scenarios(), stop)
     }
 
-    pub(crate) fn check_events(&self, task: &Staged, stop: &AtomicBool) -> Result<(), Halt> {
-        task.event_pair().map_or(Ok(()), |pair| self.cache.check(pair, stop))
-    }
-
-    /// Returns what dishonest people can take under some named rule sets, the present one first.
-    pub(crate) fn thefts(
-        &self,
-        names: &[&str],
-        sets: &[&Scenario],
-        stop: &AtomicBool,
-    ) -> Result<Thefts, Halt> {
-        let find = || Thefts::find(names, sets, self.cache.threads, stop).map_err(cache::halt_of);
-        self.thefts.get(&format!("{}{names:?}", memo::key_of(sets)), stop, &find)
+    pub(crate) fn forms<'a>(
+        &'a self,
+        n_runs: usize,
+        depth: Depth,
+        stop: &'a AtomicBool,
+    ) -> FormMaker<'a> {
+        FormMaker { cache: &self.cache, n_runs, depth, stop }
     }
 
     fn compare<'s>(
@@ -284,31 +274,21 @@ impl Runner {
         depth: Depth,
         stop: &AtomicBool,
     ) -> Result<Look<'t>, Halt> {
-        let n_disputes = if depth == Depth::Disputes { n.min(TRIALS_BEFORE_CHECK) } else { 0 };
         let compare = |pair| -> Result<Comparison, Halt> {
             let logs =
                 if depth >= Depth::Requests { Some(self.cache.logs(pair, stop)?) } else { None };
             Ok(Comparison { logs, ..self.compare(pair, n, stop)?.for_the_room() })
         };
 
-        let mut named = Vec::new();
-        let mut named_rights = Vec::new();
-        for (_, sides) in &task.named {
-            let pair = sides.each_ref().map(|side| &side.scenario);
-            named.push(self.compare(pair, n, stop)?.for_the_room());
-            named_rights.push(self.cache.rights(pair, n_disputes, stop)?);
-        }
-
+        let forms = self.forms(n, depth, stop);
         Ok(Look {
             task,
-            is_last: depth > Depth::Trials,
-            rights: self.cache.rights(task.pair.scenarios(), n_disputes, stop)?,
-            named_rights,
-            is_checking: false,
+            form: forms.of_draft(task)?,
+            kept: if task.named.is_empty() { None } else { Some(forms.overall(task)?) },
+            rights: self.cache.rights(&task.rule_sets(), n, depth, stop)?,
             habits: Rates::default(),
             proposal: compare(task.pair.scenarios())?,
             event: task.event_pair().map(compare).transpose()?,
-            named,
         })
     }
 }

@@ -1,7 +1,6 @@
 //! The rule sets as they are run: with the chosen events on top of the texts.
 
-use super::events::describe_exit_terms;
-use super::what_ifs::{ASSUMED_ATTACK, ATTACK, NOTICE, OVERCHARGING};
+use super::what_ifs::{ASSUMED_ATTACK, ATTACK, OVERCHARGING};
 use super::{Pair, Session, Settings, Side, what_ifs};
 use crate::edit::{Tree, apply, transfer};
 use crate::rejection::Rejection;
@@ -15,6 +14,9 @@ use std::sync::Arc;
 #[derive(Clone, Deserialize, Serialize)]
 pub struct NamedProposal {
     pub name: String,
+    /// Its author's description; may be empty.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub summary: String,
     /// The baseline and the draft at that time.
     pub texts: [String; 2],
 }
@@ -35,23 +37,36 @@ pub struct Staged {
     pub reference: Option<Arc<Side>>,
     /// Each event as what follows "If".
     pub events: Vec<String>,
-    /// Why the chosen notice of a funder may cost nothing.
-    pub exit_terms: Option<String>,
-    /// The named proposals that are still valid, each after the baseline and with the scope of the two.
-    pub named: Vec<(String, [Arc<Side>; 2])>,
+    /// The baseline and the draft without the events, with the scope of the two; `None` without events.
+    pub(crate) calm: Option<[Arc<Side>; 2]>,
+    /// The named proposals that are still valid.
+    pub(crate) named: Vec<StagedProposal>,
+}
+
+/// A named proposal with the events.
+#[derive(Clone)]
+pub(crate) struct StagedProposal {
+    pub name: String,
+    pub summary: String,
+    pub side: Arc<Side>,
 }
 
 impl Staged {
+    /// Returns the baseline, and the draft if that differs.
+    pub(crate) fn rule_sets(&self) -> Vec<&Scenario> {
+        self.pair.scenarios()[..if self.pair.is_unchanged() { 1 } else { 2 }].to_vec()
+    }
+
+    /// Returns the named proposal that is the draft.
+    pub(crate) fn kept_draft(&self) -> Option<&StagedProposal> {
+        self.named
+            .iter()
+            .find(|it| it.side.scenario.resolved == self.pair.sides[1].scenario.resolved)
+    }
+
     /// Returns the baseline without the events and with them; `None` if there are none.
     pub(crate) fn event_pair(&self) -> Option<[&Scenario; 2]> {
         Some([&self.reference.as_ref()?.scenario, &self.pair.sides[0].scenario])
-    }
-
-    /// Returns whether the only event is that somebody is dishonest.
-    pub fn is_only_an_attack(&self) -> bool {
-        let plan = |side: &Side| side.resolved.at("adversary").cloned();
-        let is_new = |reference: &Arc<Side>| plan(reference) != plan(&self.pair.sides[0]);
-        self.events.len() == 1 && self.reference.as_ref().is_some_and(is_new)
     }
 }
 
@@ -120,18 +135,19 @@ impl Session {
         };
         let named = |proposal: &NamedProposal| {
             let texts = self.named_sides(proposal)?.map(|side| side.text.clone());
-            let sides = self.with_events(&texts, &self.events).ok()?;
-            Some((proposal.name.clone(), with_scope(&sides)))
+            let [_, side] = self.with_events(&texts, &self.events).ok()?;
+            Some(StagedProposal {
+                name: proposal.name.clone(),
+                summary: proposal.summary.clone(),
+                side,
+            })
         };
+        let calm = (!self.events.is_empty()).then(|| {
+            self.with_events(&self.texts, &Settings::new()).unwrap_or_else(|_| pair.sides.clone())
+        });
         self.staged = Some(Staged {
-            reference: (!self.events.is_empty()).then(|| {
-                self.with_events(&self.texts, &Settings::new())
-                    .map_or_else(|_| pair.sides[0].clone(), |[it, _]| it)
-            }),
-            exit_terms: self
-                .events
-                .get(NOTICE)
-                .and_then(|it| describe_exit_terms(&pair.sides[0].scenario, it)),
+            reference: calm.as_ref().map(|[baseline, _]| baseline.clone()),
+            calm: calm.as_ref().map(with_scope),
             events: self.events.iter().filter_map(clause).collect(),
             named: self.named.iter().filter_map(named).collect(),
             pair: Pair { sides: with_scope(&sides.unwrap_or_else(|_| pair.sides.clone())), ..pair },

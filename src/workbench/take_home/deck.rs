@@ -4,19 +4,15 @@ use super::{Presenter, Setup};
 use crate::edit::Tree;
 use crate::editor::Meeting;
 use crate::rejection::Rejection;
-use crate::results::slides::{Slide, Thefts};
-use crate::results::{Depth, Runner, TRIALS_BEFORE_CHECK};
+use crate::results::slides::{Aspect, Slide};
+use crate::results::{DRAFT, Depth, TRIALS_BEFORE_CHECK};
 use crate::roles::describe_changed_rows;
 use crate::session::{NamedProposal, Session, Settings, Staged};
 use crate::start::{Answers, scenario_text};
-use folkmoot_model::scenario::Scenario;
-use folkmoot_study::stress::LineComparison;
 use std::sync::atomic::AtomicBool;
 
 /// The runs of the result on the start page.
 const N_SAMPLE_RUNS: usize = 25;
-
-const DRAFT: &str = "The amendment";
 
 /// The body of `POST /api/slide`.
 #[derive(Clone, Copy, serde::Deserialize)]
@@ -30,22 +26,24 @@ pub(crate) struct SlideRequest {
 pub(super) enum Topic {
     Rules,
     Today,
-    Proposal(NamedProposal),
+    Proposal(NamedProposal, Aspect),
     Event { id: String, label: String },
-    Attack,
     Comparison,
 }
 
 impl Topic {
-    pub(super) fn title(&self) -> &str {
+    pub(super) fn title(&self) -> String {
         match self {
-            Topic::Rules => "Who decides what",
-            Topic::Today => "Today",
-            Topic::Proposal(proposal) => &proposal.name,
-            Topic::Event { label, .. } => label,
-            Topic::Attack => "The worst attack",
-            Topic::Comparison => "Side by side",
+            Topic::Rules => "Who decides what".to_owned(),
+            Topic::Today => "Today".to_owned(),
+            Topic::Proposal(proposal, aspect) => format!("{}: {}", proposal.name, aspect.title()),
+            Topic::Event { label, .. } => label.clone(),
+            Topic::Comparison => "Side by side".to_owned(),
         }
+    }
+
+    fn has_verdicts(&self) -> bool {
+        matches!(self, Topic::Proposal(_, Aspect::Throughput))
     }
 }
 
@@ -54,7 +52,7 @@ impl Presenter {
     pub(crate) fn sample(threads: usize, stop: &AtomicBool) -> Result<Slide, Rejection> {
         let text = scenario_text(&Answers::first())?;
         let mut presenter = Presenter::new(&Setup::new([&text, &text], Vec::new()), threads)?;
-        presenter.slide_on(&[Topic::Today], 0, (N_SAMPLE_RUNS, false), stop)
+        presenter.slide_on(&Topic::Today, N_SAMPLE_RUNS, false, stop)
     }
 
     /// Returns the kept proposals, and the draft if it is none of them.
@@ -65,26 +63,29 @@ impl Presenter {
 
         let mut proposals = named.clone();
         if known.all(|text| content(text) != content(&texts[1])) {
-            proposals.push(NamedProposal { name: DRAFT.to_owned(), texts: texts.clone() });
+            proposals.push(NamedProposal {
+                name: DRAFT.to_owned(),
+                summary: String::new(),
+                texts: texts.clone(),
+            });
         }
         proposals
     }
 
-    pub(super) fn outline(&mut self, has_attack: bool) -> Result<Vec<Topic>, Rejection> {
+    pub(super) fn outline(&mut self) -> Result<Vec<Topic>, Rejection> {
         self.reset();
         let pair = self.session.valid_pair()?;
         let proposals = self.proposals();
         let has_proposals = !proposals.is_empty();
 
         let mut topics = vec![Topic::Rules, Topic::Today];
-        topics.extend(proposals.into_iter().map(Topic::Proposal));
+        for proposal in proposals {
+            topics.extend(Aspect::ALL.map(|aspect| Topic::Proposal(proposal.clone(), aspect)));
+        }
         for choice in Meeting::of(&self.session, pair).what_ifs {
             if choice.is_event && choice.is_chosen {
                 topics.push(Topic::Event { id: choice.id.to_owned(), label: choice.label });
             }
-        }
-        if has_attack && LineComparison::can_be_robbed(&pair.sides[0].scenario) {
-            topics.push(Topic::Attack);
         }
         if has_proposals {
             topics.push(Topic::Comparison);
@@ -92,28 +93,27 @@ impl Presenter {
         Ok(topics)
     }
 
-    /// Returns a slide from so many runs. Without verdicts there is none on attacks. The last one stands
-    /// for any beyond it.
+    /// Returns a slide from so many runs. The last one stands for any beyond it.
     pub fn slide(
         &mut self,
         at: usize,
         (n, has_verdicts): (usize, bool),
         stop: &AtomicBool,
     ) -> Result<Slide, Rejection> {
-        let topics = self.outline(has_verdicts)?;
-        let slide = self.slide_on(&topics, at.min(topics.len() - 1), (n, has_verdicts), stop)?;
-        let outline = topics.iter().map(|topic| topic.title().to_owned()).collect();
+        let topics = self.outline()?;
+        let slide = self.slide_on(&topics[at.min(topics.len() - 1)], n, has_verdicts, stop)?;
+        let outline = topics.iter().map(Topic::title).collect();
         Ok(Slide { outline, ..slide })
     }
 
     /// Returns a slide of the whole deck without waiting for its verdicts.
     fn quick_slide(&mut self, at: usize, stop: &AtomicBool) -> Result<Slide, Rejection> {
-        let topics = self.outline(true)?;
+        let topics = self.outline()?;
         let at = at.min(topics.len() - 1);
-        let slide = self.slide_on(&topics, at, (TRIALS_BEFORE_CHECK, false), stop)?;
+        let slide = self.slide_on(&topics[at], TRIALS_BEFORE_CHECK, false, stop)?;
 
-        let outline = topics.iter().map(|topic| topic.title().to_owned()).collect();
-        let awaits_verdicts = matches!(topics[at], Topic::Proposal(_) | Topic::Event { .. });
+        let outline = topics.iter().map(Topic::title).collect();
+        let awaits_verdicts = topics[at].has_verdicts();
         Ok(Slide { outline, awaits_verdicts, ..slide })
     }
 
@@ -129,59 +129,82 @@ impl Presenter {
         self.slide(request.at, (TRIALS_BEFORE_CHECK, true), stop)
     }
 
+    /// Stages the present rules beside a draft and some named proposals, under these events.
+    fn stage(
+        &mut self,
+        draft: &str,
+        named: Vec<NamedProposal>,
+        events: Settings,
+    ) -> Result<Staged, Rejection> {
+        self.session.named = named;
+        self.session.change([self.setup.texts[0].clone(), draft.to_owned()], None);
+        self.session.set_fitting_events(events);
+        self.session.staged().cloned()
+    }
+
     fn slide_on(
         &mut self,
-        topics: &[Topic],
-        at: usize,
-        (n, has_verdicts): (usize, bool),
+        topic: &Topic,
+        n: usize,
+        has_verdicts: bool,
         stop: &AtomicBool,
     ) -> Result<Slide, Rejection> {
-        let topic = &topics[at];
-        let [baseline, draft] = self.setup.texts.clone();
-        let mut events = Settings::new();
-        let mut named = Vec::new();
-        let draft = match topic {
-            Topic::Proposal(proposal) => proposal.applied_to(&baseline)?,
-            Topic::Event { id, .. } => {
-                events.extend(self.setup.events.get(id).map(|values| (id.clone(), values.clone())));
-                named = self.proposals();
-                draft
-            }
-            Topic::Attack | Topic::Comparison => {
-                named = self.proposals();
-                baseline.clone()
-            }
-            Topic::Rules | Topic::Today => baseline.clone(),
+        let baseline = self.setup.texts[0].clone();
+        let (draft, named) = match topic {
+            Topic::Proposal(it, _) => (it.applied_to(&baseline)?, vec![it.clone()]),
+            Topic::Event { .. } | Topic::Comparison => (baseline, self.proposals()),
+            Topic::Rules | Topic::Today => (baseline, Vec::new()),
         };
-        self.session.named = named;
-        self.session.change([baseline, draft], None);
-        self.session.set_fitting_events(events);
-
-        let task = self.session.staged()?;
-        match topic {
-            Topic::Rules => return Ok(Slide::of_rules(&task.pair.sides[0].scenario)),
-            Topic::Attack => return Ok(find_thefts(&self.runner, task, stop)?.slide()),
-            Topic::Event { .. } if has_verdicts => self.runner.check_events(task, stop)?,
-            _ if has_verdicts => self.runner.check(task, stop)?,
-            _ => {}
+        let task = self.stage(&draft, named, Settings::new())?;
+        let runner = &self.runner;
+        if has_verdicts && topic.has_verdicts() {
+            runner.check(&task, stop)?;
         }
 
-        let compares_thefts = matches!(topic, Topic::Comparison)
-            && topics.iter().any(|it| matches!(it, Topic::Attack));
-        let thefts = compares_thefts.then(|| find_thefts(&self.runner, task, stop)).transpose()?;
-
-        // The slide of an event has no block on power.
-        let depth =
-            if matches!(topic, Topic::Event { .. }) { Depth::Requests } else { Depth::Disputes };
-        let look = self.runner.comparisons(task, n, depth, stop)?;
         Ok(match topic {
-            Topic::Proposal(_) => {
-                Slide { changes: describe_proposal(&self.session)?, ..look.slide_of_proposal() }
+            Topic::Rules => {
+                let form = runner.forms(0, Depth::Trials, stop).of_draft(&task)?;
+                Slide::of_rules(&task.pair.sides[0].scenario, &form)
             }
-            Topic::Event { .. } => look.slide_of_event(),
-            Topic::Comparison => look.slide_of_comparison(thefts),
-            _ => look.slide_of_today(),
+            Topic::Today => runner.comparisons(&task, n, Depth::Disputes, stop)?.slide_of_today(),
+            Topic::Proposal(_, aspect) => {
+                let depth = match aspect {
+                    Aspect::Changes => Depth::Trials,
+                    Aspect::Power => Depth::Disputes,
+                    Aspect::Throughput => Depth::Requests,
+                };
+                let look = runner.comparisons(&task, n, depth, stop)?;
+                let changes = describe_proposal(&self.session)?;
+                Slide { changes, ..look.slide_of_proposal(&topic.title(), *aspect) }
+            }
+            Topic::Event { id, label } => self.slide_of_event(id, label, &task, n, stop)?,
+            Topic::Comparison => {
+                let form = runner.forms(n, Depth::Disputes, stop).overall(&task)?;
+                Slide::of_form("Which do we try, and when do we look again?", form)
+            }
         })
+    }
+
+    /// Returns the slide of one event, given the `calm` task of all rule sets without any.
+    fn slide_of_event(
+        &mut self,
+        id: &str,
+        title: &str,
+        calm: &Staged,
+        n: usize,
+        stop: &AtomicBool,
+    ) -> Result<Slide, Rejection> {
+        let mut events = self.setup.events.clone();
+        events.retain(|own, _| own == id);
+        let task = self.stage(&self.setup.texts[1].clone(), self.proposals(), events)?;
+
+        // A proposal that the event does not fit has no column.
+        let mut calm = calm.clone();
+        calm.named.retain(|it| task.named.iter().any(|own| own.name == it.name));
+
+        let forms = self.runner.forms(n, Depth::Requests, stop);
+        let form = forms.of_named(&task)?.beside(&forms.of_named(&calm)?);
+        Ok(self.runner.comparisons(&task, n, Depth::Requests, stop)?.slide_of_event(title, &form))
     }
 }
 
@@ -200,15 +223,4 @@ fn describe_proposal(session: &Session) -> Result<Vec<String>, Rejection> {
 
     let rows = describe_changed_rows(pair.scenarios());
     Ok(if rows.is_empty() { meeting.changes } else { rows })
-}
-
-fn find_thefts(runner: &Runner, task: &Staged, stop: &AtomicBool) -> Result<Thefts, Rejection> {
-    let named = task.named.iter().map(|(name, [_, side])| (name.as_str(), &side.scenario));
-    let all = [("Now", &task.pair.sides[0].scenario)].into_iter().chain(named);
-    let (names, sets): (Vec<&str>, Vec<&Scenario>) =
-        all.filter(|(_, it)| LineComparison::can_be_robbed(it)).unzip();
-    if sets.is_empty() {
-        return Err(Rejection::invalid("These rules pay nobody, so nothing can be stolen."));
-    }
-    Ok(runner.thefts(&names, &sets, stop)?)
 }

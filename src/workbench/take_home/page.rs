@@ -14,7 +14,7 @@ use flate2::Compression;
 use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
 use folkmoot_base::format::{distinct, with_unbroken_numbers};
-use folkmoot_base::text::visible;
+use folkmoot_base::text::{visible, visible_lines};
 use folkmoot_model::scenario::{Problem, Problems};
 use folkmoot_study::export::brief::FONTS;
 use serde_json::{Value, json};
@@ -145,7 +145,7 @@ impl Page {
         Preparation { runner, stop, report }: Preparation,
     ) -> Result<Page, Rejection> {
         let mut presenter = Presenter::with_runner(setup, runner)?;
-        let topics = if is_interactive { presenter.outline(has_verdicts)? } else { Vec::new() };
+        let topics = if is_interactive { presenter.outline()? } else { Vec::new() };
         let stores_more = is_interactive && shell.engine.is_empty();
         let n_parts = (1 + topics.len() + usize::from(stores_more)) as f64;
 
@@ -306,12 +306,21 @@ struct PageTemplate<'p> {
 }
 
 impl PageTemplate<'_> {
+    /// The sections of the form above the pictures of the requests and the money, and below them.
+    const BEFORE_PICTURES: &'static [&'static str] =
+        &["overall", "changes", "rules", "dispute", "throughput"];
+    const AFTER_PICTURES: &'static [&'static str] = &["assumptions"];
+
     fn title(&self) -> String {
         visible(self.title).into_owned()
     }
 
+    fn has_events(&self, meeting: &Meeting) -> bool {
+        meeting.what_ifs.iter().any(|choice| choice.is_event && choice.is_chosen)
+    }
+
     /// Returns a text whose numbers do not break over lines.
     fn whole(&self, text: &str) -> String {
-        with_unbroken_numbers(text)
+        with_unbroken_numbers(&visible_lines(text))
     }
 }

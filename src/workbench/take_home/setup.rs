@@ -56,6 +56,8 @@ enum StoredProposal {
     /// Its baseline is that of the meeting.
     Packed {
         name: String,
+        #[serde(default, skip_serializing_if = "String::is_empty")]
+        summary: String,
         text: String,
     },
 }
@@ -78,8 +80,8 @@ impl From<Stored> for Setup {
 
         let proposal = |stored| match stored {
             StoredProposal::Plain(proposal) => proposal,
-            StoredProposal::Packed { name, text } => {
-                NamedProposal { name, texts: [texts[0].clone(), whole(text)] }
+            StoredProposal::Packed { name, summary, text } => {
+                NamedProposal { name, summary, texts: [texts[0].clone(), whole(text)] }
             }
         };
         // One more than is allowed shows that there are too many.
@@ -95,6 +97,7 @@ impl Setup {
         let texts = texts.map(without_comments);
         let kept = |(name, text): (String, String)| NamedProposal {
             name,
+            summary: String::new(),
             texts: [texts[0].clone(), without_comments(&text)],
         };
         Setup {
@@ -122,11 +125,16 @@ impl Setup {
                 differences(&it, &baseline.authored).iter().all(|it| !contradicts_an_answer(it))
             })
         };
-        Ok(Setup {
-            events: session.events.clone(),
-            answers: session.answers.clone().filter(still_hold),
-            ..Setup::new([&text(baseline), &text(draft)], named.collect())
-        })
+
+        let mut setup = Setup::new([&text(baseline), &text(draft)], named.collect());
+        setup.events.clone_from(&session.events);
+        setup.answers = session.answers.clone().filter(still_hold);
+        for proposal in &mut setup.named {
+            if let Some(kept) = session.named.iter().find(|it| it.name == proposal.name) {
+                proposal.summary.clone_from(&kept.summary);
+            }
+        }
+        Ok(setup)
     }
 
     /// Returns it in the format of pages and of the browser's storage.
@@ -134,8 +142,9 @@ impl Setup {
         let Setup { texts, events, named, answers, format: _, model_version } = self.clone();
         let mut tables = Vec::new();
         let texts = texts.map(|text| without_lists(&text, &mut tables));
-        let packed = |NamedProposal { name, texts: [_, text] }| StoredProposal::Packed {
+        let packed = |NamedProposal { name, summary, texts: [_, text] }| StoredProposal::Packed {
             name,
+            summary,
             text: without_lists(&text, &mut tables),
         };
         let named = named.into_iter().map(packed).collect();

@@ -3,6 +3,7 @@
 use super::{LEVEL, Pair};
 use crate::comparison::credit::{Evidence, Funding, criterion_like};
 use crate::comparison::{Criterion, NoCredit, end_of_run, significant_increase};
+use crate::rights::watched_rows::{has_quorum, steps_in_scope};
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::{Kind, mean};
 use folkmoot_model::metrics::{Column, MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH};
@@ -39,7 +40,14 @@ pub(super) fn withhold_credit(
             .is_some_and(|gap| gap > row.threshold(largest_value))
     };
     let fundings: Vec<_> = scenarios.iter().copied().map(Funding::of).collect();
-    let evidence = Evidence { is_behind: &is_behind, mean: &typical, fundings: &fundings };
+    let in_scope = |set: usize, row: Criterion| {
+        if row == Criterion::Quorum && !can_lack_quorum(scenarios[set]) {
+            None
+        } else {
+            typical(set, row)
+        }
+    };
+    let evidence = Evidence { is_behind: &is_behind, mean: &in_scope, fundings: &fundings };
 
     for Pair { of: [a, b], contrasts, .. } in pairs {
         let has_long_cycle = [*a, *b].iter().any(|set| end_of_run::has_long_cycle(scenarios[*set]));
@@ -61,4 +69,11 @@ pub(super) fn withhold_credit(
             }
         }
     }
+}
+
+/// Returns whether a missed quorum can hold up the requests that a report is about.
+fn can_lack_quorum(scenario: &Scenario) -> bool {
+    let mut steps = steps_in_scope(scenario).into_iter();
+    scenario.scope.is_none()
+        || steps.any(|(stage, body)| stage.at_meeting && has_quorum(scenario, stage, body))
 }

@@ -5,8 +5,12 @@ use super::{Criterion, LEVEL, Trials};
 use crate::comparison::compare::Comparison;
 use crate::comparison::finding::{Finding, Findings, attack_clause};
 use crate::comparison::robustness::Worlds;
-use crate::comparison::view::{SignificanceTest, finding_metrics, honest_rule_sets};
+use crate::comparison::view::{
+    ComparedRuleSets, SignificanceTest, finding_metrics, honest_rule_sets,
+};
+use crate::form::{ComparisonForm, SimulatedForm};
 use crate::quantity::{Quantity, Role};
+use crate::rights::Rights;
 use crate::runs::variants::Sample;
 use folkmoot_base::stats::Kind;
 use folkmoot_model::scenario::Scenario;
@@ -59,6 +63,32 @@ impl Trials {
     ) -> Findings {
         let comparison = compare_samples(&scenarios, &self.runs.stated, worlds, test);
         comparison.findings([0, 1], scenarios, attack_clause(&scenarios).as_ref(), test)
+    }
+
+    /// Adds the simulated sections to the form of these rule sets, with verdicts if there are `worlds`.
+    #[doc(hidden)]
+    pub fn fill_in(
+        &self,
+        form: ComparisonForm,
+        sets: &[&Scenario],
+        worlds: Option<&Worlds>,
+        rights: &Rights,
+    ) -> SimulatedForm {
+        let test = SignificanceTest::USUAL;
+        let compared = ComparedRuleSets {
+            scenarios: sets.to_vec(),
+            names: form.sides(),
+            n_runs: self.n() as u64,
+            stated: &compare_samples(sets, &self.runs.stated, worlds, test),
+            honest: None,
+            test,
+            judges_power: false,
+        };
+        SimulatedForm {
+            form: form.with_results(&compared, rights),
+            useful_work: (0..sets.len()).map(|set| self.typical(set, Criterion::Value)).collect(),
+            base: self.value_base(0),
+        }
     }
 
     /// Returns the difference in a criterion, for the released rows that show it; `None` if no trial

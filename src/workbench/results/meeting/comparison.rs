@@ -1,18 +1,16 @@
 //! Two rule sets side by side, with each criterion as a level that a funder knows.
 
 use crate::results::course::Course;
-use crate::results::findings::{MIN_TRIALS, finding_on, findings_of, label_of, level, row_of};
+use crate::results::findings::{MIN_TRIALS, finding_on, findings_of, level, row_of};
 
 use crate::roles::{are_all_payers_members, with_article};
-use folkmoot_base::format::whole_percent;
 use folkmoot_base::stats::{mean, t_interval};
-use folkmoot_base::text::capital;
 use folkmoot_model::metrics::report_scope::ScopeMetric;
-use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, REQUEST_WAIT, last_month};
+use folkmoot_model::metrics::{MONEY_RUNS_OUT_MONTH, REQUEST_WAIT};
 use folkmoot_model::scenario::{Body, Scenario};
 use folkmoot_study::experiment::brief::{Criterion, Trials};
-use folkmoot_study::experiment::finding::{Finding, Findings, Quantity, Scale};
-use folkmoot_study::experiment::robustness::{Verdict, Worlds};
+use folkmoot_study::experiment::finding::{Finding, Findings, Scale};
+use folkmoot_study::experiment::robustness::Worlds;
 use folkmoot_study::export::brief::alerts::describe_money_running_out;
 use folkmoot_study::export::brief::numbers::money;
 use folkmoot_study::requests::{Log, Selection, Waits};
@@ -32,15 +30,7 @@ pub(crate) struct Comparison<'s> {
 #[derive(Clone, Copy)]
 pub(crate) struct RunOut {
     pub month: f64,
-    pub n_months: f64,
     pub share_of_runs: f64,
-}
-
-/// A level over the whole organisation.
-pub(super) struct Overall {
-    pub label: String,
-    pub text: String,
-    pub value: f64,
 }
 
 pub(super) const NO_VALUE: &str = "\u{2013}";
@@ -110,41 +100,7 @@ impl<'s> Comparison<'s> {
         mean(&shares.collect::<Vec<_>>())
     }
 
-    /// Returns a criterion over the whole organisation, in the one form that it has throughout a deck.
-    pub(super) fn overall(&self, side: usize, row: Criterion) -> Option<Overall> {
-        let scenario = self.scenarios[side];
-        let of_hundred = |metric: ScopeMetric, share: fn(&Course) -> Option<f64>| {
-            let quantity = Quantity::of(&metric.id(), scenario);
-            let (value, _) = self.estimate(side, share)?;
-            Some(Overall {
-                label: capital(&quantity.label),
-                text: quantity.level(value, None),
-                value,
-            })
-        };
-
-        let mut label = label_of(row).to_owned();
-        let value = self.trials.typical(side, row)?;
-        let text = match row {
-            Criterion::Harmful => {
-                return of_hundred(ScopeMetric::WeakPassed, |it| it.harmful_passed);
-            }
-            Criterion::StoppedByMoney => {
-                return of_hundred(ScopeMetric::GoodRefused, |it| it.good_refused);
-            }
-            // Its finding is about one body, which need not be the worst under every rule set.
-            Criterion::Quorum => whole_percent(value),
-            _ => self.level(side, row),
-        };
-        if let Some(finding) = self.findings.get(row.finding_id())
-            && row == Criterion::Left
-        {
-            label = capital(&finding.quantity.label);
-        }
-        Some(Overall { label, text, value })
-    }
-
-    /// Divides the wait of the headline among the bodies; `None` without the logs.
+    /// Divides the mean wait among the bodies; `None` without the logs.
     pub(super) fn waits(&self) -> Option<(Selection, Waits)> {
         let n_sides = 1 + usize::from(self.differs);
         let logs = self.logs.as_ref()?.each_ref().map(Arc::as_ref);
@@ -204,8 +160,7 @@ impl<'s> Comparison<'s> {
         let mean = |_, id: &str| self.trials.mean_of(side, id);
         describe_money_running_out(&[self.scenarios[side]], &[], true, &mean)?;
         let share_of_runs = self.trials.typical(side, Criterion::RunsOut)?;
-        let n_months = last_month(self.scenarios[side]);
-        Some(RunOut { month: mean(side, MONEY_RUNS_OUT_MONTH)?, n_months, share_of_runs })
+        Some(RunOut { month: mean(side, MONEY_RUNS_OUT_MONTH)?, share_of_runs })
     }
 
     /// Returns when the money runs out on one side, if that is a month sooner or clearly more often
@@ -223,22 +178,8 @@ impl<'s> Comparison<'s> {
         level(&self.trials, self.scenarios[1], &self.findings, (side, row))
     }
 
-    /// Says in a few words what a difference is worth.
+    /// Returns the verdict on a difference in the words of the form; empty after too few runs.
     pub(crate) fn verdict(&self, finding: &Finding) -> String {
-        let side = if finding.is_gain() == Some(true) { "better" } else { "worse" };
-        match (
-            finding.describe_missing_credit(["the present rule set", "the amendment"]),
-            finding.remark(),
-        ) {
-            _ if self.trials.n() < MIN_TRIALS && !finding.is_identical() => {
-                "too early to say".to_owned()
-            }
-            (_, remark) if !finding.counts() => remark,
-            (Some(why), _) => format!("not counted: {why}"),
-            (_, remark) if remark.is_empty() => format!("{side}, not yet checked"),
-            (_, remark) if finding.verdict() == Some(Verdict::Depends) => remark,
-            (_, remark) if !finding.may_hold() => format!("probably {side}: {remark}"),
-            (_, remark) => format!("{side}: {remark}"),
-        }
+        if self.trials.n() < MIN_TRIALS { String::new() } else { finding.remark() }
     }
 }

@@ -87,7 +87,7 @@ pub(crate) fn chart(look: &Look) -> Option<Chart> {
     let month_step =
         month_step.unwrap_or_else(|| 12.0 * round_step(months / 12.1, &[1.0, 2.0, 5.0]));
     let amount = |point: Option<&Point>| Some(money(currency, point?.1[1], top / 200.0));
-    // The headline names the baseline's month unless the proposal changes it.
+    // The label names the baseline's month unless the proposal changes it.
     let is_changed = (0..2).any(|side| found.sooner_run_out(side).is_some());
     let run_out =
         found.run_out(0).filter(|_| !is_changed).or(found.run_out(last)).map(|it| Label {

@@ -6,7 +6,7 @@
 /** @typedef {View | null | undefined | false | Children} Child */
 /** @typedef {Child[]} Children */
 
-const SVG_TAGS = ['svg', 'polygon', 'polyline']
+const SVG_TAGS = ['svg', 'polygon', 'polyline', 'rect']
 const VERBATIM_TAGS = ['pre', 'code', 'ins', 'del']
 
 /** @type {WeakMap<Node, Element>} */

@@ -105,5 +105,9 @@ export function addContent(kind) {
 /** @returns {Content} */
 export function keepContent() {
   const about = 'Up to three amendments are shown beside the present rules, go into the brief, and are saved with the meeting.'
-  return form('Keep this amendment', { op: 'keep_proposal' }, [field('Name', { name: 'name', autofocus: true }), h('p.small', {}, about)], 'Keep')
+  const fields = [
+    field('Name', { name: 'name', autofocus: true }),
+    field('Summary', { name: 'summary', placeholder: 'What it is for, in one sentence (optional)' }),
+  ]
+  return form('Keep this amendment', { op: 'keep_proposal' }, [fields, h('p.small', {}, about)], 'Keep')
 }

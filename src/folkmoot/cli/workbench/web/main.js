@@ -75,6 +75,9 @@ addEventListener('keydown', (event) => {
 // A meeting that the browser no longer keeps would be lost with the tab.
 addEventListener('beforeunload', (event) => state.topics.unkept && event.preventDefault())
 
+addEventListener('beforeprint', () => change({ isPrinting: true }))
+addEventListener('afterprint', () => change({ isPrinting: false }))
+
 // A new link pasted into this tab differs only in its fragment.
 addEventListener('hashchange', () => location.reload())
 

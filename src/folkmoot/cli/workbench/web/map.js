@@ -8,18 +8,25 @@ import { change, send, state, toggleUnfolded } from './store.js'
 import { showTables } from './tables.js'
 
 /** @param {PartMap} map */
-export function mapView({ heading, funders, steps, teams, other_kinds, guesses }) {
+export function mapView({ heading, funders, steps, teams, other_kinds }) {
   const unlock = HOST !== 'stored' && link('Edit', () => change({ isLocked: false }))
   const asTable = link('As a table', () => showTables('now'))
-  const guess = (/** @type {PartMap['guesses'][0]} */ { text, path }) =>
-    (path && !state.isLocked ? link(text, () => openPart(path), { class: 'link guess' }) : h('span.guess', {}, text))
   return h('section.side.map', { tabindex: 0, 'aria-label': heading },
     h('div.head', {}, h('h2', {}, heading), state.isLocked ? unlock : h('small', {}, 'Click a part to change it. ', asTable)),
     rowView(funders, 'funder'),
     steps.map(stepView),
     rowView(teams, 'team'),
-    other_kinds.map((kind) => h('p.small', {}, kind)),
-    guesses.length > 0 && h('p.small.guesses', {}, h('b', {}, 'Our guesses. '), guesses.map(guess)))
+    other_kinds.map((kind) => h('p.small', {}, kind)))
+}
+
+/**
+ * The guesses among the assumptions. Each opens the part at which it is corrected.
+ * @param {PartMap} map
+ */
+export function guessesView({ guesses }) {
+  const guess = (/** @type {PartMap['guesses'][0]} */ { text, path }) =>
+    (path && !state.isLocked ? link(text, () => openPart(path), { class: 'link guess' }) : h('span.guess', {}, text))
+  return guesses.length > 0 && h('p.small.guesses', {}, guesses.map(guess))
 }
 
 /** @param {string} path */

@@ -1,36 +1,75 @@
 // The meeting view: the map and the what-ifs beside the results.
 
-/** @import { Meeting } from './types' */
+/** @import { Form, Meeting, Summary } from './types' */
 /** @import { Child } from './dom.js' */
 import { h } from './dom.js'
-import { chartsView, figuresView, habitsView, ledeView, namedView, rightsView, stacksView } from './figures.js'
-import { mapView } from './map.js'
+import { habitsView, moneyView } from './figures.js'
+import { formView } from './form.js'
+import { guessesView, mapView } from './map.js'
 import { requestsView } from './requests.js'
 import { current, state } from './store.js'
 import { whatIfsView } from './what_ifs.js'
 
 /**
  * @param {Meeting} meeting
- * @param {{ tools?: Child, notes?: Child, source?: string, command?: string | null }} extras What stands below the amendments, the headline and the events.
+ * @param {{ tools?: Child, notes?: Child, source?: string, command?: string | null }} extras What stands below the amendments, the title and the events.
  */
 export function meetingView(meeting, { tools, notes, source, command }) {
-  const { summary } = state
+  const { summary, sheet } = state
   const failure = current(state.topics.failure)?.message
   const props = { class: !current(summary) && 'stale', 'data-runs': summary?.n, 'data-checked': summary?.is_checked, 'data-command': command }
-  const results = summary && !failure && [
-    ledeView(summary.headline),
+  const results = sheet && !failure && [
+    ledeView(sheet.title, sheet.form.columns[1]?.summary),
     printedView(meeting),
-    h('div.notes', {}, meeting.what_ifs.map(({ note }) => note && !summary.headline[1].includes(note) && h('p.small', {}, note)), notes),
-    summary.rights.lines.length > 0 && rightsView(summary.rights),
-    figuresView(summary),
-    summary.rights.lines.length === 0 && stacksView(summary.stacks),
+    h('div.notes', {}, meeting.what_ifs.map(({ note }) => note && h('p.small', {}, note)), notes),
+    comparisonView(sheet.form, meeting),
     requestsView(),
-    chartsView(summary),
-    h('div.below.outcome', {}, namedView(summary), habitsView(summary), h('p.small.method', {}, summary.method)),
+    summary && state.requests && belowView(summary, meeting),
   ]
   return h('main.meeting', {},
     h('div.choices', {}, mapView(meeting.map), whatIfsView(meeting, tools, source)),
-    h('div.findings', props, results || ledeView([failure ?? 'Running the first trials\u2026'])))
+    h('div.findings', props, results || ledeView(failure ?? 'Reading the rules\u2026')))
+}
+
+/** @param {Meeting} meeting */
+function hasEvents({ what_ifs }) {
+  return what_ifs.some(({ is_event, is_chosen }) => is_event && is_chosen)
+}
+
+/**
+ * @param {string} title
+ * @param {string} [summary] The author's description of the amendment.
+ */
+function ledeView(title, summary) {
+  return h('section.lede.outcome', { class: current(state.sheet) && 'fresh' }, h('h1', { 'aria-live': 'polite' }, title), h('p', {}, summary))
+}
+
+/**
+ * The form without its assumptions, which stand last.
+ * @param {Form} form
+ * @param {Meeting} meeting
+ */
+function comparisonView({ columns, sections }, meeting) {
+  const classes = [current(state.sheet) && 'fresh', hasEvents(meeting) && 'under-event']
+  return h('div.comparison.outcome', { class: classes.filter(Boolean).join(' ') },
+    formView({ columns, sections: sections.filter(({ id }) => id !== 'assumptions') }))
+}
+
+/**
+ * The money under an event, the kept amendments, and the assumptions.
+ * @param {Summary} summary
+ * @param {Meeting} meeting
+ */
+function belowView(summary, meeting) {
+  const { money, kept, form: { columns, sections } } = summary
+  return [
+    hasEvents(meeting) && money && moneyView(money),
+    h('div.below.outcome', {},
+      kept && h('div.named', {}, formView(kept)),
+      formView({ columns, sections: sections.filter(({ id }) => id === 'assumptions') }),
+      guessesView(meeting.map),
+      habitsView(summary)),
+  ]
 }
 
 /**

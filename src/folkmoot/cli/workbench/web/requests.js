@@ -21,6 +21,7 @@ export function requestsView() {
   ]
   return h('section.request-picture.outcome', {},
     h('div.head', {}, h('h2', {}, day === null ? picture.title : describeDay(picture, day)), clockView(picture)),
+    picture.lead && h('p', {}, picture.lead),
     pictureView(picture),
     h('p.small', {}, picture.note, h('span.key.s0', {}, key)))
 }
@@ -126,7 +127,7 @@ function boxFigures({ rule, part, quorum, without_quorum }, nWaiting) {
 function waitView({ wait, spread }) {
   return [
     h('b.days', {}, `${wait} =`),
-    spread && h('div.spread', {},
+    spread && !state.isPresenting && h('div.spread', {},
       h('p', {}, spread.others.map((at) => h('i', { vars: { at } })), h('i.own', { vars: { at: spread.own } })),
       h('small', {}, spread.text)),
   ]

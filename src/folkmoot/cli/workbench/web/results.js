@@ -84,5 +84,5 @@ function rowView({ id, label, note, sides, difference }) {
  */
 function smallPrint(difference) {
   const { interval, robustness } = difference ?? {}
-  return h('small', {}, interval, robustness && [interval && ' \u00b7 ', h('span.verdict', { class: robustness === 'holds' && 'holds' }, robustness)])
+  return h('small', {}, interval, robustness && [interval && ' \u00b7 ', h('span.verdict', { class: robustness.startsWith('\u25cf\u25cf\u25cf') && 'holds' }, robustness)])
 }

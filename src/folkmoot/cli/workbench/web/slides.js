@@ -3,8 +3,10 @@
 /** @import { Meeting, Slide } from './types' */
 import { HOST, call } from './api.js'
 import { canPlay, clockView, describeDay, isPlaying, playOrPause, stopAt } from './clock.js'
-import { bar, h, link } from './dom.js'
-import { moneyView, rightsView, stacksView } from './figures.js'
+import { h, link } from './dom.js'
+import { moneyView } from './figures.js'
+import { formView } from './form.js'
+import { showPage } from './paging.js'
 import { pictureView } from './requests.js'
 import { attempt, change, current, state } from './store.js'
 import { setPresenting } from './toolbar.js'
@@ -41,7 +43,7 @@ async function load() {
 function goTo(slide) {
   if (slide < 0 || slide >= deck.outline.length) return
   stopAt(null)
-  change({ slide, hidesResults: slide > state.slide, showsRequests: false })
+  change({ slide, pageOfSlide: 0, hidesResults: slide > state.slide, showsRequests: false })
 }
 
 /** A result is hidden until the room has guessed it. */
@@ -50,7 +52,7 @@ const isHidden = () => state.hidesResults && Boolean(deck.slides[state.slide]?.q
 /** Returns the picture of the requests, if it is on screen. */
 function shownRequests() {
   const slide = deck.slides[state.slide]
-  return (state.showsRequests || slide?.shows_requests) && !isHidden() ? slide?.requests : null
+  return state.showsRequests && !isHidden() ? slide?.requests : null
 }
 
 /** Shows where requests go, and plays that once it is shown. */
@@ -60,12 +62,28 @@ function showOrPlay() {
   else if (deck.slides[state.slide]?.requests) change({ showsRequests: true, hidesResults: false })
 }
 
-/** What a slide gives up until it fits the screen, in this order. */
-const SAVINGS = ['spacing', 'notes', 'names', 'piles', 'lines', 'figures']
+/** What the picture of the requests gives up until it fits the screen, in this order. */
+const SAVINGS = ['spacing', 'notes', 'names', 'piles', 'lines']
+
+/** The number of pages of the slide on screen. */
+let nPages = 1
 
 function fitSlide() {
   const slide = document.querySelector('.slide')
-  for (let n = 0; slide && n <= SAVINGS.length; n++) {
+  if (!slide || state.isPrinting) return
+  if (!shownRequests()) slide.removeAttribute('data-tight')
+
+  const n = showPage(slide, state.pageOfSlide)
+  if (n !== nPages) {
+    nPages = n
+    change({ pageOfSlide: Math.min(state.pageOfSlide, n - 1) })
+  }
+  if (shownRequests()) tighten(slide)
+}
+
+/** @param {Element} slide */
+function tighten(slide) {
+  for (let n = 0; n <= SAVINGS.length; n++) {
     // While it plays, a slide does not take back what it gave up, or it would flicker.
     const savings = SAVINGS.slice(0, n).join(' ')
     if (state.day && isPlaying() && savings.length < (slide.getAttribute('data-tight') ?? '').length) continue
@@ -75,10 +93,22 @@ function fitSlide() {
 }
 addEventListener('resize', fitSlide)
 
+function goOn() {
+  if (isHidden()) change({ hidesResults: false })
+  else if (state.pageOfSlide + 1 < nPages) change({ pageOfSlide: state.pageOfSlide + 1 })
+  else goTo(state.slide + 1)
+}
+
+function goBack() {
+  if (state.showsRequests || state.day !== null) goTo(state.slide)
+  else if (state.pageOfSlide > 0) change({ pageOfSlide: state.pageOfSlide - 1 })
+  else goTo(state.slide - 1)
+}
+
 /** @type {Record<string, (() => unknown) | undefined>} */
 export const KEYS = {
-  arrowright: () => (isHidden() ? change({ hidesResults: false }) : goTo(state.slide + 1)),
-  arrowleft: () => goTo(state.showsRequests || state.day !== null ? state.slide : state.slide - 1),
+  arrowright: goOn,
+  arrowleft: goBack,
   pagedown: () => KEYS.arrowright?.(),
   pageup: () => KEYS.arrowleft?.(),
   h: () => change({ hidesResults: !state.hidesResults }),
@@ -90,67 +120,72 @@ export const KEYS = {
 
 /** @param {Meeting} meeting */
 export function presentationView(meeting) {
+  if (state.isPrinting) return printedDeckView()
+
   load()
   queueMicrotask(fitSlide)
   const slide = deck.slides[state.slide]
   const title = deck.outline[state.slide]
+  const page = nPages > 1 && h('span.part-of-slide', {}, `(${state.pageOfSlide + 1}/${nPages})`)
   return h('main.meeting.present', { class: state.showsWhatIfs && 'with-choices' },
     state.showsWhatIfs && h('div.choices', {}, whatIfsView(meeting, null, undefined)),
     h('div.slide', { tabindex: -1, 'data-slide': title, 'aria-busy': !slide },
-      h('p.topic', {}, h('b', {}, title), h('span.spacer'), h('span', {}, state.topics.editor?.title), `${state.slide + 1} of ${deck.outline.length}`),
+      h('p.topic', {}, h('b', {}, title), page, h('span.spacer'), h('span', {}, state.topics.editor?.title), `${state.slide + 1} of ${deck.outline.length}`),
       slide ? slideView(slide) : h('h1', {}, deck.hasFailed ? 'This slide could not be made.' : 'Preparing this slide\u2026'),
       keysView()))
 }
 
+/** All slides with their results, each on a sheet of its own. */
+function printedDeckView() {
+  const sheet = (/** @type {string} */ title, /** @type {number} */ at) => {
+    const slide = deck.slides[at]
+    return h('div.slide', {}, slide ? resultView(slide) : h('h1', {}, `${title}: not ready yet`))
+  }
+  return h('main.meeting.present', { key: 'printed' }, deck.outline.map(sheet))
+}
+
 /** @param {Slide} slide */
-function slideView({ question, changes, sentence, chart, rights, figures, footnote }) {
+function slideView(slide) {
+  const { question, changes } = slide
   if (isHidden()) return [h('h1', { 'aria-live': 'polite' }, question), h('div.picture.changes', {}, changes.map((line) => h('p', {}, line)))]
 
   const requests = shownRequests()
   if (requests && state.day !== null) {
     const key = 'One simulated run. A mark is a request, and a ring around it an objection.'
     // With as many parts as at rest, the slider below them stays in hand.
-    return [h('h1', {}, describeDay(requests, state.day)), h('div.picture', {}, pictureView(requests)), null, h('p.footnote', {}, key)]
+    return [h('h1', {}, describeDay(requests, state.day)), h('div.picture', {}, pictureView(requests)), h('p.footnote', {}, key)]
   }
 
-  const isAside = requests && !deck.slides[state.slide]?.shows_requests
-  const picture = requests ? [requests.lead && h('p', {}, requests.lead), pictureView(requests)] : rights ? rightsView(rights) : chartView(chart)
+  if (!requests) return resultView(slide)
   return [
-    h('h1', { 'aria-live': 'polite' }, isAside ? requests.title : sentence),
-    // A short name may stand for several changes, and the result is that of all.
-    h('div.picture', {}, picture, !requests && changes.length > 1 && h('p.recap', {}, `Together: ${changes.join(' + ')}`)),
-    !isAside && figures.length > 0 && h('div.results-of-slide', {}, figures.map(figureView)),
-    h('p.footnote', {}, [!isAside && footnote, requests?.note].filter(Boolean).join(' ')),
+    h('h1', { 'aria-live': 'polite' }, requests.title),
+    h('div.picture', {}, requests.lead && h('p', {}, requests.lead), pictureView(requests)),
+    h('p.footnote', {}, requests.note),
   ]
 }
 
-/** @param {Slide['chart']} chart */
-function chartView({ say, money, bars, table }) {
-  if (say) return stacksView(say)
-  if (money) return moneyView(money)
-  if (bars) {
-    return h('div.attacks', {}, bars.map(({ label, note, text, size, side, way }) => [
-      h('span', { title: note }, label),
-      h('p.share', { title: note }, bar(side, size), h('b', {}, text)),
-      way && h('p.way', {}, way),
-    ]))
-  }
-  const [head, ...rows] = table ?? [[]]
+/** @param {Slide} slide */
+function resultView({ sentence, summary, form, chart: { table, money }, footnote }) {
+  return [
+    h('h1', { 'aria-live': 'polite' }, sentence),
+    h('div.picture.lines', {}, summary && h('p', {}, summary), form ? formView(form) : table && tableView(table), money && moneyView(money)),
+    footnote && h('p.footnote', {}, footnote),
+  ]
+}
+
+/** @param {string[][]} table */
+function tableView([head, ...rows]) {
   return h('table', {},
     h('thead', {}, h('tr', {}, head.map((label) => h('th', { scope: 'col' }, label)))),
     h('tbody', {}, rows.map(([name, ...cells]) => h('tr', {}, h('th', { scope: 'row' }, name), cells.map((cell) => h('td', {}, cell))))))
 }
 
-/** @param {Slide['figures'][0]} figure */
-function figureView({ label, text, is_gain, verdict, note }) {
-  return h('section', { title: note, class: is_gain !== null && (is_gain ? 'gain' : 'price') }, h('h2', {}, label), h('b', {}, text), h('p', {}, verdict))
-}
-
 function keysView() {
   const key = (/** @type {string} */ name, /** @type {string} */ label) => link(label, () => KEYS[name]?.())
   const requests = shownRequests()
+  const onward = state.pageOfSlide + 1 < nPages ? '\u2192 more' : '\u2192 next'
   return h('p.keys', {},
-    key('arrowleft', '\u2190 back'), key('arrowright', isHidden() ? '\u2192 reveal' : '\u2192 next'), h('span.spacer'),
+    key('arrowleft', '\u2190 back'), key('arrowright', isHidden() ? '\u2192 reveal' : onward), h('span.spacer'),
     requests ? clockView(requests) : deck.slides[state.slide]?.requests && key('y', 'Y where requests go'),
     key('h', 'H hide'), key('t', 'T table'), HOST !== 'stored' && key('w', 'W what-ifs'), key('escape', 'Esc leave'))
 }

@@ -1,6 +1,6 @@
 // The state of the page, and the queue that sends requests one at a time.
 
-/** @import { Answers, Dialog, Frame, Library, RequestPicture, Slide, Story, Subject, Summary, Topics } from './types' */
+/** @import { Answers, Dialog, Frame, Library, RequestPicture, Sheet, Slide, Story, Subject, Summary, Topics } from './types' */
 import { HOST, call, needDetails } from './api.js'
 import { h, link } from './dom.js'
 import { note } from './memory.js'
@@ -13,10 +13,14 @@ export const fileState = () => ({
   /** The places of the slide on screen, and of the row of the tables that is read back. */
   slide: 0,
   selectedRow: 0,
+  /** The page on screen of a slide that continues. */
+  pageOfSlide: 0,
   /** The results on screen: the latest that were current. @type {Frame | null} */
   frame: null,
   /** @type {Summary | null} */
   summary: null,
+  /** The form on screen, which comes before its results. @type {Sheet | null} */
+  sheet: null,
   /** @type {RequestPicture | null} */
   requests: null,
   /** The day that the picture of the requests shows; null while it is at rest. @type {number | null} */
@@ -49,6 +53,7 @@ export const state = {
   isLocked: HOST === 'stored',
   isExporting: false,
   isPresenting: false,
+  isPrinting: false,
   showsRequests: false,
   hidesResults: false,
   showsWhatIfs: false,
@@ -85,6 +90,7 @@ export function change(changes = {}) {
     if (isSettled()) state.typed.clear()
     state.frame = current(state.topics.results) ?? state.frame
     state.summary = current(state.topics.meeting) ?? state.summary
+    state.sheet = current(state.topics.meeting) ?? current(state.topics.form) ?? state.sheet
     state.requests = current(state.topics.requests) ?? state.requests
     needDetails(state.showsDetails && !state.isPresenting)
     render()

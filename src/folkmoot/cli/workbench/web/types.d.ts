@@ -64,26 +64,28 @@ export interface Meeting {
   ticked: string[], proposal: string,
 }
 
-// Without an amendment, the lists of a summary have the baseline alone.
-export interface Figure { id: string, label: string, values: string[], means: (number | null)[], n_letters: number, note: string, verdict: string | null }
-export interface SayRow { label: string, money: Bar, say: Bar[], can: string | null, groups: SayRow[] }
+// Without an amendment, a form has one column.
+export interface FormCell {
+  text: string, clauses: { text: string, is_changed: boolean }[], note: string, bar: number | null, verdict: { text: string } | null,
+  standing: 'no_vote' | 'elects' | 'advises' | 'votes' | 'can_block' | 'can_approve' | null,
+}
+export interface FormLine { id: string, heading: string, label: string, note: string, cells: FormCell[], differs: boolean }
+export interface FormSection { id: string, title: string, basis: string, lines: FormLine[], notes: string[] }
+export interface Form { columns: { side: string, name: string, summary: string }[], sections: FormSection[] }
+export interface Sheet { revision: number, title: string, form: Form }
 export interface Label { at: number, text: string }
 export interface Chart {
   description: string, caption: string | null, n_letters: number, lines: string[], band: string, reference: [points: string, label: string] | null,
   amounts: Label[], months: Label[], run_out: Label | null,
 }
-export interface Summary {
-  revision: number, n: number, is_checked: boolean, headline: string[], figures: Figure[], say: SayRow[], money: Chart | null,
-  named: string[][], method: string, habits?: string, stacks: Stack[], agreement: string, rights: PowerBlock,
+export interface Summary extends Sheet {
+  n: number, is_checked: boolean, kept: Form | null, money: Chart | null, habits?: string, agreement: string,
   rates: { kind: string, path: string, label: string, text: string, simulated: string | null, is_guess: boolean }[],
 }
-export interface PowerBlock { lines: { label: string, texts: string[], notes: string[], bars: (number | null)[] }[], note: string }
 export interface Stack { label: string, segments: { name: string, text: string, share: number, colour: number }[] }
 export interface Slide {
   outline: string[], question: string | null, changes: string[], sentence: string, footnote: string, awaits_verdicts: boolean,
-  rights: PowerBlock | null, requests: RequestPicture | null, shows_requests: boolean,
-  chart: { say?: Stack[], money?: Chart, table?: string[][], bars?: { label: string, note: string, text: string, size: number, side: number, way: string }[] },
-  figures: { label: string, text: string, is_gain: boolean | null, verdict: string, note: string }[],
+  summary: string, form: Form | null, requests: RequestPicture | null, chart: { say?: Stack[], money?: Chart, table?: string[][] },
 }
 
 // Times are days since the start. A mark without a name is counted, but not drawn.
@@ -142,6 +144,7 @@ export interface Topics {
     revision: number, question: string, cells: { label: string, text: string, side: number | null }[],
     tipping_point: string | null, find_out_first: string | null, warning: string | null,
   },
+  form?: Sheet,
   meeting?: Summary,
   /** Whether the browser's storage has refused the meeting. */
   unkept?: boolean,

@@ -96,10 +96,7 @@ struct Spread {
 impl RequestPicture {
     /// Returns the picture of the present rules, and of the proposal if there is one; `None` without the logs.
     pub(crate) fn of_proposal(found: &Comparison) -> Option<RequestPicture> {
-        RequestPicture::of(found, PROPOSAL_SIDES)
-    }
-
-    pub(super) fn of(found: &Comparison, names: [&str; 2]) -> Option<RequestPicture> {
+        let names = PROPOSAL_SIDES;
         let logs = found.logs.as_ref()?;
         let (selection, waits) = &found.waits()?;
         let replicate = typical_replicate(logs, waits);
@@ -181,7 +178,7 @@ pub(super) fn describe_wait(found: &Comparison, waits: &Waits) -> String {
     } else if now == then {
         format!("The {label} stays at {now}")
     } else {
-        format!("The {label} goes from {} ({})", finding.span(), found.verdict(finding))
+        format!("The {label} goes from {}", finding.span())
     }
 }
 

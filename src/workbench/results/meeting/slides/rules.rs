@@ -1,40 +1,30 @@
-//! The first slide: who decides what today.
+//! The first slide: who decides what today, who those bodies are, and the terms of exit.
 
-use super::{Chart, MAX_ROWS, Slide};
+use super::{Chart, Slide};
 use crate::roles::way_aloud;
-use folkmoot_base::format::count_of;
 use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::{AuthorityTable, Row};
+use folkmoot_model::story::authority::AuthorityTable;
+use folkmoot_study::form::ComparisonForm;
 
 impl Slide {
-    /// Returns the table of who decides what under the present rules.
-    pub(crate) fn of_rules(scenario: &Scenario) -> Slide {
-        let table = AuthorityTable::of(&[scenario]);
-        let pays = table.rows.iter().any(|row| row.pays);
-        let (counted, others): (Vec<&Row>, Vec<&Row>) =
-            table.rows.iter().partition(|row| row.pays == pays);
-        let line = |row: &&Row| vec![row.label(), way_aloud(row, 0)];
+    /// Returns the table of who decides what under the present rules, whose form this is.
+    pub(crate) fn of_rules(scenario: &Scenario, form: &ComparisonForm) -> Slide {
+        let mut table = AuthorityTable::of(&[scenario]);
+        table.rows.sort_by_key(|row| !row.pays);
 
-        // The later slides rest on the limits and quorums of these bodies, so they matter more than other rows.
-        let mut bodies = Vec::new();
+        let mut rows = vec![vec!["Decision".to_owned(), "Who is asked".to_owned()]];
+        rows.extend(table.rows.iter().map(|row| vec![row.label(), way_aloud(row, 0)]));
+
         for body in &table.bodies {
             let parts: Vec<&str> = body.parts[0].iter().map(|part| part.text.as_str()).collect();
-            if parts.len() > 1 && counted.iter().any(|row| row.bodies.contains(&body.body)) {
-                bodies.push(vec![format!("({})", body.name), parts.join("; ")]);
-            }
+            rows.push(vec![format!("({})", body.name), parts.join("; ")]);
         }
-        bodies.truncate(MAX_ROWS.saturating_sub(counted.len()));
 
-        let n_rows = table.rows.len().min(MAX_ROWS - bodies.len());
-        let headings = vec!["Decision".to_owned(), "Who is asked".to_owned()];
-        let rows = counted.iter().chain(&others).take(n_rows).map(line);
-        let chart = Chart::Table([headings].into_iter().chain(rows).chain(bodies).collect());
-
-        let mut slide = Slide::new("This is who decides what today: is this us?".to_owned(), chart);
-        if n_rows < table.rows.len() {
-            slide.footnote =
-                format!("Not shown: {}.", count_of(table.rows.len() - n_rows, "more row"));
+        // The only clauses in the form of one rule set are its terms of exit.
+        let lines = form.section("changes").into_iter().flat_map(|section| &section.lines);
+        for line in lines.filter(|line| line.id == "clause") {
+            rows.push(vec![line.label.clone(), line.cells[0].text.clone()]);
         }
-        slide
+        Slide::new("This is who decides what today: is this us?".to_owned(), Chart::Table(rows))
     }
 }

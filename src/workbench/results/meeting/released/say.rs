@@ -2,9 +2,7 @@
 //! otherwise summed over four kinds of member.
 
 use super::Look;
-use crate::roles::{
-    committee, gives_money, groups_of, in_sentence, is_team, main_kind, pledged, with_article,
-};
+use crate::roles::{committee, gives_money, groups_of, is_team, main_kind, pledged};
 use folkmoot_base::format;
 use folkmoot_base::power::passes;
 use folkmoot_base::rules::route::{Decider, Judge, Next};
@@ -21,9 +19,6 @@ use serde::Serialize;
 #[derive(Serialize)]
 pub struct Row {
     pub label: String,
-    /// The label as it stands in a sentence.
-    #[serde(skip)]
-    pub subject: String,
     pub money: Share,
     /// On each side.
     pub say: Vec<Share>,
@@ -84,7 +79,7 @@ pub(crate) fn rows(look: &Look, n_sides: usize) -> Vec<Row> {
     let only_before =
         baseline.groups.iter().filter(|it| draft.groups.iter().all(|own| own.name != it.name));
     let all: Vec<_> = draft.groups.iter().chain(only_before).collect();
-    let sum = |label: String, subject: String, groups: &[&Group]| {
+    let sum = |label: String, groups: &[&Group]| {
         let share = |balance: &PowerBalance, of: fn(&GroupBalance) -> Option<f64>| {
             let own =
                 balance.groups.iter().filter(|it| groups.iter().any(|own| own.name == it.group));
@@ -98,10 +93,9 @@ pub(crate) fn rows(look: &Look, n_sides: usize) -> Vec<Row> {
             .collect();
         let can = describe_veto(baseline, start.world(), groups).filter(|_| say[0].bar < 0.5);
         let money = Share::new(Some(share(&balances[0], |group| group.money_given)));
-        Row { label: capital(&label), subject, money, say, can, groups: Vec::new() }
+        Row { label: capital(&label), money, say, can, groups: Vec::new() }
     };
-    let single =
-        |group: &Group| sum(draft.called(&group.name), in_sentence(draft, &group.name), &[group]);
+    let single = |group: &Group| sum(draft.called(&group.name), &[group]);
     let counts = |row: &Row| row.money.bar > 0.0 || row.say.iter().any(|share| share.bar > 0.0);
     let row = |wanted: Role| {
         let groups: Vec<_> =
@@ -117,7 +111,7 @@ pub(crate) fn rows(look: &Look, n_sides: usize) -> Vec<Row> {
             (Role::Other, _) => "others".to_owned(),
         };
         let parts = groups.iter().map(|group| single(group)).collect();
-        vec![Row { groups: parts, ..sum(label.clone(), with_article(&label), &groups) }]
+        vec![Row { groups: parts, ..sum(label, &groups) }]
     };
     [Role::Funder, Role::Committee, Role::Team, Role::Other].into_iter().flat_map(row).collect()
 }
@@ -135,7 +129,6 @@ fn has_offices(scenario: &Scenario) -> bool {
 fn row_of_holder(holder: &Holder, n_sides: usize) -> Row {
     Row {
         label: capital(&holder.name),
-        subject: with_article(&holder.name),
         money: Share::new(holder.money_share),
         say: (0..n_sides).map(|side| Share::new(holder.shares.get(side).copied())).collect(),
         can: None,
@@ -197,7 +190,7 @@ pub struct StackSegment {
 }
 
 /// Returns who pays, who decides, and who would.
-pub(super) fn stacks(look: &Look, n_sides: usize) -> Vec<Stack> {
+pub(crate) fn stacks(look: &Look, n_sides: usize) -> Vec<Stack> {
     let found = &look.proposal;
     let power = look
         .rights

@@ -1,8 +1,9 @@
-//! The four figures below the headline.
+//! The key `figures`: four means, each with the id of its metric.
 
 use super::Look;
 use crate::results::course::Course;
-use crate::results::findings::{finding_on, is_outcome, label_of, row_of};
+use crate::results::findings::{finding_on, label_of};
+use crate::results::meeting::Comparison;
 use folkmoot_base::format;
 use folkmoot_base::text::capital;
 use folkmoot_model::metrics::id;
@@ -40,20 +41,17 @@ impl Figure {
 }
 
 impl Look<'_> {
-    /// Returns the money spent, the teams' autonomy, the wait and the proposal's largest other price.
+    /// Returns the money spent, the teams' autonomy, the wait and any theft.
     /// Others take the place of those that these rules do not have.
-    pub(super) fn figures(&self) -> Vec<Figure> {
+    pub(crate) fn figures(&self) -> Vec<Figure> {
         let found = &self.proposal;
-        let prices =
-            found.findings.quotable().filter(|it| is_outcome(it) && it.is_gain() == Some(false));
-        let price = prices.filter_map(row_of).find(|row| !USUAL_FIGURES.contains(row));
         let theft = found.scenarios[1].organisation.adversary.is_some().then_some(Criterion::Taken);
         let spare = theft.into_iter().chain([
             Criterion::StoppedByMoney,
             Criterion::Harmful,
             Criterion::Power,
         ]);
-        let rows = format::distinct(USUAL_FIGURES.into_iter().chain(price).chain(spare));
+        let rows = format::distinct(USUAL_FIGURES.into_iter().chain(spare));
         let rows = rows.into_iter().filter(|row| found.trials.typical(1, *row).is_some());
         let first = if found.is_about_spending() { self.spending() } else { self.accepted() };
         [first].into_iter().chain(rows.take(3).map(|row| self.figure(row))).collect()
@@ -134,7 +132,7 @@ impl Look<'_> {
 }
 
 /// Returns the small print of the figure that stands for a criterion.
-fn finding_note(found: &super::Comparison, row: Criterion) -> &'static str {
+fn finding_note(found: &Comparison, row: Criterion) -> &'static str {
     let shown = found.findings.get(row.finding_id());
     shown.map_or_else(|| found.trials.quantity(row, found.scenarios[1]).note, |it| it.quantity.note)
 }

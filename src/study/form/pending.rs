@@ -1,0 +1,61 @@
+//! A form whose simulations are still running. It has all its lines, so a page can reserve them.
+
+use super::{ComparisonForm, FormCell};
+use crate::comparison::compare::Comparison;
+use crate::comparison::finding::Remark;
+use crate::comparison::view::{ComparedRuleSets, SignificanceTest};
+use crate::rights::Rights;
+use folkmoot_model::scenario::Scenario;
+
+const PENDING: &str = "\u{2026}";
+
+impl ComparisonForm {
+    /// Adds the simulated sections before any simulation has ended.
+    #[must_use]
+    pub fn with_pending_results(self, sets: &[&Scenario], rights: &Rights) -> ComparisonForm {
+        let nothing =
+            Comparison { failed: vec![0; sets.len()], ..Comparison::of_one_pair(Vec::new()) };
+        let compared = ComparedRuleSets {
+            scenarios: sets.to_vec(),
+            names: self.sides(),
+            n_runs: 0,
+            stated: &nothing,
+            honest: None,
+            test: SignificanceTest::USUAL,
+            judges_power: false,
+        };
+
+        let mut form = self.with_results(&compared, rights);
+        form.simulated_cells().for_each(|cell| *cell = FormCell::of_text(PENDING));
+        for section in form.sections.iter_mut().filter(|it| it.id == "throughput") {
+            section.basis = format!("simulating{PENDING}");
+        }
+        form
+    }
+
+    /// Marks the unknown figures as still to come, and withholds the verdicts on the others.
+    pub fn mark_as_interim(&mut self) {
+        self.remove_verdicts();
+        for cell in self.simulated_cells().filter(|cell| **cell == FormCell::not_computed()) {
+            *cell = FormCell::of_text(PENDING);
+        }
+    }
+
+    /// Removes all verdicts, and the key to their dots.
+    pub fn remove_verdicts(&mut self) {
+        self.simulated_cells().for_each(|cell| cell.verdict = None);
+        for section in &mut self.sections {
+            section.notes.retain(|note| note != Remark::KEY);
+        }
+    }
+
+    /// Returns the heading of each column, in quotation marks.
+    pub(crate) fn sides(&self) -> Vec<String> {
+        self.columns.iter().map(|column| crate::quantity::quoted(&column.side)).collect()
+    }
+
+    fn simulated_cells(&mut self) -> impl Iterator<Item = &mut FormCell> {
+        let sections = self.sections.iter_mut().filter(|section| !section.is_from_rules());
+        sections.flat_map(|section| &mut section.lines).flat_map(|line| &mut line.cells)
+    }
+}

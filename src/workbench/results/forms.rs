@@ -1,0 +1,108 @@
+//! Fills in the comparison form from the runs of the cache.
+
+use super::cache::Cache;
+use super::{Depth, Halt};
+use crate::session::Staged;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::story::authority::AuthorityTable;
+use folkmoot_study::form::{ComparisonForm, SimulatedForm};
+use std::sync::atomic::AtomicBool;
+
+/// The name of a draft that has not been kept.
+pub(crate) const DRAFT: &str = "The amendment";
+
+/// Makes forms from a number of runs. With no runs, a form has its lines but no simulated figure.
+#[derive(Clone, Copy)]
+pub(crate) struct FormMaker<'a> {
+    pub(super) cache: &'a Cache,
+    pub(super) n_runs: usize,
+    pub(super) depth: Depth,
+    pub(super) stop: &'a AtomicBool,
+}
+
+/// Returns the title of the meeting view, which names its subject and no result.
+pub(super) fn title_of(task: &Staged) -> String {
+    let subject = match task.kept_draft() {
+        _ if task.pair.is_unchanged() => "The rules today",
+        Some(kept) => &kept.name,
+        None => DRAFT,
+    };
+    if task.events.is_empty() {
+        subject.to_owned()
+    } else {
+        format!("{subject}, if {}", task.events.join(", and "))
+    }
+}
+
+/// Returns a form whose columns are headed by their sides alone.
+fn blank(sets: &[&Scenario]) -> ComparisonForm {
+    ComparisonForm::of_columns(sets, &vec![String::new(); sets.len()])
+}
+
+impl FormMaker<'_> {
+    /// Returns the whole form of the baseline, and of the draft if that differs.
+    pub(crate) fn of_draft(self, task: &Staged) -> Result<ComparisonForm, Halt> {
+        let sets = task.rule_sets();
+        let mut form = blank(&sets);
+        form.sections = self.cache.sections(&sets, self.stop)?.into();
+        if let (Some(kept), Some(column)) = (task.kept_draft(), form.columns.get_mut(1))
+            && !kept.summary.is_empty()
+        {
+            column.summary.clone_from(&kept.summary);
+        }
+
+        let simulated = self.fill_in(form, &sets)?;
+        let mut form = match &task.calm {
+            Some(sides) => {
+                let calm: Vec<_> = sides[..sets.len()].iter().map(|it| &it.scenario).collect();
+                let maker = FormMaker { depth: self.depth.min(Depth::Requests), ..self };
+                simulated.beside(&maker.fill_in(blank(&calm), &calm)?)
+            }
+            None => simulated.form,
+        };
+        if self.depth == Depth::Trials {
+            form.mark_as_interim();
+        }
+        Ok(form)
+    }
+
+    /// Returns the simulated sections for the baseline and all named proposals. They have no
+    /// verdicts, because other assumptions are tried only for one amendment at a time.
+    pub(crate) fn of_named(self, task: &Staged) -> Result<SimulatedForm, Halt> {
+        let mut scenarios = vec![task.pair.sides[0].scenario.clone()];
+        scenarios.extend(task.named.iter().map(|it| it.side.scenario.clone()));
+        AuthorityTable::set_scope(scenarios.iter_mut().collect());
+        let sets = Vec::from_iter(&scenarios);
+
+        let mut form = blank(&sets);
+        for (column, proposal) in form.columns[1..].iter_mut().zip(&task.named) {
+            column.side.clone_from(&proposal.name);
+        }
+
+        let mut simulated = self.fill_in(form, &sets)?;
+        simulated.form.remove_verdicts();
+        Ok(simulated)
+    }
+
+    /// Returns the block "Overall" for the baseline and all named proposals.
+    pub(crate) fn overall(self, task: &Staged) -> Result<ComparisonForm, Halt> {
+        let mut form = self.of_named(task)?.form;
+        form.sections = vec![form.overall()];
+        if self.depth == Depth::Trials {
+            form.mark_as_interim();
+        }
+        Ok(form)
+    }
+
+    fn fill_in(self, form: ComparisonForm, sets: &[&Scenario]) -> Result<SimulatedForm, Halt> {
+        let rights = self.cache.rights(sets, self.n_runs, self.depth, self.stop)?;
+        if self.n_runs == 0 {
+            let form = form.with_pending_results(sets, &rights);
+            return Ok(SimulatedForm { form, ..SimulatedForm::default() });
+        }
+
+        let worlds = sets.try_into().ok().and_then(|pair| self.cache.worlds(pair));
+        let trials = self.cache.trials(sets, self.n_runs, self.stop)?;
+        Ok(trials.fill_in(form, sets, worlds.as_deref(), &rights))
+    }
+}
