@@ -194,7 +194,9 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   if (process.env.FOLKMOOT_PICTURES) await preview.screenshot({ path: `${process.env.FOLKMOOT_PICTURES}/no-scripts.png`, fullPage: true })
 })
 
-task('form: it keeps its place while results arrive, and compare, the slides and their printout have its lines', PARTNERSHIP, async (bench, page) => {
+const SHORT = PARTNERSHIP.replace('"2 years"', '"120 days"')
+
+task('form: it keeps its place while results arrive, and compare, the slides and their printout have its lines', SHORT, async (bench, page) => {
   await settled(page)
   await inspect(bench, page, 'today')
   await page.evaluate(() => {

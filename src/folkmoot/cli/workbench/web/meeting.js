@@ -51,8 +51,12 @@ function ledeView(title, summary) {
  */
 function comparisonView({ columns, sections }, meeting) {
   const classes = [current(state.sheet) && 'fresh', hasEvents(meeting) && 'under-event']
-  return h('div.comparison.outcome', { class: classes.filter(Boolean).join(' ') },
-    formView({ columns, sections: sections.filter(({ id }) => id !== 'assumptions') }))
+  const shown = sections.filter(({ id }) => id !== 'assumptions')
+
+  // The map already says who decides today, so what the sides can stop comes first.
+  const rank = (/** @type {string} */ id) => Number(!['dispute', 'throughput'].includes(id))
+  if (columns.length === 1) shown.sort((one, other) => rank(one.id) - rank(other.id))
+  return h('div.comparison.outcome', { class: classes.filter(Boolean).join(' ') }, formView({ columns, sections: shown }))
 }
 
 /**

@@ -84,5 +84,6 @@ function rowView({ id, label, note, sides, difference }) {
  */
 function smallPrint(difference) {
   const { interval, robustness } = difference ?? {}
-  return h('small', {}, interval, robustness && [interval && ' \u00b7 ', h('span.verdict', { class: robustness.startsWith('\u25cf\u25cf\u25cf') && 'holds' }, robustness)])
+  const isFirm = robustness?.startsWith('\u25cf\u25cf\u25cf')
+  return h('small', {}, interval, robustness && [interval && ' \u00b7 ', h('span.verdict', { class: isFirm && 'holds' }, robustness)])
 }
