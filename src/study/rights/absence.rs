@@ -119,18 +119,6 @@ fn can_absence_stop(scenario: &Scenario, stage: &Stage) -> bool {
         && scenario.panel(stage, 0).is_none()
 }
 
-/// Returns the fewest members who are a quorum for a stage; `None` unless it is held at a meeting that can miss one.
-pub(super) fn smallest_quorum(world: &World, stage: &Stage, row: usize) -> Option<u32> {
-    if !stage.at_meeting || counts_turnout(stage) {
-        return None;
-    }
-    fewest_absentees(world, stage, row)?;
-
-    let electorate = world.seats().row(row).electorate;
-    let stops = absence_stops(world, stage, row);
-    fewest_members(world, row, &|present| !stops(electorate - present))
-}
-
 /// Returns how many of the weightiest members of a row of seats it takes to be enough.
 fn fewest_members(world: &World, row: usize, is_enough: &dyn Fn(Side) -> bool) -> Option<u32> {
     let n_seats = world.seats().row(row).electorate.seats as usize;

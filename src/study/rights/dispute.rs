@@ -146,8 +146,7 @@ impl Dispute<'_> {
         for way in &ways.staged {
             shares = self.stop_more(side, calm, &shares, way)?;
         }
-        figures.stop_by_replicate = totals(&shares);
-        figures.stop_share = mean_of(&figures.stop_by_replicate);
+        figures.stop_share = mean_of(&totals(&shares));
         figures.rows = mean_rows(self.scenario, side, &shares);
 
         let notable = figures.stop_share.unwrap_or(1.0) + MIN_GAIN_OF_TURNOUT;

@@ -1,6 +1,6 @@
 //! Names those who pay and those who decide, and gives each a colour.
 
-use super::lines::MIN_SHIFT;
+use super::MIN_SHIFT;
 use super::sides::has_seat;
 use crate::authority::others_of;
 use folkmoot_base::format::{distinct, whole_percent};

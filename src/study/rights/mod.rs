@@ -3,7 +3,7 @@
 //! A veto, a quorum or a right to leave shows only in a dispute, and ordinary runs hold none.
 //!
 //! ```text
-//!   sides --> staged disputes --> what each can stop or withdraw --+--> ranked lines
+//!   sides --> staged disputes --> what each can stop or withdraw --+--> Rights
 //!   seats of day 0 --> voting power, coalitions, quorums ----------+
 //! ```
 //!
@@ -14,21 +14,18 @@
 pub(crate) mod absence;
 mod accounts;
 pub(crate) mod blocking;
-mod coalitions;
 pub(crate) mod demand;
 mod dispute;
 mod file;
 mod holders;
 mod largest_funder;
-mod lines;
 mod metric_notes;
 mod metrics;
 mod offices;
-mod quorums;
 pub(crate) mod reachable;
+mod released_lines;
 mod side_lines;
 mod sides;
-mod silence;
 mod staging;
 pub(crate) mod step_counts;
 pub(crate) mod step_pairs;
@@ -40,10 +37,10 @@ mod working;
 pub use dispute::DisputeRunner;
 pub use holders::{Holder, N_COLOURS};
 pub use largest_funder::explain_missing_lead;
-pub use lines::{Measure, PowerBlock, PowerLine, ShownPowerLine};
 pub use metric_notes::{describe_fixed_power, describe_full_turnout};
 pub(crate) use metric_notes::{describe_sides, do_only_funders_decide};
 pub use metrics::DisputeMetrics;
+pub use released_lines::{Measure, PowerLine};
 pub use side_lines::{describe_time_to_decide, leaving_verb};
 pub(crate) use side_lines::{differ_in_time_to_retract, exit_caveats};
 pub(crate) use sides::only_advises;
@@ -56,8 +53,10 @@ pub use working::{StoppedRow, describe_blocked_budgets};
 
 use crate::runs::variants::Halt;
 use folkmoot_model::scenario::Scenario;
-use folkmoot_model::story::authority::AuthorityTable;
 use serde::Serialize;
+
+/// A smaller share of the voting power, or a smaller shift of one, is not reported.
+const MIN_SHIFT: f64 = 0.05;
 
 /// The power balance under one rule set or several. Lists by rule set have the order of the scenarios.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
@@ -103,9 +102,6 @@ pub struct SideFigures {
     /// The working behind `stop_share`. A result folder does not keep it.
     #[serde(skip)]
     pub rows: Vec<StoppedRow>,
-    /// The values behind `stop_share`, for a paired test. A result folder does not keep them.
-    #[serde(skip)]
-    stop_by_replicate: Vec<Option<f64>>,
 }
 
 impl Rights {
@@ -113,13 +109,7 @@ impl Rights {
     pub fn of_rules(scenarios: &[&Scenario]) -> Rights {
         let voting_power = VotingPower::of(scenarios);
 
-        let mut lines = Vec::new();
-        if scenarios.len() > 1 {
-            lines = coalitions::lines(scenarios, &AuthorityTable::of(scenarios));
-            let do_bodies_stay = lines.iter().all(|line| line.measure != Measure::BodyVotingPower);
-            lines.extend(voting_power.lines_on_groups(scenarios, do_bodies_stay));
-            lines.extend(quorums::lines(scenarios));
-        }
+        let lines = released_lines::of_rules(scenarios, &voting_power);
         Rights { sides: Vec::new(), voting_power, lines, watched: Vec::new() }
     }
 
@@ -149,7 +139,7 @@ impl Rights {
         }
 
         if scenarios.len() > 1 {
-            self.lines.splice(..0, side_lines::lines(scenarios, &self.sides));
+            self.lines.splice(..0, released_lines::of_sides(scenarios, &self.sides));
             let funders = self.side(SideRole::Funders);
             let withdrawal = funders.and_then(|it| it.withdraw_line(scenarios));
             self.lines.extend(withdrawal);

@@ -1,17 +1,13 @@
 //! Who pays and who decides on day 0: money by the groups that pay it, and voting power by the body in
 //! which it is used.
 
+use super::MIN_SHIFT;
 use super::holders::{
     Holder, MIN_SHOWN_SHARE, N_COLOURS, assign_colours, describe_several_offices, holders_of,
 };
 use super::largest_funder::describe_listed_lead;
-use super::lines::{
-    LARGE_SHIFT, MIN_SHIFT, Measure, PowerLevel, PowerLine, PowerSubject, Rank, distance,
-};
-use super::sides::{Side, SideRole, group_name, has_seat};
 use crate::authority::{Authority, Bar, side_name};
-use crate::requests::Selection;
-use folkmoot_base::format::{distinct, list, whole_percent};
+use folkmoot_base::format::{list, whole_percent};
 use folkmoot_base::text::{capital, verb_ending_after};
 use folkmoot_model::control::by_body::{PowerByBody, power_by_body};
 use folkmoot_model::engine::Simulation;
@@ -31,7 +27,7 @@ pub struct VotingPower {
     #[serde(skip)]
     groups: Vec<BTreeMap<String, f64>>,
     #[serde(skip)]
-    groups_in_scope: Vec<BTreeMap<String, f64>>,
+    pub(super) groups_in_scope: Vec<BTreeMap<String, f64>>,
     /// Whether a notable part of it is only the right to ask, under the first rule set.
     #[serde(skip)]
     pub counts_right_to_ask: bool,
@@ -147,109 +143,6 @@ impl VotingPower {
         };
         Some(format!("The {}{gives} {has} {share} of the voting power over {over}", only.name))
     }
-
-    /// Returns a line for each group of people that gains or loses seats, and then one for all funders. If `by_weight`,
-    /// a large shift counts too, as does a majority that is won or lost: other weights move power within a body.
-    pub(super) fn lines_on_groups(&self, sets: &[&Scenario], by_weight: bool) -> Vec<PowerLine> {
-        let mut lines = Vec::new();
-        for key in distinct(sets.iter().flat_map(|set| &set.groups).map(|group| &group.name)) {
-            let mut line = self.line_of_groups(
-                sets,
-                PowerSubject::Group(key.to_string()),
-                &group_name(sets, key),
-                std::slice::from_ref(key),
-            );
-            let now = line.by_rule_set[0].clone();
-
-            for (level, scenario) in line.by_rule_set.iter_mut().zip(sets) {
-                let crosses_half = (level.value > Some(0.5)) != (now.value > Some(0.5));
-                let min_shift = if crosses_half { MIN_SHIFT } else { LARGE_SHIFT };
-                let shift = distance(now.value, level.value);
-
-                if has_seat(scenario, key) != has_seat(sets[0], key) {
-                    level.rank = if level.text == now.text { Rank::Equal } else { Rank::Seat };
-                } else if n_members(scenario, key) != n_members(sets[0], key)
-                    && level.text != now.text
-                {
-                    level.rank = Rank::Seat;
-                } else if by_weight && shift >= min_shift {
-                    level.rank = Rank::VotingPower;
-                }
-            }
-
-            if line.by_rule_set.iter().any(|level| level.rank != Rank::Unchanged) {
-                lines.push(line);
-            }
-        }
-
-        let moves_seats =
-            lines.iter().flat_map(|it| &it.by_rule_set).any(|it| it.rank == Rank::Seat);
-        if moves_seats {
-            lines.extend(self.line_of_funders(sets));
-        }
-        lines
-    }
-
-    /// Returns the voting power of several paying groups together; `None` if it stays as it is.
-    fn line_of_funders(&self, sets: &[&Scenario]) -> Option<PowerLine> {
-        let funders = Side::new(sets, SideRole::Funders);
-        let mut line = self.line_of_groups(
-            sets,
-            PowerSubject::Side(funders.role),
-            &funders.name,
-            &funders.groups,
-        );
-
-        let now = line.by_rule_set[0].text.clone();
-        for level in line.by_rule_set.iter_mut().filter(|level| level.text != now) {
-            level.rank = Rank::Seat;
-        }
-
-        let has_moved = line.by_rule_set.iter().any(|level| level.rank == Rank::Seat);
-        (has_moved && funders.groups.len() > 1).then_some(line)
-    }
-
-    /// Returns the voting power of some groups over the scope, without a rank.
-    fn line_of_groups(
-        &self,
-        sets: &[&Scenario],
-        subject: PowerSubject,
-        name: &str,
-        keys: &[String],
-    ) -> PowerLine {
-        let over =
-            Selection::name_scope(sets[0]).map(|rows| format!(" over {rows}")).unwrap_or_default();
-        let share = |set: usize| {
-            let shares = keys.iter().filter_map(|key| self.groups_in_scope[set].get(key));
-            shares.fold(0.0, |sum, own| sum + own)
-        };
-        let words = |set| if share(set) > 0.0 { whole_percent(share(set)) } else { "none".into() };
-
-        let mut by_rule_set = Vec::new();
-        for set in 0..sets.len() {
-            let [now, then] = [0, set].map(words);
-            by_rule_set.push(PowerLevel {
-                sentence: format!(
-                    "The {name} would have {then} of the voting power{over} (now {now})"
-                ),
-                ..PowerLevel::of_share(Some(share(set)))
-            });
-        }
-
-        let label = format!("voting power of the {name}{over}");
-        PowerLine {
-            measure: Measure::GroupVotingPower,
-            label,
-            by_rule_set,
-            rows: Vec::new(),
-            subject,
-        }
-    }
-}
-
-/// Returns the size of a group; `None` if a rule set lacks it.
-fn n_members(scenario: &Scenario, key: &str) -> Option<u32> {
-    scenario.groups.iter().find(|group| group.name == key).map(|group| group.count)
 }
 
 fn shares_by_group(sets: &[&Scenario], powers: &[PowerByBody]) -> Vec<BTreeMap<String, f64>> {

@@ -53,7 +53,6 @@ impl Comparison {
             } else if DEPARTURES.contains(&id.as_str()) && differ_in_time_to_retract(scenarios) {
                 // A longer notice keeps members only because they are assumed to change their minds.
                 finding.quantity.role = Role::Detail;
-                finding.is_assumed = true;
             } else if id == DELIVERY_DELAY {
                 finding.quantity.role = Role::Detail;
             } else if id == AUDIT_FEES

@@ -6,8 +6,8 @@
 //!
 //! Front ends choose how many findings to show, and lay them out. They compute nothing.
 
-mod answer;
 mod beneficiaries;
+mod list;
 mod remark;
 mod words;
 
@@ -17,11 +17,11 @@ pub use crate::quantity::{
     Quantity, Role, Scale, Theme, attack_clause, attack_notice, headline_metrics, loss_metric,
     quoted, scope_metrics,
 };
-pub use answer::{Answer, Findings};
 pub use beneficiaries::benefit_metrics;
 use folkmoot_base::units::share_of;
 use folkmoot_model::metrics::id;
 use folkmoot_model::metrics::report_scope::{RowSum, ScopeMetric};
+pub use list::Findings;
 pub use remark::Remark;
 use serde::{Serialize, Serializer};
 use serde_json::json;
@@ -53,8 +53,6 @@ pub struct Finding {
     pub robustness: Option<Robustness>,
     /// Who does what in these runs, to follow "if"; `None` if everybody is honest.
     pub attack: Option<String>,
-    /// Whether it only restates an assumption. It is then listed, but is never the answer.
-    pub is_assumed: bool,
 }
 
 impl Finding {
@@ -76,7 +74,6 @@ impl Finding {
             is_checked: false,
             robustness: None,
             attack: attack_clause(scenarios),
-            is_assumed: false,
         }
     }
 
@@ -152,11 +149,6 @@ impl Finding {
     /// Returns whether only the day on which the run ends explains it.
     fn is_end_effect(&self) -> bool {
         self.no_credit == Some(NoCredit::EndOfRun)
-    }
-
-    /// Returns whether a difference that does not count is still large enough to catch the eye.
-    fn is_nearly_counted(&self) -> bool {
-        !self.counts() && self.is_significant && self.size() > 0.5 && !self.is_end_effect()
     }
 
     /// Returns whether the second rule set is ahead; `None` if no side is the better one.

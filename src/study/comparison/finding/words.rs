@@ -2,7 +2,6 @@
 
 use super::{Finding, Scale, Theme};
 use crate::comparison::bounds;
-use crate::comparison::robustness::Verdict;
 use folkmoot_base::format;
 
 /// The most digits that are added so that two levels read differently.
@@ -20,7 +19,7 @@ impl Finding {
     }
 
     /// Formats both levels for a sentence, in which a wait of some hours beside one of days is `the same day`.
-    pub fn levels_aloud(&self) -> [String; 2] {
+    fn levels_aloud(&self) -> [String; 2] {
         let mut levels = self.levels();
         if let Some(side) = self.side_without_wait() {
             levels[side] = "the same day".to_owned();
@@ -71,18 +70,6 @@ impl Finding {
     pub fn describe_missing_credit(&self, names: [&str; 2]) -> Option<String> {
         let (why, is_gain) = self.no_credit.zip(self.is_gain())?;
         Some(format!("{} {}", names[usize::from(is_gain)], why.reason()))
-    }
-
-    /// Says in a sentence whether it stays under other assumptions.
-    pub fn assurance(&self) -> &'static str {
-        match self.verdict() {
-            _ if self.is_by_rule() => "How much depends on our assumptions.",
-            Some(Verdict::Holds) => "This holds under other assumptions.",
-            Some(Verdict::Depends) => "This could go either way.",
-            Some(Verdict::MayVanish) => "This may not hold under other assumptions.",
-            Some(Verdict::TooSmall) => "This is little or no change.",
-            None => "This is not checked under other assumptions.",
-        }
     }
 
     /// Formats a difference without its unit, with the digits that its interval needs.

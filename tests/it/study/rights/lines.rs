@@ -1,4 +1,4 @@
-//! The sentence that opens a comparison, and the holders of voting power.
+//! The released lines on the power balance, and the holders of voting power.
 
 use super::{CLUB, Edits, FUND, OBJECTIONS, ROUTE, WINDOW, measure};
 use crate::support::{Place, printed};
@@ -6,10 +6,18 @@ use expect_test::expect;
 
 const BOARD_ALONE: (&str, &str) = (ROUTE, "[{ vote.body = 'board' }]");
 
-/// Returns the sentence on an amendment of some present rules.
-fn opening(text: &str, present: Edits, amendment: (&str, &str), n_runs: u64) -> String {
+/// Returns the lines in which an amendment differs from some present rules.
+fn differences(text: &str, present: Edits, amendment: (&str, &str), n_runs: u64) -> String {
     let rights = measure(text, &[present, &[present, &[amendment]].concat()], n_runs);
-    rights.describe_shift(1).unwrap_or("(nothing)".to_owned()) + "\n"
+
+    let mut text = String::new();
+    for line in &rights.lines {
+        let [now, then] = [0, 1].map(|set| &line.by_rule_set[set].text);
+        if now != then {
+            text += &format!("{}: {now} → {then}\n", line.label);
+        }
+    }
+    if text.is_empty() { "(nothing)\n".to_owned() } else { text }
 }
 
 #[test]
@@ -21,12 +29,12 @@ fn the_rules_alone_tell_seats_voting_power_coalitions_and_quorums() {
     let signs = |n| format!("[{{ council = {{ body = 'meeting', approvals = {n} }} }}]");
 
     let all = [
-        opening(FUND, &[BOARD_ALONE], guests, 0),
-        opening(CLUB, &[], (OBJECTIONS, "6"), 0),
-        opening(CLUB, &[(ROUTE, &signs(12))], (ROUTE, &signs(9)), 0),
-        opening(FUND, &[], ("bodies.board.meets.quorum", "100%"), 0),
-        opening(CLUB, &[(ROUTE, &vote("4%"))], (ROUTE, &vote("20%")), 0),
-        opening(
+        differences(FUND, &[BOARD_ALONE], guests, 0),
+        differences(CLUB, &[], (OBJECTIONS, "6"), 0),
+        differences(CLUB, &[(ROUTE, &signs(12))], (ROUTE, &signs(9)), 0),
+        differences(FUND, &[], ("bodies.board.meets.quorum", "100%"), 0),
+        differences(CLUB, &[(ROUTE, &vote("4%"))], (ROUTE, &vote("20%")), 0),
+        differences(
             FUND,
             &[
                 (ROUTE, "[{ vote = { body = 'board', weight = 'tokens' } }]"),
@@ -35,27 +43,26 @@ fn the_rules_alone_tell_seats_voting_power_coalitions_and_quorums() {
             ("people.donors.tokens", "9"),
             0,
         ),
-        opening(FUND, &[], ("bodies.board.meets.every", "7 days"), 0),
+        differences(FUND, &[], ("bodies.board.meets.every", "7 days"), 0),
     ];
     expect![[r#"
-        The guests would have 30 % of the voting power (now none)
-        The meeting would have 54 % of the voting power over these requests (now 69 %)
-        It would take four members to stop such a request (now one)
-        One member of the board could stop a request by staying away (now six)
-        A request that nobody opposes would need 20 % of the votes of the meeting (now 4 %)
-        The donors would have 100 % of the voting power (now none)
+        fewest who can stop such a request: 4 of 7 → 5 of 10
+        fewest who can approve such a request: 4 of 7 → 6 of 10
+        voting power of the trustees: 57 % → 40 %
+        voting power of the guests: 0 % → 30 %
+        fewest absentees who can stop the board: 6 of 7 → 8 of 10
+        voting power of the meeting: 69 % → 54 %
+        fewest who can approve such a request: 10 → 8
+        fewest who can stop such a request: 1 of 12 → 4 of 12
+        fewest who can approve such a request: 12 of 12 → 9 of 12
+        fewest absentees who can stop the board: 6 of 7 → 1 of 7
+        votes of the meeting that can approve unopposed: 4 % → 20 %
+        fewest who can approve such a request: 3 of 7 → 2 of 7
+        voting power of the donors: 0 % → 100 %
+        voting power of the trustees: 100 % → 0 %
         (nothing)
     "#]]
     .assert_eq(&all.concat());
-}
-
-#[test]
-fn a_lower_quorum_is_told_with_the_few_who_could_then_meet() {
-    let present = [BOARD_ALONE, ("bodies.board.meets.quorum", "100%")];
-    expect![[r#"
-        It would take four members of the board to stop a request by staying away (now one), but four could hold a meeting (now seven)
-    "#]]
-    .assert_eq(&opening(FUND, &present, ("bodies.board.meets.quorum", "50%"), 0));
 }
 
 #[test]
@@ -67,19 +74,22 @@ fn a_row_that_one_member_could_newly_approve_comes_before_those_with_more_money(
         )
     };
     expect![[r#"
-        One member could approve “Operational, up to 100” against all others (now it takes two)
+        fewest who can approve “Operational, up to 100”: 2 of 7 → 1 of 7
+        fewest who can stop “Operational, above 100”: 3 of 7 → 4 of 7
+        fewest who can approve “Operational, above 100”: 5 of 7 → 4 of 7
+        fewest who can stop “Operational, up to 100”: 6 of 7 → 7 of 7
     "#]]
-    .assert_eq(&opening(FUND, &[(ROUTE, &ladder(2, 5))], (ROUTE, &ladder(1, 4)), 0));
+    .assert_eq(&differences(FUND, &[(ROUTE, &ladder(2, 5))], (ROUTE, &ladder(1, 4)), 0));
 }
 
 #[test]
-fn a_veto_of_each_group_names_one_that_has_it() {
+fn a_veto_of_each_group_lets_fewer_stop_a_request() {
     let present = [BOARD_ALONE, ("people.donors.seats", "['board']"), ("people.donors.count", "2")];
     let each = "[{ name = 'all', vote.body = 'board' }, \
         { name = 'each', council = { body = 'board', approvals = 1, committees = 2 } }]";
     expect![[r#"
-        It would take two members to stop such a request (now three), but not just any: the donors, with 100 % of the money, could
-    "#]].assert_eq(&opening(FUND, &present, (ROUTE, each), 0));
+        fewest who can stop such a request: 3 → 2
+    "#]].assert_eq(&differences(FUND, &present, (ROUTE, each), 0));
 }
 
 #[test]
@@ -92,34 +102,14 @@ fn a_further_seat_is_told_with_what_the_funders_keep() {
             "{ archetype = 'hands_off_funder', count = 1, pledge = 9_000, seats = ['board'] }",
         ),
     ];
-    let rights =
-        measure(FUND, &[present, &[present, &[("people.trustees.count", "8")]].concat()], 0);
-
-    let lines = rights.block(&[0, 1]).lines;
-    let told: Vec<String> =
-        lines.iter().map(|it| format!("{}: {}\n", it.label, it.texts.join(", "))).collect();
     expect![[r#"
-        voting power of the trustees: 50 %, 67 %
-        voting power of the funders: 50 %, 33 %
-        fewest who can stop such a request: 4 of 8, 6 of 12
-        fewest absentees who can stop the board: 7 of 8, 10 of 12
+        fewest who can stop such a request: 4 of 8 → 6 of 12
+        fewest who can approve such a request: 5 of 8 → 7 of 12
+        voting power of the trustees: 50 % → 67 %
+        voting power of the funders: 50 % → 33 %
+        fewest absentees who can stop the board: 7 of 8 → 10 of 12
     "#]]
-    .assert_eq(&told.concat());
-}
-
-#[test]
-fn another_notice_says_what_its_figures_rest_on() {
-    let rights = measure(CLUB, &[&[], &[("exit.notice.length", "200 days")]], 2);
-    expect!["The sum includes dues that are no longer paid. Leaving after the simulated years does not count. Some who give notice are assumed to withdraw it, and a longer notice gives them more time."].assert_eq(&rights.block(&[0, 1]).note);
-}
-
-#[test]
-fn a_longer_notice_opens_although_it_withholds_the_same() {
-    let notice = |length| ("exit.notice.length", length);
-    expect![[r#"
-        After giving notice, the members would stay bound for 45 days (now 40 days)
-    "#]]
-    .assert_eq(&opening(CLUB, &[notice("40 days")], notice("45 days"), 2));
+    .assert_eq(&differences(FUND, present, ("people.trustees.count", "8"), 0));
 }
 
 #[test]
@@ -143,33 +133,20 @@ fn a_larger_majority_is_told_of_its_own_body_and_not_of_the_next() {
             "[{{ council = {{ body = 'meeting', approvals = {n} }} }}, {{ executive.body = 'office' }}]"
         )
     };
-    let found = opening(CLUB, &[(ROUTE, &route(7))], (ROUTE, &route(11)), 0);
-    assert!(found.starts_with("The meeting would have"), "{found}");
+    let found = differences(CLUB, &[(ROUTE, &route(7))], (ROUTE, &route(11)), 0);
+    assert!(found.starts_with("voting power of the meeting"), "{found}");
 }
 
 #[test]
 fn a_right_to_object_in_place_of_a_vote_is_not_counted_as_more_approvals() {
     let vote = "[{ council = { body = 'meeting', approvals = 7 } }, { executive.body = 'office' }]";
-    let lines = measure(CLUB, &[&[(ROUTE, vote)], &[]], 0).block(&[0, 1]).lines;
+    let lines = measure(CLUB, &[&[(ROUTE, vote)], &[]], 0).lines;
 
     let line = lines.iter().find(|it| it.label.starts_with("fewest who can approve")).unwrap();
-    assert_eq!(line.texts, ["8 if all vote", "the office, unless enough object"]);
-}
-
-#[test]
-fn silence_opens_if_it_leaves_the_voting_power_where_it_is() {
-    let ask = ("proposals.repairs.body", "meeting");
-    let vote = [ask, (ROUTE, "[{ council = { body = 'meeting', approvals = 7 } }]")];
-    let silence =
-        "[{ optimistic = { body = 'meeting', window = '7 days', objections.seats = 6 } }]";
-    let silence = [ask, (ROUTE, silence)];
-
-    let [lost, regained] = [[&vote[..], &silence], [&silence, &vote]]
-        .map(|sets| measure(CLUB, &sets, 0).describe_shift(1).unwrap_or_default());
-    expect![[r#"
-        Unless enough object, whoever asks could approve such a request (now it takes seven members if all vote)
-        It would take seven members to approve such a request if all vote (now whoever asks, unless enough object)
-    "#]].assert_eq(&format!("{lost}\n{regained}\n"));
+    assert_eq!(
+        [0, 1].map(|set| &line.by_rule_set[set].text),
+        ["8 if all vote", "the office, unless enough object"]
+    );
 }
 
 #[test]
@@ -193,11 +170,14 @@ fn a_right_to_object_that_replaces_no_approval_keeps_its_count() {
 fn a_staged_dispute_tells_the_time_to_object_and_the_terms_of_exit() {
     let all = [(WINDOW, "1 day"), ("exit.penalty", "50%"), ("title", "Other")];
     expect![[r#"
-        In a dispute, the donors could stop 57 % to 100 % of all spending (now 98 %)
-        By deciding to leave within six months, the donors could withdraw 59 000 (now 120 000)
+        spending the donors can stop: 98 % → 57 %
+        money the donors can withdraw on day 1: 140 000 (93 %) → 140 000 (91 %)
+        money the donors can withdraw: 120 000 (78 %) → 110 000 (75 %)
+        money the donors can withdraw on day 1: 140 000 (93 %) → 70 000 (47 %)
+        money the donors can withdraw: 120 000 (78 %) → 59 000 (39 %)
         (nothing)
     "#]]
-    .assert_eq(&all.map(|edit| opening(FUND, &[], edit, 4)).concat());
+    .assert_eq(&all.map(|edit| differences(FUND, &[], edit, 4)).concat());
 }
 
 #[test]
@@ -207,8 +187,8 @@ fn objectors_who_pay_nothing_are_a_side_of_a_comparison() {
         ("people.members.dues", "none"),
         ("treasury.balance", "50000"),
     ];
-    let found = opening(CLUB, &unpaid, (OBJECTIONS, "12"), 4);
-    assert!(found.starts_with("In a dispute, the members could stop"), "{found}");
+    let found = differences(CLUB, &unpaid, (OBJECTIONS, "12"), 4);
+    assert!(found.contains("spending the members can stop"), "{found}");
 }
 
 #[test]
@@ -234,8 +214,8 @@ fn two_equal_chambers_are_said_to_be_equal() {
 
 #[test]
 fn a_body_that_leaves_the_route_keeps_the_power_of_its_other_seats() {
-    let found = opening(FUND, &[], BOARD_ALONE, 0);
-    assert!(found.starts_with("The donors would have 43 % of the voting power"), "{found}");
+    let found = differences(FUND, &[], BOARD_ALONE, 0);
+    assert!(found.starts_with("voting power of the donors") && found.contains("→ 43 %"), "{found}");
 }
 
 #[test]
@@ -277,11 +257,14 @@ fn those_who_ask_and_fill_a_body_are_one_holder() {
 }
 
 #[test]
-fn a_small_shift_of_weights_opens_if_a_group_loses_its_majority() {
+fn a_small_shift_of_weights_is_listed_if_a_group_loses_its_majority() {
     let board = [BOARD_ALONE, ("people.donors.count", "8"), ("people.trustees.count", "7")];
     let shares = ("bodies.board.federation.shares", "{ donors = '45%', trustees = '55%' }");
     expect![[r#"
-        The donors would have 44 % of the voting power (now 53 %)
+        fewest who can stop such a request: 8 of 15 → 7 of 15
+        fewest who can approve such a request: 8 of 15 → 7 of 15
+        voting power of the donors: 53 % → 44 %
+        voting power of the trustees: 47 % → 56 %
     "#]]
-    .assert_eq(&opening(FUND, &board, shares, 0));
+    .assert_eq(&differences(FUND, &board, shares, 0));
 }

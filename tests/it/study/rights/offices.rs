@@ -1,6 +1,6 @@
 //! Which side holds an elected office in a dispute.
 
-use super::{Edits, FUND, ROUTE, measure};
+use super::{Edits, FUND, ROUTE, edited, measure};
 use folkmoot_study::rights::SideRole::Funders;
 
 /// Three donors and seven trustees elect one of themselves, who alone signs.
@@ -16,13 +16,14 @@ const AFTER_A_VOTE: (&str, &str) =
     (ROUTE, "[{ vote.body = 'board' }, { executive.body = 'treasurer' }]");
 const MORE_DONORS: (&str, &str) = ("people.donors.count", "8");
 
-/// Returns what the donors can stop under the first rule set, and the note below the block.
+/// Returns what the donors can stop under the first rule set, and the sentences on their offices.
 fn stopped(rule_sets: [Edits; 2]) -> (f64, String) {
     let [one, other] = rule_sets.map(|edits| [TREASURER, edits].concat());
     let rights = measure(FUND, &[&one, &other], 3);
 
-    let share = rights.side(Funders).expect("donors are a side").by_rule_set[0].stop_share;
-    (share.expect("it is measured"), rights.block(&[0, 1]).note)
+    let donors = rights.side(Funders).expect("donors are a side");
+    let offices = donors.side.describe_offices(&[&edited(FUND, &one), &edited(FUND, &other)]);
+    (donors.by_rule_set[0].stop_share.expect("it is measured"), offices.join(" "))
 }
 
 #[test]

@@ -1,17 +1,14 @@
 //! The lines on the changed rows of who decides what: the voting power of their bodies, and how few
 //! members can stop or approve a request if everybody votes.
 
-use super::demand::HonestDemand;
-use super::lines::{
-    MIN_SHIFT, Measure, NO_VALUE, PowerLevel, PowerLine, PowerSubject, Rank, distance,
-};
 use super::silence::{has_objections, name_remaining_approvers};
+use super::{MIN_SHIFT, Measure, NO_VALUE, PowerLevel, PowerLine, PowerSubject, distance};
 use crate::requests::Selection;
+use crate::rights::demand::HonestDemand;
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::rules::route::Decider;
-use folkmoot_base::text::{count, counted};
-use folkmoot_base::units::{GroupId, PartyId, share_of};
-use folkmoot_model::control::by_body::money_by_group;
+use folkmoot_base::text::counted;
+use folkmoot_base::units::{GroupId, PartyId};
 use folkmoot_model::control::{Coalitions, Control, Procedure, procedures};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_model::story::authority::{AuthorityTable, Row};
@@ -91,10 +88,10 @@ pub(super) fn lines(sets: &[&Scenario], table: &AuthorityTable) -> Vec<PowerLine
         lines.push(power_line(&power, Requests { name, ..requests }));
     }
     for (sizes, requests) in merge_rows(&games, &|it| it.sizes(sets, |control| &control.stop)) {
-        lines.push(size_line(sets, Measure::FewestToStop, &sizes, requests));
+        lines.push(size_line(Measure::FewestToStop, &sizes, requests));
     }
     for (sizes, requests) in merge_rows(&games, &|it| it.sizes(sets, |control| &control.carry)) {
-        lines.push(size_line(sets, Measure::FewestToApprove, &sizes, requests));
+        lines.push(size_line(Measure::FewestToApprove, &sizes, requests));
     }
 
     // However small its sums, a row that one member could newly approve can be used again and again.
@@ -299,22 +296,6 @@ fn example_group(scenario: &Scenario, control: &Control, coalition: &[PartyId]) 
     Some(GroupId::at(only))
 }
 
-/// Names so many members of a group. A whole group is named with its share of the money, if it pays.
-fn describe_example(scenario: &Scenario, group: GroupId, n_members: u32) -> String {
-    let name = scenario.people(group.idx());
-    if scenario.groups[group.idx()].count != n_members {
-        return format!("{} of the {name}", count(n_members));
-    }
-
-    let money = money_by_group(scenario);
-    match share_of(money[group.idx()], money.iter().sum()) {
-        Some(share) if share > 0.0 => {
-            format!("the {name}, with {} of the money,", format::whole_percent(share))
-        }
-        _ => format!("the {name}"),
-    }
-}
-
 /// Returns the voting power that the members of each body have in a game. A body that includes a
 /// smaller one on the way has no figure: a general meeting would be credited with the power of its board.
 fn shares_of_bodies(
@@ -349,28 +330,10 @@ fn shares_of_bodies(
 }
 
 fn power_line(
-    BodyPower { name, subject, shares, has_overlap }: &BodyPower,
+    BodyPower { name, subject, shares, .. }: &BodyPower,
     requests: Requests,
 ) -> PowerLine {
-    let over = requests.name.as_deref().unwrap_or("these requests");
-    let now = PowerLevel::of_share(shares[0]).text;
-
-    let mut by_rule_set = Vec::new();
-    for share in shares {
-        let mut level = PowerLevel::of_share(*share);
-        if distance(shares[0], *share) > MIN_SHIFT {
-            level.rank = Rank::VotingPower;
-        }
-
-        level.sentence = format!(
-            "The {name} would have {} of the voting power over {over} (now {now})",
-            level.text
-        );
-        if *has_overlap {
-            level.caveats.push("A member with two seats counts here with both.".to_owned());
-        }
-        by_rule_set.push(level);
-    }
+    let by_rule_set = shares.iter().copied().map(PowerLevel::of_share).collect();
 
     let mut label = format!("voting power of the {name}");
     label.extend(requests.name.map(|requests| format!(" over {requests}")));
@@ -383,22 +346,16 @@ fn power_line(
     }
 }
 
-fn size_line(
-    sets: &[&Scenario],
-    measure: Measure,
-    sizes: &[Option<CoalitionSize>],
-    requests: Requests,
-) -> PowerLine {
+fn size_line(measure: Measure, sizes: &[Option<CoalitionSize>], requests: Requests) -> PowerLine {
     let verb = if measure == Measure::FewestToStop { "stop" } else { "approve" };
-    let against = if measure == Measure::FewestToStop { "" } else { " against all others" };
     let rows = requests.rows;
     let requests = requests.name.unwrap_or("such a request".to_owned());
     let bound = |size: &CoalitionSize| if size.is_proven { "" } else { "at most " };
     let is_one_body = sizes.iter().flatten().all(|size| size.is_one_body);
 
     let mut by_rule_set = Vec::new();
-    for (scenario, size) in sets.iter().zip(sizes) {
-        let Some((now, own)) = sizes[0].as_ref().zip(size.as_ref()) else {
+    for size in sizes {
+        let Some(own) = size else {
             by_rule_set.push(PowerLevel::new(None, NO_VALUE.to_owned()));
             continue;
         };
@@ -414,36 +371,16 @@ fn size_line(
             text += ", or fewer if nobody objects";
         }
 
-        let mut level = PowerLevel::new(Some(own.n_members.into()), text);
-        if own.n_members != now.n_members {
-            level.rank = Rank::Coalition;
-        } else if own.n_seated != now.n_seated && measure == Measure::FewestToStop {
-            level.rank = Rank::Equal;
-        }
-        level.sentence = format!(
-            "It would take {}{} to {verb} {requests}{against} (now {}{})",
-            bound(own),
-            counted(own.n_members, "member"),
-            bound(now),
-            count(now.n_members)
-        );
-        if measure == Measure::FewestToApprove && own.n_members == 1 && now.n_members > 1 {
-            level.sentence = format!(
-                "One member could approve {requests} against all others (now it takes {}{})",
-                bound(now),
-                count(now.n_members)
-            );
-        }
-        if let Some(group) = own.example {
-            let example = describe_example(scenario, group, own.n_members);
-            level.sentence += &format!(", but not just any: {example} could");
-        }
-
+        // Where a right to object replaces an approval, the count rises, and would read as a
+        // stronger safeguard.
         let is_replaced = sizes.iter().flatten().any(|it| it.remaining_approvers.is_some());
         if measure == Measure::FewestToApprove && is_replaced {
-            tell_silence(&mut level, [now, own], &requests);
+            text = match &own.remaining_approvers {
+                Some(names) => format!("{names}, unless enough object"),
+                None => format!("{text} if all vote"),
+            };
         }
-        by_rule_set.push(level);
+        by_rule_set.push(PowerLevel::new(Some(own.n_members.into()), text));
     }
     PowerLine {
         measure,
@@ -452,27 +389,4 @@ fn size_line(
         rows,
         subject: PowerSubject::Deciders,
     }
-}
-
-/// Names the remaining approvers in place of a count, if a right to object replaces an approval. The count
-/// against all others rises then, and would read as a stronger safeguard.
-fn tell_silence(level: &mut PowerLevel, [now, own]: [&CoalitionSize; 2], requests: &str) {
-    level.text = match &own.remaining_approvers {
-        Some(names) => format!("{names}, unless enough object"),
-        // Beside a figure that rests on silence, this one must say that it allows for none.
-        None => format!("{} if all vote", level.text),
-    };
-
-    level.sentence = match (&now.remaining_approvers, &own.remaining_approvers) {
-        (None, Some(names)) => format!(
-            "Unless enough object, {names} could approve {requests} (now it takes {} if all vote)",
-            counted(now.n_members, "member")
-        ),
-        (Some(names), None) => format!(
-            "It would take {} to approve {requests} if all vote (now {names}, unless enough object)",
-            counted(own.n_members, "member")
-        ),
-        _ => return,
-    };
-    level.rank = Rank::Coalition;
 }

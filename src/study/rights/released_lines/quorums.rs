@@ -1,14 +1,13 @@
 //! The lines on quorums: how few members can stop a step by staying away, and what share of the votes
 //! can approve a request that nobody opposes.
 
-use super::absence::{fewest_absentees, smallest_quorum};
-use super::lines::{Measure, PowerLevel, PowerLine, PowerSubject, Rank};
-use super::step_pairs::{pair_steps, resemblance};
+use super::{Measure, PowerLevel, PowerLine, PowerSubject};
+use crate::rights::absence::fewest_absentees;
+use crate::rights::step_pairs::{pair_steps, resemblance};
 use folkmoot_base::format::{self, distinct};
 use folkmoot_base::rules::quorum::Quorum;
-use folkmoot_base::rules::route::{Decider, Next};
+use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Mechanism, Stage};
-use folkmoot_base::text::{capital, count, counted, is_plural};
 use folkmoot_base::units::{SourceId, StageId, Weight, share_of};
 use folkmoot_model::engine::Simulation;
 use folkmoot_model::scenario::Scenario;
@@ -22,10 +21,6 @@ struct StageQuorum {
     stage: Stage,
     n_seats: u32,
     absentees: Option<u32>,
-    /// The fewest members who can hold its meeting.
-    attendees: Option<u32>,
-    /// Whether an earlier stage can accept a request without this one.
-    has_shortcut: bool,
     unopposed_share: Option<f64>,
 }
 
@@ -39,11 +34,13 @@ pub(super) fn lines(sets: &[&Scenario]) -> Vec<PowerLine> {
     for same in pair_steps(&by_set, &score_pair) {
         let Some(now) = same[0] else { continue };
         let body = sets[0].called(&now.place.1);
-        lines.push(absence_line(&body, now, &same));
-        lines.push(unopposed_line(&body, now, &same));
+        if same.iter().flatten().any(|own| own.absentees != now.absentees) {
+            lines.push(absence_line(&body, now, &same));
+        }
+        if same.iter().flatten().any(|own| describe_unopposed(own) != describe_unopposed(now)) {
+            lines.push(unopposed_line(&body, now, &same));
+        }
     }
-
-    lines.retain(|line| line.by_rule_set.iter().any(|level| level.rank == Rank::Quorum));
     distinct(lines)
 }
 
@@ -63,7 +60,8 @@ fn quorums(scenario: &Scenario) -> Vec<StageQuorum> {
             continue;
         };
 
-        for (at, stage) in kind.route.iter().enumerate().filter(|(_, it)| !super::only_advises(it))
+        for (at, stage) in
+            kind.route.iter().enumerate().filter(|(_, it)| !crate::rights::only_advises(it))
         {
             let Decider::Body(body) = stage.decider else { continue };
             let row = seats.row_of(SourceId::at(source), StageId::at(at));
@@ -73,10 +71,6 @@ fn quorums(scenario: &Scenario) -> Vec<StageQuorum> {
                 stage: stage.clone(),
                 n_seats: electorate.seats,
                 absentees: fewest_absentees(start.world(), stage, row),
-                attendees: smallest_quorum(start.world(), stage, row),
-                has_shortcut: kind.route[..at]
-                    .iter()
-                    .any(|it| it.optional.is_some() && it.on_pass == Next::Accept),
                 unopposed_share: share_in_favour(stage, electorate.weight),
             });
         }
@@ -98,40 +92,12 @@ fn share_in_favour(stage: &Stage, all_votes: Weight) -> Option<f64> {
 }
 
 fn absence_line(body: &str, now: &StageQuorum, all: &[Option<&StageQuorum>]) -> PowerLine {
-    let before = now.absentees.map_or("nobody can".to_owned(), count);
     let level = |own: &StageQuorum| {
         let text = |n: u32| format!("{} of {}", format::count(n), format::count(own.n_seats));
-        let who = match own.absentees {
-            None => "none".to_owned(),
-            Some(n) if is_plural(body) => count(n),
-            Some(n) => counted(n, "member"),
-        };
-        let is_harder = now.absentees.is_some() && own.absentees > now.absentees;
-        let start = if is_harder {
-            format!("It would take {who} of the {body} to")
-        } else {
-            format!("{} of the {body} could", capital(&who))
-        };
-
-        let what =
-            if own.has_shortcut && own.attendees.is_some() { "a meeting" } else { "a request" };
-        let mut sentence = format!("{start} stop {what} by staying away (now {before})");
-
-        // A lower quorum is not only harder to miss: it also lets fewer members decide.
-        if let Some((old, new)) = now.attendees.zip(own.attendees)
-            && new < old
-        {
-            sentence += &format!(", but {} could hold a meeting (now {})", count(new), count(old));
-        }
-
-        PowerLevel {
-            rank: if own.absentees == now.absentees { Rank::Unchanged } else { Rank::Quorum },
-            sentence,
-            ..PowerLevel::new(
-                own.absentees.map(f64::from),
-                own.absentees.map_or("none can".to_owned(), text),
-            )
-        }
+        PowerLevel::new(
+            own.absentees.map(f64::from),
+            own.absentees.map_or("none can".to_owned(), text),
+        )
     };
 
     PowerLine {
@@ -144,18 +110,7 @@ fn absence_line(body: &str, now: &StageQuorum, all: &[Option<&StageQuorum>]) -> 
 }
 
 fn unopposed_line(body: &str, now: &StageQuorum, all: &[Option<&StageQuorum>]) -> PowerLine {
-    let text = |it: &StageQuorum| it.unopposed_share.map_or(NO_QUORUM.to_owned(), format::percent);
-    let level = |own: &StageQuorum| {
-        let [before, after] = [now, own].map(text);
-        let need = own.unopposed_share.map_or("no quorum of votes in favour".to_owned(), |_| {
-            format!("{after} of the votes of the {body}")
-        });
-        PowerLevel {
-            rank: if before == after { Rank::Unchanged } else { Rank::Quorum },
-            sentence: format!("A request that nobody opposes would need {need} (now {before})"),
-            ..PowerLevel::new(own.unopposed_share, after)
-        }
-    };
+    let level = |own: &StageQuorum| PowerLevel::new(own.unopposed_share, describe_unopposed(own));
 
     PowerLine {
         measure: Measure::UnopposedShare,
@@ -164,4 +119,8 @@ fn unopposed_line(body: &str, now: &StageQuorum, all: &[Option<&StageQuorum>]) -
         rows: Vec::new(),
         subject: PowerSubject::Body(now.place.1.clone()),
     }
+}
+
+fn describe_unopposed(quorum: &StageQuorum) -> String {
+    quorum.unopposed_share.map_or(NO_QUORUM.to_owned(), format::percent)
 }

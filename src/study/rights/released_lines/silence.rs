@@ -1,7 +1,7 @@
 //! Where silence approves: the steps that pass a request unless members object.
 
-use super::sides::only_advises;
 use crate::requests::{Place, Selection};
+use crate::rights::sides::only_advises;
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::rules::Asks;
 use folkmoot_model::scenario::Scenario;
