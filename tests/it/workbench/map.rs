@@ -1,8 +1,9 @@
 //! The questions and the map, on a fund and a co-operative that are unlike the partnership.
 
-use super::what_ifs::{edit, headline, meeting, open, run_texts};
+use super::what_ifs::{edit, line, meeting, open, run_texts, summary};
 use folkmoot_workbench::browser::Worker;
 use folkmoot_workbench::editor::{Selection, view};
+use folkmoot_workbench::results::Summary;
 use folkmoot_workbench::session::Session;
 use folkmoot_workbench::start::Answers;
 use folkmoot_workbench::take_home::{Presenter, Setup};
@@ -51,14 +52,13 @@ fn fund(more: &str) -> Session {
     ))
 }
 
-fn headline_of(session: &Session, settings: Value) -> String {
-    headline(
+fn summary_of(session: &Session, settings: Value) -> Summary {
+    summary(
         &mut Presenter::new(&Setup::of(session).expect("the rules are valid"), 2)
             .expect("the rules are valid"),
         settings,
         30,
     )
-    .join(" | ")
 }
 
 fn steps(session: &Session) -> Vec<String> {
@@ -91,37 +91,33 @@ fn the_map_names_its_kind_of_decision_if_there_are_others() {
 #[test]
 #[ignore = "gate"]
 fn a_small_share_of_the_say_comes_with_what_the_group_can_stop() {
-    let found = headline_of(&cooperative(""), json!({}));
-    assert!(found.contains("together can stop every request above £5 000"), "{found}");
+    let found = summary_of(&cooperative(""), json!({}));
+    assert_eq!(found.say[0].can.as_deref(), Some("together can stop every request above £5 000"));
     assert!(steps(&cooperative("rule=1"))[1].contains("majority; meetings every 30 days"));
-    let found = headline_of(&fund(""), json!({ "funders_approve": [] }));
-    assert!(
-        found.contains("would have 12 % of the voting power over “Spending above $500 000”"),
-        "{found}"
-    );
 }
 
 #[test]
 #[ignore = "gate"]
 fn overcharging_names_the_worst_of_its_plans() {
-    let found = headline_of(&cooperative(""), json!({ "overcharging": [] }));
+    let found = summary_of(&cooperative(""), json!({ "overcharging": [] }));
     assert!(
-        found.starts_with("If one of the ")
-            && found.contains(" every week, just below £5 000, and keeps a quarter, ")
-            && found.contains(" is lost in three years")
-            && found.contains("the stress test"),
-        "{found}"
+        found.title.ends_with(" every week, just below £5 000, and keeps a quarter"),
+        "{}",
+        found.title
     );
+    assert!(line(&found.form, "money_stolen").cells[0].value > Some(0.0));
 }
 
 #[test]
 #[ignore = "gate"]
 fn a_funder_who_leaves_costs_something_only_before_it_has_paid() {
     let notice = json!({ "funder_leaves": ["northland", "182"] });
-    let found = headline_of(&fund(""), notice.clone());
-    assert!(found.contains("Northland has paid in full, and cannot take it back"), "{found}");
-    let found = headline_of(&fund("pays=1"), notice);
-    assert!(found.contains("out in month"), "{found}");
+    let [paid, owing] = ["", "pays=1"].map(|answers| {
+        let form = summary_of(&fund(answers), notice.clone()).form;
+        line(&form, "money_runs_out").cells[0].clone()
+    });
+    assert_eq!(paid.note, format!("({})", paid.text));
+    assert!(owing.value > paid.value, "{owing:?}");
 }
 
 #[test]

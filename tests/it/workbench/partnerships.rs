@@ -1,12 +1,11 @@
 //! What a partnership needs of the tables and the what-ifs: shared seats, yearly funders and terms of exit.
 
-use super::slides::slide;
+use super::slides::{row, slide};
 use super::tables::{Page, text_of};
-use super::what_ifs::{edit, meeting, run_texts};
+use super::what_ifs::{edit, meeting, run_texts, summary};
 use folkmoot::scenario::Scenario;
 use folkmoot_workbench::take_home::{Presenter, Setup};
 use serde_json::json;
-use std::sync::atomic::AtomicBool;
 
 const CHARTER: &str = "currency\t$
 name\tpeople\teach pays\tchosen from\telected by\tdecides\tquorum\tmay approve
@@ -154,58 +153,51 @@ fn slides_show_the_seats_of_those_who_pay_nothing_and_dues_that_savings_replace(
     choose(&mut page, "funder_leaves", Some(&["foundation", "547"]));
 
     let mut presenter = Presenter::new(&Setup::of(&page.session).unwrap(), 2).unwrap();
-    let [today, amendment, event] = [1, 2, 3].map(|at| slide(&mut presenter, at));
+    let [power, event] = [3, 5].map(|at| slide(&mut presenter, at));
 
-    let sentences = [&today["footnote"], &amendment["rights"]["note"], &event["sentence"]];
     expect_test::expect![[r#"
-        Counted by person, with any office that they hold, those who pay have 40 % and those seated beside them 20 %. Means of 50 simulated runs of three years, not a forecast.
-        Those who sit beside the funders and pay nothing would have 0 % of all voting power (now 20 %).
-        If Foundation gives notice after 18 months, there is $900 000 less to spend within three years"#]].assert_eq(&sentences.map(|it| it.as_str().unwrap()).join("\n"));
+        "Staff": ["can block","can block"]
+        "Advisers": ["advises","advises"]
+        "Foundation (86 % of contributions)": ["votes, cannot block","can block"]
+        "Trade and industry (14 % of contributions)": ["can block","votes, cannot block"]
+        "Residents": ["votes, cannot block","votes, cannot block"]
+        "All who pay, together": ["can block","can block"]
+    "#]]
+    .assert_eq(&row(&power, "standing"));
+    assert!(event["chart"]["money"]["reference"].is_array(), "{event}");
 }
 
 #[test]
 #[ignore = "slow"]
-fn a_signature_is_told_as_a_veto_beside_the_seats_of_the_funders() {
+fn a_signature_is_told_as_a_veto() {
     let charter = CHARTER
         .replace("decision\t", "Treasurer\t1\t\tBoard\tBoard\ton any day\ndecision\t")
         .replace("Advisers\tBoard\n", "Advisers\tBoard\tTreasurer\n")
         .replace("majority\tadvises\tmajority", "\tadvises\tmajority\tone signs");
     let page = Page::pasted(&charter);
 
-    let today = slide(&mut Presenter::new(&Setup::of(&page.session).unwrap(), 2).unwrap(), 1);
+    let mut presenter = Presenter::new(&Setup::of(&page.session).unwrap(), 2).unwrap();
+    let view = json!(summary(&mut presenter, json!({}), 2));
     expect_test::expect![[r#"
-        "The Treasurer can stop any spending alone; those who pay hold 4 of the 6 seats of the Board"
-        "That veto counts as 43 % of the voting power. Those who pay vote within the bodies. Means of 50 simulated runs of three years, not a forecast.""#]]
-        .assert_eq(&format!("{}\n{}", today["sentence"], today["footnote"]));
+        "Advisers: vote": ["2 of 3 approve (1 at the lowest turnout); 2 block"]
+        "Board: vote": ["4 of 6 approve (3 at the lowest turnout); 3 block"]
+        "Treasurer: approval": ["one person decides"]
+    "#]]
+    .assert_eq(&row(&view, "step"));
 }
 
 #[test]
 #[ignore = "slow"]
-fn a_deck_leads_with_the_theft_that_an_amendment_opens_and_tells_a_small_loss_of_dues() {
+fn a_deck_tells_that_an_amendment_lets_one_member_pay_alone() {
     let mut page = Page::pasted(CHARTER).proposing();
     page.edit(
         json!({ "edit": "set_cell", "row": "decisions.grant", "column": "Board", "value": "" }),
     )
     .unwrap();
     page.edit(json!({ "edit": "set_cell", "row": "decisions.grant", "column": "Staff", "value": "one signs" })).unwrap();
-    choose(&mut page, "funder_leaves", Some(&["trade_and_industry", "547"]));
 
     let mut presenter = Presenter::new(&Setup::of(&page.session).unwrap(), 2).unwrap();
-    let never = AtomicBool::new(false);
-    let [event, attack, table] =
-        [3, 4, 5].map(|at| json!(presenter.slide(at, (20, true), &never).unwrap()));
-
-    let last_row = table["chart"]["table"].as_array().unwrap().last().unwrap();
     expect_test::expect![[r#"
-        "If one of the Trade and industry gives notice after 18 months, there is $50 000 less to spend within three years"
-        "With ‘The amendment’, one member could take $1 100 000 (today $18 000)"
-        ["What one thief keeps: mean of the worst plan found","$18 000","$1 100 000"]"#]]
-        .assert_eq(&format!("{}\n{}\n{last_row}", event["sentence"], attack["sentence"]));
-
-    // A group takes no more than one member under the amendment, so only today's group has a bar.
-    let [_, _, group] = &attack["chart"]["bars"].as_array().unwrap()[..] else {
-        panic!("{attack}")
-    };
-    let told = "With ‘The amendment’: not known, but at least what one member can take";
-    assert!(group["way"].as_str().unwrap().ends_with(told), "{group}");
+        "Fewest who could pay themselves, against all others": ["6 people, such as two of the Staff and four of the Board","one of the Staff, alone"]
+    "#]].assert_eq(&row(&slide(&mut presenter, 3), "smallest_ring"));
 }

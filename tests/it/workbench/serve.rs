@@ -160,15 +160,12 @@ fn losing_the_main_funder_is_headlined_as_a_loss_and_its_side_effects_earn_no_cr
     assert_eq!(server.post("pin", &json!({})).0, 200);
     let revision = write(&(FOUNDATION.to_owned() + FOUNDATION_LEAVES));
     let frame = server.message("results", |frame| {
-        let is_checked = !frame["headline"][1].as_str().is_none_or(|it| it.contains("not checked"));
+        let is_checked = frame["rows"].to_string().contains('●');
         frame["revision"] == revision && frame["n"].as_u64() >= Some(200) && is_checked
     });
     let [title, lead] = [0, 1].map(|line| frame["headline"][line].as_str().unwrap());
     assert!(title.starts_with("Under the draft the money runs out in month "), "{title}");
-    assert!(
-        lead.starts_with("The chance of a standstill ") && lead.contains("No gain shows in "),
-        "{lead}"
-    );
+    assert!(lead.contains("Chance of a standstill: "), "{lead}");
     assert_eq!(frame["presented"][1], "delivered_value_per_month");
     let bad_ideas = frame["rows"]
         .as_array()
@@ -176,12 +173,13 @@ fn losing_the_main_funder_is_headlined_as_a_loss_and_its_side_effects_earn_no_cr
         .iter()
         .find(|row| row["id"] == "harm_passed_share_honest")
         .unwrap();
-    assert_eq!(bad_ideas["difference"]["interval"], "no credit: the draft runs out of money");
+    assert_eq!(bad_ideas["difference"]["verdict"], "uncredited");
+    assert!(bad_ideas["difference"]["robustness"].is_null(), "{bad_ideas}");
 }
 
 #[test]
 #[ignore = "slow"]
-fn a_difference_gets_its_verdict_and_a_title_only_if_it_holds() {
+fn a_difference_that_depends_on_an_assumption_could_go_either_way() {
     let server = start();
     let write = |text: &str| {
         server.post("edit", &json!({ "op": "text", "text": text })).1["revision"].clone()
@@ -197,8 +195,7 @@ fn a_difference_gets_its_verdict_and_a_title_only_if_it_holds() {
     let frame = server.message("results", |frame| frame["revision"] == revision);
     let rows = frame["rows"].as_array().unwrap();
     let bad_ideas = rows.iter().find(|row| row["id"] == "harm_passed_share_honest").unwrap();
-    assert_eq!(bad_ideas["difference"]["robustness"], "depends");
-    assert!(!frame["headline"][0].to_string().contains("passed rises"), "{}", frame["headline"]);
+    assert_eq!(bad_ideas["difference"]["robustness"], "●○○ could go either way");
 }
 
 #[test]

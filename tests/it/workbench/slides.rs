@@ -1,17 +1,22 @@
 //! The slides of a presentation.
 
 use super::tables::{Page, WORKSHOP};
-use super::what_ifs::edit;
+use super::what_ifs::{edit, line, summary};
+use folkmoot_workbench::results::Runner;
 use folkmoot_workbench::take_home::{Presenter, Setup};
 use serde_json::{Value, json};
-use std::sync::atomic::AtomicBool;
+use std::cell::RefCell;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+const SUMMARY: &str = "Large contracts concern <everybody>.";
+const N_RUNS: usize = 6;
 
 /// Returns a presenter of the workshop with a kept amendment and two events.
 fn presenter() -> Presenter {
     let mut page = Page::pasted(WORKSHOP).proposing();
     page.amend_contracts();
     for operation in [
-        json!({ "op": "keep_proposal", "name": "Members decide" }),
+        json!({ "op": "keep_proposal", "name": "Members decide", "summary": SUMMARY }),
         json!({ "op": "settings", "settings": { "members_leave": [], "twice_the_requests": [] } }),
     ] {
         edit(&mut page.session, operation).expect("it fits");
@@ -20,12 +25,32 @@ fn presenter() -> Presenter {
 }
 
 pub(super) fn slide(presenter: &mut Presenter, at: usize) -> Value {
-    json!(presenter.slide(at, (50, false), &AtomicBool::new(false)).expect("it can be made"))
+    json!(presenter.slide(at, (N_RUNS, false), &AtomicBool::new(false)).expect("it can be made"))
+}
+
+/// Returns the lines of the form in a slide or a message.
+fn lines(owner: &Value) -> Vec<&Value> {
+    let sections = owner["form"]["sections"].as_array().expect("it has a form");
+    sections.iter().flat_map(|it| it["lines"].as_array().expect("it is a list")).collect()
+}
+
+/// Returns the labels and the cells of the lines with this id.
+pub(super) fn row(owner: &Value, id: &str) -> String {
+    let mut text = String::new();
+    for line in lines(owner).into_iter().filter(|line| line["id"] == id) {
+        let cells = line["cells"].as_array().expect("it is a list").iter();
+        text += &format!(
+            "{}: {}\n",
+            line["label"],
+            cells.map(|it| it["text"].clone()).collect::<Value>()
+        );
+    }
+    assert!(!text.is_empty(), "no line has the id `{id}`");
+    text
 }
 
 #[test]
-#[ignore = "slow"]
-fn the_deck_follows_the_hour_and_each_slide_has_at_most_three_figures() {
+fn the_deck_follows_the_hour() {
     let mut presenter = presenter();
     let outline = slide(&mut presenter, 0)["outline"].take();
     assert_eq!(
@@ -33,31 +58,109 @@ fn the_deck_follows_the_hour_and_each_slide_has_at_most_three_figures() {
         json!([
             "Who decides what",
             "Today",
-            "Members decide",
+            "Members decide: what changes",
+            "Members decide: power balance",
+            "Members decide: speed and effort",
             "A tenth of the members leave",
             "Twice the requests",
             "Side by side"
         ])
     );
-
-    for at in 0..6 {
-        let slide = slide(&mut presenter, at);
-        assert!(slide["figures"].as_array().unwrap().len() <= 3, "{slide}");
-        assert!(!slide["sentence"].as_str().unwrap().contains(". "), "{slide}");
-    }
 }
 
 #[test]
 #[ignore = "slow"]
 fn the_slide_of_a_proposal_is_without_the_events_whatever_came_before() {
-    let first = slide(&mut presenter(), 2);
+    let first = slide(&mut presenter(), 4);
     let mut presenter = presenter();
-    slide(&mut presenter, 4);
+    slide(&mut presenter, 6);
 
-    assert_eq!(slide(&mut presenter, 2), first);
-    assert!(
-        first["sentence"].as_str().unwrap().starts_with("The Board would have 22 %"),
-        "{first}"
-    );
+    assert_eq!(slide(&mut presenter, 4), first);
     assert!(first["changes"][0].as_str().unwrap().starts_with("Contract, above $3 000"), "{first}");
+}
+
+#[test]
+fn the_first_slide_says_who_the_bodies_are_and_on_what_terms_members_leave() {
+    let table = slide(&mut presenter(), 0)["chart"]["table"].take();
+    let rows = table.as_array().unwrap();
+
+    assert!(rows.iter().any(|row| row[0] == "(Board)"), "{table}");
+    assert!(rows.last().unwrap().to_string().contains("notice"), "{table}");
+}
+
+#[test]
+fn the_slides_of_an_amendment_have_the_lines_of_the_meeting_view() {
+    let mut presenter = presenter();
+    let view = json!(summary(&mut presenter, json!({}), N_RUNS));
+    let slides = [2, 3, 4].map(|at| slide(&mut presenter, at));
+
+    assert_eq!(slides.iter().flat_map(lines).collect::<Vec<_>>(), lines(&view));
+}
+
+#[test]
+fn the_summary_of_a_kept_amendment_is_saved_and_stands_on_its_first_slide() {
+    let mut page = Page::pasted(WORKSHOP).proposing();
+    page.amend_contracts();
+    let keep = |summary: &str| json!({ "op": "keep_proposal", "name": "A", "summary": summary });
+    assert!(edit(&mut page.session, keep(&"x".repeat(301))).unwrap_err().contains("at most 300"));
+    edit(&mut page.session, keep(SUMMARY)).unwrap();
+
+    let saved: Setup = serde_json::from_value(Setup::of(&page.session).unwrap().packed()).unwrap();
+    assert_eq!(slide(&mut Presenter::new(&saved, 2).unwrap(), 2)["summary"], SUMMARY);
+}
+
+#[test]
+fn useful_work_under_an_event_has_the_base_of_the_present_rules_without_it() {
+    let mut presenter = presenter();
+    let calm = summary(&mut presenter, json!({}), N_RUNS).form;
+    let base = line(&calm, "useful_work").cells[0].value.unwrap();
+
+    let event = presenter.slide(6, (N_RUNS, false), &AtomicBool::new(false)).unwrap().form.unwrap();
+    let cells = &line(&event, "useful_work").cells;
+    assert_eq!(cells[0].note, "(100)");
+    for cell in cells {
+        assert_eq!(cell.text, format!("{:.0}", 100.0 * cell.value.unwrap() / base));
+    }
+}
+
+#[test]
+fn the_form_comes_before_any_result_and_already_has_all_its_lines() {
+    let mut page = Page::pasted(WORKSHOP).proposing();
+    page.amend_contracts();
+    let task = page.session.staged().unwrap();
+
+    let first = RefCell::new(Value::Null);
+    let stop = AtomicBool::new(false);
+    Runner::new(2).run(task, &stop, &|topic, message| {
+        assert_eq!(topic, "form");
+        first.replace(message);
+        stop.store(true, Ordering::Relaxed);
+    });
+    let (last, _) = Runner::new(2).meeting(task, N_RUNS, &AtomicBool::new(false)).unwrap();
+
+    let [early, late] = [first.take(), json!(last)].map(|message| {
+        lines(&message).iter().map(|it| json!([it["id"], it["label"]])).collect::<Vec<_>>()
+    });
+    assert_eq!(early, late);
+}
+
+#[test]
+fn a_shorter_wait_keeps_its_verdict_if_only_other_rows_lack_their_quorum() {
+    let mut page = Page::pasted(
+        "in the bank\t900000\nname\tpeople\tdecides\tquorum\tusually take part\n\
+         Staff\t3\ton any day\nBoard\t9\tevery 2 weeks\t6\t40 %\n\
+         decision\tasked by\ta year\ttypically\tStaff\tBoard\n\
+         Grant\tStaff\tabout 12\t1000\tone signs\tmajority\n\
+         Contract\tStaff\tabout 12\t1000\t\tmajority",
+    )
+    .proposing();
+    page.edit(
+        json!({ "edit": "set_cell", "row": "decisions.grant", "column": "Board", "value": "" }),
+    )
+    .unwrap();
+
+    let mut presenter = Presenter::new(&Setup::of(&page.session).unwrap(), 2).unwrap();
+    let form = summary(&mut presenter, json!({}), 30).form;
+    let verdict = line(&form, "mean_wait").cells[1].verdict.as_ref();
+    assert_eq!(verdict.map(|it| it.text.as_str()), Some("not checked"));
 }

@@ -1,7 +1,7 @@
 //! The two tables: bylaws become a scenario, and any scenario can be edited through them.
 
 use super::map::post;
-use super::what_ifs::{edit, headline, open, scenarios_below};
+use super::what_ifs::{edit, open, scenarios_below, summary};
 use crate::support::{Place, stderr, stdout};
 use folkmoot::scenario::Scenario;
 use folkmoot_workbench::browser::Worker;
@@ -312,8 +312,8 @@ fn an_amendment_adds_one_stage_and_moves_say_from_the_board_to_the_members() {
     assert_eq!(page.at(1, &format!("{stage}.when")).unwrap(), "{ cost_above = 3_000 }");
 
     let mut presenter = Presenter::new(&Setup::of(&page.session).unwrap(), 2).unwrap();
-    let found = headline(&mut presenter, json!({}), 50).join(" ");
-    assert!(found.contains("The Board would have 22 % of the voting power"), "{found}");
+    let [found, ..] = summary(&mut presenter, json!({}), 5).headline;
+    assert!(found.contains("elects → can block"), "{found}");
 }
 
 #[test]

@@ -3,7 +3,9 @@
 
 use crate::support::{Place, code, stderr, stdout};
 use folkmoot::scenario::Scenario;
+use folkmoot_study::form::{ComparisonForm, FormLine};
 use folkmoot_workbench::editor::{Meeting, Operation, Selection};
+use folkmoot_workbench::results::Summary;
 use folkmoot_workbench::session::Session;
 use folkmoot_workbench::take_home::{Presenter, Setup};
 use serde_json::{Value, json};
@@ -28,15 +30,21 @@ pub(super) fn run_texts(session: &Session) -> [String; 2] {
     session.staged().expect("the draft is valid").pair.scenarios().map(|it| it.resolved.clone())
 }
 
-/// Returns the headline with these what-ifs, from so many runs.
-pub(super) fn headline(presenter: &mut Presenter, settings: Value, n: usize) -> [String; 3] {
+/// Returns the meeting view with these what-ifs, from so many runs.
+pub(super) fn summary(presenter: &mut Presenter, settings: Value, n: usize) -> Summary {
     let settings = serde_json::from_value(settings).expect("settings");
     let summary = presenter
         .state(Some(&settings), (n, false), &AtomicBool::new(false))
         .expect("they fit")
         .summary;
     assert!(!summary.method.contains("runs failed"), "{settings:?}");
-    summary.headline
+    summary
+}
+
+/// Returns the first line of a form with this id.
+pub(super) fn line<'f>(form: &'f ComparisonForm, id: &str) -> &'f FormLine {
+    let mut lines = form.sections.iter().flat_map(|section| &section.lines);
+    lines.find(|line| line.id == id).unwrap_or_else(|| panic!("no `{id}` in {form:?}"))
 }
 
 pub(super) fn scenarios_below(folder: &Path) -> Vec<PathBuf> {
@@ -119,7 +127,7 @@ fn every_shipped_scenario_has_a_map_and_results_with_each_what_if_that_it_offers
         let mut presenter = Presenter::new(&setup, 1).expect(&name);
         for choice in what_ifs {
             assert_ne!(
-                headline(&mut presenter, json!({ choice.id: choice.values }), 1)[0],
+                summary(&mut presenter, json!({ choice.id: choice.values }), 1).headline[0],
                 "",
                 "{name}"
             );
@@ -208,20 +216,22 @@ fn a_correction_keeps_the_proposal_and_reaches_the_kept_ones() {
 
 #[test]
 #[ignore = "gate"]
-fn the_headline_answers_the_question_of_the_what_if() {
+fn the_form_answers_the_question_of_the_what_if() {
     let session = open("scenarios/all_honest.toml");
     let mut presenter = Presenter::new(&Setup::of(&session).unwrap(), 2).unwrap();
-    for (settings, part) in [
-        (json!({}), "The core team has "),
-        (json!({ "overcharging": [] }), " is lost in two years"),
+    for (settings, title, id) in [
+        (json!({}), "The rules today", "stop_share"),
+        (json!({ "overcharging": [] }), "The rules today, if one of", "money_stolen"),
         (
             json!({ "funder_pays_half": ["lead_funder"] }),
-            "If the lead funder pays half, the money runs out in month ",
+            "The rules today, if the lead funder pays half",
+            "money_runs_out",
         ),
-        (json!({ "team_limit": ["8000"] }), "In a dispute, the core team could stop"),
+        (json!({ "team_limit": ["8000"] }), "The amendment", "stop_share"),
     ] {
-        let [title, ..] = headline(&mut presenter, settings.clone(), 60);
-        assert!(title.contains(part), "{settings}: {title}");
+        let found = summary(&mut presenter, settings.clone(), 10);
+        assert!(found.title.starts_with(title), "{settings}: {}", found.title);
+        assert!(line(&found.form, id).cells.iter().all(|it| it.value > Some(0.0)), "{settings}");
     }
 }
 
@@ -249,10 +259,13 @@ fn brief_writes_the_meeting_view_of_one_rule_set_and_refuses_five() {
     };
     let page = || place.read("output/brief/brief.html");
     let summary: Value = serde_json::from_str(&stdout(&brief(&[]))).unwrap();
-    assert!(
-        page().replace('\u{a0}', " ").contains(summary["headline"][0].as_str().unwrap())
-            && !page().contains("<script")
-    );
+    let sections = summary["form"]["sections"].as_array().unwrap();
+    assert_eq!(sections[0]["title"], "Who decides what");
+    for line in sections.iter().flat_map(|section| section["lines"].as_array().unwrap()) {
+        assert!(page().contains(&format!("data-line={}", line["id"])), "{line}");
+    }
+    assert!(!page().contains("<script"));
+
     assert_eq!(code(&brief(&["--interactive", "--threads", "1"])), 0);
     let first = page();
     assert!(

@@ -89,7 +89,8 @@ fn a_veto_of_each_group_lets_fewer_stop_a_request() {
         { name = 'each', council = { body = 'board', approvals = 1, committees = 2 } }]";
     expect![[r#"
         fewest who can stop such a request: 3 → 2
-    "#]].assert_eq(&differences(FUND, &present, (ROUTE, each), 0));
+    "#]]
+    .assert_eq(&differences(FUND, &present, (ROUTE, each), 0));
 }
 
 #[test]
