@@ -69,7 +69,8 @@ fn waits(results: &Results) -> Vec<FormLine> {
         *only = FormLine { id: mean.id, cells, differs: mean.differs, ..only.clone() };
     } else {
         if places.iter().any(|at| rows[*at].pays) {
-            mean.note = "of those that pay, weighted by amount".to_owned();
+            let which = if results.authority.is_whole() { "all" } else { "the affected" };
+            mean.note = format!("of {which} requests for money, weighted by amount");
         }
         lines.push(mean);
     }
@@ -193,13 +194,17 @@ fn effort_and_failures(results: &Results) -> Vec<FormLine> {
     if may_leave {
         add("members_who_leave", &format!("Members who leave in {period}"), id::EXITS);
     }
+
+    if let Some(line) = lines.iter_mut().find(|line| line.id == "standstill") {
+        line.note = "no more money, members or decisions".to_owned();
+    }
     lines
 }
 
 /// Returns the lines that depend most on how good requests are, and how well members judge them.
 fn outcomes(results: &Results) -> Vec<FormLine> {
     let runs = &results.ordinary;
-    let requests = if results.authority.is_whole() { "Requests" } else { "Such requests" };
+    let requests = if results.authority.is_whole() { "Requests" } else { "Affected requests" };
     let mut lines = vec![
         runs.line("not_approved", &format!("{requests} not approved"), id::SCOPE_REFUSED_SHARE),
         runs.line(
@@ -208,6 +213,7 @@ fn outcomes(results: &Results) -> Vec<FormLine> {
             id::SCOPE_WEAK_PASSED_SHARE,
         ),
     ];
+    lines[1].note = "they cost more than they are worth".to_owned();
 
     // Useful work has no unit that a reader knows, so a single rule set has no such line.
     if results.sets.len() > 1 {
