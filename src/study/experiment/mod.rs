@@ -41,6 +41,8 @@ pub use counterfactual::{BESIDE, counterfactual};
 pub use execution::{Completion, Progress, RunOptions, RunRequest};
 pub use recovery::{Recovery, RecoveryStatus};
 pub use runner::{RunResults, run_scenario};
+#[doc(hidden)]
+pub use vary::{NOTICE_DAYS, QUORUM_PERCENTAGES, WINDOW_DAYS};
 
 #[deprecated(note = "renamed to `Completion`")]
 #[doc(hidden)]

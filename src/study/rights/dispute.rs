@@ -42,6 +42,19 @@ struct Dispute<'a> {
 }
 
 impl DisputeRunner<'_> {
+    /// Returns the number of replicates in which the disputes of a rule set are staged.
+    pub(super) fn n_replicates(&self, scenario: &Scenario) -> u64 {
+        let n_members: u32 = scenario.groups.iter().map(|group| group.count).sum();
+        let enough = if scenario.clock.days(scenario.horizon) > MAX_DAYS_IF_SHORT {
+            N_REPLICATES_IF_LONG
+        } else if n_members > MAX_MEMBERS_IF_SMALL {
+            N_REPLICATES_IF_LARGE
+        } else {
+            N_REPLICATES
+        };
+        enough.min(self.max_replicates)
+    }
+
     /// Returns the figures of each side under one rule set.
     pub(super) fn measure(
         &self,
@@ -53,15 +66,7 @@ impl DisputeRunner<'_> {
             return Ok(all);
         }
 
-        let n_members: u32 = scenario.groups.iter().map(|group| group.count).sum();
-        let enough = if scenario.clock.days(scenario.horizon) > MAX_DAYS_IF_SHORT {
-            N_REPLICATES_IF_LONG
-        } else if n_members > MAX_MEMBERS_IF_SMALL {
-            N_REPLICATES_IF_LARGE
-        } else {
-            N_REPLICATES
-        };
-        let n_replicates = enough.min(self.max_replicates);
+        let n_replicates = self.n_replicates(scenario);
         let mut dispute = Dispute {
             scenario,
             games: BlockingGames::new(scenario),

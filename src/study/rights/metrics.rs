@@ -45,7 +45,7 @@ struct StagedScenario {
 }
 
 /// Why a replicate gets no values.
-enum Abort {
+pub(super) enum Abort {
     Interruption,
     Failure(Box<Run>),
 }
@@ -156,8 +156,8 @@ impl<'s> DisputeMetrics<'s> {
             return Some(run);
         }
 
-        match self.fill_in(&mut run) {
-            Ok(()) => Some(run),
+        match self.fill_in(run.replicate, &mut run.metrics) {
+            Ok(_) => Some(run),
             Err(Abort::Interruption) => None,
             Err(Abort::Failure(failed)) => {
                 run.metrics.fill(None);
@@ -171,18 +171,23 @@ impl<'s> DisputeMetrics<'s> {
         }
     }
 
-    fn fill_in(&self, run: &mut Run) -> Result<(), Abort> {
-        let Some(calm) = self.accounts(&self.calm, run.replicate)? else { return Ok(()) };
+    /// Writes the metrics of a replicate into their columns, and returns its calm run.
+    pub(super) fn fill_in(
+        &self,
+        replicate: u64,
+        values: &mut [Option<f64>],
+    ) -> Result<Option<Accounts>, Abort> {
+        let Some(calm) = self.accounts(&self.calm, replicate)? else { return Ok(None) };
         for metric in &self.metrics {
-            run.metrics[metric.column] = match &metric.own_calm {
-                None => self.value(metric, &calm, run.replicate)?,
-                Some(own) => match self.accounts(own, run.replicate)? {
-                    Some(calm) => self.value(metric, &calm, run.replicate)?,
+            values[metric.column] = match &metric.own_calm {
+                None => self.value(metric, &calm, replicate)?,
+                Some(own) => match self.accounts(own, replicate)? {
+                    Some(calm) => self.value(metric, &calm, replicate)?,
                     None => None,
                 },
             };
         }
-        Ok(())
+        Ok(Some(calm))
     }
 
     fn value(

@@ -22,6 +22,7 @@ mod largest_funder;
 mod metric_notes;
 mod metrics;
 mod offices;
+mod point_runs;
 pub(crate) mod reachable;
 mod released_lines;
 mod side_lines;
@@ -40,6 +41,8 @@ pub use largest_funder::explain_missing_lead;
 pub use metric_notes::{describe_fixed_power, describe_full_turnout};
 pub(crate) use metric_notes::{describe_sides, do_only_funders_decide};
 pub use metrics::DisputeMetrics;
+#[doc(hidden)]
+pub use point_runs::{DisputeMeans, absentees_who_stop, refusing_funders};
 pub use released_lines::{Measure, PowerLine};
 pub use side_lines::{describe_time_to_decide, leaving_verb};
 pub(crate) use side_lines::{differ_in_time_to_retract, exit_caveats};

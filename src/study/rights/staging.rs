@@ -13,7 +13,7 @@ use folkmoot_model::scenario::Scenario;
 const NEVER_REACHED: &str = "-99";
 
 /// Funders decide to leave on one of so many days, which are spread over a year.
-const N_DAYS_TO_LEAVE: u32 = 4;
+pub(super) const N_DAYS_TO_LEAVE: u32 = 4;
 const DAYS_PER_YEAR: f64 = 365.0;
 
 /// Who of some groups gives notice.

@@ -9,6 +9,8 @@ mod draft;
 mod rules;
 mod steps;
 
+pub use rules::{NOTICE_DAYS, QUORUM_PERCENTAGES, WINDOW_DAYS};
+
 use crate::command_line::honest_edits;
 use crate::plan::{Overrides, Plan, called, is_experiment};
 use draft::Draft;

@@ -5,7 +5,7 @@ use super::steps::{MoneyStep, funders, largest_group, money_kinds, money_steps, 
 use crate::command_line::Edit;
 use crate::plan::path_of;
 use crate::quantity::quoted;
-use folkmoot_base::format::trimmed;
+use folkmoot_base::format::{trimmed, with_noun};
 use folkmoot_base::rules::Mechanism;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::sort::StableSort;
@@ -14,10 +14,13 @@ use folkmoot_model::metrics::id;
 use folkmoot_model::scenario::{Body, Kind, NONE, Problems, Scenario, UNCHANGED, number};
 use toml::{Table, Value};
 
-const WINDOWS: [&str; 4] = ["1 day", "3 days", "7 days", "14 days"];
+/// The times to object that a sweep tries.
+pub const WINDOW_DAYS: [u32; 4] = [1, 3, 7, 14];
+/// The quorums that a sweep tries.
+pub const QUORUM_PERCENTAGES: [u32; 4] = [0, 50, 75, 100];
+/// The notice periods that a sweep tries.
+pub const NOTICE_DAYS: [u32; 4] = [30, 90, 180, 365];
 const OBJECTIONS: [u32; 3] = [1, 2, 4];
-const QUORUMS: [&str; 4] = ["0%", "50%", "75%", "100%"];
-const NOTICES: [&str; 4] = ["30 days", "90 days", "180 days", "365 days"];
 
 /// The stated attendance is moved by so many points either way.
 const ATTENDANCE_STEP: f64 = 20.0;
@@ -91,7 +94,7 @@ fn vary_veto(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
     draft.question = format!("What can be stopped with {}, and at what cost?", veto.description);
 
     draft.try_lever(&veto.path, &[NONE.into(), UNCHANGED.into()]);
-    draft.try_lever(&format!("{}.optimistic.window", veto.path), &WINDOWS.map(Value::from));
+    draft.try_lever(&format!("{}.optimistic.window", veto.path), &WINDOW_DAYS.map(length_of));
 
     let objections = format!("{}.optimistic.objections", veto.path);
     let by_seats = format!("{objections}.seats");
@@ -206,7 +209,7 @@ fn vary_quorum(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
 
 /// Varies the quorum that binds a step. Returns false if the step can have none.
 fn try_quorums(draft: &mut Draft, step: &MoneyStep) -> bool {
-    let mut shares = QUORUMS.map(Value::from);
+    let mut shares = QUORUM_PERCENTAGES.map(|it| Value::from(format!("{it}%")));
     if step.stage.meeting_quorum.is_some() {
         return draft.try_lever(&format!("{}.meeting_quorum", step.path()), &shares);
     }
@@ -268,7 +271,7 @@ fn vary_exit(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
 
     let has_refund = scenario.organisation.exit.takes != Takes::Nothing;
     let other_refund = if has_refund { "nothing" } else { "pro_rata" };
-    draft.try_lever("exit.notice.length", &NOTICES.map(Value::from));
+    draft.try_lever("exit.notice.length", &NOTICE_DAYS.map(length_of));
     draft.try_lever("exit.takes", &[other_refund.into()]);
     Ok(())
 }
@@ -359,6 +362,10 @@ fn try_requests_below(draft: &mut Draft, threshold: f64) {
         let sum = Value::from(threshold.floor() as i64);
         draft.try_lever(&format!("adversary.plan.{at}.self_deal.sum"), &[sum]);
     }
+}
+
+fn length_of(days: u32) -> Value {
+    with_noun(days, "day").into()
 }
 
 fn table_of(key: &str, value: Value) -> Value {

@@ -1,0 +1,123 @@
+//! Measures one rule set as a sweep measures one of its points, for a caller that has no folder.
+
+use super::absence::absentees_under_quorum;
+use super::accounts::{Accounts, RowId};
+use super::metrics::{Abort, Action, parse};
+use super::staging::N_DAYS_TO_LEAVE;
+use super::{DisputeMetrics, DisputeRunner, Side, SideRole, VotingPower, only_advises};
+use crate::runs::variants::Halt;
+use crate::runs::{Pool, Worker};
+use folkmoot_base::rules::Asks;
+use folkmoot_base::rules::route::Decider;
+use folkmoot_base::stats::mean;
+use folkmoot_model::control::bands;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_model::story::authority::main_stages;
+use std::collections::BTreeMap;
+
+/// The means of the staged disputes of one rule set. What no run has measured is absent.
+#[derive(Clone, Default)]
+pub struct DisputeMeans {
+    /// The mean of each metric, by its id.
+    pub metrics: BTreeMap<String, f64>,
+    /// The share of the money requested on which each body decides, by the body's name.
+    pub decided_shares: BTreeMap<String, f64>,
+}
+
+/// The staged disputes of one replicate.
+struct StagedReplicate {
+    values: Vec<Option<f64>>,
+    calm: Accounts,
+}
+
+impl DisputeRunner<'_> {
+    /// Returns an ordinary metric in each replicate from `first` on; `None` where it has no value.
+    ///
+    /// # Errors
+    /// If the runs are stopped, or the machine has no room for them.
+    #[doc(hidden)]
+    pub fn ordinary_values(
+        &self,
+        scenario: &Scenario,
+        id: &str,
+        first: u64,
+    ) -> Result<Vec<Option<f64>>, Halt> {
+        let n_runs = self.max_replicates.saturating_sub(first);
+        if n_runs == 0 {
+            return Ok(Vec::new());
+        }
+
+        let pool = Pool::start(self.threads, n_runs, scenario.demand.bytes(), self.stop)?;
+        let new_worker = || {
+            let mut worker = Worker::for_metrics(scenario, &[id.to_owned()], self.stop);
+            move |job: u64| Some(worker.run(first + job)?.metrics[0])
+        };
+        pool.answers(n_runs, new_worker).ok_or(Halt::Interruption)
+    }
+
+    /// Stages the disputes that some metrics need, in as many replicates as a comparison does.
+    ///
+    /// # Errors
+    /// If the runs are stopped, or the machine has no room for them.
+    #[doc(hidden)]
+    pub fn dispute_means(&self, scenario: &Scenario, ids: &[String]) -> Result<DisputeMeans, Halt> {
+        let mut n_runs = self.n_replicates(scenario);
+        if ids.iter().any(|id| matches!(parse(id), Some((Action::Withdraw, _)))) {
+            // Every day to leave must count alike.
+            n_runs = n_runs.next_multiple_of(N_DAYS_TO_LEAVE.into());
+        }
+
+        let disputes = DisputeMetrics::new(scenario, ids, self.stop);
+        let run = |replicate: u64| {
+            let mut values = vec![None; ids.len()];
+            match disputes.fill_in(replicate, &mut values) {
+                Ok(calm) => Some(calm.map(|calm| StagedReplicate { values, calm })),
+                Err(Abort::Failure(_)) => Some(None),
+                Err(Abort::Interruption) => None,
+            }
+        };
+        let pool = Pool::start(self.threads, n_runs, scenario.demand.bytes(), self.stop)?;
+        let runs = pool.answers(n_runs, || run).ok_or(Halt::Interruption)?;
+
+        let mean_of = |figure: &dyn Fn(&StagedReplicate) -> Option<f64>| {
+            mean(&runs.iter().flatten().filter_map(figure).collect::<Vec<_>>())
+        };
+        let mut means = DisputeMeans::default();
+        for (at, id) in ids.iter().enumerate() {
+            means.metrics.extend(mean_of(&|run| run.values[at]).map(|it| (id.clone(), it)));
+        }
+        for (at, body) in scenario.bodies.iter().enumerate() {
+            let share = mean_of(&|run| decided_share(scenario, &run.calm, at));
+            means.decided_shares.extend(share.map(|it| (body.name.clone(), it)));
+        }
+        Ok(means)
+    }
+}
+
+/// Adds up the weights of the rows on which a body decides; `None` if no money is requested.
+fn decided_share(scenario: &Scenario, calm: &Accounts, body: usize) -> Option<f64> {
+    let rows = calm.unopposed();
+    let decided = rows.iter().filter(|it| decides(scenario, it.row, body));
+    (!rows.is_empty()).then(|| decided.fold(0.0, |sum, it| sum + it.weight))
+}
+
+fn decides(scenario: &Scenario, row: RowId, body: usize) -> bool {
+    let route = &scenario.kinds[row.kind].route;
+    let stages = main_stages(route, bands(route)[row.band].cost());
+    stages.into_iter().map(|id| &route[id.idx()]).any(|stage| {
+        matches!(stage.decider, Decider::Body(id) if id.idx() == body)
+            && stage.mechanism.asks() != Asks::Nothing
+            && !only_advises(stage)
+    })
+}
+
+/// Returns the funders, if a comparison of these rule sets stages their refusal.
+pub fn refusing_funders(sets: &[&Scenario]) -> Option<Side> {
+    let sides = Side::all_of(sets, &VotingPower::of(sets));
+    sides.into_iter().find(|side| side.role == SideRole::Funders && side.refuses)
+}
+
+/// Returns the fewest absentees who can stop the body whose quorum a path sets.
+pub fn absentees_who_stop(scenario: &Scenario, quorum_path: &str) -> Option<u32> {
+    Some(absentees_under_quorum(scenario, quorum_path)?.1)
+}
