@@ -60,11 +60,12 @@ console.log(`the page takes ${seconds.toFixed(1)} s to write, and ${(statSync(jo
 const page = await openFile(browser, join(out, 'brief.html'), [], {})
 await page.getByText('runs in this browser').waitFor()
 await page.getByLabel('Twice the requests').click()
+await page.getByLabel('Rule to vary').selectOption('team_limit')
 const times = []
 for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight']) {
   await page.waitForSelector('.findings:not(.stale)[data-runs="200"]')
   const start = performance.now()
-  await page.getByLabel('A team may spend alone').press(key)
+  await page.locator('.lever input:checked').press(key)
   await page.waitForSelector('.findings:not(.stale):not([data-runs="200"])')
   times.push(performance.now() - start)
 }

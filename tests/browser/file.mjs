@@ -164,7 +164,7 @@ function profileOf(commit) {
 async function assertShowsStoredMeeting(page) {
   await page.waitForSelector('h1:has-text(", and ")')
   await page.locator('.named').getByText('Meet more often').waitFor()
-  assert.match(await text(page, '.lever >> nth=0'), /4\s000/)
+  assert.match(await text(page, '.lever tr.s1 th'), /4\s000/)
 }
 
 task('a link of 0.3.0 opens with its amendments and events', async (open) => {

@@ -151,6 +151,12 @@ export async function describeValley({ page, click }) {
   await click('Show what happens')
 }
 
+/** Chooses a lever from the menu, and then the row whose label matches. */
+export async function chooseRow(page, id, label) {
+  if (await page.locator('.findings .lever').getAttribute('data-lever') !== id) await page.getByLabel('Rule to vary').selectOption(id)
+  await page.locator(`.lever.fresh[data-lever=${id}]`).getByRole('radio', { name: label }).click()
+}
+
 /** Starts the module that FOLKMOOT_WEB_ENGINE names. */
 export function loadEngine() {
   const module = new WebAssembly.Module(gunzipSync(readFileSync(process.env.FOLKMOOT_WEB_ENGINE)))
@@ -227,7 +233,7 @@ export async function walkThroughDeck(report, page, view) {
 export async function goToSlide(page, title) {
   for (;;) {
     await page.waitForSelector('.slide[aria-busy=false]')
-    if (await page.$(`.slide[data-slide="${title}"] .lines`)) return
+    if (await page.$(`.slide[data-slide="${title}"] :is(.lines, .lever)`)) return
     await page.keyboard.press('ArrowRight')
   }
 }

@@ -6,7 +6,7 @@ import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { after } from 'node:test'
 import {
-  JOB_WAIT, PARTNERSHIP, assertShowsForm, describeValley, inspect, launchBrowser, linesOnScreen, openFile, openWorkbench, test, walkThroughDeck,
+  JOB_WAIT, PARTNERSHIP, assertShowsForm, chooseRow, describeValley, inspect, launchBrowser, linesOnScreen, openFile, openWorkbench, test, walkThroughDeck,
 } from './harness.mjs'
 
 const browser = await launchBrowser()
@@ -45,12 +45,7 @@ async function assertAsCompare(bench, page, command, runs) {
   await assertShowsForm(page, JSON.parse(bench.shell(`${command} --replicates ${runs} --no-verdicts --json`)).form)
 }
 
-/** Clicks the slider at one of its five stops. */
-async function moveLimit(page, stop) {
-  const slider = page.getByLabel('A team may spend alone')
-  const { width, height } = await slider.boundingBox()
-  await slider.click({ position: { x: 8 + ((width - 16) * stop) / 4, y: height / 2 } })
-}
+const moveLimit = (page, thousands) => chooseRow(page, 'team_limit', new RegExp(`€${thousands}\\s000`))
 
 async function takeHome({ page, click, folder }) {
   await click('Save the meeting')
@@ -101,7 +96,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await settled(page)
   assert.deepEqual(await figures(page), first)
 
-  await moveLimit(page, 2)
+  await moveLimit(page, 4)
   await settled(page)
   assertNear(number(await text(page, '.form-throughput [data-line=mean_wait]'), /([\d.]+) days .* ●●● shorter/), 6.6, 1)
   assert.match(await text(page, '.habits'), /^Check against your records: .*equests decided a year/)
@@ -118,7 +113,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await page.locator('.comparison .columns2').waitFor({ state: 'detached' })
   await settled(page)
   assert.doesNotMatch(await text(page, '.findings'), /\bgain|better|fewer|sooner|up from|down from/i)
-  await moveLimit(page, 2)
+  await moveLimit(page, 4)
   await page.getByLabel('A community seat').click()
   await settled(page)
   const [title, command] = [await text(page, 'h1'), await page.locator('.findings').getAttribute('data-command')]
@@ -144,7 +139,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await page.emulateMedia({ media: null })
 
   const home = await takeHome(bench)
-  await moveLimit(page, 3)
+  await moveLimit(page, 6)
   await page.locator('.passage ins').getByText('6 000').waitFor()
   const atSixThousand = await page.locator('.findings').getAttribute('data-command')
   await page.getByLabel('Meet twice as often').click()
@@ -175,8 +170,8 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await inspect(bench, phone, 'home')
   const slides = await walkThroughDeck(bench, phone, 'slide')
   const amendment = ['what changes', 'power balance', 'speed and effort'].map((aspect) => `The amendment: ${aspect}`)
-  assert.deepEqual(slides.map((slide) => slide.title), ['Who decides what', 'Today', ...amendment, NOTICE, 'Side by side'])
-  await moveLimit(phone, 3)
+  assert.deepEqual(slides.map((slide) => slide.title), ['Who decides what', 'Today', 'One rule', ...amendment, NOTICE, 'Side by side'])
+  await moveLimit(phone, 6)
   await phone.locator('.passage ins').getByText('6 000').waitFor()
   await settled(phone, 200, '')
   await assertAsCompare(bench, phone, atSixThousand, 200)
@@ -252,7 +247,8 @@ task('start: by keyboard alone, with markup for a name, and the answers can be r
   await press(button('Add a team'), 'Enter')
   await press(page.getByLabel('Name', { exact: true }), 'clean energy', 'Enter')
   await page.locator('dialog').waitFor({ state: 'detached' })
-  await press(page.getByLabel('A team may spend alone'), 'ArrowRight')
+  await press(page.getByLabel('Rule to vary'), 'how much may a team')
+  await press(page.locator('.fresh[data-lever=team_limit] input:checked'), 'ArrowDown')
   await press(page.getByRole('checkbox', { name: 'pays half' }), 'Space')
   await page.locator('h1', { hasText: `if ${MARKUP} pays half` }).waitFor()
   await press(page.locator('button.request[tabindex="0"]').first(), 'ArrowLeft', 'Enter')
@@ -301,7 +297,7 @@ task('amendments: three are kept beside the present rules, and settings travel a
   assert.ok(!(await page.getByLabel('Meet twice as often').isChecked()))
   await paste('{“team_limit”:[“3000”],"twice_the_requests":[]}')
   await page.locator('h1', { hasText: 'if there are twice the requests' }).waitFor()
-  assert.match(await text(page, '.lever'), /€3 000 1 000 2 000 3 000 4 000/)
+  assert.match(await text(page, '.lever'), /€2 000 now .*€3 000 proposed .*€4 000/)
   await bench.click('Details')
   await bench.click('Make the brief')
   await finishJob(page)
@@ -360,7 +356,7 @@ task('shapes: a co-operative of sixty households, by mouse', null, async (bench,
     await page.locator(`[id="bodies.funders.meets.${key}"]`).fill(value).then(() => page.keyboard.press('Tab'))
   }
   await bench.click('Close')
-  await page.getByRole('checkbox', { name: 'General meeting: a quorum of 10 %' }).click()
+  await chooseRow(page, 'quorum', /^10\s%/)
   await assertProposalAsCompare(bench, page)
   assert.match(await text(page, '.form-rules'), /Households.* can block/)
   await inspect(bench, page, 'cooperative')

@@ -51,7 +51,7 @@ function task(name, steps) {
       },
     }
 
-    await page.locator('.sample .stacks').waitFor()
+    await page.locator('.sample .lever').waitFor()
     await click('From your bylaws')
     await settled()
     await steps({ ...bench, ...tools }, page)

@@ -2,18 +2,20 @@
 //!
 //! A proposal is chosen if the draft has its edits, so it follows undo and edits made elsewhere.
 
-use crate::edit::{Tree, apply, differences, transfer};
+use crate::edit::{Tree, apply, differences, rewrite, route_path, transfer};
 use crate::rejection::Rejection;
 use crate::session::events::{describe_exit_terms, leaves_alone};
 use folkmoot_base::text::capital;
 use folkmoot_study::command_line::Edit;
 
+use crate::session::levers::LeverRule;
 use crate::session::what_ifs::{
-    ATTACK, EXIT_TERMS, Field, LIMIT, NOTICE, Offer, WHAT_IFS, WhatIf, limit_option, own_limit,
+    ATTACK, EXIT_TERMS, FUNDERS_OBJECT, Field, LIMIT, NOTICE, Offer, ROW_LIMIT, UPPER_LIMIT,
+    WHAT_IFS, WhatIf, limit_option, moves_other_steps, own_limit,
 };
 use crate::session::{Pair, Session, Settings, Side};
 use folkmoot_base::sort::StableSort;
-use folkmoot_model::scenario::{Problems, Scenario};
+use folkmoot_model::scenario::{NONE, Problems, Scenario, split_path};
 use serde::Serialize;
 
 /// A what-if on the page.
@@ -25,6 +27,8 @@ pub struct Choice {
     /// The texts with the labels of the values between them.
     pub label: String,
     pub is_event: bool,
+    /// Whether the lever table stands on the page in its place.
+    pub is_lever: bool,
     pub is_chosen: bool,
     pub fields: Vec<Field>,
     pub values: Vec<String>,
@@ -47,10 +51,19 @@ impl Offer {
 
 fn offers(Pair { path, sides: [baseline, _], .. }: &Pair) -> &[Offer] {
     let offer = |what_if: &'static WhatIf| {
-        let mut offer =
-            Offer { what_if, fields: (what_if.fields)(baseline), edited: Tree::List(Vec::new()) };
+        let mut offer = Offer {
+            what_if,
+            fields: (what_if.fields)(baseline),
+            edited: Tree::List(Vec::new()),
+            removed_steps: Vec::new(),
+        };
         let values = Some(offer.usual_values()).filter(|values| offer.accepts(values))?;
-        let text = apply("", &baseline.text, &what_if.sample_edits(baseline, &values)?).ok()?;
+        let mut edits = what_if.sample_edits(baseline, &values)?;
+        let removals =
+            edits.extract_if(.., |(path, value)| path.starts_with("decisions.") && value == NONE);
+        offer.removed_steps = removals.map(|(path, _)| path).collect();
+
+        let text = apply("", &baseline.text, &edits).ok()?;
         offer.edited = Tree::parse("", &text).ok()?;
         Scenario::load_text(path, &text, &[]).is_ok().then_some(offer)
     };
@@ -70,19 +83,42 @@ fn proposed_values(offer: &Offer, [baseline, draft]: [&Side; 2]) -> Option<Vec<S
         };
         let mut options = field.options.iter().map(|[value, _]| vec![value.clone()]);
         return options.find(|values| {
-            (offer.what_if.edits)(baseline, values).is_some_and(|it| is_made(&it[0]))
+            (offer.what_if.edits)(baseline, values).is_some_and(|edits| {
+                if offer.what_if.id == ROW_LIMIT {
+                    edits.iter().all(is_made)
+                } else {
+                    is_made(&edits[0])
+                }
+            })
         });
     }
     let edits = differences(&baseline.authored, &offer.edited);
-    let is_made = |path: String, new| path.starts_with("names") || draft.authored.at(&path) == new;
+    let is_made = |path: String, new: Option<&Tree>| {
+        path.starts_with("names")
+            || draft.authored.at(&path).map(without_window) == new.map(without_window)
+    };
     edits.iter().all(|edit| is_made(edit.path(), edit.new)).then(Vec::new)
+}
+
+/// Leaves out the time of a right to object, which stays the same right when a lever moves that.
+fn without_window(rule: &Tree) -> Tree {
+    let mut rule = rule.clone();
+    rule.put("window", None);
+    rule
 }
 
 pub(crate) fn settings(session: &Session, pair: &Pair) -> Settings {
     let proposals = offers(pair).iter().filter(|offer| offer.what_if.clause.is_none());
     let sides = pair.sides.each_ref().map(|side| &**side);
     let chosen = |it: &Offer| Some((it.what_if.id.to_owned(), proposed_values(it, sides)?));
-    proposals.filter_map(chosen).chain(session.events.clone()).collect()
+    let mut settings: Settings =
+        proposals.filter_map(chosen).chain(session.events.clone()).collect();
+
+    // A moved row includes its last step. Where that step is all, the older id names the change.
+    if settings.contains_key(ROW_LIMIT) {
+        settings.remove(if moves_other_steps(sides[0]) { UPPER_LIMIT } else { ROW_LIMIT });
+    }
+    settings
 }
 
 /// Returns whether the draft differs from the baseline in more than the chosen proposals.
@@ -93,8 +129,27 @@ pub(crate) fn has_other_changes(pair: &Pair, settings: &Settings) -> bool {
     let paths: Vec<_> = edits.flatten().map(|(path, _)| path).collect();
     let is_covered =
         |path: String| paths.iter().any(|own| path.starts_with(own) || own.starts_with(&path));
+
+    if let Some(offer) = offers(pair)
+        .iter()
+        .find(|it| it.what_if.id == FUNDERS_OBJECT && settings.contains_key(FUNDERS_OBJECT))
+        && differences(&baseline.authored, &offer.edited)
+            .iter()
+            .any(|it| draft.authored.at(&it.path()) != it.new)
+    {
+        // A lever has moved the time to object, which no setting records.
+        return true;
+    }
+
+    let mut before = baseline.authored.clone();
+    for offer in offers(pair).iter().filter(|it| settings.contains_key(it.what_if.id)) {
+        offer
+            .removed_steps
+            .iter()
+            .for_each(|path| before.put(path, draft.authored.at(path).cloned()));
+    }
     !pair.is_unchanged()
-        && !differences(&baseline.authored, &draft.authored).iter().all(|it| is_covered(it.path()))
+        && !differences(&before, &draft.authored).iter().all(|it| is_covered(it.path()))
 }
 
 /// Lists what the page offers.
@@ -139,6 +194,7 @@ pub(crate) fn choices(pair: &Pair, settings: &Settings) -> Vec<Choice> {
             label: label.collect(),
             texts,
             is_event: what_if.clause.is_some(),
+            is_lever: LeverRule::of_what_if(what_if.id).is_some(),
             is_chosen: chosen.is_some(),
             note: chosen
                 .filter(|_| what_if.id == NOTICE)
@@ -183,6 +239,10 @@ pub(crate) fn choose(
     match offer.filter(|offer| offer.what_if.clause.is_none()) {
         Some(offer) => {
             let draft = propose(session, &pair, offer, values.as_deref())?;
+            if id == FUNDERS_OBJECT {
+                // The next question is how long they may object, which is the first lever.
+                session.show_lever(None);
+            }
             session.change([session.texts[0].clone(), draft], Some(id.to_owned()));
             Ok(())
         }
@@ -225,9 +285,13 @@ fn propose(
     let Some(values) = values.or((offer.what_if.id == LIMIT).then_some(&usual)) else {
         return Ok(checked(taken_back(&draft.text, offer, baseline)?)?);
     };
-    let edits = (offer.what_if.edits)(baseline, values).ok_or_else(|| {
+    let mut edits = (offer.what_if.edits)(baseline, values).ok_or_else(|| {
         Rejection::invalid(format!("Expected a sum, found \u{2018}{}\u{2019}.", values.concat()))
     })?;
+    edits.retain(|(path, _)| {
+        !offer.removed_steps.contains(path) || draft.authored.at(path).is_some()
+    });
+
     let with_it = |text: &str| checked(apply(&session.name(), text, &edits)?);
     let rivals = offers(pair).iter().filter(|other| other.what_if.clause.is_none());
     let mut instead = rivals.map(|other| with_it(&taken_back(&draft.text, other, baseline)?));
@@ -259,5 +323,26 @@ fn with_exit_term(
 
 /// Returns a text in which all that a proposal edits is as in the baseline.
 fn taken_back(text: &str, offer: &Offer, baseline: &Side) -> Result<String, Problems> {
-    transfer(text, &offer.edited, &baseline.authored)
+    let text = transfer(text, &offer.edited, &baseline.authored)?;
+    let mut tree = Tree::parse("", &text)?;
+    for path in &offer.removed_steps {
+        if tree.at(path).is_none() {
+            restore_step(&mut tree, path, &baseline.authored);
+        }
+    }
+    rewrite("", &text, tree)
+}
+
+/// Puts a step of the baseline back into its route, behind the step that it followed there.
+fn restore_step(tree: &mut Tree, path: &str, baseline: &Tree) -> Option<()> {
+    let route_path = route_path(split_path(path).nth(1)?.1);
+    let step = baseline.at(path)?;
+    let before =
+        baseline.at(&route_path)?.elements()?.iter().take_while(|it| *it != step).last()?;
+
+    let mut route = tree.at(&route_path)?.elements()?.to_vec();
+    let place = route.iter().position(|it| it.name() == before.name());
+    route.insert(place.map_or(route.len(), |at| at + 1), step.clone());
+    tree.put(&route_path, Some(Tree::List(route)));
+    Some(())
 }

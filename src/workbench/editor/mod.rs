@@ -9,6 +9,7 @@ mod choices;
 mod controls;
 mod facts;
 mod guesses;
+mod levers;
 mod map;
 mod meeting;
 mod operations;
@@ -20,6 +21,7 @@ pub(crate) use authority::{describe_left_out, scenario_text as text_of_tables};
 pub use changes::changes;
 pub use choices::{Choice, choose_all};
 pub(crate) use facts::state_fact;
+pub(crate) use levers::{PRESENT_RULES, assume};
 pub use meeting::{MAX_NAMED_PROPOSALS, Meeting};
 pub use operations::Operation;
 pub(crate) use parts::{checked_name, correct, free_key};
@@ -128,6 +130,7 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
     let staged = session.staged().ok();
     view["is_presenting"] = is_presenting.into();
     view["meeting"] = json!(Meeting::of(session, pair));
+    view["assumption_in_file"] = json!(levers::assumption_in_file(session, pair));
     view["card"] = json!(selection.part.as_ref().and_then(|path| card::card(pair, path)));
     if let Some(side) = selection.tables.filter(|side| *side != TablesOf::None) {
         let is_proposed = side == TablesOf::Proposed;

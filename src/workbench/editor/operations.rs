@@ -5,7 +5,7 @@ use super::bodies::{self, BodyRule};
 use super::controls::{Scope, is_circumstance};
 use super::parts::{self, PartKind};
 use super::values::{example, from_typed, mechanism, term_at};
-use super::{Section, Selection, choices, meeting};
+use super::{Section, Selection, choices, levers, meeting};
 use crate::edit::{Tree, adjoining_limit, apply, join, rewrite, route_path, stage_path};
 use crate::rejection::Rejection;
 use crate::roles::funders_step;
@@ -69,6 +69,16 @@ pub enum Operation {
     WhatIf {
         id: String,
         values: Option<Vec<String>>,
+    },
+    /// Shows the table of a lever, and with a value makes that row the draft.
+    Lever {
+        id: String,
+        value: Option<String>,
+    },
+    /// Corrects the assumption of a lever under all rule sets.
+    Assume {
+        id: String,
+        value: String,
     },
     /// Chooses exactly these what-ifs.
     Settings {
@@ -177,6 +187,8 @@ impl Operation {
                 authority::apply(session, &mut selection.unwritten, &edit, is_proposed)?;
             }
             Operation::WhatIf { id, values } => choices::choose(session, &id, values)?,
+            Operation::Lever { id, value } => levers::choose(session, &id, value.as_deref())?,
+            Operation::Assume { id, value } => levers::assume(session, &id, &value)?,
             Operation::Settings { settings } => choices::choose_all(session, &settings)?,
             Operation::Try { edits, keeps_draft } => {
                 meeting::try_edits(session, usize::from(keeps_draft), &edits)?
@@ -295,7 +307,7 @@ fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Reject
 }
 
 /// Says that a value is no guess, unless the text gives it a range.
-fn marked_as_known(text: &str, path: &str) -> Result<String, Problems> {
+pub(super) fn marked_as_known(text: &str, path: &str) -> Result<String, Problems> {
     let mut tree = Tree::parse("", text)?;
     if tree.at(&join("ranges", path)).is_none() {
         tree.set(&join("ranges", path), "\"known\"");

@@ -4,6 +4,7 @@
 use super::course::{Course, N_CHARTED_RUNS, N_DATES, run_trials};
 use super::findings::LOOKS;
 use super::meeting::Rates;
+use super::meeting::lever::LeverRuns;
 use super::memo::{Memo, Pause, key_of};
 use super::{Depth, Halt};
 use folkmoot_model::scenario::Scenario;
@@ -54,6 +55,7 @@ pub(super) struct Cache {
     sections: Memo<Option<[FormSection; 2]>>,
     worlds: Memo<Option<Arc<Worlds>>>,
     habits: Memo<Option<Rates>>,
+    pub levers: LeverRuns,
     pub threads: usize,
 }
 
@@ -85,6 +87,7 @@ impl Cache {
             rights: Memo::new(4 * MAX_PAIRS, |_| 1, pause),
             sections: Memo::new(MAX_PAIRS, |_| 1, pause),
             worlds: Memo::new(MAX_PAIRS, |_| 1, pause),
+            levers: LeverRuns::new(threads, pause),
             habits: Memo::new(MAX_PAIRS, |_| 1, pause),
             threads,
         }

@@ -15,6 +15,8 @@ mod table;
 
 pub use findings::MAX_TRIALS;
 pub(crate) use forms::DRAFT;
+pub use meeting::lever::LeverTable;
+pub(crate) use meeting::lever::N_FIRST_RUNS;
 pub(crate) use meeting::slides;
 pub use meeting::{RequestPicture, Summary};
 pub(crate) use story::story;
@@ -28,6 +30,7 @@ use folkmoot_model::scenario::Scenario;
 use folkmoot_study::error::Error;
 use folkmoot_study::experiment::brief::RangeRunner;
 use forms::FormMaker;
+use meeting::lever::LeverPlan;
 use meeting::{Comparison, Look, Rates};
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -48,6 +51,9 @@ pub struct Runner {
 /// The look after which other assumptions are checked.
 pub const TRIALS_BEFORE_CHECK: usize = 200;
 
+/// One step adds at most so many runs to each row of the lever table.
+const LEVER_BATCH: usize = 60;
+
 /// How much of a task is compared.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Depth {
@@ -64,6 +70,11 @@ pub(crate) enum Depth {
 pub(crate) enum Step {
     First,
     Look(usize),
+    /// Brings each row of the lever table to `n_runs`, after the look at `n_looked` runs.
+    Lever {
+        n_runs: usize,
+        n_looked: usize,
+    },
     Check(usize),
     TippingPoints,
 }
@@ -76,7 +87,12 @@ impl Step {
 
     /// Returns whether a newer task should not wait for it.
     pub(crate) fn is_long(self) -> bool {
-        !matches!(self, Step::First | Step::Look(..=TRIALS_BEFORE_CHECK))
+        !matches!(self, Step::First | Step::Lever { .. } | Step::Look(..=TRIALS_BEFORE_CHECK))
+    }
+
+    /// Returns the look that follows one at so many runs, or the last step.
+    fn after_look(n: usize) -> Step {
+        LOOKS.into_iter().find(|later| *later > n).map_or(Step::TippingPoints, Step::Look)
     }
 }
 
@@ -134,12 +150,16 @@ impl Runner {
             Step::First => {
                 let form = self.forms(0, Depth::Trials, stop).of_draft(task)?;
                 publish("form", json!({ "title": forms::title_of(task), "form": form }));
+                self.publish_lever(task, stop, publish)?;
 
                 let n_known =
                     self.cache.n_known(scenarios[0]).min(self.cache.n_known(scenarios[1]));
                 LOOKS.into_iter().rfind(|n| *n <= n_known).unwrap_or(LOOKS[0])
             }
             Step::Look(n) | Step::Check(n) => n,
+            Step::Lever { n_runs, n_looked } => {
+                return self.advance_lever(task, n_runs, n_looked, stop, publish).map(Some);
+            }
             Step::TippingPoints => {
                 return self.add_tipping_points(scenarios, stop, publish).and(Ok(None));
             }
@@ -178,13 +198,71 @@ impl Runner {
             publish("examples", story::examples(pair, &logs));
         }
 
-        let later =
-            LOOKS.into_iter().find(|later| *later > n).map_or(Step::TippingPoints, Step::Look);
-        Ok(Some(if is_shown && n >= TRIALS_BEFORE_CHECK && !is_check {
-            Step::Check(n)
-        } else {
-            later
+        Ok(Some(match step {
+            Step::First => Step::Lever { n_runs: N_FIRST_RUNS, n_looked: n },
+            Step::Look(TRIALS_BEFORE_CHECK) => {
+                Step::Lever { n_runs: N_FIRST_RUNS + LEVER_BATCH, n_looked: n }
+            }
+            _ => Step::after_look(n),
         }))
+    }
+
+    /// Publishes the lever table with the figures that need no further run.
+    fn publish_lever(
+        &self,
+        task: &Staged,
+        stop: &AtomicBool,
+        publish: Publish,
+    ) -> Result<(), Halt> {
+        let runs = &self.cache.levers;
+        let mut table = None;
+        if let Some(plan) = LeverPlan::of(task) {
+            let n_known =
+                [TRIALS_BEFORE_CHECK, N_FIRST_RUNS].into_iter().find(|n| plan.is_known(runs, *n));
+            table = Some(plan.fill_in(runs, n_known.unwrap_or(0), stop)?);
+        }
+        publish("lever", json!({ "table": table }));
+        Ok(())
+    }
+
+    /// Makes the runs of a [`Step::Lever`], and returns the next step.
+    fn advance_lever(
+        &self,
+        task: &Staged,
+        n_runs: usize,
+        n_looked: usize,
+        stop: &AtomicBool,
+        publish: Publish,
+    ) -> Result<Step, Halt> {
+        let runs = &self.cache.levers;
+        let mut is_complete = true;
+        if let Some(plan) = LeverPlan::of(task) {
+            let n_runs =
+                if plan.is_known(runs, TRIALS_BEFORE_CHECK) { TRIALS_BEFORE_CHECK } else { n_runs };
+            let table = plan.fill_in(runs, n_runs, stop)?;
+            is_complete = n_runs == TRIALS_BEFORE_CHECK;
+            if is_complete || n_runs == N_FIRST_RUNS {
+                publish("lever", json!({ "table": table }));
+            }
+        }
+
+        Ok(if n_looked < TRIALS_BEFORE_CHECK {
+            Step::after_look(n_looked)
+        } else if is_complete {
+            Step::Check(n_looked)
+        } else {
+            Step::Lever { n_runs: TRIALS_BEFORE_CHECK.min(n_runs + LEVER_BATCH), n_looked }
+        })
+    }
+
+    /// Returns the table of the chosen lever from so many runs a row; `None` without a lever.
+    pub fn lever(
+        &self,
+        task: &Staged,
+        n_runs: usize,
+        stop: &AtomicBool,
+    ) -> Result<Option<LeverTable>, Halt> {
+        LeverPlan::of(task).map(|plan| plan.fill_in(&self.cache.levers, n_runs, stop)).transpose()
     }
 
     fn add_tipping_points(

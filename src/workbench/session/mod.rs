@@ -1,6 +1,7 @@
 //! The open scenario: the texts of the baseline and the draft, their history, and the file on disk.
 
 pub(crate) mod events;
+pub(crate) mod levers;
 pub(crate) mod overcharging;
 mod proposals;
 mod staging;
@@ -87,6 +88,8 @@ pub struct Session {
     staged: Option<Staged>,
     pub events: Settings,
     pub named: Vec<NamedProposal>,
+    /// The id of the lever that the user has chosen.
+    pub(crate) lever: Option<String>,
     /// Those from which the scenario was written.
     pub answers: Option<Answers>,
     /// Empty if the draft is valid.
@@ -122,6 +125,7 @@ impl Session {
             staged: None,
             events: Settings::new(),
             named: Vec::new(),
+            lever: None,
             answers: None,
             errors: Vec::new(),
             last_key: None,

@@ -8,10 +8,12 @@ use crate::roles::{
     usual_steps,
 };
 use folkmoot_base::format;
-use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::route::{Decider, Next, Stage};
 use folkmoot_base::rules::weight::Basis;
-use folkmoot_model::scenario::{Body, Group, Scenario, number};
+use folkmoot_base::units::StageId;
+use folkmoot_model::scenario::{Body, Group, NONE, Scenario, number};
 use folkmoot_study::command_line::Edit;
+use folkmoot_study::experiment::QUORUM_PERCENTAGES;
 
 pub(super) fn step_path(scenario: &Scenario, (stage, _): Step) -> Option<String> {
     Some(stage_path(&main_kind(scenario)?.name, &stage.name))
@@ -158,7 +160,8 @@ fn upper_path(scenario: &Scenario, step: Step) -> Option<String> {
     Some(step_path(scenario, step)? + ".when.cost_above")
 }
 
-pub(super) fn upper_field(side: &Side) -> Vec<Field> {
+/// Returns a choice among some multiples of the sum above which requests reach a step.
+pub(super) fn limit_field_of(side: &Side, step: Option<Step>) -> Vec<Field> {
     let field = |now: f64| {
         let options =
             [0.25, 0.5, 2.0, 4.0].map(|times| limit_option(&side.scenario, (times * now).round()));
@@ -168,14 +171,63 @@ pub(super) fn upper_field(side: &Side) -> Vec<Field> {
             options: options.into(),
         }
     };
-    Vec::from_iter(
-        upper_step(side).and_then(|(stage, _)| Some(field(stage.guard.cost_above?.major()))),
-    )
+    Vec::from_iter(step.and_then(|(stage, _)| Some(field(stage.guard.cost_above?.major()))))
 }
 
 pub(super) fn upper_limit(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
     let amount = amount_as_toml(read_amount(values.first()?, "")?);
     Some(vec![(upper_path(&side.scenario, upper_step(side)?)?, amount)])
+}
+
+/// Returns the last deciding step that only larger requests reach, unless its limit is the teams'.
+pub(super) fn row_step(Side { scenario, .. }: &Side) -> Option<Step<'_>> {
+    let of_teams = own_limit(scenario).map(|(_, sum)| sum);
+    usual_steps(scenario).rfind(|(stage, _)| {
+        let limit = stage.guard.cost_above.map(|it| it.major());
+        stage.on_block != Next::Continue && limit > Some(0.0) && limit != of_teams
+    })
+}
+
+/// Returns the paths of all limits of the main route at which a step begins or ends with this sum.
+pub(super) fn limits_at(scenario: &Scenario, sum: f64) -> Vec<String> {
+    let Some(kind) = main_kind(scenario) else { return Vec::new() };
+
+    let mut paths = Vec::new();
+    for stage in kind.route.iter() {
+        let guard = &stage.guard;
+        for (key, limit) in [("cost_above", guard.cost_above), ("cost_at_most", guard.cost_at_most)]
+        {
+            if limit.map(|it| it.major()) == Some(sum) {
+                paths.push(format!("{}.when.{key}", stage_path(&kind.name, &stage.name)));
+            }
+        }
+    }
+    paths
+}
+
+/// Moves the boundary between two rows of who decides what. The first edit is that of [`row_step`].
+pub(super) fn row_limit(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
+    let step = row_step(side)?;
+    let amount = amount_as_toml(read_amount(values.first()?, "")?);
+
+    let mut paths = vec![upper_path(&side.scenario, step)?];
+    paths.extend(limits_at(&side.scenario, step.0.guard.cost_above?.major()));
+    Some(format::distinct(paths).into_iter().map(|path| (path, amount.clone())).collect())
+}
+
+/// Returns whether [`row_limit`] moves other steps than [`upper_limit`] does.
+pub(crate) fn moves_other_steps(side: &Side) -> bool {
+    let any_sum = ["1".to_owned()];
+    row_limit(side, &any_sum) != upper_limit(side, &any_sum)
+}
+
+/// Returns the key of the quorum that binds a step.
+pub(super) fn quorum_path(scenario: &Scenario, step: Step) -> Option<String> {
+    let (stage, body) = step;
+    if stage.at_meeting {
+        return Some(join("bodies", &body.name) + ".meets.quorum");
+    }
+    Some(step_path(scenario, step)? + ".vote.quorum.participation")
 }
 
 /// Returns the last body that decides a step with a quorum, or else could have one, with the path of that and its
@@ -184,11 +236,7 @@ pub(super) fn quorum_of(side: &Side) -> Option<(&Body, String, f64)> {
     let mut candidates = Vec::new();
     for step @ (stage, body) in usual_steps(&side.scenario).rev() {
         let n_seats = body.seats(&side.scenario.groups);
-        let path = if stage.at_meeting {
-            join("bodies", &body.name) + ".meets.quorum"
-        } else {
-            step_path(&side.scenario, step)? + ".vote.quorum.participation"
-        };
+        let path = quorum_path(&side.scenario, step)?;
 
         let written = side.authored.at(&path);
         let share = written.and_then(|it| number(it.plain()));
@@ -206,8 +254,9 @@ pub(super) fn quorum_of(side: &Side) -> Option<(&Body, String, f64)> {
 
 pub(super) fn quorum_field(side: &Side) -> Vec<Field> {
     let field = |(_, _, now): (_, _, f64)| {
-        let others =
-            || [10, 25, 50, 75].into_iter().filter(|it| (f64::from(*it) - 100.0 * now).abs() > 1.0);
+        // In place of a sweep's row without any quorum, an assembly gets two low ones.
+        let all = [&[10, 25], &QUORUM_PERCENTAGES[1..]].concat();
+        let others = || all.iter().copied().filter(|it| (f64::from(*it) - 100.0 * now).abs() > 1.0);
         let usual = others().rfind(|it| f64::from(*it) < 100.0 * now).or(others().next())?;
         let options = others().map(|it| [format!("{it}%"), format!("{it} %")]).collect();
         Some(Field { label: "Quorum", options, usual: format!("{usual}%") })
@@ -251,7 +300,7 @@ pub(crate) fn vote_rule(body: &Body) -> String {
     format!("vote = {{ body = {}{period} }}", quoted(&body.name))
 }
 
-/// Gives a stage another mechanism, and drops the keys that only suit the old one.
+/// Gives a stage another mechanism, and drops the keys and the steps that only suit the old one.
 pub(crate) fn replace_rule(side: &Side, step: Step, rule: &str) -> Option<Vec<Edit>> {
     const KEPT_KEYS: [&str; 3] = ["when", "recuse", "on_pass"];
     let path = step_path(&side.scenario, step)?;
@@ -260,5 +309,27 @@ pub(crate) fn replace_rule(side: &Side, step: Step, rule: &str) -> Option<Vec<Ed
     let kept = keys.iter().map(|(key, value)| format!("{key} = {}, ", value.inline()));
     let name = quoted(&step.0.name);
     let kept = kept.collect::<String>();
-    Some(vec![(path, format!("{{ name = {name}, {kept}{rule} }}"))])
+
+    let mut edits = vec![(path, format!("{{ name = {name}, {kept}{rule} }}"))];
+    let kind = main_kind(&side.scenario)?;
+    for stage in stranded_stages(&kind.route, step.0) {
+        edits.push((stage_path(&kind.name, &stage.name), NONE.to_owned()));
+    }
+    Some(edits)
+}
+
+/// Returns the stages that no request reaches once a block or a lapse at `replaced` ends the route.
+fn stranded_stages<'r>(route: &'r [Stage], replaced: &Stage) -> Vec<&'r Stage> {
+    let mut exits = Vec::new();
+    let mut stranded = Vec::new();
+    for (at, stage) in route.iter().enumerate() {
+        if stage.guard.only_escalated && !exits.contains(&Next::Escalate(StageId::at(at))) {
+            stranded.push(stage);
+        } else if stage.name == replaced.name {
+            exits.push(stage.on_pass);
+        } else {
+            exits.extend([stage.on_pass, stage.on_block, stage.on_lapse]);
+        }
+    }
+    stranded
 }

@@ -41,6 +41,8 @@ pub struct Staged {
     pub(crate) calm: Option<[Arc<Side>; 2]>,
     /// The named proposals that are still valid.
     pub(crate) named: Vec<StagedProposal>,
+    /// The id of the lever that the user has chosen.
+    pub(crate) lever: Option<String>,
 }
 
 /// A named proposal with the events.
@@ -106,6 +108,14 @@ impl Session {
         }
     }
 
+    /// Chooses the lever whose table is shown; `None` leaves the choice to the draft.
+    pub(crate) fn show_lever(&mut self, id: Option<String>) {
+        if self.lever != id {
+            self.lever = id;
+            self.load();
+        }
+    }
+
     pub fn set_named(&mut self, named: Vec<NamedProposal>) {
         self.named = named;
         self.load();
@@ -146,6 +156,7 @@ impl Session {
             self.with_events(&self.texts, &Settings::new()).unwrap_or_else(|_| pair.sides.clone())
         });
         self.staged = Some(Staged {
+            lever: self.lever.clone(),
             reference: calm.as_ref().map(|[baseline, _]| baseline.clone()),
             calm: calm.as_ref().map(with_scope),
             events: self.events.iter().filter_map(clause).collect(),

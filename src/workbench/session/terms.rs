@@ -9,6 +9,7 @@ use folkmoot_base::format::with_noun;
 use folkmoot_base::rules::route::Next;
 use folkmoot_model::scenario::{Body, number};
 use folkmoot_study::command_line::Edit;
+use folkmoot_study::experiment::{NOTICE_DAYS, WINDOW_DAYS};
 use serde_json::json;
 
 /// Returns a choice among some values, of which the second is the usual one.
@@ -23,14 +24,15 @@ fn multiples(side: &Side, label: &'static str, sum: f64) -> Vec<Field> {
     )
 }
 
-/// Returns a choice among some numbers of days, without the present one.
-fn other_lengths(label: &'static str, now: f64, days: [u32; 5]) -> Vec<Field> {
-    let others = days.into_iter().filter(|days| (f64::from(*days) - now).abs() > 0.5);
+/// Returns a choice among the days of a sweep and one longer time, without the present one.
+fn other_lengths(label: &'static str, now: f64, swept: [u32; 4], longest: u32) -> Vec<Field> {
+    let others =
+        swept.into_iter().chain([longest]).filter(|days| (f64::from(*days) - now).abs() > 0.5);
     choice(label, others.map(|days| [(); 2].map(|()| with_noun(days, "day"))).collect())
 }
 
 /// Returns the last vote that all requests reach after another body has approved them. Where teams have a limit,
-/// the slider moves that instead.
+/// a lever moves that instead.
 pub(super) fn delegating_step(Side { scenario, .. }: &Side) -> Option<Step<'_>> {
     if own_limit(scenario).is_some() {
         return None;
@@ -100,7 +102,7 @@ pub(super) fn window_field(side: &Side) -> Vec<Field> {
     let Some(now) = objecting_step(side).and_then(|(stage, _)| stage.mechanism.clock()) else {
         return Vec::new();
     };
-    other_lengths("Time to object", side.scenario.clock.days(now), [1, 3, 7, 14, 30])
+    other_lengths("Time to object", side.scenario.clock.days(now), WINDOW_DAYS, 30)
 }
 
 pub(super) fn window(side: &Side, values: &[String]) -> Option<Vec<Edit>> {
@@ -121,7 +123,7 @@ const REFUND_PATH: &str = "exit.takes";
 
 pub(super) fn notice_field(side: &Side) -> Vec<Field> {
     let now = side.scenario.clock.days(side.scenario.organisation.exit.notice.length);
-    other_lengths("Length of the notice", now, [30, 90, 180, 365, 730])
+    other_lengths("Length of the notice", now, NOTICE_DAYS, 730)
 }
 
 pub(super) fn notice(side: &Side, values: &[String]) -> Option<Vec<Edit>> {

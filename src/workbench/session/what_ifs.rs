@@ -3,7 +3,8 @@
 //! A proposal edits the draft. An event applies on top of both sides, and is never saved.
 
 pub(crate) use super::proposals::{
-    limit_option, objection_rule, own_limit, replace_rule, usual_objections, vote_rule,
+    limit_option, moves_other_steps, objection_rule, own_limit, replace_rule, usual_objections,
+    vote_rule,
 };
 
 use super::{Side, events, overcharging, proposals, terms};
@@ -47,11 +48,17 @@ pub type Settings = BTreeMap<String, Vec<String>>;
 pub struct Offer {
     pub what_if: &'static WhatIf,
     pub fields: Vec<Field>,
-    /// The baseline with it.
+    /// The baseline with it, but still with the `removed_steps`, so that routes compare by step.
     pub edited: Tree,
+    /// The paths of the steps that no request would reach any more.
+    pub(crate) removed_steps: Vec<String>,
 }
 
 pub const LIMIT: &str = "team_limit";
+/// The limit of a whole row of who decides what, and that of its last step alone.
+pub(crate) const ROW_LIMIT: &str = "row_limit";
+pub(crate) const UPPER_LIMIT: &str = "upper_limit";
+pub(crate) const FUNDERS_OBJECT: &str = "funders_only_object";
 pub const NOTICE: &str = "funder_leaves";
 /// The proposals on the notice and the refund, in the order in which they edit `[exit]`.
 pub(crate) const EXIT_TERMS: [&str; 2] = ["notice_period", "refund"];
@@ -76,7 +83,7 @@ const fn proposal(id: &'static str, label: &'static str, edits: Edits) -> WhatIf
     }
 }
 
-pub static WHAT_IFS: [WhatIf; 24] = [
+pub static WHAT_IFS: [WhatIf; 25] = [
     WhatIf {
         fields: proposals::limit_field,
         ..proposal(LIMIT, "A team may spend alone", proposals::team_limit)
@@ -88,7 +95,7 @@ pub static WHAT_IFS: [WhatIf; 24] = [
     },
     WhatIf {
         has_effect: proposals::has_few_funders,
-        ..proposal("funders_only_object", "Funders only object", proposals::funders_only_object)
+        ..proposal(FUNDERS_OBJECT, "Funders only object", proposals::funders_only_object)
     },
     proposal("funders_approve", "Funders must approve", proposals::funders_approve),
     proposal("meet_twice", "Meet twice as often (BODY)", proposals::meet_twice),
@@ -98,9 +105,15 @@ pub static WHAT_IFS: [WhatIf; 24] = [
     },
     proposal("facilitator", "A facilitator leads the meetings", proposals::facilitator),
     WhatIf {
-        fields: proposals::upper_field,
+        fields: |side| proposals::limit_field_of(side, proposals::row_step(side)),
+        body: |side| Some(proposals::row_step(side)?.1),
+        has_effect: moves_other_steps,
+        ..proposal(ROW_LIMIT, "BODY: requests above {}", proposals::row_limit)
+    },
+    WhatIf {
+        fields: |side| proposals::limit_field_of(side, proposals::upper_step(side)),
         body: |side| Some(proposals::upper_step(side)?.1),
-        ..proposal("upper_limit", "BODY: requests above {}", proposals::upper_limit)
+        ..proposal(UPPER_LIMIT, "BODY: requests above {}", proposals::upper_limit)
     },
     WhatIf {
         fields: proposals::quorum_field,

@@ -5,8 +5,9 @@ use crate::edit::Tree;
 use crate::editor::Meeting;
 use crate::rejection::Rejection;
 use crate::results::slides::{Aspect, Slide};
-use crate::results::{DRAFT, Depth, TRIALS_BEFORE_CHECK};
+use crate::results::{DRAFT, Depth, N_FIRST_RUNS, TRIALS_BEFORE_CHECK};
 use crate::roles::describe_changed_rows;
+use crate::session::levers::Lever;
 use crate::session::{NamedProposal, Session, Settings, Staged};
 use crate::start::{Answers, scenario_text};
 use std::sync::atomic::AtomicBool;
@@ -26,6 +27,7 @@ pub(crate) struct SlideRequest {
 pub(super) enum Topic {
     Rules,
     Today,
+    Lever,
     Proposal(NamedProposal, Aspect),
     Event { id: String, label: String },
     Comparison,
@@ -36,6 +38,7 @@ impl Topic {
         match self {
             Topic::Rules => "Who decides what".to_owned(),
             Topic::Today => "Today".to_owned(),
+            Topic::Lever => "One rule".to_owned(),
             Topic::Proposal(proposal, aspect) => format!("{}: {}", proposal.name, aspect.title()),
             Topic::Event { label, .. } => label.clone(),
             Topic::Comparison => "Side by side".to_owned(),
@@ -48,11 +51,13 @@ impl Topic {
 }
 
 impl Presenter {
-    /// Returns the slide on today for the first answers of the form.
+    /// Returns the slide on today for the first answers of the form, with their lever table.
     pub(crate) fn sample(threads: usize, stop: &AtomicBool) -> Result<Slide, Rejection> {
         let text = scenario_text(&Answers::first())?;
         let mut presenter = Presenter::new(&Setup::new([&text, &text], Vec::new()), threads)?;
-        presenter.slide_on(&Topic::Today, N_SAMPLE_RUNS, false, stop)
+        let slide = presenter.slide_on(&Topic::Today, N_SAMPLE_RUNS, false, stop)?;
+        let lever = presenter.runner.lever(presenter.session.staged()?, N_FIRST_RUNS, stop)?;
+        Ok(Slide { lever, ..slide })
     }
 
     /// Returns the kept proposals, and the draft if it is none of them.
@@ -79,6 +84,9 @@ impl Presenter {
         let has_proposals = !proposals.is_empty();
 
         let mut topics = vec![Topic::Rules, Topic::Today];
+        if !Lever::all_of(&pair.sides).is_empty() {
+            topics.push(Topic::Lever);
+        }
         for proposal in proposals {
             topics.extend(Aspect::ALL.map(|aspect| Topic::Proposal(proposal.clone(), aspect)));
         }
@@ -153,6 +161,7 @@ impl Presenter {
         let (draft, named) = match topic {
             Topic::Proposal(it, _) => (it.applied_to(&baseline)?, vec![it.clone()]),
             Topic::Event { .. } | Topic::Comparison => (baseline, self.proposals()),
+            Topic::Lever => (self.setup.texts[1].clone(), Vec::new()),
             Topic::Rules | Topic::Today => (baseline, Vec::new()),
         };
         let task = self.stage(&draft, named, Settings::new())?;
@@ -167,6 +176,14 @@ impl Presenter {
                 Slide::of_rules(&task.pair.sides[0].scenario, &form)
             }
             Topic::Today => runner.comparisons(&task, n, Depth::Disputes, stop)?.slide_of_today(),
+            Topic::Lever => {
+                // A page takes the later waits from the meeting view, so a quick slide needs none.
+                let n_runs = if has_verdicts { n } else { n.min(N_FIRST_RUNS) };
+                let table = runner.lever(&task, n_runs, stop)?;
+                let table =
+                    table.ok_or_else(|| Rejection::invalid("These rules have no lever."))?;
+                runner.comparisons(&task, n, Depth::Requests, stop)?.slide_of_lever(table)
+            }
             Topic::Proposal(_, aspect) => {
                 let depth = match aspect {
                     Aspect::Changes => Depth::Trials,

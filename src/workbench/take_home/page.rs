@@ -6,6 +6,7 @@ use crate::rejection::Rejection;
 use crate::results::{RequestPicture, Runner, Summary};
 use crate::roles::{UNTITLED, title_of};
 use crate::session::Settings;
+use crate::session::levers::LeverRule;
 use crate::session::what_ifs::LIMIT;
 use askama::Template;
 use base64::Engine as _;
@@ -150,7 +151,13 @@ impl Page {
         let n_parts = (1 + topics.len() + usize::from(stores_more)) as f64;
 
         report(0.0, "The meeting view");
-        let mut states = vec![presenter.state(None, (n, has_verdicts), stop)?];
+        let first = presenter.state(None, (n, has_verdicts), stop)?;
+        let mut first = presenter.with_lever(first, n, stop)?;
+        if stores_more && let Some(table) = &mut first.lever {
+            presenter.setup.lever = Some(table.id.to_owned());
+            presenter.add_alternatives(table, n, stop)?;
+        }
+        let mut states = vec![first];
 
         let mut slides = Vec::new();
         for (at, topic) in topics.iter().enumerate() {
@@ -162,7 +169,8 @@ impl Page {
         }
 
         if stores_more {
-            let others = other_settings(&states[0].meeting);
+            let lever = states[0].lever.as_ref().and_then(|it| LeverRule::of_what_if(it.id));
+            let others = other_settings(&states[0].meeting, lever);
             for (at, settings) in others.iter().enumerate() {
                 let done = n_parts - 1.0 + at as f64 / others.len() as f64;
                 report(done / n_parts, &format!("What-if {} of {}", at + 1, others.len()));
@@ -172,12 +180,15 @@ impl Page {
                     Err(error) if stop.load(std::sync::atomic::Ordering::Relaxed) => {
                         return Err(error);
                     }
-                    state => states
-                        .extend(state.ok().filter(|state| state.meeting.settings == *settings)),
+                    Ok(state) if state.meeting.settings == *settings => {
+                        states.push(presenter.with_lever(state, n, stop)?);
+                    }
+                    _ => {}
                 }
             }
             for proposal in &setup.named {
-                states.push(presenter.state_of_proposal(proposal, (n, has_verdicts), stop)?);
+                let state = presenter.state_of_proposal(proposal, (n, has_verdicts), stop)?;
+                states.push(presenter.with_lever(state, n, stop)?);
             }
         }
         for state in &mut states[1..] {
@@ -251,23 +262,31 @@ fn unpacked(element: &str) -> Option<Vec<u8>> {
     Some(bytes)
 }
 
-/// Returns the settings to store besides the chosen ones: each stop of the slider with each
+/// Returns the settings to store besides the chosen ones: each row of the lever with each
 /// combination of the chosen what-ifs if those are few enough, each what-if switched alone, and each
 /// event for each group.
-fn other_settings(Meeting { what_ifs, settings, .. }: &Meeting) -> Vec<Settings> {
+fn other_settings(
+    Meeting { what_ifs, settings, .. }: &Meeting,
+    lever: Option<LeverRule>,
+) -> Vec<Settings> {
+    let shown = what_ifs.iter().find(|it| it.is_lever && LeverRule::of_what_if(it.id) == lever);
+    let is_shown = |choice: &Choice| shown.is_some_and(|it| it.id == choice.id);
+
     let with = |settings: &Settings, id: &str, values: Option<Vec<String>>| {
         let mut settings = settings.clone();
         settings.remove(id);
         settings.extend(values.map(|values| (id.to_owned(), values)));
         settings
     };
-    let alternatives = |choice: &Choice| match choice.fields.first().filter(|_| choice.id == LIMIT)
-    {
-        Some(stops) => {
-            let values = stops.options.iter().map(|[value, _]| value);
-            values.map(|it| (*it != stops.usual).then(|| vec![it.clone()])).collect::<Vec<_>>()
+    let alternatives = |choice: &Choice| match &choice.fields[..] {
+        [field] if is_shown(choice) => {
+            // Only the teams' limit has its present value among its options.
+            let values = field.options.iter().map(|[value, _]| value);
+            let others = values.filter(|it| choice.id != LIMIT || **it != field.usual);
+            others.map(|it| Some(vec![it.clone()])).chain([None]).collect()
         }
-        None => vec![None, Some(choice.values.clone())],
+        _ if choice.is_lever && !choice.is_chosen => Vec::new(),
+        _ => vec![None, Some(choice.values.clone())],
     };
     let varied = |all: Vec<Settings>, choice: &Choice| {
         let each = |from: &Settings| {
@@ -275,7 +294,7 @@ fn other_settings(Meeting { what_ifs, settings, .. }: &Meeting) -> Vec<Settings>
         };
         all.iter().flat_map(each).collect::<Vec<_>>()
     };
-    let chosen = what_ifs.iter().filter(|choice| choice.is_chosen || choice.id == LIMIT);
+    let chosen = what_ifs.iter().filter(|choice| choice.is_chosen || is_shown(choice));
     let combined = Some(chosen.fold(vec![settings.clone()], varied));
     let combined = combined.filter(|all| all.len() <= MAX_STORED_STATES).unwrap_or_default();
     let alone = what_ifs.iter().flat_map(|choice| varied(vec![settings.clone()], choice));

@@ -29,6 +29,9 @@ pub struct Setup {
     pub texts: [String; 2],
     pub events: Settings,
     pub named: Vec<NamedProposal>,
+    /// The id of the chosen lever.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) lever: Option<String>,
     answers: Option<Answers>,
     /// The pages of 0.2.0 have neither.
     format: Option<u32>,
@@ -44,6 +47,8 @@ struct Stored {
     tables: Vec<String>,
     events: Settings,
     named: Vec<StoredProposal>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    lever: Option<String>,
     answers: Option<Answers>,
     format: Option<u32>,
     model_version: Option<String>,
@@ -72,7 +77,7 @@ fn contradicts_an_answer(difference: &Difference) -> bool {
 
 impl From<Stored> for Setup {
     fn from(
-        Stored { texts, tables, events, named, answers, format, model_version }: Stored,
+        Stored { texts, tables, events, named, lever, answers, format, model_version }: Stored,
     ) -> Setup {
         let is_packed = format == Some(PACKED_FORMAT);
         let whole = |text: String| if is_packed { with_lists(&text, &tables) } else { text };
@@ -87,7 +92,7 @@ impl From<Stored> for Setup {
         // One more than is allowed shows that there are too many.
         let named = named.into_iter().take(MAX_NAMED_PROPOSALS + 1).map(proposal).collect();
         let format = if is_packed { Some(PLAIN_FORMAT) } else { format };
-        Setup { texts, events, named, answers, format, model_version }
+        Setup { texts, events, named, lever, answers, format, model_version }
     }
 }
 
@@ -104,6 +109,7 @@ impl Setup {
             named: named.into_iter().map(kept).collect(),
             texts,
             events: Settings::new(),
+            lever: None,
             answers: None,
             format: Some(PLAIN_FORMAT),
             model_version: Some(MODEL_VERSION.to_owned()),
@@ -128,6 +134,7 @@ impl Setup {
 
         let mut setup = Setup::new([&text(baseline), &text(draft)], named.collect());
         setup.events.clone_from(&session.events);
+        setup.lever.clone_from(&session.lever);
         setup.answers = session.answers.clone().filter(still_hold);
         for proposal in &mut setup.named {
             if let Some(kept) = session.named.iter().find(|it| it.name == proposal.name) {
@@ -139,7 +146,7 @@ impl Setup {
 
     /// Returns it in the format of pages and of the browser's storage.
     pub fn packed(&self) -> Value {
-        let Setup { texts, events, named, answers, format: _, model_version } = self.clone();
+        let Setup { texts, events, named, lever, answers, format: _, model_version } = self.clone();
         let mut tables = Vec::new();
         let texts = texts.map(|text| without_lists(&text, &mut tables));
         let packed = |NamedProposal { name, summary, texts: [_, text] }| StoredProposal::Packed {
@@ -153,6 +160,7 @@ impl Setup {
             tables,
             events,
             named,
+            lever,
             answers,
             format: Some(PACKED_FORMAT),
             model_version
@@ -213,6 +221,7 @@ impl Setup {
             return Err(Problems(session.errors.clone()).into());
         }
         (session.named, session.answers) = (self.named.clone(), self.answers.clone());
+        session.lever.clone_from(&self.lever);
         session.set_fitting_events(self.events.clone());
         // A page of 0.2.0 always showed its rules with their attack.
         if self.format.is_none()

@@ -1,9 +1,9 @@
 //! Computes what a saved page shows before its engine has started, or without one.
 
 use super::Setup;
-use crate::editor::{Meeting, choose_all};
+use crate::editor::{Meeting, assume, choose_all};
 use crate::rejection::Rejection;
-use crate::results::{RequestPicture, Runner, Summary};
+use crate::results::{LeverTable, N_FIRST_RUNS, RequestPicture, Runner, Summary};
 use crate::session::{NamedProposal, Session, Settings};
 use folkmoot_model::scenario::Scenario;
 use folkmoot_study::runs::Worker;
@@ -16,6 +16,8 @@ use std::sync::atomic::AtomicBool;
 pub struct State {
     pub meeting: Meeting,
     pub summary: Summary,
+    /// `None` if the rules have no lever, and outside a saved page.
+    pub lever: Option<LeverTable>,
     pub requests: Option<RequestPicture>,
 }
 
@@ -43,6 +45,7 @@ impl Presenter {
     /// Returns to the meeting as it was opened, so that no result depends on those before it.
     pub(super) fn reset(&mut self) {
         self.session.named.clone_from(&self.setup.named);
+        self.session.lever.clone_from(&self.setup.lever);
         self.session.change(self.setup.texts.clone(), None);
         self.session.set_fitting_events(self.setup.events.clone());
     }
@@ -75,6 +78,36 @@ impl Presenter {
         self.present_state(extent, stop)
     }
 
+    /// Adds the lever table to the state that was computed last.
+    pub(super) fn with_lever(
+        &self,
+        state: State,
+        n_runs: usize,
+        stop: &AtomicBool,
+    ) -> Result<State, Rejection> {
+        Ok(State { lever: self.runner.lever(self.session.staged()?, n_runs, stop)?, ..state })
+    }
+
+    /// Adds to the lever table of the state that was computed last one for each other assumption.
+    pub(super) fn add_alternatives(
+        &mut self,
+        table: &mut LeverTable,
+        n_runs: usize,
+        stop: &AtomicBool,
+    ) -> Result<(), Rejection> {
+        let Some(menu) = &table.assumption else { return Ok(()) };
+        for [value, _] in menu.options.iter().filter(|[value, _]| *value != menu.value) {
+            if assume(&mut self.session, table.id, value).is_ok()
+                && let Some(mut other) =
+                    self.runner.lever(self.session.staged()?, n_runs.min(N_FIRST_RUNS), stop)?
+            {
+                other.footnote += " In this file, only this table follows the assumption.";
+                table.alternatives.push(other);
+            }
+        }
+        Ok(())
+    }
+
     fn present_state(
         &mut self,
         (n, checks): (usize, bool),
@@ -85,7 +118,12 @@ impl Presenter {
             runner.check(session.staged()?, stop)?;
         }
         let (summary, requests) = runner.meeting(session.staged()?, n, stop)?;
-        Ok(State { meeting: Meeting::of(session, session.valid_pair()?), summary, requests })
+        Ok(State {
+            meeting: Meeting::of(session, session.valid_pair()?),
+            summary,
+            lever: None,
+            requests,
+        })
     }
 }
 

@@ -1,6 +1,7 @@
 //! The crate `folkmoot-workbench`, and its server.
 
 mod charters;
+mod levers;
 mod map;
 mod partnerships;
 mod requests;

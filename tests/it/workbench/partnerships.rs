@@ -153,7 +153,7 @@ fn slides_show_the_seats_of_those_who_pay_nothing_and_dues_that_savings_replace(
     choose(&mut page, "funder_leaves", Some(&["foundation", "547"]));
 
     let mut presenter = Presenter::new(&Setup::of(&page.session).unwrap(), 2).unwrap();
-    let [power, event] = [3, 5].map(|at| slide(&mut presenter, at));
+    let [power, event] = [4, 6].map(|at| slide(&mut presenter, at));
 
     expect_test::expect![[r#"
         "Staff": ["can block","can block"]
@@ -199,5 +199,5 @@ fn a_deck_tells_that_an_amendment_lets_one_member_pay_alone() {
     let mut presenter = Presenter::new(&Setup::of(&page.session).unwrap(), 2).unwrap();
     expect_test::expect![[r#"
         "Fewest who could pay themselves, against all others": ["6 people, such as two of the Staff and four of the Board","one of the Staff, alone"]
-    "#]].assert_eq(&row(&slide(&mut presenter, 3), "smallest_ring"));
+    "#]].assert_eq(&row(&slide(&mut presenter, 4), "smallest_ring"));
 }

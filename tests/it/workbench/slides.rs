@@ -58,6 +58,7 @@ fn the_deck_follows_the_hour() {
         json!([
             "Who decides what",
             "Today",
+            "One rule",
             "Members decide: what changes",
             "Members decide: power balance",
             "Members decide: speed and effort",
@@ -71,11 +72,11 @@ fn the_deck_follows_the_hour() {
 #[test]
 #[ignore = "slow"]
 fn the_slide_of_a_proposal_is_without_the_events_whatever_came_before() {
-    let first = slide(&mut presenter(), 4);
+    let first = slide(&mut presenter(), 5);
     let mut presenter = presenter();
-    slide(&mut presenter, 6);
+    slide(&mut presenter, 7);
 
-    assert_eq!(slide(&mut presenter, 4), first);
+    assert_eq!(slide(&mut presenter, 5), first);
     assert!(first["changes"][0].as_str().unwrap().starts_with("Contract, above $3 000"), "{first}");
 }
 
@@ -92,7 +93,7 @@ fn the_first_slide_says_who_the_bodies_are_and_on_what_terms_members_leave() {
 fn the_slides_of_an_amendment_have_the_lines_of_the_meeting_view() {
     let mut presenter = presenter();
     let view = json!(summary(&mut presenter, json!({}), N_RUNS));
-    let slides = [2, 3, 4].map(|at| slide(&mut presenter, at));
+    let slides = [3, 4, 5].map(|at| slide(&mut presenter, at));
 
     assert_eq!(slides.iter().flat_map(lines).collect::<Vec<_>>(), lines(&view));
 }
@@ -106,7 +107,7 @@ fn the_summary_of_a_kept_amendment_is_saved_and_stands_on_its_first_slide() {
     edit(&mut page.session, keep(SUMMARY)).unwrap();
 
     let saved: Setup = serde_json::from_value(Setup::of(&page.session).unwrap().packed()).unwrap();
-    assert_eq!(slide(&mut Presenter::new(&saved, 2).unwrap(), 2)["summary"], SUMMARY);
+    assert_eq!(slide(&mut Presenter::new(&saved, 2).unwrap(), 3)["summary"], SUMMARY);
 }
 
 #[test]
@@ -115,7 +116,7 @@ fn useful_work_under_an_event_has_the_base_of_the_present_rules_without_it() {
     let calm = summary(&mut presenter, json!({}), N_RUNS).form;
     let base = line(&calm, "useful_work").cells[0].value.unwrap();
 
-    let event = presenter.slide(6, (N_RUNS, false), &AtomicBool::new(false)).unwrap().form.unwrap();
+    let event = presenter.slide(7, (N_RUNS, false), &AtomicBool::new(false)).unwrap().form.unwrap();
     let cells = &line(&event, "useful_work").cells;
     assert_eq!(cells[0].note, "(100)");
     for cell in cells {

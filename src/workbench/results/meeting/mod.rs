@@ -1,6 +1,7 @@
 //! The results of the meeting view: the form, and the pictures of the requests and the money.
 
 mod comparison;
+pub(crate) mod lever;
 mod money;
 mod picture;
 mod rates;

@@ -8,6 +8,9 @@ export const HOST = 'server'
 /** Whether a what-if can be given these values. @type {(id: string, values: string[] | null) => boolean} */
 export const isOffered = () => true
 
+/** Whether a row or an assumption of the lever table can be chosen. @type {(edit: import('./types').LeverEdit) => boolean} */
+export const isLeverOffered = () => true
+
 /** Says whether the runs that only Details show are needed. A server always makes them. @type {(areNeeded: boolean) => void} */
 export const needDetails = () => {}
 

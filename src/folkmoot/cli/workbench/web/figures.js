@@ -1,21 +1,8 @@
 // The charts and the rates beside the form. `templates/meeting.html` of the crate `folkmoot-workbench` has the same markup for readers without scripts.
 
-/** @import { Chart, Label, Stack, Summary } from './types' */
+/** @import { Chart, Label, Summary } from './types' */
 import { h, mark, withValue } from './dom.js'
 import { change, send, state } from './store.js'
-
-/**
- * Who pays above who decides.
- * @param {Stack[]} stacks
- */
-export function stacksView(stacks) {
-  const segment = (/** @type {Stack['segments'][0]} */ { name, text, share, colour }) =>
-    h(`span.c${colour}`, { title: `${name} ${text}`, vars: { size: share } }, h('span', {}, h('i', {}, name), text))
-  const parts = new Map(stacks.flatMap(({ segments }) => segments.map(({ name, colour }) => [name, colour])))
-  return h('div.stacks.outcome', {},
-    stacks.map(({ label, segments }) => [h('b', {}, label), h('p', {}, segments.map(segment))]),
-    h('small.legend', {}, [...parts].map(([name, colour]) => h('span', {}, h(`i.c${colour}`), name))))
-}
 
 /**
  * The assumed rates. Correcting one states a fact, and the workbench matches it.

@@ -42,7 +42,7 @@ onChange(() => {
   const { dialog, topics: { editor } } = state
   document.title = editor && !state.isAtStart ? `${editor.title ?? editor.file} \u00b7 Folkmoot` : 'Folkmoot'
   const focused = document.activeElement
-  const around = ['.control', '.tables', '.editor', '.results', '.side', '.request-picture', 'header'].map((selector) => focused?.closest(selector))
+  const around = ['.control', '.tables', '.editor', '.results', '.side', '.lever', '.request-picture', 'header'].map((selector) => focused?.closest(selector))
   update(document.body, [
     h('div.page', {}, page()),
     noticeView(unkeptView()),
@@ -64,7 +64,7 @@ addEventListener('keydown', (event) => {
   const hasModifier = event.ctrlKey || event.metaKey
   const isTyping = event.target instanceof Element && (event.target === unconfirmed || event.target.matches('textarea'))
   const undo = HOST !== 'stored' && hasModifier && event.key === 'z' && !isTyping && !state.isAtStart && !state.dialog && (() => send('edit', { op: 'undo' }))
-  const hasOwnArrows = event.key.startsWith('Arrow') && event.target instanceof Element && event.target.matches('[type=range], select, .request')
+  const hasOwnArrows = event.key.startsWith('Arrow') && event.target instanceof Element && event.target.matches('[type=range], select:not(.lever *), .request')
   const isForDeck = state.isPresenting && !state.dialog && !hasModifier && !event.altKey && !hasOwnArrows
   const action = undo || (isForDeck && KEYS[event.key.toLowerCase()])
   if (!action) return

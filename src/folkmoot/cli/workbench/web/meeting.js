@@ -5,6 +5,7 @@
 import { h } from './dom.js'
 import { habitsView, moneyView } from './figures.js'
 import { formView } from './form.js'
+import { leverView } from './lever.js'
 import { guessesView, mapView } from './map.js'
 import { requestsView } from './requests.js'
 import { current, state } from './store.js'
@@ -15,15 +16,17 @@ import { whatIfsView } from './what_ifs.js'
  * @param {{ tools?: Child, notes?: Child, source?: string, command?: string | null }} extras What stands below the amendments, the title and the events.
  */
 export function meetingView(meeting, { tools, notes, source, command }) {
-  const { summary, sheet } = state
+  const { summary, sheet, lever } = state
   const failure = current(state.topics.failure)?.message
   const props = { class: !current(summary) && 'stale', 'data-runs': summary?.n, 'data-checked': summary?.is_checked, 'data-command': command }
+  const pictures = [lever && leverView(lever), requestsView()]
   const results = sheet && !failure && [
+    h('div.opening', {}, lever?.comes_first && pictures),
     ledeView(sheet.title, sheet.form.columns[1]?.summary),
     printedView(meeting),
     h('div.notes', {}, meeting.what_ifs.map(({ note }) => note && h('p.small', {}, note)), notes),
     comparisonView(sheet.form, meeting),
-    requestsView(),
+    !lever?.comes_first && pictures,
     summary && state.requests && belowView(summary, meeting),
   ]
   return h('main.meeting', {},

@@ -7,6 +7,7 @@ const hasEngine = await workers.startEngine().catch(() => false)
 
 export const HOST = hasEngine ? 'workers' : 'stored'
 export const isOffered = hasEngine ? () => true : stored.isOffered
+export const isLeverOffered = hasEngine ? () => true : stored.isLeverOffered
 export const { needDetails } = workers
 export const { call, download, listen } = hasEngine ? workers : stored
 

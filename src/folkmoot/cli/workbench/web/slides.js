@@ -6,6 +6,7 @@ import { canPlay, clockView, describeDay, isPlaying, playOrPause, stopAt } from 
 import { h, link } from './dom.js'
 import { moneyView } from './figures.js'
 import { formView } from './form.js'
+import { leverView } from './lever.js'
 import { showPage } from './paging.js'
 import { pictureView } from './requests.js'
 import { attempt, change, current, state } from './store.js'
@@ -15,12 +16,21 @@ import { whatIfsView } from './what_ifs.js'
 /** The slides that have arrived, the revision that they are about, and the titles of all. */
 const deck = { revision: -1, slides: /** @type {(Slide | undefined)[]} */ ([]), outline: ['Who decides what'], isLoading: false, hasFailed: false }
 
+/** The place of the slide "One rule", which a deck has whenever the rules have a lever. */
+const LEVER_SLIDE = 2
+
+/** Returns the lever table if its slide is on screen. It comes from the meeting view, so it stays while the deck is made again. */
+const shownLever = () => (state.slide === LEVER_SLIDE ? state.lever : null)
+
 /** Asks for the slide on screen, then for those after it, and then for their verdicts. A page without the engine has one deck. */
 async function load() {
   const { editor } = state.topics
   if (!editor || !current(editor)) return
   const revision = HOST === 'stored' ? 0 : editor.revision
   if (revision !== deck.revision) Object.assign(deck, { revision, slides: [], hasFailed: false })
+
+  // The room waits for the table, so no slide takes time from its first runs.
+  if (shownLever() && !current(state.topics.lever)?.table?.n_runs) return
 
   const places = deck.outline.map((_, at) => (state.slide + at) % deck.outline.length)
   const missing = places.find((place) => !deck.slides[place])
@@ -125,13 +135,14 @@ export function presentationView(meeting) {
   load()
   queueMicrotask(fitSlide)
   const slide = deck.slides[state.slide]
+  const lever = !shownRequests() && shownLever()
   const title = deck.outline[state.slide]
   const page = nPages > 1 && h('span.part-of-slide', {}, `(${state.pageOfSlide + 1}/${nPages})`)
   return h('main.meeting.present', { class: state.showsWhatIfs && 'with-choices' },
     state.showsWhatIfs && h('div.choices', {}, whatIfsView(meeting, null, undefined)),
     h('div.slide', { tabindex: -1, 'data-slide': title, 'aria-busy': !slide },
       h('p.topic', {}, h('b', {}, title), page, h('span.spacer'), h('span', {}, state.topics.editor?.title), `${state.slide + 1} of ${deck.outline.length}`),
-      slide ? slideView(slide) : h('h1', {}, deck.hasFailed ? 'This slide could not be made.' : 'Preparing this slide\u2026'),
+      lever ? leverView(lever) : slide ? slideView(slide) : h('h1', {}, deck.hasFailed ? 'This slide could not be made.' : 'Preparing this slide\u2026'),
       keysView()))
 }
 
@@ -139,6 +150,7 @@ export function presentationView(meeting) {
 function printedDeckView() {
   const sheet = (/** @type {string} */ title, /** @type {number} */ at) => {
     const slide = deck.slides[at]
+    if (at === LEVER_SLIDE && state.lever) return h('div.slide', {}, leverView(state.lever))
     return h('div.slide', {}, slide ? resultView(slide) : h('h1', {}, `${title}: not ready yet`))
   }
   return h('main.meeting.present', { key: 'printed' }, deck.outline.map(sheet))

@@ -3,7 +3,7 @@
 /** @import { Example, Field, Library, Rows } from './types' */
 import { HOST, call } from './api.js'
 import { button, h, link, withValue } from './dom.js'
-import { stacksView } from './figures.js'
+import { fixedLeverView } from './lever.js'
 import { forget, keptNames } from './memory.js'
 import { attempt, change, send, showDetails, state } from './store.js'
 import { showTables } from './tables.js'
@@ -35,8 +35,7 @@ function sampleView() {
   const { sample } = state
   return h('div.sample', {},
     h('small', {}, 'An example of a result, for the partnership of the form'),
-    h('h2', {}, sample?.sentence ?? '\u2026'),
-    sample?.chart.say && stacksView(sample.chart.say))
+    sample?.lever && fixedLeverView(sample.lever))
 }
 
 function bylawsView() {

@@ -1,6 +1,6 @@
 // The state of the page, and the queue that sends requests one at a time.
 
-/** @import { Answers, Dialog, Frame, Library, RequestPicture, Sheet, Slide, Story, Subject, Summary, Topics } from './types' */
+/** @import { Answers, Dialog, Frame, LeverTable, Library, RequestPicture, Sheet, Slide, Story, Subject, Summary, Topics } from './types' */
 import { HOST, call, needDetails } from './api.js'
 import { h, link } from './dom.js'
 import { note } from './memory.js'
@@ -23,6 +23,8 @@ export const fileState = () => ({
   sheet: null,
   /** @type {RequestPicture | null} */
   requests: null,
+  /** @type {LeverTable | null} */
+  lever: null,
   /** The day that the picture of the requests shows; null while it is at rest. @type {number | null} */
   day: null,
   /** The rows and lists that are shown in full. @type {string[]} */
@@ -90,11 +92,29 @@ export function change(changes = {}) {
     if (isSettled()) state.typed.clear()
     state.frame = current(state.topics.results) ?? state.frame
     state.summary = current(state.topics.meeting) ?? state.summary
-    state.sheet = current(state.topics.meeting) ?? current(state.topics.form) ?? state.sheet
     state.requests = current(state.topics.requests) ?? state.requests
+
+    // The lever table says whether it stands before the form, so the two appear together.
+    const lever = current(state.topics.lever)
+    if (lever) {
+      state.lever = lever.table && withKnownFigures(lever.table)
+      state.sheet = current(state.topics.meeting) ?? current(state.topics.form) ?? state.sheet
+    }
     needDetails(state.showsDetails && !state.isPresenting)
     render()
   })
+}
+
+/**
+ * Keeps the figures on screen while the same table is computed again, as after a worker has been ended.
+ * @param {LeverTable} table
+ */
+function withKnownFigures(table) {
+  const known = state.lever
+  if (known?.key !== table.key || known.n_runs <= table.n_runs) return table
+
+  const rows = table.rows.map((row, at) => ({ ...row, cells: known.rows[at].cells }))
+  return { ...table, rows, columns: known.columns, n_runs: known.n_runs, footnote: known.footnote }
 }
 
 /** @type {{ path: string, body: object, key?: string, done: (answer: any) => void }[]} */

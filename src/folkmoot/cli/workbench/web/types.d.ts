@@ -23,6 +23,7 @@ export interface Rules {
 export interface Editor {
   revision: number, file: string, title: string | null, text: string, problems: Problem[], rules: Rules | null,
   is_valid: boolean, is_unsaved: boolean, has_conflict: boolean, can_undo: boolean, is_presenting?: boolean,
+  assumption_in_file?: [value: string, label: string] | null,
   meeting: Meeting | null, card?: Card | null, answers: Answers | null, site: string | null, has_engine: boolean,
   tables?: Tables, hidden_contents?: string | null,
 }
@@ -55,7 +56,7 @@ export interface PartMap {
 export interface BodyCard { seats: [key: string, name: string, sits: boolean][] }
 export interface Card { path: string, name: string, controls: Control[], body: BodyCard | null, notes: string[], removal: string | null }
 export interface WhatIf {
-  id: string, texts: string[], label: string, is_event: boolean, is_chosen: boolean, values: string[], note: string | null,
+  id: string, texts: string[], label: string, is_event: boolean, is_lever: boolean, is_chosen: boolean, values: string[], note: string | null,
   fields: { label: string, options: [value: string, label: string][], usual: string }[],
 }
 export type Settings = Record<string, string[]>
@@ -82,10 +83,18 @@ export interface Summary extends Sheet {
   n: number, is_checked: boolean, kept: Form | null, money: Chart | null, habits?: string, agreement: string,
   rates: { kind: string, path: string, label: string, text: string, simulated: string | null, is_guess: boolean }[],
 }
-export interface Stack { label: string, segments: { name: string, text: string, share: number, colour: number }[] }
+export interface LeverRow {
+  key: string, value: string, label: string, role: 'now' | 'proposed' | '', is_chosen: boolean, cells: { text: string, bar: number | null }[],
+}
+export interface LeverTable {
+  id: string, key: string, question: string, menu: [id: string, question: string][], comes_first: boolean, heading: string,
+  columns: { label: string }[], rows: LeverRow[], n_runs: number, footnote: string, alternatives: LeverTable[],
+  assumption: { lead: string, value: string, label: string, options: [value: string, label: string][] } | null,
+}
+export interface LeverEdit { op: 'lever' | 'assume', id: string, value?: string }
 export interface Slide {
   outline: string[], question: string | null, changes: string[], sentence: string, footnote: string, awaits_verdicts: boolean,
-  summary: string, form: Form | null, requests: RequestPicture | null, chart: { say?: Stack[], money?: Chart, table?: string[][] },
+  summary: string, form: Form | null, requests: RequestPicture | null, lever: LeverTable | null, chart: { money?: Chart, table?: string[][] },
 }
 
 // Times are days since the start. A mark without a name is counted, but not drawn.
@@ -106,7 +115,7 @@ export interface RequestPicture {
   moments: { day: number, sentence: string }[],
 }
 
-export interface StoredState { meeting: Meeting, summary: Omit<Summary, 'revision'>, requests: RequestPicture | null }
+export interface StoredState { meeting: Meeting, summary: Omit<Summary, 'revision'>, lever: LeverTable | null, requests: RequestPicture | null }
 export interface Saved { stem: string, setup: { texts: string[] } }
 export interface PageData { setup?: Saved['setup'], states?: StoredState[], slides?: Slide[], first_run?: Record<string, number | null> }
 
@@ -148,6 +157,7 @@ export interface Topics {
   meeting?: Summary,
   /** Whether the browser's storage has refused the meeting. */
   unkept?: boolean,
+  lever?: { revision: number, table: LeverTable | null },
   requests?: RequestPicture & { revision: number },
   /** How far the slides of a download are. */
   saving?: { done: number, part: string },

@@ -3,11 +3,10 @@
 /** @import { Meeting, WhatIf } from './types' */
 /** @import { Child } from './dom.js' */
 import { isOffered } from './api.js'
-import { h, link, mark, withValue } from './dom.js'
+import { h, link, withValue } from './dom.js'
 import { change, send, state, toggleUnfolded } from './store.js'
 
-const SLIDER = 'team_limit'
-const RARER = ['upper_limit', 'quorum', 'notice_period', 'refund', 'group_stays_away']
+const RARER = ['group_stays_away']
 
 /**
  * @param {Meeting} meeting
@@ -16,13 +15,12 @@ const RARER = ['upper_limit', 'quorum', 'notice_period', 'refund', 'group_stays_
  */
 export function whatIfsView({ what_ifs }, tools, source) {
   // A slide has no room for every list.
-  const fits = (/** @type {WhatIf} */ { id, is_chosen }) => id !== SLIDER && (is_chosen || !state.isPresenting || !RARER.includes(id))
+  const fits = (/** @type {WhatIf} */ { id, is_chosen, is_lever }) => !is_lever && (is_chosen || !state.isPresenting || !RARER.includes(id))
   const chips = (/** @type {boolean} */ areEvents) => what_ifs.filter((whatIf) => whatIf.is_event === areEvents && fits(whatIf)).map(chipView)
   const heading = (/** @type {string} */ text, /** @type {string} */ note) => h('h3.head', {}, text, h('small', {}, note))
   return h('section.side.what-ifs', {},
     h('h2', {}, 'What if\u2026'),
     heading('we change a rule?', 'the amendment'),
-    what_ifs.filter(({ id }) => id === SLIDER).map(sliderView),
     h('div.chips', {}, chips(false)),
     what_ifs.every(({ is_event }) => is_event) && h('p.small', {}, 'No ready-made amendment fits these rules, but every cell of their table is one.'),
     !state.isPresenting && tools,
@@ -48,19 +46,6 @@ function choose(id, values) {
 function chosenValues({ id, is_chosen, values }) {
   const typed = state.typed.get(id)
   return typed ? JSON.parse(typed) : is_chosen ? values : null
-}
-
-/** @param {WhatIf} whatIf */
-function sliderView(whatIf) {
-  const { id, texts, fields: [{ options, usual }] } = whatIf
-  const value = chosenValues(whatIf)?.[0] ?? usual
-  const at = Math.max(options.findIndex(([own]) => own === value), 0)
-  const oninput = withValue((index) => choose(id, options[Number(index)][0] === usual ? null : [options[Number(index)][0]]))
-  const stop = (/** @type {string[]} */ [own, label]) => h('span', {}, own === usual && mark(0), label.replace(/^\D+/, ''))
-  return h('div.lever', { class: value !== usual && 'chosen' },
-    h('div.head', {}, h('label', { for: id }, texts[0]), h('b', {}, options[at][1])),
-    h('input', { id, type: 'range', min: 0, max: options.length - 1, value: at, 'aria-valuetext': options[at][1], oninput }),
-    h('div.stops', { 'aria-hidden': true }, options.map(stop)))
 }
 
 /** @param {WhatIf} whatIf */

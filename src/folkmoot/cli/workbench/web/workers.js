@@ -188,6 +188,7 @@ async function openOwn() {
   storedRevision = answer.revision
   receive('meeting', { revision: storedRevision, ...data.states[0].summary })
   receive('requests', { revision: storedRevision, ...data.states[0].requests })
+  receive('lever', { revision: storedRevision, table: data.states[0].lever })
   return answer
 }
 

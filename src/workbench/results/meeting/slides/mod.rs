@@ -2,6 +2,7 @@
 
 mod rules;
 
+use super::lever::LeverTable;
 use super::picture::RequestPicture;
 use super::released::{self, PowerBlock, SlideFigure, say};
 use super::{Look, money};
@@ -22,6 +23,8 @@ pub struct Slide {
     pub summary: String,
     /// The sections to show. Beside them, a page shows only a chart of the money.
     pub form: Option<ComparisonForm>,
+    /// The table of the slide "One rule", and of the start page.
+    pub lever: Option<LeverTable>,
     pub chart: Chart,
     pub footnote: String,
     /// Whether its differences have yet to be run under other assumptions.
@@ -73,6 +76,7 @@ impl Slide {
             sentence,
             summary: String::new(),
             form: None,
+            lever: None,
             chart,
             footnote: String::new(),
             awaits_verdicts: false,
@@ -105,6 +109,16 @@ impl Look<'_> {
             chart: Chart::Say(say::stacks(self, 1)),
             requests: RequestPicture::of_proposal(&self.proposal),
             ..Slide::of_form("Today", self.form.only(&["dispute", "throughput"]))
+        }
+    }
+
+    pub(crate) fn slide_of_lever(&self, table: LeverTable) -> Slide {
+        let slide = Slide::new(table.question.clone(), Chart::Table(table.texts()));
+        Slide {
+            footnote: table.footnote.clone(),
+            lever: Some(table),
+            requests: RequestPicture::of_proposal(&self.proposal),
+            ..slide
         }
     }
 

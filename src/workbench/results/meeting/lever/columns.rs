@@ -1,0 +1,119 @@
+//! The columns of the lever table: what each measures, and its bars with their labels.
+
+use super::name_of_body;
+use crate::session::levers::{Lever, LeverRule};
+use folkmoot_base::format::{trimmed, whole_percent};
+use folkmoot_model::metrics::id;
+use folkmoot_model::scenario::{Pays, Scenario};
+use folkmoot_study::experiment::finding::Quantity;
+use folkmoot_study::rights::refusing_funders;
+use serde::Serialize;
+
+#[derive(Serialize)]
+pub(crate) struct LeverColumn {
+    pub label: String,
+    #[serde(skip)]
+    pub(super) measure: Measure,
+}
+
+pub(super) enum Measure {
+    /// The share of the money requested on which the body with this name decides.
+    DecidedBy(String),
+    /// The fewest absentees who can stop a body.
+    Absentees {
+        quorum_path: String,
+        n_seats: u32,
+    },
+    /// A share from staged disputes, by the id of its metric.
+    Dispute(&'static str),
+    Wait,
+}
+
+#[derive(Serialize)]
+pub(crate) struct LeverCell {
+    value: Option<f64>,
+    pub text: String,
+    /// The length of the bar, from 0 to 1.
+    pub bar: Option<f64>,
+}
+
+impl LeverCell {
+    pub(super) fn pending() -> LeverCell {
+        LeverCell { value: None, text: "\u{2026}".to_owned(), bar: None }
+    }
+}
+
+impl LeverColumn {
+    fn new(label: impl Into<String>, measure: Measure) -> LeverColumn {
+        LeverColumn { label: label.into(), measure }
+    }
+
+    /// Returns the columns of a lever, given the baseline and the draft.
+    pub(super) fn all_of(lever: &Lever, sets: [&Scenario; 2]) -> Vec<LeverColumn> {
+        if lever.rule.is_exit_term() {
+            return vec![
+                LeverColumn::new(
+                    "Share of all money that the largest funder can withdraw",
+                    Measure::Dispute(id::WITHDRAW_SHARE_LEAD),
+                ),
+                LeverColumn::new(
+                    "Useful work that remains if it leaves",
+                    Measure::Dispute(id::WORK_AFTER_EXIT_SHARE),
+                ),
+            ];
+        }
+
+        let mut columns = Vec::from_iter(LeverColumn::of_body(lever, sets[1]));
+        if let Some(funders) = refusing_funders(&sets) {
+            let label = format!("Spending the {} can stop", funders.name);
+            columns.push(LeverColumn::new(label, Measure::Dispute(id::STOP_SHARE_FUNDERS)));
+        }
+        columns.push(LeverColumn::new("Mean wait of all requests", Measure::Wait));
+        columns
+    }
+
+    /// Returns the column on the lever's body; `None` without a body, or without money to decide on.
+    fn of_body(lever: &Lever, draft: &Scenario) -> Option<LeverColumn> {
+        let (_, body) = lever.step?;
+        let name = name_of_body(lever, draft);
+        if lever.rule == LeverRule::Quorum {
+            let measure = Measure::Absentees {
+                quorum_path: lever.path.clone(),
+                n_seats: body.seats(&draft.groups),
+            };
+            return Some(LeverColumn::new(
+                format!("Fewest absentees who can stop {name}"),
+                measure,
+            ));
+        }
+
+        let pays = draft.sources.iter().any(|it| matches!(it.pays, Pays::AtOnce | Pays::Work(_)));
+        let label = format!("Money requested that must pass {name}");
+        pays.then(|| LeverColumn::new(label, Measure::DecidedBy(body.name.clone())))
+    }
+
+    pub(super) fn is_wait(&self) -> bool {
+        matches!(self.measure, Measure::Wait)
+    }
+
+    /// Returns the cells of the column, given its value in each row.
+    pub(super) fn cells(&self, values: &[Option<f64>], scenario: &Scenario) -> Vec<LeverCell> {
+        let least_scale = match self.measure {
+            Measure::Absentees { n_seats, .. } => f64::from(n_seats),
+            Measure::DecidedBy(_) | Measure::Dispute(_) | Measure::Wait => 1.0,
+        };
+        let scale = values.iter().flatten().copied().fold(least_scale, f64::max);
+
+        let words = |value: f64| match self.measure {
+            Measure::DecidedBy(_) | Measure::Dispute(_) => whole_percent(value),
+            Measure::Absentees { .. } => trimmed(value, 0),
+            Measure::Wait => Quantity::of(id::REQUEST_WAIT_DAYS, scenario).level(value, None),
+        };
+        let cell = |value: &Option<f64>| LeverCell {
+            value: *value,
+            text: value.map_or_else(|| "\u{2013}".to_owned(), words),
+            bar: value.map(|it| it.max(0.0) / scale),
+        };
+        values.iter().map(cell).collect()
+    }
+}

@@ -1,0 +1,114 @@
+//! Makes and keeps the runs behind the rows of lever tables.
+//!
+//! No figure of a row depends on what it is compared with, so a click on a row runs nothing here.
+
+use super::columns::{LeverColumn, Measure};
+use crate::results::Halt;
+use crate::results::cache::halt_of;
+use crate::results::memo::{Memo, Pause};
+use folkmoot_base::stats::mean;
+use folkmoot_model::metrics::id;
+use folkmoot_model::scenario::Scenario;
+use folkmoot_study::rights::{DisputeMeans, DisputeRunner, absentees_who_stop};
+use folkmoot_study::runs::sha256;
+use std::collections::BTreeMap;
+use std::sync::atomic::AtomicBool;
+
+/// A row has so many runs at first. Only its wait gets more.
+pub(crate) const N_FIRST_RUNS: usize = 20;
+
+/// Enough for every lever under every assumption. A row takes about 4 kB.
+const MAX_ROWS: usize = 256;
+
+pub(crate) struct LeverRuns {
+    rows: Memo<RowRuns>,
+    threads: usize,
+}
+
+/// What is known of one rule set.
+#[derive(Clone, Default)]
+struct RowRuns {
+    /// The mean wait in each replicate, in days.
+    waits: Vec<Option<f64>>,
+    disputes: BTreeMap<DisputeKey, DisputeMeans>,
+}
+
+/// The metrics for which disputes are staged, and the most replicates.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct DisputeKey {
+    ids: Vec<String>,
+    n_runs: usize,
+}
+
+impl DisputeKey {
+    fn new(columns: &[LeverColumn], n_runs: usize) -> DisputeKey {
+        let mut ids = Vec::new();
+        for column in columns {
+            if let Measure::Dispute(id) = column.measure {
+                ids.push(id.to_owned());
+            }
+        }
+        DisputeKey { ids, n_runs: n_runs.min(N_FIRST_RUNS) }
+    }
+}
+
+impl LeverRuns {
+    pub(crate) fn new(threads: usize, pause: Pause) -> LeverRuns {
+        LeverRuns { rows: Memo::new(MAX_ROWS, |_| 1, pause), threads }
+    }
+
+    /// Returns whether [`LeverRuns::figures`] would need no further run.
+    pub(super) fn is_known(
+        &self,
+        scenario: &Scenario,
+        columns: &[LeverColumn],
+        n_runs: usize,
+    ) -> bool {
+        let known = self
+            .rows
+            .peek(&sha256(scenario.resolved.as_bytes()), RowRuns::clone)
+            .unwrap_or_default();
+        let lacks_waits = known.waits.len() < n_runs && columns.iter().any(LeverColumn::is_wait);
+        !lacks_waits && known.disputes.contains_key(&DisputeKey::new(columns, n_runs))
+    }
+
+    /// Returns the figure of each column under one rule set.
+    pub(super) fn figures(
+        &self,
+        scenario: &Scenario,
+        columns: &[LeverColumn],
+        n_runs: usize,
+        stop: &AtomicBool,
+    ) -> Result<Vec<Option<f64>>, Halt> {
+        let runner = DisputeRunner { max_replicates: n_runs as u64, threads: self.threads, stop };
+        let key = DisputeKey::new(columns, n_runs);
+
+        self.rows.update(
+            &sha256(scenario.resolved.as_bytes()),
+            stop,
+            |RowRuns { waits, disputes }| {
+                if !disputes.contains_key(&key) {
+                    let means = runner.dispute_means(scenario, &key.ids).map_err(halt_of)?;
+                    disputes.insert(key.clone(), means);
+                }
+                if columns.iter().any(LeverColumn::is_wait) {
+                    let more =
+                        runner.ordinary_values(scenario, id::REQUEST_WAIT_DAYS, waits.len() as u64);
+                    waits.extend(more.map_err(halt_of)?);
+                }
+
+                let figure = |column: &LeverColumn| match &column.measure {
+                    Measure::DecidedBy(body) => disputes[&key].decided_shares.get(body).copied(),
+                    Measure::Dispute(id) => disputes[&key].metrics.get(*id).copied(),
+                    Measure::Absentees { quorum_path, .. } => {
+                        absentees_who_stop(scenario, quorum_path).map(f64::from)
+                    }
+                    Measure::Wait => {
+                        mean(&waits[..n_runs].iter().flatten().copied().collect::<Vec<_>>())
+                    }
+                };
+                Ok(columns.iter().map(figure).collect())
+            },
+        )
+    }
+}

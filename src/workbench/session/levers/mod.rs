@@ -1,0 +1,162 @@
+//! The levers: rules with one value, such as a limit or the time to object, that a room negotiates.
+//!
+//! A lever moves the draft. Its values lie around that of the present rules, so that they stay the
+//! same while the room tries them. Only a rule that the present rules lack starts from the draft.
+
+mod assumption;
+mod rule;
+
+pub(crate) use assumption::Assumption;
+pub(crate) use rule::{LeverRule, LeverValue};
+
+use super::Side;
+use super::proposals::limits_at;
+use crate::edit::{Tree, apply, rewrite};
+use crate::roles::{Step, usual_steps};
+use folkmoot_base::sort::StableSort;
+use folkmoot_model::scenario::{Problems, number};
+use folkmoot_study::command_line::Edit;
+use std::sync::Arc;
+
+/// One rule of a draft, with the values that it can be given.
+pub(crate) struct Lever<'s> {
+    pub rule: LeverRule,
+    /// The key that holds the value. Other limits of the same row move with it.
+    pub path: String,
+    /// The step of the draft that the rule is about; `None` for a term of exit.
+    pub step: Option<Step<'s>>,
+    /// The value under the present rules; `None` if they have no such rule.
+    pub present: Option<LeverValue>,
+    pub proposed: LeverValue,
+    baseline: &'s Side,
+    draft: &'s Side,
+}
+
+impl<'s> Lever<'s> {
+    /// Returns the levers of a baseline and its draft, in the order of the menu.
+    pub(crate) fn all_of([baseline, draft]: &'s [Arc<Side>; 2]) -> Vec<Lever<'s>> {
+        let shared: Vec<_> = LeverRule::ALL
+            .into_iter()
+            .filter_map(|rule| Lever::found_in(baseline, rule, draft))
+            .collect();
+
+        let mut levers = Vec::new();
+        for lever in
+            LeverRule::ALL.into_iter().filter_map(|rule| Lever::found_in(draft, rule, draft))
+        {
+            if shared.iter().all(|it| it.rule != lever.rule && it.path != lever.path) {
+                levers.push(Lever { present: None, baseline, ..lever });
+            }
+        }
+
+        levers.extend(shared);
+        levers.stable_sort_by_key(|lever| lever.rule as u8);
+        levers
+    }
+
+    /// Returns the lever with this id, or else the first that the draft moves, or else the first.
+    pub(crate) fn chosen<'l>(levers: &'l [Lever<'s>], id: Option<&str>) -> Option<&'l Lever<'s>> {
+        let named = levers.iter().find(|it| Some(it.rule.id()) == id);
+        named.or_else(|| levers.iter().find(|it| it.is_moved())).or(levers.first())
+    }
+
+    /// Returns a lever of the baseline, unless the draft no longer has that rule.
+    fn found_in(baseline: &'s Side, rule: LeverRule, draft: &'s Side) -> Option<Lever<'s>> {
+        let path = rule.path(baseline)?;
+        let mut step = None;
+        if let Some((stage, body)) = rule.step(baseline) {
+            let is_same = |it: &Step| it.0.name == stage.name && it.1.name == body.name;
+            step = Some(usual_steps(&draft.scenario).find(is_same)?);
+        }
+
+        let is_limit_of_step = matches!(rule, LeverRule::RowLimit | LeverRule::Delegation);
+        if !is_limit_of_step && rule.path(draft)? != path {
+            return None;
+        }
+
+        let present = Some(rule.value(baseline, &path)?);
+        let proposed = rule.value(draft, &path)?;
+        Some(Lever { rule, path, step, present, proposed, baseline, draft })
+    }
+
+    /// Returns whether the draft gives the rule another value, or brings the rule in.
+    pub(crate) fn is_moved(&self) -> bool {
+        match &self.present {
+            Some(present) => present.text != self.proposed.text,
+            None => self.rule == LeverRule::Window,
+        }
+    }
+
+    /// Returns the rule set around whose value the others lie.
+    fn origin(&self) -> &'s Side {
+        if self.present.is_some() { self.baseline } else { self.draft }
+    }
+
+    /// Returns the offered values with the present and the proposed one, the smallest first.
+    pub(crate) fn values(&self) -> Vec<LeverValue> {
+        let mut values = Vec::from_iter(self.present.clone());
+        values.push(self.proposed.clone());
+        values.extend(self.rule.options(self.origin()));
+
+        values.stable_sort_by(|one, other| one.size.total_cmp(&other.size));
+        values.dedup_by(|one, other| one.text == other.text);
+        values
+    }
+
+    /// Returns the text of the draft with one of the [`Lever::values`].
+    pub(crate) fn draft_with(&self, value: &LeverValue) -> Result<String, Problems> {
+        if value.text == self.proposed.text {
+            return Ok(self.draft.text.clone());
+        }
+
+        let is_present = self.present.as_ref().is_some_and(|it| it.text == value.text);
+        let text = apply("", &self.draft.text, &self.edits(value))?;
+        if is_present { self.in_present_spelling(&text) } else { Ok(text) }
+    }
+
+    fn edits(&self, value: &LeverValue) -> Vec<Edit> {
+        let side = if self.rule.is_exit_term() { self.draft } else { self.origin() };
+        let mut edits = self.rule.edits(side, &value.text);
+        if !matches!(self.rule, LeverRule::RowLimit | LeverRule::TeamLimit) {
+            return edits;
+        }
+
+        // The draft may have other steps on the row. A limit that this one has only met stays.
+        let limit_in_origin = |path: &str| number(self.origin().authored.at(path)?.plain());
+        edits.truncate(1);
+        for path in limits_at(&self.draft.scenario, self.proposed.size) {
+            let earlier = limit_in_origin(&path);
+            if path != self.path && (earlier.is_none() || earlier == limit_in_origin(&self.path)) {
+                edits.push((path, edits[0].1.clone()));
+            }
+        }
+        edits
+    }
+
+    /// Writes the present value as the baseline does, which may be by leaving it out.
+    fn in_present_spelling(&self, text: &str) -> Result<String, Problems> {
+        let present = &self.baseline.authored;
+        let mut tree = Tree::parse("", text)?;
+        if self.rule != LeverRule::Refund {
+            tree.put(&self.path, present.at(&self.path).cloned());
+        }
+
+        // A table that was written only to hold the value goes with it.
+        let no_terms = Tree::parse("", "takes = \"nothing\"")?;
+        let mut path = self.path.as_str();
+        while let Some((table, _)) = path.rsplit_once('.')
+            && present.at(table).is_none()
+            && tree.at(table).is_none_or(|it| it.entries().is_empty() || *it == no_terms)
+        {
+            tree.put(table, None);
+            path = table;
+        }
+
+        if tree == *present { Ok(self.baseline.text.clone()) } else { rewrite("", text, tree) }
+    }
+
+    /// Returns the input by which the members take part in the lever's step, if it uses one.
+    pub(crate) fn assumption(&self) -> Option<Assumption> {
+        Assumption::of(&self.draft.scenario, self.step?)
+    }
+}

@@ -1,0 +1,211 @@
+//! The eight rules that can be a lever: where each is found, its values, and its question.
+
+use crate::roles::{Step, usual_steps};
+use crate::session::what_ifs::{self, EXIT_TERMS, LIMIT, ROW_LIMIT, UPPER_LIMIT, WhatIf};
+use crate::session::{Side, proposals, terms};
+use folkmoot_base::format::{plain, whole_percent};
+use folkmoot_base::rules::Next;
+use folkmoot_model::scenario::number;
+use folkmoot_study::command_line::Edit;
+use serde_json::json;
+
+/// A rule with one value. The order is that of the menu.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LeverRule {
+    Window,
+    RowLimit,
+    TeamLimit,
+    Delegation,
+    BodyLimit,
+    Quorum,
+    Notice,
+    Refund,
+}
+
+/// One value of a lever.
+#[derive(Clone)]
+pub(crate) struct LeverValue {
+    /// The value as a request or a line of settings gives it.
+    pub text: String,
+    pub label: String,
+    /// The sum, the days or the share; for a refund, its rank.
+    pub size: f64,
+}
+
+impl LeverRule {
+    pub(super) const ALL: [LeverRule; 8] = [
+        LeverRule::Window,
+        LeverRule::RowLimit,
+        LeverRule::TeamLimit,
+        LeverRule::Delegation,
+        LeverRule::BodyLimit,
+        LeverRule::Quorum,
+        LeverRule::Notice,
+        LeverRule::Refund,
+    ];
+
+    /// Returns the id of the what-if that sets the rule.
+    pub(crate) fn id(self) -> &'static str {
+        match self {
+            LeverRule::Window => "time_to_object",
+            LeverRule::RowLimit => ROW_LIMIT,
+            LeverRule::TeamLimit => LIMIT,
+            LeverRule::Delegation => "delegation",
+            LeverRule::BodyLimit => "body_limit",
+            LeverRule::Quorum => "quorum",
+            LeverRule::Notice => EXIT_TERMS[0],
+            LeverRule::Refund => EXIT_TERMS[1],
+        }
+    }
+
+    /// Returns the rule whose table stands on the page in place of a what-if.
+    pub(crate) fn of_what_if(id: &str) -> Option<LeverRule> {
+        let id = if id == UPPER_LIMIT { ROW_LIMIT } else { id };
+        LeverRule::ALL.into_iter().find(|rule| rule.id() == id)
+    }
+
+    pub(crate) fn is_exit_term(self) -> bool {
+        matches!(self, LeverRule::Notice | LeverRule::Refund)
+    }
+
+    /// Returns the title of the table, given the name of the rule's body with its article.
+    pub(crate) fn question(self, body: &str) -> String {
+        match self {
+            LeverRule::Window => format!("How long may {body} object?"),
+            LeverRule::RowLimit | LeverRule::Delegation => format!("Which requests go to {body}?"),
+            LeverRule::TeamLimit => "How much may a team spend alone?".to_owned(),
+            LeverRule::BodyLimit => format!("How much may {body} approve?"),
+            LeverRule::Quorum => format!("How many of {body} must take part?"),
+            LeverRule::Notice => "How much notice must a funder give?".to_owned(),
+            LeverRule::Refund => "What does a funder who leaves get back?".to_owned(),
+        }
+    }
+
+    /// Returns the heading above the values.
+    pub(crate) fn heading(self) -> &'static str {
+        match self {
+            LeverRule::Window => "Time to object",
+            LeverRule::RowLimit | LeverRule::Delegation => "Requests above",
+            LeverRule::TeamLimit | LeverRule::BodyLimit => "Up to",
+            LeverRule::Quorum => "Quorum",
+            LeverRule::Notice => "Notice",
+            LeverRule::Refund => "Refund",
+        }
+    }
+
+    fn what_if(self) -> &'static WhatIf {
+        what_ifs::find(self.id()).expect("every lever is a what-if")
+    }
+
+    /// Returns the edits that give the rule a value; none if the rule set has no such rule.
+    pub(super) fn edits(self, side: &Side, value: &str) -> Vec<Edit> {
+        (self.what_if().edits)(side, &[value.to_owned()]).unwrap_or_default()
+    }
+
+    /// Returns the key that holds the value; `None` if the rule set has no such rule.
+    pub(super) fn path(self, side: &Side) -> Option<String> {
+        let applies = match self {
+            LeverRule::Notice | LeverRule::Refund => (self.what_if().has_effect)(side),
+            LeverRule::TeamLimit => true,
+            _ => self.step(side).is_some(),
+        };
+        if !applies {
+            return None;
+        }
+
+        let field = (self.what_if().fields)(side).pop()?;
+        Some(self.edits(side, &field.usual).into_iter().next()?.0)
+    }
+
+    /// Returns the step that the rule is about. For a team's limit, that is the step above it.
+    pub(super) fn step(self, side: &Side) -> Option<Step<'_>> {
+        let mut steps = usual_steps(&side.scenario);
+        match self {
+            LeverRule::Window => terms::objecting_step(side),
+            LeverRule::RowLimit => proposals::row_step(side),
+            LeverRule::Delegation => terms::delegating_step(side),
+            LeverRule::TeamLimit => {
+                let (_, limit) = proposals::own_limit(&side.scenario)?;
+                steps.find(|(stage, _)| {
+                    stage.on_block != Next::Continue
+                        && stage.guard.cost_above.map(|it| it.major()) == Some(limit)
+                })
+            }
+            LeverRule::BodyLimit => {
+                let (body, ..) = terms::body_limit_of(side)?;
+                steps.find(|step| step.1.name == body.name)
+            }
+            LeverRule::Quorum => {
+                let (_, path, _) = proposals::quorum_of(side)?;
+                steps.rfind(|step| {
+                    proposals::quorum_path(&side.scenario, *step).as_ref() == Some(&path)
+                })
+            }
+            LeverRule::Notice | LeverRule::Refund => None,
+        }
+    }
+
+    /// Returns the value that a rule set has at the rule's path.
+    pub(super) fn value(self, side: &Side, path: &str) -> Option<LeverValue> {
+        let scenario = &side.scenario;
+        let exit = &scenario.organisation.exit;
+        Some(match self {
+            LeverRule::Window => {
+                LeverValue::of_days(scenario.clock.days(self.step(side)?.0.mechanism.clock()?))
+            }
+            LeverRule::Notice => LeverValue::of_days(scenario.clock.days(exit.notice.length)),
+            LeverRule::Quorum => LeverValue::of_share(proposals::quorum_of(side)?.2),
+            LeverRule::Refund => LeverValue::of_refund(json!(exit.takes).as_str()?),
+            LeverRule::RowLimit
+            | LeverRule::TeamLimit
+            | LeverRule::Delegation
+            | LeverRule::BodyLimit => {
+                let sum = side.resolved.at(path).and_then(|it| number(it.plain()));
+                LeverValue::of_sum(side, sum.unwrap_or(0.0))
+            }
+        })
+    }
+
+    /// Returns the values that the rule's what-if offers.
+    pub(super) fn options(self, side: &Side) -> Vec<LeverValue> {
+        let read = |text: &str| match self {
+            LeverRule::Window | LeverRule::Notice => {
+                number(text.split(' ').next()?).map(LeverValue::of_days)
+            }
+            LeverRule::Quorum => number(text).map(LeverValue::of_share),
+            LeverRule::Refund => Some(LeverValue::of_refund(text)),
+            _ => number(text).map(|sum| LeverValue::of_sum(side, sum)),
+        };
+        let fields = (self.what_if().fields)(side);
+        fields.iter().flat_map(|it| &it.options).filter_map(|[text, _]| read(text)).collect()
+    }
+}
+
+impl LeverValue {
+    fn of_sum(side: &Side, sum: f64) -> LeverValue {
+        let [text, label] = proposals::limit_option(&side.scenario, sum);
+        LeverValue { text, label, size: sum }
+    }
+
+    fn of_days(days: f64) -> LeverValue {
+        let count = plain(days, 2);
+        let text = format!("{count} {}", if count == "1" { "day" } else { "days" });
+        LeverValue { label: text.clone(), text, size: days }
+    }
+
+    fn of_share(share: f64) -> LeverValue {
+        let label = if share > 0.0 { whole_percent(share) } else { "none".to_owned() };
+        LeverValue { text: format!("{}%", plain(100.0 * share, 2)), label, size: share }
+    }
+
+    fn of_refund(key: &str) -> LeverValue {
+        let (label, size) = match key {
+            "nothing" => ("nothing", 0.0),
+            "own_uncommitted" => ("its unspent money", 1.0),
+            "pro_rata" => ("its share of what is left", 2.0),
+            "deposit" => ("all that it paid", 3.0),
+            other => (other, 4.0),
+        };
+        LeverValue { text: key.to_owned(), label: label.replace('_', " "), size }
+    }
+}
