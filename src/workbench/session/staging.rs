@@ -2,7 +2,7 @@
 
 use super::what_ifs::{ASSUMED_ATTACK, ATTACK, OVERCHARGING};
 use super::{Pair, Session, Settings, Side, what_ifs};
-use crate::edit::{Tree, apply, transfer};
+use crate::edit::{Tree, apply, differences, join, rewrite, transfer};
 use crate::rejection::Rejection;
 use folkmoot_model::scenario::{Problems, Scenario};
 use folkmoot_model::story::authority::AuthorityTable;
@@ -24,8 +24,41 @@ pub struct NamedProposal {
 impl NamedProposal {
     /// Returns a baseline with the changes.
     pub fn applied_to(&self, baseline: &str) -> Result<String, Problems> {
-        transfer(baseline, &Tree::parse("", &self.texts[0])?, &Tree::parse("", &self.texts[1])?)
+        let mut from = Tree::parse("", &self.texts[0])?;
+        let to = Tree::parse("", &self.texts[1])?;
+
+        // Routes of unequal length differ as a whole, which would undo corrections of other steps.
+        let mut corrected = Tree::parse("", baseline)?;
+        for path in removed_steps(&from, &to, &corrected) {
+            from.put(&path, None);
+            corrected.put(&path, None);
+        }
+        transfer(&rewrite("", baseline, corrected)?, &from, &to)
     }
+}
+
+/// Returns the paths of the steps that a proposal removes, in routes where it adds none and where
+/// the corrected baseline still has the same steps.
+fn removed_steps(from: &Tree, to: &Tree, corrected: &Tree) -> Vec<String> {
+    fn names(route: Option<&Tree>) -> Option<Vec<&str>> {
+        route?.elements()?.iter().map(Tree::name).collect()
+    }
+
+    let mut paths = Vec::new();
+    for difference in differences(from, to) {
+        let route = difference.path();
+        if let (Some(old), Some(new)) = (names(difference.old), names(difference.new))
+            && route.starts_with("decisions.")
+            && !new.is_empty()
+            && new.iter().all(|name| old.contains(name))
+            && names(corrected.at(&route)).as_ref() == Some(&old)
+        {
+            paths.extend(
+                old.iter().filter(|name| !new.contains(name)).map(|name| join(&route, name)),
+            );
+        }
+    }
+    paths
 }
 
 /// All that is compared. An event is measured from the reference to the baseline, and a proposal
