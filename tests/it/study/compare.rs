@@ -215,12 +215,13 @@ fn a_comparison_reads_in_plain_words() {
           Unchanged: Operational, up to €10 000; Budget; Strategy; Dismissal.
 
         Power balance (from the rules)              now                         proposed
-         Each group, voting as one against all others
-          Each of: lead funder (70 % of the money), institutional funder (12 % of the money), domain expert
-          (3 % of the money), community (3 % of the money)
+         Each group, voting as one against all others (Operational, above €10 000)
+          Each of: lead funder (70 % of contributions), institutional funder (12 % of contributions), domain
+          expert (3 % of contributions), community (3 % of contributions)
                                                     votes, cannot block         votes, cannot block
                                                     stakeholders: 1 of 6 seats  stakeholders: 1 of 6 seats
-          Strategic partners (12 % of the money)    votes, cannot block         votes, cannot block
+          Strategic partners (12 % of contributions)
+                                                    votes, cannot block         votes, cannot block
                                                     stakeholders: 2 of 6 seats  stakeholders: 2 of 6 seats
           Core team                                 can block                   can block
                                                     core team: 4 of 4 seats     core team: 4 of 4 seats
@@ -233,12 +234,15 @@ fn a_comparison_reads_in_plain_words() {
               both       passes unless 2 of 6 object; then the stakeholders vote (an objection can be
                          overruled)
           Stakeholders: vote
-              both       4 of 6 approve (2 at the lowest turnout); 3 block (only if referred)
+              both       4 of 6 approve (2 at the lowest turnout); 3 block (only if an earlier step refers
+                         it)
          Misuse
           Fewest who could pay themselves, against all others
-              both       7 people: all four of the core team and three of the stakeholders (all four of the
-                         core team if nobody objects; perhaps fewer if others miss a meeting)
+              both       7 people, such as all four of the core team and three of the stakeholders (all four
+                         of the core team if nobody objects; perhaps fewer if others miss a meeting)
+              Operational, above €10 000
           What the limits allow them in a year      no limit                    no limit
+              Operational, above €10 000
          Leaving
           An outvoted funder can leave with a refund before the request is paid
                                                     no                          no
@@ -249,8 +253,8 @@ fn a_comparison_reads_in_plain_words() {
           Harmful or dishonest requests passed      48 %          53 %  little or no change
           Long wait                                 11 days       11 days  little or no change
           Captured                                  75 %          95 %  ●○○ could go either way
-          ●●● in nine of ten other sets of assumptions, net of reversals; ●●○ in fewer; ●○○ reversed in
-          some, or chance.
+          ●●● holds under nearly all other assumptions tried; ●●○ holds less often; ●○○ may be chance, or
+          turn the other way.
 
         Assumptions
           All groups have the same aims.
@@ -259,7 +263,7 @@ fn a_comparison_reads_in_plain_words() {
           give their figures under [facts.operational].
           Not simulated: bargaining and lobbying; whether people find the rules fair; whether the terms
           attract funders, or a refund tempts them to leave; whether a control deters a thief; the most that
-          a thief would take (see the stress test).
+          a thief would take.
 
         Other assumptions were not tried: that takes 100 replicates.
         From ‘Partners can object’ to ‘Day’
