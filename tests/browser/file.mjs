@@ -58,7 +58,7 @@ async function prepare({ page, click }) {
     await click('Keep this amendment')
     await page.getByLabel('Name', { exact: true }).fill(name)
     await click('Keep')
-    await page.locator('.named').getByText(name).waitFor()
+    await page.locator('.named').getByText(name).first().waitFor()
   }
   await page.getByLabel('Half stay away').click()
   await page.locator('h1', { hasText: 'if half stay away' }).waitFor()
@@ -163,7 +163,7 @@ function profileOf(commit) {
 /** Checks that the page shows the meeting that 0.3.0 stored as a link and in a browser. */
 async function assertShowsStoredMeeting(page) {
   await page.waitForSelector('h1:has-text(", and ")')
-  await page.locator('.named').getByText('Meet more often').waitFor()
+  await page.locator('.named').getByText('Meet more often').first().waitFor()
   assert.match(await text(page, '.lever tr.s1 th'), /4\s000/)
 }
 
@@ -180,7 +180,7 @@ task('a meeting that 0.3.0 kept in the browser is continued', async (open) => {
 task('a link of 0.4.0 opens with its proposal and event', async (open) => {
   const page = await open(site + sample('1a26fae0', 'link.txt'))
 
-  await page.locator('.named').getByText('A higher limit').waitFor()
+  await page.locator('.named').getByText('A higher limit').first().waitFor()
   assert.ok(await page.getByLabel(/members leave/i).isChecked())
   assert.ok(!(await page.getByLabel('Twice the requests').isChecked()))
 })
@@ -189,14 +189,14 @@ task('a meeting that 0.4.0 kept in the browser is continued', async (open) => {
   const page = await open(site, profileOf('1a26fae0'))
   await page.getByText('Continue matched').click()
 
-  await page.locator('.named').getByText('Two signatures').waitFor()
+  await page.locator('.named').getByText('Two signatures').first().waitFor()
   assert.ok(await page.getByLabel('Twice the requests').isChecked())
 })
 
 task('a link of 0.5.0 opens with its amendment', async (open) => {
   const page = await open(site + sample('26078bfb', 'link.txt'))
 
-  await page.locator('.named').getByText('New terms').waitFor()
+  await page.locator('.named').getByText('New terms').first().waitFor()
 })
 
 task('a tab does not overwrite what another has made of the same meeting', async (open) => {

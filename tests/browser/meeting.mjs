@@ -281,7 +281,7 @@ task('amendments: three are kept beside the present rules, and settings travel a
     await bench.click('Keep this amendment')
     await page.getByLabel('Name', { exact: true }).fill(name)
     await bench.click('Keep')
-    await page.locator('.named').getByText(name).waitFor()
+    await page.locator('.named').getByText(name).first().waitFor()
   }
   // The second amendment rules out the first.
   assert.ok(!(await page.getByLabel('Votes follow money').isChecked()))
