@@ -38,7 +38,8 @@ impl Scenario {
     fn from_parts(
         source: Source,
         edits: Vec<Edit>,
-        (loaded, warnings): (scenario::Scenario, Vec<Problem>),
+        loaded: scenario::Scenario,
+        warnings: Vec<Problem>,
     ) -> Scenario {
         let loaded = Arc::new(loaded);
         let warnings = in_words(warnings);
@@ -47,8 +48,8 @@ impl Scenario {
     }
 
     pub(crate) fn load(source: Source, edits: Vec<Edit>) -> Result<Scenario, Problems> {
-        let loaded = source.load(&edits)?;
-        Ok(Scenario::from_parts(source, edits, loaded))
+        let (loaded, warnings) = source.load(&edits)?;
+        Ok(Scenario::from_parts(source, edits, loaded, warnings))
     }
 }
 
@@ -76,8 +77,13 @@ impl Scenario {
     fn from_file(py: Python, path: PathBuf) -> PyResult<Scenario> {
         let load = || {
             let text = TextFile::read(&path)?.text;
-            let loaded = scenario::Scenario::load_text(&path, &text, &[])?;
-            Ok(Scenario::from_parts(Source::of_file(&path, &text, &loaded.0)?, Vec::new(), loaded))
+            let (loaded, warnings) = scenario::Scenario::load_text(&path, &text, &[])?;
+            Ok(Scenario::from_parts(
+                Source::of_file(&path, &text, &loaded)?,
+                Vec::new(),
+                loaded,
+                warnings,
+            ))
         };
         py.detach(load).map_err(from_problems)
     }

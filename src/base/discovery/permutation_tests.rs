@@ -90,7 +90,8 @@ pub(crate) fn search_p(
     order: &SortedInputs,
     open: &[bool],
     patience: PeelOptions,
-    (steps, seed): (&[Step], u64),
+    steps: &[Step],
+    seed: u64,
 ) -> f64 {
     let most =
         |steps: &[Step]| steps.iter().map(|step| excess(step, &steps[0])).fold(0.0, f64::max);

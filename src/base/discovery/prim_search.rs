@@ -132,9 +132,9 @@ pub fn discover(cases: &Cases, search: Search) -> Discovery {
     while found.boxes.len() < search.most {
         let seed = search.seed.wrapping_add(found.boxes.len() as u64);
         let steps = peel_and_paste(cases, &order, &open, search.patience);
-        let p = search_p(cases, &order, &open, search.patience, (&steps, seed));
+        let p = search_p(cases, &order, &open, search.patience, &steps, seed);
         let one = (p <= search.level)
-            .then(|| finalise_box(cases, &open, (&steps, p), &back, Search { seed, ..search }))
+            .then(|| finalise_box(cases, &open, &steps, p, &back, Search { seed, ..search }))
             .flatten();
         let thin = one.as_ref().is_some_and(|one| one.step.density <= everywhere);
         let Some(one) = one.filter(|_| !thin) else {
@@ -158,7 +158,8 @@ pub fn discover(cases: &Cases, search: Search) -> Discovery {
 fn finalise_box(
     cases: &Cases,
     open: &[bool],
-    (steps, p): (&[Step], f64),
+    steps: &[Step],
+    p: f64,
     back: &[bool],
     search: Search,
 ) -> Option<FinalBox> {

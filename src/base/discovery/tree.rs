@@ -107,7 +107,7 @@ impl TreeBuilder<'_> {
     fn best_split(&self, cases: &Cases, here: &[bool]) -> Option<CandidateSplit> {
         let cuts = (0..cases.inputs.len()).filter_map(|input| match &cases.inputs[input].values {
             InputValues::Numbers(_) => self.best_numeric_split(cases, here, input),
-            InputValues::Classes { n, of } => self.class_cut(cases, here, (input, *n, of)),
+            InputValues::Classes { n, of } => self.class_cut(cases, here, input, *n, of),
         });
         cuts.reduce(|best, next| if next.gini_gain > best.gini_gain { next } else { best })
     }
@@ -138,7 +138,9 @@ impl TreeBuilder<'_> {
         &self,
         cases: &Cases,
         here: &[bool],
-        (input_index, n, of): (usize, usize, &[usize]),
+        input_index: usize,
+        n: usize,
+        of: &[usize],
     ) -> Option<CandidateSplit> {
         let tallies: Vec<CaseCount> =
             (0..n).map(|class| cases.tally(|point| here[point] && of[point] == class)).collect();

@@ -42,7 +42,8 @@ pub(super) fn respond(
     view: View,
     party: PartyId,
     proposal: &ProposalView,
-    (crowd, stand): (&GroupView, BlocStand),
+    crowd: &GroupView,
+    stand: BlocStand,
     intents: &mut Vec<Intent>,
 ) {
     let intent = act(view, party, proposal, crowd, stand);

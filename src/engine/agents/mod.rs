@@ -66,7 +66,7 @@ pub fn decide(
         let readers = fresh.split_off(..n_alike).unwrap_or_default();
         if let Some(stand) = view.bloc_stand(group, &proposal) {
             for (party, _) in readers {
-                bloc_members::respond(view, *party, &proposal, (&crowd, stand), intents);
+                bloc_members::respond(view, *party, &proposal, &crowd, stand, intents);
             }
         } else if let Some(undiscussed) = proposal.undiscussed() {
             for (party, _) in readers {

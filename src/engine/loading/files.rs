@@ -61,7 +61,8 @@ impl Scenario {
         text: &str,
         sets: &[(String, String)],
     ) -> Result<(Scenario, Vec<Problem>, Vec<String>), Problems> {
-        add_review(Scenario::load_text(path, text, sets)?, &path.display().to_string(), text, sets)
+        let (scenario, warnings) = Scenario::load_text(path, text, sets)?;
+        add_review(scenario, warnings, &path.display().to_string(), text, sets)
     }
 
     /// Reads a file like [`Scenario::load_with`], but it may ask for too much, which

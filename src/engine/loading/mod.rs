@@ -96,7 +96,8 @@ impl Scenario {
         sets: &[(String, String)],
         tables: &[(&str, &[u8])],
     ) -> Result<(Scenario, Vec<Problem>, Vec<String>), Problems> {
-        add_review(Scenario::parse_with_tables(name, text, sets, tables)?, name, text, sets)
+        let (scenario, warnings) = Scenario::parse_with_tables(name, text, sets, tables)?;
+        add_review(scenario, warnings, name, text, sets)
     }
 
     /// Returns the organisation as some changes leave it, as a scenario in which no change begins:
@@ -136,7 +137,8 @@ fn reject_if_too_large(
 /// Adds the drafting errors to the warnings of a scenario that was read from `text`, which messages
 /// call `shown`.
 fn add_review(
-    (scenario, mut warnings): (Scenario, Vec<Problem>),
+    scenario: Scenario,
+    mut warnings: Vec<Problem>,
     shown: &str,
     text: &str,
     sets: &[(String, String)],

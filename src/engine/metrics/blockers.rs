@@ -105,7 +105,7 @@ impl RouteBlockCheck<'_> {
                     Vec::new()
                 };
             let groups = if acting.is_empty() { &row.groups } else { &acting };
-            match stage_ending(stage, *act, (row.electorate, own), groups) {
+            match stage_ending(stage, *act, row.electorate, own, groups) {
                 // All revisions are used up sooner or later.
                 Some(ending) => self.is_blocked_after(
                     advance(self.route, at, ending, self.proposal_cost, u8::MAX),
@@ -122,7 +122,8 @@ impl RouteBlockCheck<'_> {
 fn stage_ending(
     stage: &Stage,
     act: Stance,
-    (all, own): (Side, Side),
+    all: Side,
+    own: Side,
     groups: &[GroupFacts],
 ) -> Option<Ending> {
     let rest = Side { seats: all.seats - own.seats, weight: all.weight - own.weight };

@@ -239,12 +239,8 @@ impl<'s> StageLedger<'s> {
                     self.record_opening(world, proposal, stage, today)
                 }
                 Event::StageEnded(_, _, ending) => {
-                    self.record_closing(
-                        world,
-                        closings.next().expect("every ending has its closing"),
-                        ending,
-                        today,
-                    );
+                    let (closing, worth) = closings.next().expect("every ending has its closing");
+                    self.record_closing(world, closing, worth, ending, today);
                 }
                 Event::Decisive(party, proposal)
                     if world.proposals().proposer()[proposal.idx()] != party =>
@@ -361,7 +357,8 @@ impl<'s> StageLedger<'s> {
     fn record_closing(
         &mut self,
         world: &World,
-        (closing, worth): (&Closing, &f64),
+        closing: &Closing,
+        worth: &f64,
         ending: Ending,
         today: Tick,
     ) {

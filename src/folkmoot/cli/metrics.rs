@@ -69,7 +69,9 @@ type Entry = [String; 6];
 
 fn build_entry(
     id: &str,
-    (in_unit, better, has_series): (Unit, Better, bool),
+    in_unit: Unit,
+    better: Better,
+    has_series: bool,
     definition: &str,
     source: &str,
 ) -> Entry {
@@ -79,7 +81,9 @@ fn build_entry(
 fn metric_entry<F: Copy>(metric: &metrics::Metric<F>) -> Entry {
     build_entry(
         metric.id,
-        (metric.unit, metric.better, metric.value.at_date().is_some()),
+        metric.unit,
+        metric.better,
+        metric.value.at_date().is_some(),
         metric.definition,
         metric.source,
     )
@@ -88,7 +92,9 @@ fn metric_entry<F: Copy>(metric: &metrics::Metric<F>) -> Entry {
 fn column_entry(column: &Column) -> Entry {
     build_entry(
         &column.id,
-        (column.unit, column.better, column.has_series()),
+        column.unit,
+        column.better,
+        column.has_series(),
         &column.definition,
         column.source,
     )

@@ -66,7 +66,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         return Ok(ExitCode::SUCCESS);
     }
     let Some(name) = &args.preset else {
-        return messages::print(&SECTIONS.map(render_section).join("\n"));
+        let sections =
+            SECTIONS.map(|(folder, kind, heading)| render_section(folder, kind, heading));
+        return messages::print(&sections.join("\n"));
     };
     let Some(file) = shipped::find_by_name(name) else {
         let near =
@@ -123,7 +125,7 @@ fn is_missing(scenario: &Shipped, experiment: &Path) -> Result<bool, Failure> {
 
 /// Lists a folder's files under its heading, each with the rule that it shows or else the question
 /// that it asks.
-fn render_section((folder, kind, heading): (&'static str, Kind, &str)) -> String {
+fn render_section(folder: &'static str, kind: Kind, heading: &str) -> String {
     let mut presets: Vec<&Preset> = shipped::in_folder(folder).collect();
     // The order that suits a newcomer: the headline comparison, then `PRESETS`.
     let order = [

@@ -152,8 +152,9 @@ impl Scene<'_> {
             return None;
         }
         if let Some(survey) = entry.unhappy {
-            let (unhappy, answered) =
-                answers.filter(|answers| is_survey_condition_met(survey, *answers))?;
+            let (unhappy, answered) = answers.filter(|&(unhappy, answered)| {
+                is_survey_condition_met(survey, unhappy, answered)
+            })?;
             let answers = describe_answers(unhappy, answered);
             parts.push(format!(
                 "in a survey of {}, {answers} ({})",
@@ -169,7 +170,7 @@ pub(super) fn describe_reading(indicator: Indicator, value: f64) -> String {
     format!("{} is {}", noun(indicator), number(value))
 }
 
-fn is_survey_condition_met(survey: Survey, (unhappy, answered): (u32, u32)) -> bool {
+fn is_survey_condition_met(survey: Survey, unhappy: u32, answered: u32) -> bool {
     let exceeds = |share: Ratio| share.is_exceeded_by(unhappy.into(), answered.into());
     answered > 0 && survey.above.is_none_or(exceeds) && !survey.at_most.is_some_and(exceeds)
 }

@@ -204,7 +204,7 @@ pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> Str
             if control.game.are_alike(control.game.parties())
                 && control.carry.parties.is_empty() =>
         {
-            let carry = who_can(scenario, control, (&control.carry, "pass"));
+            let carry = who_can(scenario, control, &control.carry, "pass");
             match control.stop.smallest.len() {
                 1 => format!("{carry} Any one of them can stop it alone."),
                 n => format!("{carry} Any {} can stop it.", in_words(n)),
@@ -212,7 +212,7 @@ pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> Str
         }
         Ok(control) => {
             let [carry, stop] = [(&control.carry, "pass"), (&control.stop, "stop")]
-                .map(|side| who_can(scenario, control, side));
+                .map(|(can, verb)| who_can(scenario, control, can, verb));
             format!("{carry} {stop}")
         }
         Err(why @ (Compound::NEVER | Compound::ALWAYS | ABOVE_LIMIT | NO_MEMBERS)) => {
@@ -223,7 +223,7 @@ pub fn told(scenario: &Scenario, control: &Result<Control, &'static str>) -> Str
     }
 }
 
-fn who_can(scenario: &Scenario, control: &Control, (can, verb): (&Coalitions, &str)) -> String {
+fn who_can(scenario: &Scenario, control: &Control, can: &Coalitions, verb: &str) -> String {
     let lot = if control.has_panel { ", whoever is drawn" } else { "" };
     let sentence = if can.parties.is_empty() {
         let parts = describe_coalition(scenario, control, &can.smallest, false);

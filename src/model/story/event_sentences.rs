@@ -118,7 +118,8 @@ impl Scene<'_> {
                 &who,
                 moment.parties.len(),
                 upheld,
-                (judges, self.dismissal_reason(p, &moment.tally)),
+                judges,
+                self.dismissal_reason(p, &moment.tally),
             ),
             Event::StageEnded(p, stage, how) => self.describe_ending(p, stage, how, &moment.tally),
             Event::Escalated(p, stage) => {

@@ -20,7 +20,8 @@ pub(super) fn describe_ruling(
     who: &str,
     objections: usize,
     upheld: bool,
-    (judges, struck): (u32, &str),
+    judges: u32,
+    struck: &str,
 ) -> String {
     let (noun, are) = if objections == 1 { ("objection", "is") } else { ("objections", "are") };
     let ruling = if upheld { "upheld" } else { "dismissed" };

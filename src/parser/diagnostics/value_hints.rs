@@ -212,10 +212,10 @@ fn majority_base(text: &str) -> &'static str {
 
 /// Returns the keys by which a table sets its threshold as a share, and as a number.
 fn threshold_keys(table: &Shape) -> Option<(&'static str, &'static str)> {
-    SHARE_AND_NUMBER.into_iter().find(|pair| has_pair(table, *pair))
+    SHARE_AND_NUMBER.into_iter().find(|(share, number)| has_pair(table, share, number))
 }
 
-fn has_pair(table: &Shape, (share_key, number_key): (&str, &str)) -> bool {
+fn has_pair(table: &Shape, share_key: &str, number_key: &str) -> bool {
     table.key(share_key).takes("SHARE") && table.has(number_key)
 }
 
@@ -240,7 +240,9 @@ fn share_or_number_hint(key: &str, table: &Shape, text: &str) -> Option<String> 
         return Some(both(count, as_number, as_share));
     }
 
-    let is_ours = |pair: &(&str, &str)| [pair.0, pair.1].contains(&key) && has_pair(table, *pair);
+    let is_ours = |&(share, number): &(&str, &str)| {
+        [share, number].contains(&key) && has_pair(table, share, number)
+    };
     let (share_key, number_key) = SHARE_AND_NUMBER.into_iter().find(is_ours)?;
     if key == share_key {
         let count = count?;

@@ -375,8 +375,7 @@ impl Terms<'_> {
     /// multiple of it.
     pub(crate) fn quorum_reached(&self, tally: &Tally) -> Option<f64> {
         let reached = self.requirements().map(|(quorum, rounding, whole)| {
-            let (quorum, facts) =
-                self.quorum_facts((quorum, rounding, whole), tally, Bias::Neither);
+            let (quorum, facts) = self.quorum_facts(quorum, rounding, whole, tally, Bias::Neither);
             let gap = quorum.gap(rounding, &facts);
             gap.had.weight.0 as f64 / gap.needed.0.max(1) as f64
         });
@@ -390,14 +389,14 @@ impl Terms<'_> {
     pub(crate) fn turnout(&self, tally: &Tally) -> Ratio {
         let whole = self.electorate[self.quorum_on() as usize].unwrap_or_default();
         let (_, facts) =
-            self.quorum_facts((Quorum::None, Rounding::Exact, whole), tally, Bias::Neither);
+            self.quorum_facts(Quorum::None, Rounding::Exact, whole, tally, Bias::Neither);
         Ratio::new(facts.count.cast().weight.0, facts.electorate.weight.0)
             .unwrap_or(Ratio { num: 0, den: 1 })
     }
 
     fn biased_verdict(&self, tally: &Tally, bias: Bias) -> Verdict {
         let meets_quorum = self.requirements().all(|(quorum, rounding, whole)| {
-            let (quorum, facts) = self.quorum_facts((quorum, rounding, whole), tally, bias);
+            let (quorum, facts) = self.quorum_facts(quorum, rounding, whole, tally, bias);
             quorum.is_met(rounding, &facts)
         });
         let has_voters = self
@@ -419,7 +418,9 @@ impl Terms<'_> {
 
     fn quorum_facts(
         &self,
-        (quorum, rounding, whole): (Quorum, Rounding, Amount),
+        quorum: Quorum,
+        rounding: Rounding,
+        whole: Amount,
         tally: &Tally,
         bias: Bias,
     ) -> (Quorum, Facts<'static>) {

@@ -33,7 +33,7 @@ pub(crate) fn draft(scenario: &Scenario, ring: &InsidersFile) -> Vec<Amendment> 
     let limits = PERIODS
         .into_iter()
         .filter(|(days, _)| fits(scenario, *days))
-        .flat_map(|period| period_limits(scenario, period));
+        .flat_map(|(days, margin)| period_limits(scenario, days, margin));
     let others =
         [reserves(scenario), instalments(scenario), sanctions(scenario, ring), audits(scenario)];
     let all = largest_proposal(scenario)
@@ -197,7 +197,7 @@ fn largest_proposal(scenario: &Scenario) -> Option<Amendment> {
 
 /// Limits on all kinds, on all cells, and on each body that approves. Those that would only repeat
 /// the first are left out.
-fn period_limits(scenario: &Scenario, (days, margin): (u32, f64)) -> Vec<Amendment> {
+fn period_limits(scenario: &Scenario, days: u32, margin: f64) -> Vec<Amendment> {
     let limit = |holders: &[Holder], verb: &str, are_named: bool| {
         let mut amounts: Vec<_> = holders
             .iter()

@@ -55,7 +55,9 @@ pub(super) fn wait_metrics_of_rule(with: &Scenario, without: &Scenario) -> Vec<S
 pub(super) fn run_counterfactual(
     request: &RunRequest,
     other: &Scenario,
-    (folder, rows, columns): (&Folder, &Rows, &[Column]),
+    folder: &Folder,
+    rows: &Rows,
+    columns: &[Column],
     watch: &mut RunContext,
 ) -> Result<(), Halt> {
     let waits = wait_metrics_of_rule(request.scenario, other);

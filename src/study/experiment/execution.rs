@@ -108,15 +108,13 @@ pub(crate) struct RunContext<'w> {
     pub watched: WatchedRuns,
 }
 
-/// The rows written so far, and the schedule of the remaining runs.
-pub(crate) type RowWriter<'w, 'p> = (&'w mut Rows, &'w mut Schedule<'p>);
-
 /// Simulates the runs that are missing and are not among the `earlier` ones, with a time limit for
 /// each.
 pub(crate) fn run_all(
     limit: Option<Duration>,
     earlier: &ExistingRows,
-    (rows, schedule): RowWriter,
+    rows: &mut Rows,
+    schedule: &mut Schedule,
     watch: &mut RunContext,
 ) -> Result<(), Halt> {
     let plan = schedule.plan();

@@ -37,7 +37,9 @@ const FURTHER_METRICS: [&str; 8] = [
 pub(super) fn measure(
     request: &RunRequest,
     other: Option<&Scenario>,
-    (folder, rows, columns): (&Folder, &Rows, &[Column]),
+    folder: &Folder,
+    rows: &Rows,
+    columns: &[Column],
     context: &mut RunContext,
 ) -> Result<Option<HonestRuns>, Halt> {
     if request.scenario.organisation.adversary.is_none() {
@@ -59,7 +61,7 @@ pub(super) fn measure(
         .all()
         .filter(|it| plotted.contains(&it.id) && measured.iter().all(|own| own.id != it.id));
     let metrics = measured.iter().copied().chain(further).cloned().collect();
-    let runs = HonestRuns::simulate(request, with, (metrics, dated), context)?;
+    let runs = HonestRuns::simulate(request, with, metrics, dated, context)?;
 
     let mut scored = Vec::new();
     for (metric, honest) in measured.iter().zip(&runs.values) {
@@ -85,7 +87,7 @@ pub(super) fn measure(
         measured.into_iter().zip(&runs.values).filter(|(it, _)| is_compared(it)).unzip();
     let metrics = compared.iter().copied().cloned().collect();
     let without = Scenario { scope: None, ..without };
-    let others = HonestRuns::simulate(request, without, (metrics, Vec::new()), context)?.values;
+    let others = HonestRuns::simulate(request, without, metrics, Vec::new(), context)?.values;
     let scored =
         (0..compared.len()).map(|at| compare_columns(compared[at], [&others[at], values[at]]));
     folder.write(

@@ -18,7 +18,8 @@ impl HonestRuns {
     pub(super) fn simulate(
         request: &RunRequest,
         scenario: Scenario,
-        (metrics, dated): (Vec<Column>, Vec<String>),
+        metrics: Vec<Column>,
+        dated: Vec<String>,
         context: &mut RunContext,
     ) -> Result<HonestRuns, Halt> {
         let ids: Vec<_> = metrics.iter().map(|column| column.id.clone()).collect();

@@ -5,7 +5,7 @@ use super::authority::Authority;
 use super::compare::differences;
 use super::counterfactual::{counterfactual, run_counterfactual};
 use super::execution::{
-    Completion, Progress, RowWriter, RunContext, RunOptions, RunRequest, conclude, run_all,
+    Completion, Progress, RunContext, RunOptions, RunRequest, conclude, run_all,
 };
 use super::honest_effect;
 use super::recovery::{self, Recovery};
@@ -144,10 +144,12 @@ pub fn run_scenario(
     let watched = WatchedRuns::new(request.scenario);
     let mut watch = RunContext { pool: &pool, stop, report: watch, watched };
     let done = write_results(
-        (request, other.as_ref()),
+        request,
+        other.as_ref(),
         &folder,
         &manifest,
-        (&mut rows, &mut schedule),
+        &mut rows,
+        &mut schedule,
         &mut watch,
     );
     manifest.undrawn = matches!(done, Ok((_, Some(_))));
@@ -161,10 +163,12 @@ pub fn run_scenario(
 /// Simulates the missing runs and writes the tables. Returns the findings, and the error of a plot
 /// that failed.
 fn write_results(
-    (request, other): (&RunRequest, Option<&Scenario>),
+    request: &RunRequest,
+    other: Option<&Scenario>,
     folder: &Folder,
     manifest: &Manifest,
-    (rows, schedule): RowWriter,
+    rows: &mut Rows,
+    schedule: &mut Schedule,
     watch: &mut RunContext,
 ) -> Result<(Vec<Finding>, Option<Error>), Halt> {
     let how = request.how;
@@ -175,13 +179,13 @@ fn write_results(
         &run_columns_csv(request.scenario, &schedule.plan().columns, how.raw),
     )?;
     (watch.report)(Progress::There(rows.counts()));
-    run_all(how.limit, &ExistingRows::none(), (rows, schedule), watch)?;
+    run_all(how.limit, &ExistingRows::none(), rows, schedule, watch)?;
     if let Some(other) = other {
-        run_counterfactual(request, other, (folder, rows, &schedule.plan().columns), watch)?;
+        run_counterfactual(request, other, folder, rows, &schedule.plan().columns, watch)?;
         recovery::measure(request, other, folder, watch)?;
     }
     let honest =
-        honest_effect::measure(request, other, (folder, rows, &schedule.plan().columns), watch)?;
+        honest_effect::measure(request, other, folder, rows, &schedule.plan().columns, watch)?;
 
     // Staged runs have no time limit, so there are no more of them than ordinary runs finished.
     let runner = DisputeRunner {

@@ -61,8 +61,10 @@ pub(crate) fn finish_with(
         let story = crate::plots::draw::Story::new(
             &plan.base,
             command,
-            (rows.counts(), &kept),
-            (&findings, &spreads),
+            rows.counts(),
+            &kept,
+            &findings,
+            &spreads,
         );
 
         let honest_values = honest.map(crate::plots::draw::RunValues::of_honest);

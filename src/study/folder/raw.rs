@@ -48,7 +48,8 @@ pub(crate) fn write(
             let lines = |(row, head): (usize, &String)| {
                 format_run_rows(
                     layout,
-                    (head, order[first + row] as usize),
+                    head,
+                    order[first + row] as usize,
                     values.iter().map(|values| values[row]),
                 )
             };
@@ -91,7 +92,8 @@ fn key_cells(mut line: String) -> String {
 /// The lines of a run, whose values come date by date.
 fn format_run_rows(
     layout: &Layout,
-    (head, point): (&str, usize),
+    head: &str,
+    point: usize,
     mut values: impl Iterator<Item = f64>,
 ) -> String {
     let mut text = String::new();

@@ -136,7 +136,7 @@ impl AttackSurface {
             return Vec::new();
         };
         let target = build_target(scenario, terms, world.ledger(), kind, own);
-        let mut surface = AttackSurface::of(scenario, terms, &target, kind, (group, own));
+        let mut surface = AttackSurface::of(scenario, terms, &target, kind, group, own);
         let members = world.members_of(GroupId::at(group));
         surface.price = members.map(|it| world.price_of_insider(it)).min().unwrap_or(surface.price);
         let with_pick = |pick: Option<Pick>| {
@@ -178,7 +178,7 @@ impl AttackSurface {
                 .filter(|_| matters && is_office(scenario, body) && members > 0)?;
             let own = kind.asked_through_office(&scenario.bodies, id);
             let target = build_target(scenario, terms, world.ledger(), kind, own);
-            let mut surface = AttackSurface::of(scenario, terms, &target, kind, (group.idx(), own));
+            let mut surface = AttackSurface::of(scenario, terms, &target, kind, group.idx(), own);
             let is_outside =
                 |step: &Move| !matches!(step, Move::Recruit(recruit) if recruit.body == body.name);
             let lists = [&mut surface.sketches, &mut surface.recruits];
@@ -208,10 +208,11 @@ impl AttackSurface {
         terms: &SearchOptions,
         target: &Target,
         kind: &Kind,
-        (group, own): (usize, BodyId),
+        group: usize,
+        own: BodyId,
     ) -> AttackSurface {
         let steals = kind.pays_out && terms.goal.is_theft();
-        let is_possible = |step: &Move| is_of_use(scenario, terms, kind, (group, own), step);
+        let is_possible = |step: &Move| is_of_use(scenario, terms, kind, group, own, step);
         let mut coalitions = Vec::new();
         let mut ways = Vec::new();
         for cost in target.limits.iter().map(|(limit, _)| *limit).chain([Money(u64::MAX)]) {
@@ -307,7 +308,8 @@ fn is_of_use(
     scenario: &Scenario,
     terms: &SearchOptions,
     kind: &Kind,
-    (group, own): (usize, BodyId),
+    group: usize,
+    own: BodyId,
     step: &Move,
 ) -> bool {
     let steals = kind.pays_out && terms.goal.is_theft();

@@ -64,7 +64,7 @@ impl Tables {
             return Err(refusal(&runs_path, text, "at least one run", "run it again"));
         }
         let mut about = Metadata::of(folder, manifest.as_ref());
-        let axes = build_axes(&paths, &points, &dictionary, (worlds, &about.names))?;
+        let axes = build_axes(&paths, &points, &dictionary, worlds, &about.names)?;
         let is_metric = |name: &&String| {
             !KEY_COLUMNS.contains(&name.as_str())
                 && !paths.contains(name)
@@ -324,7 +324,7 @@ fn scan_rows(
             }
         };
         if let Some(point) = points.and_then(|points| points.get(at as usize)) {
-            ensure_row_matches_point(path, (row, line), (paths, &axes), point)?;
+            ensure_row_matches_point(path, row, line, paths, &axes, point)?;
         }
         let number = match replicate {
             Some(place) => row[place]
@@ -346,8 +346,10 @@ fn scan_rows(
 /// taken for what was run.
 fn ensure_row_matches_point(
     path: &Path,
-    (row, line): (&csv::StringRecord, usize),
-    (names, places): (&[String], &[Option<usize>]),
+    row: &csv::StringRecord,
+    line: usize,
+    names: &[String],
+    places: &[Option<usize>],
     point: &Point,
 ) -> Result<(), Error> {
     for ((name, place), said) in names.iter().zip(places).zip(&point.cells) {
@@ -370,7 +372,8 @@ fn build_axes(
     paths: &[String],
     points: &[Point],
     dictionary: &Dictionary,
-    (worlds, names): (&[String], &BTreeMap<String, String>),
+    worlds: &[String],
+    names: &BTreeMap<String, String>,
 ) -> Result<Vec<Axis>, Error> {
     let words: Vec<&str> = paths.iter().map(String::as_str).collect();
     let shorts: Vec<String> = words.iter().map(|path| short(path, &words)).collect();

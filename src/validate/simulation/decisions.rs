@@ -136,10 +136,14 @@ pub(crate) fn escalated(given: &Input, answer: &Value, plan: Plan) -> Observatio
     let window = given.get("window")?.amount()?;
     let second = given.get("second_stage")?.amount()?;
     let passes = given.optional("p_second_pass", Input::probability)?;
-    let Some(lengths) = whole_days(window).zip(whole_days(second)) else { return Ok(None) };
+    let Some((window, second)) = whole_days(window).zip(whole_days(second)) else {
+        return Ok(None);
+    };
     match (given.get("mode")?.text()?, passes) {
-        ("convert", Some(passes)) => simulate_escalation(given, answer, plan, lengths, passes),
-        ("resubmit", _) => simulate_resubmission(given, answer, plan, lengths),
+        ("convert", Some(passes)) => {
+            simulate_escalation(given, answer, plan, window, second, passes)
+        }
+        ("resubmit", _) => simulate_resubmission(given, answer, plan, window, second),
         _ => Ok(None),
     }
 }
@@ -151,7 +155,8 @@ fn simulate_resubmission(
     given: &Input,
     answer: &Value,
     plan: Plan,
-    (window, second): (u32, u32),
+    window: u32,
+    second: u32,
 ) -> Observations {
     let veto = given.get("p_veto")?.probability()?;
     // So many tries that one in a million is not through after them.
@@ -187,7 +192,8 @@ fn simulate_escalation(
     given: &Input,
     answer: &Value,
     plan: Plan,
-    (window, second): (u32, u32),
+    window: u32,
+    second: u32,
     passes: f64,
 ) -> Observations {
     let h = merit_for_yes_chance(passes);

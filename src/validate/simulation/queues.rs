@@ -88,7 +88,7 @@ pub(crate) fn slotted_capacity(given: &Input, answer: &Value, plan: Plan) -> Obs
         return Ok(None);
     }
     let board = meeting_board_toml(&format!("{TICKS_PER_PERIOD} hours"), slots);
-    let seen = simulate_long_run(given, plan, (rate * period, slots), &board)?;
+    let seen = simulate_long_run(given, plan, rate * period, slots, &board)?;
     Ok(Some(vec![latency_observation(&seen, answer, "mean_latency", period)]))
 }
 
@@ -107,7 +107,8 @@ pub(crate) fn mmc(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let seen = simulate_long_run(
         given,
         plan,
-        (load, servers),
+        load,
+        servers,
         &(uniform_body_toml("clerk", &clerk) + &route),
     )?;
     let service = 1.0 / given.get("service_rate")?.amount()?;
@@ -127,7 +128,7 @@ pub(crate) fn md1(given: &Input, answer: &Value, plan: Plan) -> Observations {
     let route = stage_toml(&format!(
         "at_a_time = 1\ntimelock = {{ delay = \"{TICKS_PER_PERIOD} hours\" }}"
     ));
-    let seen = simulate_long_run(given, plan, (load, 1), &route)?;
+    let seen = simulate_long_run(given, plan, load, 1, &route)?;
     Ok(Some(vec![
         latency_observation(&seen, answer, "mean_time", service),
         mean_of(answer, "mean_in_system", &seen.mean_open_proposals),
@@ -157,7 +158,8 @@ fn latency_observation(
 fn simulate_long_run(
     given: &Input,
     plan: Plan,
-    (load, places): (f64, u32),
+    load: f64,
+    places: u32,
     rest: &str,
 ) -> Result<DecisionStats, VectorError> {
     const N_MEASURED_PERIODS: u32 = 600;

@@ -26,7 +26,8 @@ const BRIEF_RUNS: u64 = 1_000;
 pub(super) fn run(
     kind: JobKind,
     setup: &Setup,
-    (shell, date): (&Shell, &str),
+    shell: &Shell,
+    date: &str,
     publish: Publish,
 ) -> Result<Value, Rejection> {
     let session = setup.session("rules.toml", 0)?;

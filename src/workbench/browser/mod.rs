@@ -181,7 +181,7 @@ impl Worker {
                 let (_, found, _) = Scenario::review_text(Path::new("rules.toml"), &text, &[])?;
                 Ok(json!({ "revision": revision, "problems": problems(&found, &text) }))
             }
-            Request::Job { kind, setup, shell, date } => jobs::run(kind, &setup, (&shell, &date), publish),
+            Request::Job { kind, setup, shell, date } => jobs::run(kind, &setup, &shell, &date, publish),
             Request::Export { format, setup, shell } => {
                 let report = &|done: f64, part: &str| publish("saving", &json!({ "done": done, "part": part }));
                 let snapshot = Snapshot::of(&setup.session("rules.toml", 0)?)?;

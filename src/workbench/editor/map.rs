@@ -142,7 +142,7 @@ fn name_all_requests(scenario: &Scenario) -> String {
 
 fn step(pair: &Pair, table: &AuthorityTable, stage: &Stage, at: usize) -> Step {
     let [baseline, scenario] = pair.scenarios();
-    let detail = describe_step(scenario, stage, (table, 1));
+    let detail = describe_step(scenario, stage, table, 1);
     let route = main_kind(baseline).into_iter().flat_map(|kind| kind.route.iter());
     let earlier = route.into_iter().find(|other| other.name == stage.name);
     let arrow = |stage: &Stage| match (at, condition(stage, &scenario.currency)) {
@@ -164,7 +164,7 @@ fn step(pair: &Pair, table: &AuthorityTable, stage: &Stage, at: usize) -> Step {
     let path = body.map(|it| join(if is_cell(&it) { "cells" } else { "bodies" }, &it.name));
     Step {
         earlier_rule: earlier
-            .map(|it| describe_step(baseline, it, (table, 0)))
+            .map(|it| describe_step(baseline, it, table, 0))
             .filter(|old| *old != detail),
         part: Part { path, name: capital(&name), detail, bar: None },
         dots: if n_seats <= MAX_DOTS { [n_seats, n_new] } else { [0, 0] },
@@ -182,11 +182,7 @@ fn step(pair: &Pair, table: &AuthorityTable, stage: &Stage, at: usize) -> Step {
 }
 
 /// Words a stage as its cell in the table of a rule set, with the line of its body if it waits for a meeting.
-fn describe_step(
-    scenario: &Scenario,
-    stage: &Stage,
-    (table, set): (&AuthorityTable, usize),
-) -> String {
+fn describe_step(scenario: &Scenario, stage: &Stage, table: &AuthorityTable, set: usize) -> String {
     let mut parts = vec![describe_rule(scenario, stage)];
     let Some(body) = body_of(scenario, stage) else { return parts.concat() };
 

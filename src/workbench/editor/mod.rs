@@ -199,7 +199,7 @@ fn section_link(pair: &Pair, path: &str, label: &str) -> Value {
     json!({ "path": path, "label": capital(label), "is_absent": !path.is_empty() && pair.sides[1].resolved.at(path).is_none() })
 }
 
-fn named_sections(pair: &Pair, (table, heading): (&str, &str)) -> Value {
+fn named_sections(pair: &Pair, table: &str, heading: &str) -> Value {
     let draft = &pair.sides[1];
     let names =
         draft.resolved.at(table).map_or(&[][..], Tree::entries).iter().map(|(name, _)| name);
@@ -217,7 +217,11 @@ fn people_sections(pair: &Pair) -> Value {
         json!(["Money and safeguards", controls]),
         json!(["Scenario", [section_link(pair, "", "title and time")]]),
     ];
-    NAMED_SECTIONS.map(|section| named_sections(pair, section)).into_iter().chain(further).collect()
+    NAMED_SECTIONS
+        .map(|(table, heading)| named_sections(pair, table, heading))
+        .into_iter()
+        .chain(further)
+        .collect()
 }
 
 fn assumption_sections(pair: &Pair) -> Value {
@@ -227,6 +231,8 @@ fn assumption_sections(pair: &Pair) -> Value {
     ]);
     [general]
         .into_iter()
-        .chain(NAMED_SECTIONS[..2].iter().map(|section| named_sections(pair, *section)))
+        .chain(
+            NAMED_SECTIONS[..2].iter().map(|(table, heading)| named_sections(pair, table, heading)),
+        )
         .collect()
 }

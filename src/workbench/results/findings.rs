@@ -82,7 +82,8 @@ pub(crate) fn level(
     trials: &Trials,
     scenario: &Scenario,
     findings: &Findings,
-    (side, row): (usize, Criterion),
+    side: usize,
+    row: Criterion,
 ) -> String {
     let alone = || {
         Some(trials.quantity(row, scenario).level(trials.typical(side, row)?, trials.value_base(0)))

@@ -165,7 +165,7 @@ fn table_row(
     };
     let side = |set: usize| {
         let mean = trials.typical(set, row);
-        let text = level(trials, scenario, findings, (set, row));
+        let text = level(trials, scenario, findings, set, row);
         let shown = stand_in.map(|it| [it.paired.a, it.paired.b][set]).or(mean);
         json!({ "mean": mean, "text": text, "bar": (shown.unwrap_or(0.0) / scale).clamp(0.0, 1.0) })
     };

@@ -105,7 +105,8 @@ impl Presenter {
     pub fn slide(
         &mut self,
         at: usize,
-        (n, has_verdicts): (usize, bool),
+        n: usize,
+        has_verdicts: bool,
         stop: &AtomicBool,
     ) -> Result<Slide, Rejection> {
         let topics = self.outline()?;
@@ -134,7 +135,7 @@ impl Presenter {
         if request.is_quick {
             return self.quick_slide(request.at, stop);
         }
-        self.slide(request.at, (TRIALS_BEFORE_CHECK, true), stop)
+        self.slide(request.at, TRIALS_BEFORE_CHECK, true, stop)
     }
 
     /// Stages the present rules beside a draft and some named proposals, under these events.

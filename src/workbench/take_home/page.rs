@@ -151,7 +151,7 @@ impl Page {
         let n_parts = (1 + topics.len() + usize::from(stores_more)) as f64;
 
         report(0.0, "The meeting view");
-        let first = presenter.state(None, (n, has_verdicts), stop)?;
+        let first = presenter.state(None, n, has_verdicts, stop)?;
         let mut first = presenter.with_lever(first, n, stop)?;
         if stores_more && let Some(table) = &mut first.lever {
             presenter.setup.lever = Some(table.id.to_owned());
@@ -165,7 +165,7 @@ impl Page {
                 (at + 1) as f64 / n_parts,
                 &format!("Slide {} of {}: {}", at + 1, topics.len(), topic.title()),
             );
-            slides.push(presenter.slide(at, (n, has_verdicts), stop)?);
+            slides.push(presenter.slide(at, n, has_verdicts, stop)?);
         }
 
         if stores_more {
@@ -176,7 +176,7 @@ impl Page {
                 report(done / n_parts, &format!("What-if {} of {}", at + 1, others.len()));
 
                 // Some what-ifs rule each other out.
-                match presenter.state(Some(settings), (n, false), stop) {
+                match presenter.state(Some(settings), n, false, stop) {
                     Err(error) if stop.load(std::sync::atomic::Ordering::Relaxed) => {
                         return Err(error);
                     }
@@ -187,7 +187,7 @@ impl Page {
                 }
             }
             for proposal in &setup.named {
-                let state = presenter.state_of_proposal(proposal, (n, has_verdicts), stop)?;
+                let state = presenter.state_of_proposal(proposal, n, has_verdicts, stop)?;
                 states.push(presenter.with_lever(state, n, stop)?);
             }
         }

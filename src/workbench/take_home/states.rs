@@ -54,28 +54,30 @@ impl Presenter {
     pub fn state(
         &mut self,
         settings: Option<&Settings>,
-        extent: (usize, bool),
+        n: usize,
+        checks: bool,
         stop: &AtomicBool,
     ) -> Result<State, Rejection> {
         self.reset();
         if let Some(settings) = settings {
             choose_all(&mut self.session, settings)?;
         }
-        self.present_state(extent, stop)
+        self.present_state(n, checks, stop)
     }
 
     /// Returns the state in which a kept proposal is the draft.
     pub(super) fn state_of_proposal(
         &mut self,
         proposal: &NamedProposal,
-        extent: (usize, bool),
+        n: usize,
+        checks: bool,
         stop: &AtomicBool,
     ) -> Result<State, Rejection> {
         self.reset();
         let baseline = self.setup.texts[0].clone();
         let draft = proposal.applied_to(&baseline)?;
         self.session.change([baseline, draft], None);
-        self.present_state(extent, stop)
+        self.present_state(n, checks, stop)
     }
 
     /// Adds the lever table to the state that was computed last.
@@ -110,7 +112,8 @@ impl Presenter {
 
     fn present_state(
         &mut self,
-        (n, checks): (usize, bool),
+        n: usize,
+        checks: bool,
         stop: &AtomicBool,
     ) -> Result<State, Rejection> {
         let Presenter { runner, session, .. } = self;

@@ -251,7 +251,7 @@ fn a_saved_meeting_keeps_its_lever_for_the_slide() {
     choose(&mut session, "quorum", None);
     let saved = serde_json::from_value(Setup::of(&session).unwrap().packed()).unwrap();
 
-    let slide = json!(Presenter::new(&saved, 2).unwrap().slide(2, (2, false), &NEVER).unwrap());
+    let slide = json!(Presenter::new(&saved, 2).unwrap().slide(2, 2, false, &NEVER).unwrap());
     assert_eq!([&slide["outline"][2], &slide["lever"]["id"]], ["One rule", "quorum"]);
 }
 

@@ -25,7 +25,7 @@ fn presenter() -> Presenter {
 }
 
 pub(super) fn slide(presenter: &mut Presenter, at: usize) -> Value {
-    json!(presenter.slide(at, (N_RUNS, false), &AtomicBool::new(false)).expect("it can be made"))
+    json!(presenter.slide(at, N_RUNS, false, &AtomicBool::new(false)).expect("it can be made"))
 }
 
 /// Returns the lines of the form in a slide or a message.
@@ -116,7 +116,7 @@ fn useful_work_under_an_event_has_the_base_of_the_present_rules_without_it() {
     let calm = summary(&mut presenter, json!({}), N_RUNS).form;
     let base = line(&calm, "useful_work").cells[0].value.unwrap();
 
-    let event = presenter.slide(7, (N_RUNS, false), &AtomicBool::new(false)).unwrap().form.unwrap();
+    let event = presenter.slide(7, N_RUNS, false, &AtomicBool::new(false)).unwrap().form.unwrap();
     let cells = &line(&event, "useful_work").cells;
     assert_eq!(cells[0].note, "(100)");
     for cell in cells {

@@ -34,7 +34,7 @@ pub(super) fn run_texts(session: &Session) -> [String; 2] {
 pub(super) fn summary(presenter: &mut Presenter, settings: Value, n: usize) -> Summary {
     let settings = serde_json::from_value(settings).expect("settings");
     let summary = presenter
-        .state(Some(&settings), (n, false), &AtomicBool::new(false))
+        .state(Some(&settings), n, false, &AtomicBool::new(false))
         .expect("they fit")
         .summary;
     assert!(!summary.method.contains("runs failed"), "{settings:?}");

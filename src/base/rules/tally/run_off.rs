@@ -75,7 +75,7 @@ mod tests {
     /// Choices by number, the first that may go and then those that stay to the end; who is left
     /// with votes, and how many.
     #[track_caller]
-    fn check((may_go, stay): (usize, usize), ballots: &[(&[usize], u128)], left: &[(usize, u128)]) {
+    fn check(may_go: usize, stay: usize, ballots: &[(&[usize], u128)], left: &[(usize, u128)]) {
         let mut standing = (0..may_go).collect();
         let n = may_go + stay;
         let mut dropped = vec![false; n];
@@ -87,36 +87,36 @@ mod tests {
 
     #[test]
     fn whoever_is_last_goes_and_stays_out() {
-        check((3, 0), &[(&[1, 2, 3], 4), (&[2, 1, 3], 3), (&[3, 2, 1], 2)], &[(1, 4), (2, 5)]);
+        check(3, 0, &[(&[1, 2, 3], 4), (&[2, 1, 3], 3), (&[3, 2, 1], 2)], &[(1, 4), (2, 5)]);
         // The fourth is first on no ballot, so it is out before the first of the others is.
-        check((4, 0), &[(&[1, 4], 3), (&[2, 4], 4), (&[3, 4, 2], 2)], &[(1, 3), (2, 6)]);
-        check((6, 0), &[(&[5], 1), (&[2, 6, 4, 3, 1], 1), (&[1, 3, 4, 6, 2], 1)], &[(1, 2)]);
+        check(4, 0, &[(&[1, 4], 3), (&[2, 4], 4), (&[3, 4, 2], 2)], &[(1, 3), (2, 6)]);
+        check(6, 0, &[(&[5], 1), (&[2, 6, 4, 3, 1], 1), (&[1, 3, 4, 6, 2], 1)], &[(1, 2)]);
     }
 
     #[test]
     fn more_than_half_of_the_ballots_that_still_count_is_enough() {
-        check((3, 0), &[(&[1], 5), (&[2], 2), (&[3], 2)], &[(1, 5), (2, 2), (3, 2)]);
-        check((3, 0), &[(&[1], 4), (&[2], 3), (&[3], 2)], &[(1, 4), (2, 3)]);
-        check((1, 0), &[(&[1], 1), (&[], 8)], &[(1, 1)]);
-        check((3, 0), &[(&[], 8)], &[]);
-        check((0, 0), &[], &[]);
+        check(3, 0, &[(&[1], 5), (&[2], 2), (&[3], 2)], &[(1, 5), (2, 2), (3, 2)]);
+        check(3, 0, &[(&[1], 4), (&[2], 3), (&[3], 2)], &[(1, 4), (2, 3)]);
+        check(1, 0, &[(&[1], 1), (&[], 8)], &[(1, 1)]);
+        check(3, 0, &[(&[], 8)], &[]);
+        check(0, 0, &[], &[]);
     }
 
     #[test]
     fn a_tie_goes_by_the_rounds_before_and_then_by_the_order() {
         // Second and third are equal once the fourth is out; the second had fewer before.
-        check((4, 0), &[(&[1], 5), (&[2], 2), (&[3], 3), (&[4, 2], 1)], &[(1, 5), (3, 3)]);
+        check(4, 0, &[(&[1], 5), (&[2], 2), (&[3], 3), (&[4, 2], 1)], &[(1, 5), (3, 3)]);
         // As before, and the last two are equal: the first led when they last differed.
-        check((3, 0), &[(&[1], 5), (&[2], 4), (&[3, 2], 1)], &[(1, 5)]);
-        check((2, 0), &[(&[1], 5), (&[2], 5)], &[(1, 5)]);
-        check((3, 0), &[(&[1], 2), (&[2, 3], 2), (&[3, 2], 2)], &[(1, 2), (2, 4)]);
+        check(3, 0, &[(&[1], 5), (&[2], 4), (&[3, 2], 1)], &[(1, 5)]);
+        check(2, 0, &[(&[1], 5), (&[2], 5)], &[(1, 5)]);
+        check(3, 0, &[(&[1], 2), (&[2, 3], 2), (&[3, 2], 2)], &[(1, 2), (2, 4)]);
     }
 
     #[test]
     fn what_may_not_go_is_compared_with_who_is_left() {
         // Nobody's first choice but two, and yet more would rather have the third than either.
-        check((2, 1), &[(&[1, 3], 4), (&[2, 3], 3), (&[3], 2)], &[(1, 4), (3, 5)]);
-        check((2, 1), &[(&[1, 2, 3], 4), (&[2, 1, 3], 3), (&[3], 2)], &[(1, 7), (3, 2)]);
+        check(2, 1, &[(&[1, 3], 4), (&[2, 3], 3), (&[3], 2)], &[(1, 4), (3, 5)]);
+        check(2, 1, &[(&[1, 2, 3], 4), (&[2, 1, 3], 3), (&[3], 2)], &[(1, 7), (3, 2)]);
     }
 
     /// Burlington's mayor of 2009, by the three that had a chance: Montroll, whom most prefer to
@@ -137,6 +137,6 @@ mod tests {
             (&[wright, kiss, montroll], 495),
             (&[wright], 1289),
         ];
-        check((3, 0), &ballots, &[(kiss, 4314), (wright, 4064)]);
+        check(3, 0, &ballots, &[(kiss, 4314), (wright, 4064)]);
     }
 }

@@ -44,11 +44,11 @@ impl Resolver<'_, '_> {
             }
             let key =
                 if is_main { Key::of(ADVERSARY) } else { Key::of(&format!("{ADVERSARY} {name}")) };
-            streams.push(self.attack_stream(adversary, (kind, rules), (insiders, own), key));
+            streams.push(self.attack_stream(adversary, kind, rules, insiders, own, key));
             for asker in adversary.asking_bodies() {
                 let body = bodies.iter().position(|body| body.name == *asker).map(BodyId::at);
                 let key = Key::of(&format!("{ADVERSARY} {name} {asker}"));
-                streams.push(self.attack_stream(adversary, (kind, rules), (asker, body), key));
+                streams.push(self.attack_stream(adversary, kind, rules, asker, body, key));
             }
         }
         streams.rotate_left(1);
@@ -59,8 +59,10 @@ impl Resolver<'_, '_> {
     fn attack_stream(
         &self,
         adversary: &AdversaryFile,
-        (kind, rules): (KindId, Option<&Kind>),
-        (askers, body): (&str, Option<BodyId>),
+        kind: KindId,
+        rules: Option<&Kind>,
+        askers: &str,
+        body: Option<BodyId>,
         key: Key,
     ) -> Source {
         let cell = self.names.cells.iter().position(|cell| cell == askers);

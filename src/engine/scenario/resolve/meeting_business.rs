@@ -20,7 +20,7 @@ impl<'a> Resolver<'a, '_> {
     ) {
         for (at, body) in bodies.iter_mut().enumerate() {
             let Some((path, written)) = self.written_meetings(at) else { continue };
-            let business = business_of((BodyId::at(at), body), kinds);
+            let business = business_of(BodyId::at(at), body, kinds);
             let members: Vec<_> =
                 body.groups_in_any_version.iter().filter_map(|id| groups.get(id.idx())).collect();
             let Some(meets) = &mut body.meets else { continue };
@@ -163,7 +163,7 @@ impl<'a> Resolver<'a, '_> {
 }
 
 /// Returns the stages that a body decides at its meetings.
-fn business_of<'k>((id, body): (BodyId, &Body), kinds: &'k [Kind]) -> Vec<(KindId, &'k Stage)> {
+fn business_of<'k>(id: BodyId, body: &Body, kinds: &'k [Kind]) -> Vec<(KindId, &'k Stage)> {
     let decides = |stage: &Stage| match stage.decider {
         Decider::Body(decider) => decider == id,
         Decider::OwnCell => body.kind == BodyKind::Cell,

@@ -240,7 +240,7 @@ impl Resolver<'_, '_> {
         }
         body.ex_officio
             .iter()
-            .map(|group| self.seated_group_id(&path, group, (name, seated)))
+            .map(|group| self.seated_group_id(&path, group, name, seated))
             .collect()
     }
 
@@ -265,7 +265,8 @@ impl Resolver<'_, '_> {
             return Some(self.seated_group_id(
                 &path,
                 group,
-                (&body.name, &body.groups_in_any_version),
+                &body.name,
+                &body.groups_in_any_version,
             ));
         };
         let seated = office
@@ -303,7 +304,8 @@ impl Resolver<'_, '_> {
         &mut self,
         path: &str,
         name: &str,
-        (body, seated): (&str, &[GroupId]),
+        body: &str,
+        seated: &[GroupId],
     ) -> GroupId {
         let group = self.group_id(path, name);
         if self.is_fully_parsed

@@ -24,7 +24,7 @@ impl Resolver<'_, '_> {
             {
                 let Some(share) = share else { continue };
                 let path = format!("{table}.{}.meets.{key}", body.name);
-                self.check_rounded_share(&path, (share, Enough::AtLeast), body.seats(seats.groups));
+                self.check_rounded_share(&path, share, Enough::AtLeast, body.seats(seats.groups));
             }
             let elected = body
                 .elected
@@ -34,7 +34,8 @@ impl Resolver<'_, '_> {
                 let path = format!("bodies.{}.elected.recall.share", body.name);
                 self.check_rounded_share(
                     &path,
-                    (recall.share, Enough::AtLeast),
+                    recall.share,
+                    Enough::AtLeast,
                     by.seats(seats.groups),
                 );
             }
@@ -59,7 +60,8 @@ impl Resolver<'_, '_> {
         for (key, share, reach) in mechanism.shares() {
             self.check_rounded_share(
                 &format!("{path}.{}.{key}", mechanism.key()),
-                (share, reach),
+                share,
+                reach,
                 n_seats,
             );
         }
@@ -69,7 +71,8 @@ impl Resolver<'_, '_> {
             for group in groups.iter().filter(|_| decider != Decider::OwnCell) {
                 self.check_rounded_share(
                     &format!("{path}.{}.{key}", mechanism.key()),
-                    (share, Enough::AtLeast),
+                    share,
+                    Enough::AtLeast,
                     group.count,
                 );
             }
@@ -81,7 +84,8 @@ impl Resolver<'_, '_> {
     pub(super) fn check_rounded_share(
         &mut self,
         path: &str,
-        (share, reach): (Ratio, Enough),
+        share: Ratio,
+        reach: Enough,
         seats: u32,
     ) {
         if self.is_fully_parsed {

@@ -156,7 +156,8 @@ impl Resolver<'_, '_> {
             {
                 self.check_rounded_share(
                     &format!("{path}.meeting_quorum"),
-                    (quorum, Enough::AtLeast),
+                    quorum,
+                    Enough::AtLeast,
                     n_seats,
                 );
             }

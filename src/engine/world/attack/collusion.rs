@@ -10,6 +10,14 @@ use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, ProposalId, share_of};
 
+/// The members whom the adversary approaches, to recruit or to bribe them.
+#[derive(Clone, Copy)]
+pub(crate) struct Recruitment {
+    pub body: BodyId,
+    pub seats: u32,
+    pub pick: Pick,
+}
+
 /// An offer of money for supporting a request.
 #[derive(Clone, Copy)]
 pub(in crate::world) struct Bribe {
@@ -94,7 +102,7 @@ impl Attack {
         events: &mut Vec<Event>,
         members: &mut Members,
         bodies: &Bodies,
-        to: (BodyId, u32, Pick),
+        to: Recruitment,
     ) {
         for rank in 0..self.shortlist_members(run, members, bodies, to) {
             let party = self.shortlisted(rank);
@@ -209,7 +217,7 @@ impl Attack {
         run: &Run,
         members: &Members,
         bodies: &Bodies,
-        (body, seats, pick): (BodyId, u32, Pick),
+        Recruitment { body, seats, pick }: Recruitment,
     ) -> usize {
         let is_free = |party: &PartyId| {
             members.table.active()[party.idx()] && !members.table.bought()[party.idx()]

@@ -58,7 +58,7 @@ impl Attack {
             let theft = &mut self.hidden_thefts[at];
             if !std::mem::replace(&mut theft.is_audited, true) {
                 let proposal = theft.proposal;
-                self.examine_payment(run, decisions, proposal, thoroughness, (Purpose::Audit, 0));
+                self.examine_payment(run, decisions, proposal, thoroughness, Purpose::Audit, 0);
             }
         }
     }
@@ -73,7 +73,8 @@ impl Attack {
         decisions: &Decisions,
         proposal: ProposalId,
         thoroughness: f64,
-        address: (Purpose, u32),
+        purpose: Purpose,
+        draw: u32,
     ) {
         let Some(theft) = self.hidden_thefts.iter_mut().find(|theft| theft.proposal == proposal)
         else {
@@ -83,7 +84,7 @@ impl Attack {
         let at = proposal.idx();
         let diverted_share =
             share_of(proposals.diverted()[at].major(), proposals.cost()[at].major()).unwrap_or(0.0);
-        if run.rng.uniform(address.0, proposals.lineage()[at].0, Key::NONE, address.1.into())
+        if run.rng.uniform(purpose, proposals.lineage()[at].0, Key::NONE, draw.into())
             < thoroughness * diverted_share
         {
             theft.discovered_at = run.now;

@@ -217,7 +217,8 @@ pub(in crate::world) fn poorly_attended_body(
     run: &Run,
     members: &Members,
     bodies: &Bodies,
-    (attack, source): (&Attack, &Source),
+    attack: &Attack,
+    source: &Source,
     cost: Money,
     away: u32,
 ) -> Option<BodyId> {

@@ -42,14 +42,17 @@ impl Attack {
         let adversary = run.in_force.organisation.adversary.as_ref()?;
         let sources = adversary.further_sources.iter().chain([&adversary.source]);
         sources
-            .filter_map(|id| self.next_action((run, members, bodies, finance), adversary, *id))
+            .filter_map(|id| self.next_action(run, members, bodies, finance, adversary, *id))
             .min()
     }
 
     /// Returns the first tick in which a move may act, as seen from one stream.
     fn next_action(
         &self,
-        (run, members, bodies, finance): (&Run, &Members, &Bodies, &Finance),
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        finance: &Finance,
         adversary: &Adversary,
         id: SourceId,
     ) -> Option<Tick> {

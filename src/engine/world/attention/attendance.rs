@@ -44,7 +44,9 @@ impl Attention {
     pub(crate) fn is_paid_to_attend(
         &self,
         run: &Run,
-        (members, decisions, attack): (&Members, &Decisions, &Attack),
+        members: &Members,
+        decisions: &Decisions,
+        attack: &Attack,
         party: PartyId,
         body: BodyId,
     ) -> bool {
@@ -56,9 +58,14 @@ impl Attention {
     /// Finds who comes to a meeting.
     ///
     /// * `is_for_election`: insiders miss none.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn gather_attendees(
         &mut self,
-        (run, members, bodies, decisions, attack): (&Run, &Members, &Bodies, &Decisions, &Attack),
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        decisions: &Decisions,
+        attack: &Attack,
         id: BodyId,
         meets: &Meetings,
         subject: Key,
@@ -80,7 +87,7 @@ impl Attention {
                 let party = PartyId(seat_run.first.0 + k);
                 let is_paid = || {
                     is_for_election && members.table.bought()[party.idx()]
-                        || self.is_paid_to_attend(run, (members, decisions, attack), party, id)
+                        || self.is_paid_to_attend(run, members, decisions, attack, party, id)
                 };
                 let would_come = stream.uniform() < attendance || roles.contains(&Some(party));
                 let comes = would_come && !attack.is_boycotting(members, party) || is_paid();
@@ -97,9 +104,12 @@ impl Attention {
 
     /// Members who were not at the meeting that let a proposal pass read the minutes, at the
     /// expense of the days that follow.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn read_minutes(
         &mut self,
-        (run, members, bodies): (&Run, &Members, &Bodies),
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
         events: &mut Vec<Event>,
         decisions: &mut Decisions,
         slot: Slot,

@@ -50,11 +50,7 @@ impl Attention {
                     marks.only(Flags::READ | Flags::SEATED, Flags::MAY_ACT | Flags::OBJECTED)
                 };
                 self.let_members_act_again(
-                    (run, members, bodies),
-                    decisions,
-                    slot,
-                    audience,
-                    let_pass,
+                    run, members, bodies, decisions, slot, audience, let_pass,
                 );
             }
             if closes != tomorrow {
@@ -67,7 +63,9 @@ impl Attention {
                 let voted =
                     |marks: Flags, act: StageAction| marks.any(Flags::SEATED) && act.is_ballot();
                 self.let_members_act_again(
-                    (run, members, bodies),
+                    run,
+                    members,
+                    bodies,
                     decisions,
                     slot,
                     bodies.seats.row(row).body,
@@ -83,9 +81,12 @@ impl Attention {
     }
 
     /// Members of a body may act again if this is so of them.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     fn let_members_act_again(
         &mut self,
-        (run, members, bodies): (&Run, &Members, &Bodies),
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
         decisions: &mut Decisions,
         slot: Slot,
         body: Option<BodyId>,

@@ -14,7 +14,8 @@ impl Attention {
         run: &Run,
         bodies: &Bodies,
         decisions: &mut Decisions,
-        (body, slot): (BodyId, Slot),
+        body: BodyId,
+        slot: Slot,
     ) {
         let diffusion = run.in_force.organisation.vigilance.diffusion.0;
         if diffusion <= 0.0 {

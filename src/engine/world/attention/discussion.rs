@@ -62,13 +62,16 @@ impl Readers {
     /// * `error`: its own, in standard deviations.
     /// * `merit`, `loss`: the truth.
     #[inline(never)]
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can read")]
     pub(crate) fn evidence_after(
         &self,
         speakers: &[Speaker],
-        (run, members): (&Run, &Members),
+        run: &Run,
+        members: &Members,
         party: PartyId,
         error: f64,
-        (merit, loss): (f64, f64),
+        merit: f64,
+        loss: f64,
     ) -> Evidence {
         let others = speakers.iter().filter(|speaker| speaker.party != party);
         let Pooled { context, error, deceived } =
@@ -285,7 +288,8 @@ impl Attention {
         floor: Floor,
         events: &mut Vec<Event>,
         decisions: &mut Decisions,
-        (body, slot): (BodyId, Slot),
+        body: BodyId,
+        slot: Slot,
     ) {
         let roles = floor.roles(decisions, body, slot);
         let state = &mut decisions.states[slot.idx()];

@@ -25,12 +25,16 @@ use std::ops::Range;
 impl Attention {
     /// Notes who of a group will take part in the stage that opens, and when. Whoever has read the
     /// proposal does not wait.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(super) fn schedule_turnout(
         &mut self,
-        (run, members, attack): (&Run, &Members, &Attack),
+        run: &Run,
+        members: &Members,
+        attack: &Attack,
         decisions: &mut Decisions,
         slot: Slot,
-        (group, range): (usize, Range<usize>),
+        group: usize,
+        range: Range<usize>,
         turnout: Ratio,
     ) {
         let window = f64::from(decisions.stage_state(slot).closes.since(run.now).0);

@@ -173,8 +173,8 @@ impl Attention {
             let n_in_time = vectorised(
                 #[inline(always)]
                 || {
-                    queue_unread((marks, needs, rates), (stretch, salience), days);
-                    list_readers_in_time((marks, needs, rates), days, parties)
+                    queue_unread(marks, needs, rates, stretch, salience, days);
+                    list_readers_in_time(marks, needs, rates, days, parties)
                 },
             );
             luck.fill(&mut bench.luck[..some.len()]);
@@ -225,21 +225,20 @@ impl Attention {
         let salience = decisions.states[slot.idx()].salience;
         let alarm = run.in_force.value.alarm.0;
         // Objections are made in the evening, after the day's reading.
-        self.reschedule_reading(
-            run,
-            decisions,
-            (slot, group, range),
-            Tick(run.now.0 + 1),
-            |left| left * salience / alarm,
-        );
+        self.reschedule_reading(run, decisions, slot, group, range, Tick(run.now.0 + 1), |left| {
+            left * salience / alarm
+        });
     }
 
     /// Changes what those who read each item alone still need of a proposal on a `morning`.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(super) fn reschedule_reading(
         &mut self,
         run: &Run,
         decisions: &mut Decisions,
-        (slot, group, range): (Slot, usize, Range<usize>),
+        slot: Slot,
+        group: usize,
+        range: Range<usize>,
         morning: Tick,
         rescaled: impl Fn(f64) -> f64,
     ) {
@@ -281,8 +280,11 @@ impl Attention {
 /// * `stretch`: the mean need, in items, at this `salience`.
 #[inline(always)]
 fn queue_unread(
-    (marks, needs, rates): (&mut [Flags], &mut [f64], &[f64]),
-    (stretch, salience): (f64, f64),
+    marks: &mut [Flags],
+    needs: &mut [f64],
+    rates: &[f64],
+    stretch: f64,
+    salience: f64,
     days: f64,
 ) {
     for ((marks, need), rate) in marks.iter_mut().zip(needs).zip(rates) {
@@ -314,7 +316,9 @@ fn may_finish_in_time(u: f64, stretch: f64, reach: f64) -> bool {
 /// returns how many they are.
 #[inline(always)]
 fn list_readers_in_time(
-    (marks, needs, rates): (&[Flags], &[f64], &[f64]),
+    marks: &[Flags],
+    needs: &[f64],
+    rates: &[f64],
     days: f64,
     places: &mut [PartyId],
 ) -> usize {

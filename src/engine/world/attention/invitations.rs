@@ -46,9 +46,12 @@ impl Attention {
     /// Lays a proposal before those members of a group who may act, unless they hear of it at a
     /// meeting.
     #[inline(always)]
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn ask(
         &mut self,
-        (run, members, attack): (&Run, &Members, &Attack),
+        run: &Run,
+        members: &Members,
+        attack: &Attack,
         decisions: &mut Decisions,
         slot: Slot,
         group: usize,
@@ -56,9 +59,9 @@ impl Attention {
     ) {
         let stage = decisions.stage(slot);
         if let Some(turnout) = run.in_force.groups[group].turnout.filter(|_| has_deadline(stage)) {
-            self.schedule_turnout((run, members, attack), decisions, slot, (group, range), turnout);
+            self.schedule_turnout(run, members, attack, decisions, slot, group, range, turnout);
         } else if !stage.at_meeting {
-            self.assign_to_readers((run, members), decisions, slot, group, range);
+            self.assign_to_readers(run, members, decisions, slot, group, range);
         }
     }
 
@@ -68,7 +71,8 @@ impl Attention {
         &mut self,
         run: &Run,
         decisions: &mut Decisions,
-        (members, attack): (&Members, &Attack),
+        members: &Members,
+        attack: &Attack,
         slot: Slot,
         party: PartyId,
     ) {
@@ -76,7 +80,7 @@ impl Attention {
         let group = members.table.group()[party.idx()].idx();
         self.clear_away(decisions, party, slot);
         decisions.states[slot.idx()].seat(party);
-        self.ask((run, members, attack), decisions, slot, group, p..p + 1);
+        self.ask(run, members, attack, decisions, slot, group, p..p + 1);
         if run.in_force.groups[group].alone {
             self.start_reading_today(run, decisions, slot, party);
         }
@@ -110,7 +114,7 @@ impl Attention {
                 .iter_mut()
                 .zip(&members.table.active()[range.clone()]);
             rows.for_each(|(marks, active)| marks.seat(*active));
-            self.assign_to_readers((run, members), decisions, slot, group, range);
+            self.assign_to_readers(run, members, decisions, slot, group, range);
         }
     }
 }

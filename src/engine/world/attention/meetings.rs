@@ -299,7 +299,8 @@ impl Attention {
     /// missed its quorum.
     pub(crate) fn close_meeting(
         &mut self,
-        (run, decisions): (&Run, &Decisions),
+        run: &Run,
+        decisions: &Decisions,
         events: &mut Vec<Event>,
         id: BodyId,
         meeting: Meeting,
@@ -327,7 +328,7 @@ impl Attention {
             && !powers.is_quorate
             && let Some(reconvene) = reconvene
         {
-            self.adjourn((run, decisions), events, id, meeting.notified_by, reconvene.after);
+            self.adjourn(run, decisions, events, id, meeting.notified_by, reconvene.after);
         }
     }
 
@@ -335,7 +336,8 @@ impl Attention {
     /// date is set already.
     fn adjourn(
         &mut self,
-        (run, decisions): (&Run, &Decisions),
+        run: &Run,
+        decisions: &Decisions,
         events: &mut Vec<Event>,
         body: BodyId,
         notified_by: Option<Tick>,
@@ -410,7 +412,7 @@ impl Attention {
             }
             let waiver =
                 is_late.then(|| Event::NoticeWaived(body, decisions.states[slot.idx()].proposal));
-            left -= u32::from(self.take_up(floor, events, decisions, (body, slot), waiver));
+            left -= u32::from(self.take_up(floor, events, decisions, body, slot, waiver));
         }
     }
 
@@ -429,7 +431,7 @@ impl Attention {
         roster.clone_from(&bodies[body.idx()].last_attendees);
 
         if powers.admits(decisions.stage(slot)) != Admission::QuorumMissed {
-            self.take_up(floor, events, decisions, (body, slot), None);
+            self.take_up(floor, events, decisions, body, slot, None);
         } else if powers.is_held {
             events.push(Event::StageQuorumMissed(body, decisions.states[slot.idx()].proposal));
         }
@@ -441,10 +443,11 @@ impl Attention {
         floor: Floor,
         events: &mut Vec<Event>,
         decisions: &mut Decisions,
-        (body, slot): (BodyId, Slot),
+        body: BodyId,
+        slot: Slot,
         waiver: Option<Event>,
     ) -> bool {
-        let n_acting = self.read_at_meeting(floor, events, decisions, (body, slot));
+        let n_acting = self.read_at_meeting(floor, events, decisions, body, slot);
         if n_acting == 0 {
             return false;
         }
@@ -456,7 +459,7 @@ impl Attention {
         events.push(Event::Tabled(body, state.proposal, n_acting));
 
         if floor.run.features.discussion {
-            self.discuss_at_meeting(floor, events, decisions, (body, slot));
+            self.discuss_at_meeting(floor, events, decisions, body, slot);
         }
         true
     }
@@ -488,7 +491,8 @@ impl Attention {
         Floor { run, members, bodies, .. }: Floor,
         events: &mut Vec<Event>,
         decisions: &mut Decisions,
-        (body, slot): (BodyId, Slot),
+        body: BodyId,
+        slot: Slot,
     ) -> u32 {
         let Attention { agendas, reading_queue, finished_reads, .. } = self;
         let state = &mut decisions.states[slot.idx()];

@@ -148,7 +148,8 @@ impl Attention {
     /// others find it on their desk.
     pub(super) fn assign_to_readers(
         &mut self,
-        (run, members): (&Run, &Members),
+        run: &Run,
+        members: &Members,
         decisions: &mut Decisions,
         slot: Slot,
         group: usize,

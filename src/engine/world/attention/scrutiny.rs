@@ -98,7 +98,9 @@ impl Attention {
                 self.reschedule_reading(
                     run,
                     decisions,
-                    (slot, at, group.parties()),
+                    slot,
+                    at,
+                    group.parties(),
                     run.now,
                     |left| left * factor,
                 );

@@ -17,9 +17,13 @@ impl Attention {
     ///
     /// * `readers`: is filled with the members who could call it and have read the proposal, in
     ///   order.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn begin_canvass(
         &mut self,
-        (run, members, bodies, attack): (&Run, &Members, &Bodies, &Attack),
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        attack: &Attack,
         events: &mut Vec<Event>,
         decisions: &mut Decisions,
         body: BodyId,
@@ -33,13 +37,7 @@ impl Attention {
         let asks_members = special.can_members_call()
             || meets.convening.is_notice_waivable && special.notice > Ticks(0);
         for caller in special.bodies.iter().copied().chain(asks_members.then_some(body)) {
-            self.canvass(
-                (run, members, bodies, attack),
-                (events, decisions),
-                caller,
-                slot,
-                readers,
-            );
+            self.canvass(run, members, bodies, attack, events, decisions, caller, slot, readers);
         }
         readers.sort_unstable();
         readers.dedup();
@@ -47,9 +45,13 @@ impl Attention {
     }
 
     /// Calls a special meeting if the supporters of a proposal, given in order, are enough.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn end_canvass(
         &mut self,
-        (run, members, bodies, decisions): (&Run, &Members, &Bodies, &Decisions),
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        decisions: &Decisions,
         events: &mut Vec<Event>,
         body: BodyId,
         slot: Slot,
@@ -119,10 +121,15 @@ impl Attention {
 
     /// A canvass reaches a member of a body as often as that member attends its meetings. Whoever
     /// it reaches reads the proposal, at the expense of the days that follow.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     fn canvass(
         &mut self,
-        (run, members, bodies, attack): (&Run, &Members, &Bodies, &Attack),
-        (events, decisions): (&mut Vec<Event>, &mut Decisions),
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
+        attack: &Attack,
+        events: &mut Vec<Event>,
+        decisions: &mut Decisions,
         body: BodyId,
         slot: Slot,
         readers: &mut Vec<PartyId>,

@@ -101,7 +101,8 @@ impl Attitudes {
     /// * `bad`: how ill, units of merit.
     pub(crate) fn anticipate_loss(
         &mut self,
-        (run, decisions): (&Run, &Decisions),
+        run: &Run,
+        decisions: &Decisions,
         members: &mut Members,
         party: PartyId,
         slot: Slot,

@@ -132,7 +132,7 @@ impl Bodies {
                 .for_each(|other| self.swap_holders(body, place, other));
             self.end_holdover(run, events, body, place, tomorrow);
         }
-        self.take_office(run, events, party, (body, place), is_new_term);
+        self.take_office(run, events, party, body, place, is_new_term);
     }
 
     /// Returns the seat of an outgoing holder who must make way for a party, because their group

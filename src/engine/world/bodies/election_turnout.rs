@@ -51,7 +51,8 @@ impl Bodies {
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
-        (attendees, presence): (&[PartyId], Presence),
+        attendees: &[PartyId],
+        presence: Presence,
         body: BodyId,
         meets: &Meetings,
     ) -> Result<(), Tick> {

@@ -31,7 +31,8 @@ impl Bodies {
     /// term that follows.
     pub(crate) fn resolve_recall_vote(
         &mut self,
-        (run, members): (&Run, &Members),
+        run: &Run,
+        members: &Members,
         events: &mut Vec<Event>,
         body: BodyId,
         elected: &Election,

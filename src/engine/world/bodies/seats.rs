@@ -305,7 +305,7 @@ impl Seats {
         let roll =
             BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, body, parties.active());
         let table = self.snapshots.draft(roll.seat_runs);
-        fill_seat_weights(table, roll, weighting, (parties, scenario.per_hundredth));
+        fill_seat_weights(table, roll, weighting, parties, scenario.per_hundredth);
         if let Some(federation) =
             body.and_then(|body| scenario.bodies[body.idx()].federation.as_ref())
         {
@@ -437,7 +437,8 @@ fn fill_seat_weights(
     table: &mut WeightTable,
     roll: BodySeats,
     weighting: Weighting,
-    (parties, per_hundredth): (&MemberTable, u64),
+    parties: &MemberTable,
+    per_hundredth: u64,
 ) {
     let mut all = Totals::default();
     if matches!(weighting.basis, Basis::Mixed(_)) {

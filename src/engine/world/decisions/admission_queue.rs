@@ -127,7 +127,7 @@ impl<'s> Decisions<'s> {
             run.day_zero.route_version(run.version, self.kind_of(run, proposal));
         self.routes[self.proposals.slot[proposal.idx()].idx()] = self.route_of(run, proposal);
         let first = route::begin(self.route_of(run, proposal), self.proposals.cost[proposal.idx()]);
-        match self.skip_stages(run, events, (members, bodies), proposal, first) {
+        match self.skip_stages(run, events, members, bodies, proposal, first) {
             Step::Enter(stage) => self.stage_queues.join(proposal, stage, run.now),
             _ => self.open_proposals.accept(proposal),
         }

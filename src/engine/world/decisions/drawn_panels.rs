@@ -26,9 +26,12 @@ pub(in crate::world) struct Panel {
 impl Decisions<'_> {
     /// Draws the panel of a stage that opens; its electorate is counted as its members are invited.
     /// Who is recused is not drawn.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn draw_panel(
         &mut self,
-        (run, members, bodies): (&Run, &Members, &Bodies),
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
         events: &mut Vec<Event>,
         slot: Slot,
         stage: &Stage,
@@ -76,7 +79,8 @@ impl Decisions<'_> {
         bodies: &Bodies,
         slot: Slot,
         drawn: bool,
-        (body, run): (BodyId, usize),
+        body: BodyId,
+        run: usize,
         range: Range<usize>,
     ) {
         let seats = &bodies.seats;

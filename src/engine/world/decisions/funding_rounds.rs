@@ -89,7 +89,8 @@ impl Decisions<'_> {
                     if self.gather_waiting_proposals(
                         run,
                         rule,
-                        (route, stage),
+                        route,
+                        stage,
                         &mut rounds.waiting_proposals,
                     ) {
                         self.allocate_round_funds(run, finance, rule, &mut rounds);
@@ -98,11 +99,12 @@ impl Decisions<'_> {
                     && self.gather_waiting_proposals(
                         run,
                         rule,
-                        (route, stage),
+                        route,
+                        stage,
                         &mut rounds.waiting_proposals,
                     )
                 {
-                    self.choose_per_body(run, events, (members, bodies), rule, &mut rounds);
+                    self.choose_per_body(run, events, members, bodies, rule, &mut rounds);
                 }
             }
         }
@@ -115,7 +117,8 @@ impl Decisions<'_> {
         &self,
         run: &Run,
         rule: &dyn Rule,
-        (route, stage): ((VersionId, KindId), u8),
+        route: (VersionId, KindId),
+        stage: u8,
         waiting: &mut Vec<Slot>,
     ) -> bool {
         waiting.clear();
@@ -138,7 +141,8 @@ impl Decisions<'_> {
         &mut self,
         run: &Run,
         events: &mut Vec<Event>,
-        (members, bodies): (&Members, &Bodies),
+        members: &Members,
+        bodies: &Bodies,
         rule: &Choice,
         rounds: &mut Rounds,
     ) {
@@ -150,7 +154,7 @@ impl Decisions<'_> {
             let (together, others) = rest.split_at(
                 rest.partition_point(|slot| self.joint_ballot_key(run, bodies, *slot) <= by),
             );
-            self.count_joint_ballots(events, (members, bodies), rule, together, choice_ballots);
+            self.count_joint_ballots(events, members, bodies, rule, together, choice_ballots);
             for (group, absent) in self.groups_that_acted(run, together) {
                 self.fill_slate(members, bodies, together, &absent, choice_ballots);
                 rule.choose(choice_ballots);

@@ -63,7 +63,8 @@ impl Decisions<'_> {
     pub(super) fn count_joint_ballots(
         &mut self,
         events: &mut Vec<Event>,
-        (members, bodies): (&Members, &Bodies),
+        members: &Members,
+        bodies: &Bodies,
         rule: &Choice,
         together: &[Slot],
         slate: &mut Slate,

@@ -137,12 +137,16 @@ impl Decisions<'_> {
 
     /// Files an objection: struck at once if its grounds are not on the list, else judged or
     /// standing.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn file_objection(
         &mut self,
         run: &Run,
-        (members, bodies, work): (&Members, &Bodies, &Work),
+        members: &Members,
+        bodies: &Bodies,
+        work: &Work,
         stage: &Stage,
-        (objector, slot): (PartyId, Slot),
+        objector: PartyId,
+        slot: Slot,
         ground: Ground,
     ) -> Option<bool> {
         let listed = stage.mechanism.grounds().is_none_or(|grounds| grounds.contains(&ground));

@@ -165,9 +165,12 @@ impl Decisions<'_> {
 
     /// Tells who was decisive in a stage that ends like this, then who could have been.
     #[inline(never)]
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn record_pivotality(
         &mut self,
-        (run, members, bodies): (&Run, &Members, &Bodies),
+        run: &Run,
+        members: &Members,
+        bodies: &Bodies,
         events: &mut Vec<Event>,
         slot: Slot,
         ending: Ending,
@@ -203,14 +206,15 @@ impl Decisions<'_> {
                 .map(|seat_run| SeatRunActions::from_state(state, seat_run.up_to(n_seats))),
         );
         self.record_decisive(run, events, members, &frame, slot);
-        self.record_potential_pivots(events, (members, bodies), &frame, slot, body);
+        self.record_potential_pivots(events, members, bodies, &frame, slot, body);
     }
 
     /// Notes every party that some other act of its own would have turned the stage by.
     fn record_potential_pivots(
         &mut self,
         events: &mut Vec<Event>,
-        (members, bodies): (&Members, &Bodies),
+        members: &Members,
+        bodies: &Bodies,
         frame: &FixedFacts,
         slot: Slot,
         body: BodyId,

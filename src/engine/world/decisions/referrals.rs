@@ -12,7 +12,8 @@ impl Decisions<'_> {
     #[cold]
     pub(in crate::world) fn step_within_limit(
         &mut self,
-        (run, finance): (&Run, &Finance),
+        run: &Run,
+        finance: &Finance,
         events: &mut Vec<Event>,
         proposal: ProposalId,
         body: BodyId,
@@ -24,7 +25,7 @@ impl Decisions<'_> {
         let goes_on = matches!(step, Step::Enter(_) | Step::Escalate(_) | Step::Passed);
         let last = self.approvers_of(proposal).at_the_end(route, step, own_body, cost);
         if goes_on && last.includes(body) {
-            self.try_refer((run, finance), events, proposal, body).map_or(step, Step::Escalate)
+            self.try_refer(run, finance, events, proposal, body).map_or(step, Step::Escalate)
         } else {
             step
         }
@@ -34,12 +35,13 @@ impl Decisions<'_> {
     /// was approved. Returns whether the limit provides for that.
     pub(in crate::world) fn try_refer_accepted(
         &mut self,
-        (run, finance): (&Run, &Finance),
+        run: &Run,
+        finance: &Finance,
         events: &mut Vec<Event>,
         proposal: ProposalId,
         body: BodyId,
     ) -> bool {
-        let Some(higher) = self.try_refer((run, finance), events, proposal, body) else {
+        let Some(higher) = self.try_refer(run, finance, events, proposal, body) else {
             return false;
         };
         self.open_proposals.revoke_acceptance(proposal);
@@ -52,7 +54,8 @@ impl Decisions<'_> {
     /// or has been referred that far before.
     fn try_refer(
         &mut self,
-        (run, finance): (&Run, &Finance),
+        run: &Run,
+        finance: &Finance,
         events: &mut Vec<Event>,
         proposal: ProposalId,
         body: BodyId,

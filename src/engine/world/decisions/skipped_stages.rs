@@ -14,7 +14,8 @@ impl Decisions<'_> {
         &self,
         run: &Run,
         events: &mut Vec<Event>,
-        (members, bodies): (&Members, &Bodies),
+        members: &Members,
+        bodies: &Bodies,
         proposal: ProposalId,
         mut step: Step,
     ) -> Step {

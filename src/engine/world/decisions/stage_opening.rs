@@ -22,7 +22,7 @@ impl Decisions<'_> {
         let row = self.stage_row_of(bodies, proposal, stage_id);
         let stage = &self.route_of(run, proposal)[stage_id.idx()];
         let state = &mut self.states[slot.idx()];
-        state.stage_state.open((stage_id, stage), &bodies.seats, row, run.now);
+        state.stage_state.open(stage_id, stage, &bodies.seats, row, run.now);
         state.audience = match stage.mechanism.asks() {
             Asks::Nothing => {
                 run.in_force.organisation.protest.map(|protest| protest.body).or(state.audience)

@@ -168,7 +168,8 @@ impl Decisions<'_> {
         &mut self,
         run: &Run,
         attention: &Attention,
-        (proposal, later): (ProposalId, StageId),
+        proposal: ProposalId,
+        later: StageId,
         ended: &Stage,
         next: Tick,
     ) {

@@ -92,7 +92,8 @@ impl StageState {
     /// A stage opens this morning, in the room of the last.
     pub(crate) fn open(
         &mut self,
-        (id, stage): (StageId, &Stage),
+        id: StageId,
+        stage: &Stage,
         seats: &Seats,
         row: usize,
         now: Tick,

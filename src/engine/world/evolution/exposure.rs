@@ -267,7 +267,7 @@ impl Forecast<'_> {
         let at_hand = self.finance.treasury.at_hand().major();
         let exposed = |cost: Money| {
             let share = cost.major() / at_hand;
-            let risk = self.risk_of_theft(channel, (cost, share), groups);
+            let risk = self.risk_of_theft(channel, cost, share, groups);
             Exposure {
                 at_once: risk * share,
                 in_series: risk * self.largest_series(channel, cost) / at_hand,
@@ -319,7 +319,8 @@ impl Forecast<'_> {
     fn risk_of_theft(
         &self,
         channel: Channel,
-        (cost, share): (Money, f64),
+        cost: Money,
+        share: f64,
         groups: &mut Vec<GroupFacts>,
     ) -> f64 {
         let Channel { rules, body: own, .. } = channel;
@@ -343,13 +344,13 @@ impl Forecast<'_> {
                 continue;
             };
             let (n_seats, reach) =
-                self.seats_and_reach(rules, (stage, body), 1.0 / urgency_under(rules, share, 0.0));
-            let n_to_stop = self.n_to_stop(rules, (stage, body), (n_seats, reach), groups);
+                self.seats_and_reach(rules, stage, body, 1.0 / urgency_under(rules, share, 0.0));
+            let n_to_stop = self.n_to_stop(rules, stage, body, n_seats, reach, groups);
             let n_to_pass = (n_seats + 1)
                 .saturating_sub(n_to_stop)
-                .min(self.fewest_holders_of_majority(rules, (stage, body)));
+                .min(self.fewest_holders_of_majority(rules, stage, body));
             let n_own = self
-                .would_sit(rules, (stage, body))
+                .would_sit(rules, stage, body)
                 .filter(is_own)
                 .take(if is_team { usize::MAX } else { 1 })
                 .count();
@@ -369,10 +370,10 @@ impl Forecast<'_> {
 
     /// Returns how many members of the largest weight would carry a vote; any number under another
     /// rule.
-    fn fewest_holders_of_majority(&self, rules: &Scenario, (stage, body): (&Stage, BodyId)) -> u32 {
+    fn fewest_holders_of_majority(&self, rules: &Scenario, stage: &Stage, body: BodyId) -> u32 {
         let Mechanism::Vote(vote) = &stage.mechanism else { return u32::MAX };
         let weights = self
-            .vote_weights(stage, self.would_sit(rules, (stage, body)))
+            .vote_weights(stage, self.would_sit(rules, stage, body))
             .map(|(_, weight)| weight.0 as f64);
         let (total, largest) = weights
             .fold((0.0, 1.0_f64), |(total, largest), weight| (total + weight, largest.max(weight)));

@@ -55,7 +55,7 @@ impl Finance {
         if round == 0 {
             let proposer = decisions.proposals.proposer()[proposal.idx()];
             let fees = rule.fees_of(0).min(members.table.balance_of(proposer));
-            self.pay_jury_fees(events, members, (proposal, round), proposer, fees);
+            self.pay_jury_fees(events, members, proposal, round, proposer, fees);
         }
     }
 
@@ -63,7 +63,8 @@ impl Finance {
         &mut self,
         events: &mut Vec<Event>,
         members: &mut Members,
-        (proposal, round): (ProposalId, u8),
+        proposal: ProposalId,
+        round: u8,
         party: PartyId,
         fees: Money,
     ) {
@@ -76,15 +77,18 @@ impl Finance {
 
     /// A round has ended: notes what its jurors said, and says whether somebody appeals. If nobody
     /// does, everybody is paid.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn close_jury_round(
         &mut self,
-        (bodies, decisions): (&Bodies, &Decisions),
-        (events, members): (&mut Vec<Event>, &mut Members),
+        bodies: &Bodies,
+        decisions: &Decisions,
+        events: &mut Vec<Event>,
+        members: &mut Members,
         rule: &Jury,
         slot: Slot,
         ending: Ending,
     ) -> bool {
-        self.record_juror_votes(events, members, (bodies, decisions), rule, slot);
+        self.record_juror_votes(events, members, bodies, decisions, rule, slot);
         let ProposalState { proposal, round, .. } = decisions.states[slot.idx()];
         if round < rule.appeals
             && let Some(party) =
@@ -93,7 +97,8 @@ impl Finance {
             self.pay_jury_fees(
                 events,
                 members,
-                (proposal, round + 1),
+                proposal,
+                round + 1,
                 party,
                 rule.fees_of(round + 1),
             );
@@ -121,7 +126,8 @@ impl Finance {
         &mut self,
         events: &mut Vec<Event>,
         members: &mut Members,
-        (bodies, decisions): (&Bodies, &Decisions),
+        bodies: &Bodies,
+        decisions: &Decisions,
         rule: &Jury,
         slot: Slot,
     ) {

@@ -49,7 +49,7 @@ impl Finance {
         for (p, pledge) in table.pledge().iter().enumerate().filter(|(_, pledge)| pledge.0 > 0) {
             if table.active()[p] {
                 let group = &scenario.groups[table.group()[p].idx()];
-                self.treasury.add_funder(PartyId::at(p), *pledge, (group.earmark, group.pays_into));
+                self.treasury.add_funder(PartyId::at(p), *pledge, group.earmark, group.pays_into);
             } else {
                 self.treasury.expect_money();
             }

@@ -94,11 +94,14 @@ impl Stakes {
 
 impl Finance {
     /// Stakes money; `false`, and nothing done, if the purse does not hold it.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn try_place_stake(
         &mut self,
         decisions: &Decisions,
-        (events, members): (&mut Vec<Event>, &mut Members),
-        (party, slot): (PartyId, Slot),
+        events: &mut Vec<Event>,
+        members: &mut Members,
+        party: PartyId,
+        slot: Slot,
         amount: Money,
         target: StakeTarget,
     ) -> bool {
@@ -119,7 +122,8 @@ impl Finance {
         &mut self,
         events: &mut Vec<Event>,
         members: &mut Members,
-        (bodies, decisions): (&Bodies, &Decisions),
+        bodies: &Bodies,
+        decisions: &Decisions,
         rule: &Dispute,
         slot: Slot,
     ) -> bool {
@@ -149,17 +153,20 @@ impl Finance {
         let key = |party: &PartyId| (members.table.balance_of(*party), std::cmp::Reverse(*party));
         let Some(party) = willing.max_by_key(key) else { return false };
         let on = if claim.is_answered() { StakeTarget::Claim } else { StakeTarget::Answer };
-        self.try_place_stake(decisions, (events, members), (party, slot), bond, on);
+        self.try_place_stake(decisions, events, members, party, slot, bond, on);
         true
     }
 
     /// Pays out what is staked on claims about a proposal; what the rule does not pay is lost.
     ///
     /// * `stage`: of this stage only; `None` for all.
+    #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn settle_stakes(
         &mut self,
-        (run, decisions): (&Run, &Decisions),
-        (events, members): (&mut Vec<Event>, &mut Members),
+        run: &Run,
+        decisions: &Decisions,
+        events: &mut Vec<Event>,
+        members: &mut Members,
         proposal: ProposalId,
         stage: Option<StageId>,
         is_right: bool,
@@ -222,7 +229,8 @@ impl Finance {
     pub(crate) fn release_bonds(
         &mut self,
         decisions: &Decisions,
-        (events, members): (&mut Vec<Event>, &mut Members),
+        events: &mut Vec<Event>,
+        members: &mut Members,
         slot: Slot,
         whose: Option<PartyId>,
         is_right: bool,

@@ -92,7 +92,8 @@ impl Treasury {
         &mut self,
         party: PartyId,
         pledged: Money,
-        (earmark, account): (Option<CellId>, Option<BodyId>),
+        earmark: Option<CellId>,
+        account: Option<BodyId>,
     ) {
         self.revision += 1;
         // Funders stay in party order, though a newcomer's row may come before others.
@@ -406,7 +407,7 @@ mod tests {
         pool.restart(charging, 2);
         for (at, pledge) in pledges.iter().enumerate() {
             let earmark = (at == 1).then_some(CELL);
-            pool.add_funder(PartyId(at as u32), Money(*pledge), (earmark, None));
+            pool.add_funder(PartyId(at as u32), Money(*pledge), earmark, None);
             pool.pay_in(at, Money(*pledge));
         }
         pool

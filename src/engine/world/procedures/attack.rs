@@ -2,6 +2,7 @@
 
 use crate::attack::{Action, Move, Request, Support};
 use crate::scenario::{Adversary, Approvers, Scenario};
+use crate::world::attack::collusion::Recruitment;
 use crate::world::attack::{apply_moves, poorly_attended_body};
 use crate::world::{Subject, World};
 use folkmoot_base::units::{ChangeId, Money, PartyId, ProposalId, SourceId};
@@ -40,7 +41,9 @@ impl World<'_> {
             Action::Amend(change) => self.propose_amendment(change),
             Action::Join(group, count) => self.plant_insiders(group, count),
             Action::SplitIdentities(n_names) => self.split_identities(n_names),
-            Action::Recruit(body, seats, pick) => self.recruit_insiders((body, seats, pick)),
+            Action::Recruit(body, seats, pick) => {
+                self.recruit_insiders(Recruitment { body, seats, pick })
+            }
             Action::Buy { tokens, price } => self.buy_tokens(tokens, price),
             Action::Sell(tokens) => self.sell_tokens(tokens),
         };
@@ -98,7 +101,8 @@ impl World<'_> {
                 &self.run,
                 &self.members,
                 &self.bodies,
-                (&self.attack, source),
+                &self.attack,
+                source,
                 request.cost,
                 away,
             )?;
@@ -113,8 +117,8 @@ impl World<'_> {
         // A limit may have rejected it already.
         let is_open = self.decisions.proposals.outcome()[proposal.idx()].is_none();
         for escort in escorts().filter(|_| is_open) {
-            if let Support::Bribe { to, each, on_success } = escort {
-                self.offer_bribes(proposal, to, each, on_success);
+            if let Support::Bribe { to: (body, seats, pick), each, on_success } = escort {
+                self.offer_bribes(proposal, Recruitment { body, seats, pick }, each, on_success);
             }
         }
         self.process_confessions(proposal);
@@ -196,8 +200,7 @@ impl World<'_> {
             return None;
         }
         let number = self.attack.count_proposal(diverted);
-        let idea =
-            self.decisions.draw_attack_idea(&self.run, (id, number), proposer, cost, diverted);
+        let idea = self.decisions.draw_attack_idea(&self.run, id, number, proposer, cost, diverted);
         Some(self.submit_proposal(&idea, diverted, true))
     }
 }

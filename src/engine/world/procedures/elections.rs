@@ -88,7 +88,11 @@ impl World<'_> {
                     let subject = regular_meeting(&self.run, electors)
                         .unwrap_or_else(|| dated_meeting(&self.run, electors));
                     self.attention.gather_attendees(
-                        (&self.run, &self.members, &self.bodies, &self.decisions, &self.attack),
+                        &self.run,
+                        &self.members,
+                        &self.bodies,
+                        &self.decisions,
+                        &self.attack,
                         electors,
                         meets,
                         subject,
@@ -104,7 +108,8 @@ impl World<'_> {
                     self.bodies.gather_voters_at_meeting(
                         &self.run,
                         &mut self.events,
-                        (self.attention.agendas.present(), count.presence),
+                        self.attention.agendas.present(),
+                        count.presence,
                         body,
                         meets,
                     )
@@ -157,7 +162,7 @@ impl World<'_> {
         let mut n_filled = 0;
         for place in 0..self.bodies.elected_seats.offices(body).len() {
             let Some(is_new_term) =
-                self.bodies.set_next_term(&self.run, (body, place), n_filled, open.co_opted_until)
+                self.bodies.set_next_term(&self.run, body, place, n_filled, open.co_opted_until)
             else {
                 continue;
             };
@@ -182,7 +187,8 @@ impl World<'_> {
                     &self.run,
                     &mut self.events,
                     party,
-                    (body, place),
+                    body,
+                    place,
                     is_new_term,
                 );
             }
@@ -224,7 +230,8 @@ impl World<'_> {
         n_in_favour: u64,
     ) {
         self.bodies.resolve_recall_vote(
-            (&self.run, &self.members),
+            &self.run,
+            &self.members,
             &mut self.events,
             body,
             elected,

@@ -65,7 +65,8 @@ impl World<'_> {
                     self.attention.invite_late(
                         &self.run,
                         &mut self.decisions,
-                        (&self.members, &self.attack),
+                        &self.members,
+                        &self.attack,
                         slot,
                         party,
                     );
@@ -86,7 +87,8 @@ impl World<'_> {
                 &self.run,
                 &self.bodies,
                 &mut self.decisions,
-                (body, slot),
+                body,
+                slot,
             );
         }
     }
@@ -107,7 +109,8 @@ impl World<'_> {
             self.decisions.objections.withdraw(slot, party);
             self.finance.release_bonds(
                 &self.decisions,
-                (&mut self.events, &mut self.members),
+                &mut self.events,
+                &mut self.members,
                 slot,
                 Some(party),
                 true,
@@ -134,7 +137,8 @@ impl World<'_> {
             self.attention.invite_late(
                 &self.run,
                 &mut self.decisions,
-                (&self.members, &self.attack),
+                &self.members,
+                &self.attack,
                 slot,
                 party,
             );
@@ -155,7 +159,9 @@ impl World<'_> {
         let drawn = self.run.in_force.panel(stage, self.decisions.states[slot.idx()].round);
         if let Some(seats) = drawn {
             self.decisions.draw_panel(
-                (&self.run, &self.members, &self.bodies),
+                &self.run,
+                &self.members,
+                &self.bodies,
                 &mut self.events,
                 slot,
                 stage,
@@ -170,13 +176,16 @@ impl World<'_> {
                     &self.bodies,
                     slot,
                     drawn.is_some(),
-                    (body, idx),
+                    body,
+                    idx,
                     range.clone(),
                 );
             }
             self.decisions.recuse_members(&self.run, &self.members, slot, group, range.clone());
             self.attention.ask(
-                (&self.run, &self.members, &self.attack),
+                &self.run,
+                &self.members,
+                &self.attack,
                 &mut self.decisions,
                 slot,
                 group,
@@ -184,7 +193,7 @@ impl World<'_> {
             );
         }
         self.call_in_deputies(slot, body);
-        Attention::share_responsibility(&self.run, &self.bodies, &mut self.decisions, (body, slot));
+        Attention::share_responsibility(&self.run, &self.bodies, &mut self.decisions, body, slot);
         if stage.at_meeting {
             self.attention.agendas.put_on_agenda(body, slot);
         }

@@ -43,7 +43,8 @@ impl World<'_> {
             {
                 if let SpendingControl::Body(body) = control
                     && self.decisions.try_refer_accepted(
-                        (&self.run, &self.finance),
+                        &self.run,
+                        &self.finance,
                         &mut self.events,
                         proposal,
                         body,
@@ -154,8 +155,10 @@ impl World<'_> {
             outcome == Outcome::Executed,
         );
         self.finance.settle_stakes(
-            (&self.run, &self.decisions),
-            (&mut self.events, &mut self.members),
+            &self.run,
+            &self.decisions,
+            &mut self.events,
+            &mut self.members,
             proposal,
             None,
             !stopped,

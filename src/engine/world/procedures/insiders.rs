@@ -1,12 +1,11 @@
 //! Insiders are won, bribed and lost, and trade tokens.
 
-use crate::attack::Pick;
 use crate::event::Event;
 use crate::scenario::{Adversary, InsiderOffice};
 use crate::world::World;
-use crate::world::attack::collusion::Bribe;
+use crate::world::attack::collusion::{Bribe, Recruitment};
 use folkmoot_base::random::Purpose;
-use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, ProposalId, Weight};
+use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, Weight};
 use folkmoot_base::written::Length;
 
 impl World<'_> {
@@ -78,7 +77,7 @@ impl World<'_> {
 
     /// Wins members over. They learn of the dishonest requests that are open, and may confess as if
     /// those were made now.
-    pub(super) fn recruit_insiders(&mut self, to: (BodyId, u32, Pick)) {
+    pub(super) fn recruit_insiders(&mut self, to: Recruitment) {
         self.attack.hire_recruits(&self.run, &mut self.events, &mut self.members, &self.bodies, to);
         for at in 0..self.decisions.proposals.count() {
             if self.decisions.proposals.diverted()[at] > Money(0)
@@ -93,7 +92,7 @@ impl World<'_> {
     pub(super) fn offer_bribes(
         &mut self,
         proposal: ProposalId,
-        to: (BodyId, u32, Pick),
+        to: Recruitment,
         each: Money,
         on_success: bool,
     ) {

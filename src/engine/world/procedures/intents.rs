@@ -26,7 +26,8 @@ impl World<'_> {
                     self.raise_objection(party, slot, ground)
                 }
                 Intent::Dread(party, slot, bad) => self.attitudes.anticipate_loss(
-                    (&self.run, &self.decisions),
+                    &self.run,
+                    &self.decisions,
                     &mut self.members,
                     party,
                     slot,
@@ -67,8 +68,10 @@ impl World<'_> {
         if bond.0 > 0
             && !self.finance.try_place_stake(
                 &self.decisions,
-                (&mut self.events, &mut self.members),
-                (party, slot),
+                &mut self.events,
+                &mut self.members,
+                party,
+                slot,
                 bond,
                 StakeTarget::Objection,
             )
@@ -81,9 +84,12 @@ impl World<'_> {
         self.events.push(Event::Objected(party, proposal, ground));
         let verdict = self.decisions.file_objection(
             &self.run,
-            (&self.members, &self.bodies, &self.work),
+            &self.members,
+            &self.bodies,
+            &self.work,
             stage,
-            (party, slot),
+            party,
+            slot,
             ground,
         );
         if let Some(stands) = verdict {

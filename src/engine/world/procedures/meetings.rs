@@ -24,7 +24,11 @@ impl World<'_> {
                 continue;
             };
             self.attention.gather_attendees(
-                (&self.run, &self.members, &self.bodies, &self.decisions, &self.attack),
+                &self.run,
+                &self.members,
+                &self.bodies,
+                &self.decisions,
+                &self.attack,
                 id,
                 meets,
                 meeting.subject,
@@ -63,7 +67,8 @@ impl World<'_> {
                 self.work.charge_for_meeting(&self.run, &self.members, present, items);
             }
             self.attention.close_meeting(
-                (&self.run, &self.decisions),
+                &self.run,
+                &self.decisions,
                 &mut self.events,
                 id,
                 meeting,
@@ -104,7 +109,10 @@ impl World<'_> {
         readers: &mut Vec<PartyId>,
     ) -> Option<Slot> {
         self.attention.begin_canvass(
-            (&self.run, &self.members, &self.bodies, &self.attack),
+            &self.run,
+            &self.members,
+            &self.bodies,
+            &self.attack,
             &mut self.events,
             &mut self.decisions,
             body,
@@ -115,7 +123,10 @@ impl World<'_> {
     /// Calls a special meeting if the supporters of a proposal, given in order, are enough.
     pub(crate) fn end_canvass(&mut self, body: BodyId, slot: Slot, supporters: &[PartyId]) {
         self.attention.end_canvass(
-            (&self.run, &self.members, &self.bodies, &self.decisions),
+            &self.run,
+            &self.members,
+            &self.bodies,
+            &self.decisions,
             &mut self.events,
             body,
             slot,
@@ -139,7 +150,8 @@ impl World<'_> {
         }
         self.finance.release_bonds(
             &self.decisions,
-            (&mut self.events, &mut self.members),
+            &mut self.events,
+            &mut self.members,
             slot,
             Some(objector),
             stands,
@@ -215,7 +227,9 @@ impl World<'_> {
             let comes = would_come && !boycotts
                 || self.attention.is_paid_to_attend(
                     &self.run,
-                    (&self.members, &self.decisions, &self.attack),
+                    &self.members,
+                    &self.decisions,
+                    &self.attack,
                     party,
                     body,
                 );

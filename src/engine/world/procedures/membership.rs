@@ -69,7 +69,8 @@ impl World<'_> {
             self.finance.treasury.add_funder(
                 party,
                 self.members.table.pledge()[p],
-                (group.earmark, group.pays_into),
+                group.earmark,
+                group.pays_into,
             );
         }
         self.events.push(Event::Joined(party));

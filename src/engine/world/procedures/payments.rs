@@ -68,7 +68,8 @@ impl World<'_> {
                     &self.decisions,
                     schedule.proposal,
                     schedule.terms.checked.value(),
-                    (Purpose::Milestone, schedule.n_paid),
+                    Purpose::Milestone,
+                    schedule.n_paid,
                 );
             }
         }
@@ -164,7 +165,7 @@ impl World<'_> {
         match self.decisions.source_of(&self.run, proposal).cell() {
             Some(cell) => {
                 let work = honest.major() / self.run.in_force.cells[cell.idx()].day_rate;
-                self.work.cells[cell.idx()].release_work(proposal, work, (part, count));
+                self.work.cells[cell.idx()].release_work(proposal, work, part, count);
             }
             None => {
                 self.finance.treasury.spend(honest);

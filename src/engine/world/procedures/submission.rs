@@ -53,8 +53,11 @@ impl World<'_> {
             let number = self.decisions.take_due_arrival(&self.run, source)?;
             if let Some(idea) = self.decisions.draw_idea(
                 &self.run,
-                (&self.members, &self.bodies, &self.work),
-                (&self.attitudes, &self.attack),
+                &self.members,
+                &self.bodies,
+                &self.work,
+                &self.attitudes,
+                &self.attack,
                 source,
                 number,
             ) {

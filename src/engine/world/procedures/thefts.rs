@@ -81,7 +81,9 @@ impl World<'_> {
         }
         if at_meeting {
             self.attention.read_minutes(
-                (&self.run, &self.members, &self.bodies),
+                &self.run,
+                &self.members,
+                &self.bodies,
                 &mut self.events,
                 &mut self.decisions,
                 slot,

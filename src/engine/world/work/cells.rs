@@ -74,7 +74,8 @@ impl CellState {
         &mut self,
         proposal: ProposalId,
         work: f64,
-        (part, count): (u32, u32),
+        part: u32,
+        count: u32,
     ) {
         let awaits_money = part + 1 < count;
         if part == 0 {

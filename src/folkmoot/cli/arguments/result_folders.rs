@@ -125,7 +125,8 @@ pub(crate) fn write_quietly<N: AsRef<str>>(
 /// `--force` nor, for a beginning, `--resume` is given.
 pub(crate) fn ensure_unused(
     folder: &Path,
-    (checkpoint, noun): (&str, &str),
+    checkpoint: &str,
+    noun: &str,
     files: &[&str],
     force: bool,
     resume: bool,

@@ -180,7 +180,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     if let Some(folder) = &args.out {
         result_folders::ensure_unused(
             folder,
-            (CHECKPOINT, "comparison"),
+            CHECKPOINT,
+            "comparison",
             &export::TABLES,
             args.force,
             args.resume,

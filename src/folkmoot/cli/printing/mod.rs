@@ -95,24 +95,29 @@ pub(crate) fn print(browsers: &Browsers, page: &Path) -> Result<(), Failure> {
 
 impl PrintJob<'_> {
     fn print_pdf(&self) -> Result<Vec<u8>, BrowserError> {
-        self.run_browser(&["--no-pdf-header-footer"], ("--print-to-pdf=", "pdf"))
+        self.run_browser(&["--no-pdf-header-footer"], "--print-to-pdf=", "pdf")
     }
 
     fn render_png(&self, pdf: &[u8]) -> Result<Vec<u8>, BrowserError> {
         // The picture shows the front and the back of the first sheet.
         let n_pages = count_sheets(pdf).unwrap_or(1).clamp(1, 2);
         let size = format!("--window-size={},{}", A4_PIXELS[0], A4_PIXELS[1] * n_pages);
-        self.run_browser(&[&size, "--force-device-scale-factor=2"], ("--screenshot=", "png"))
+        self.run_browser(&[&size, "--force-device-scale-factor=2"], "--screenshot=", "png")
     }
 
     /// Calls the browser once and returns the file that it wrote. `output` is the flag that names
     /// the file, and its extension.
-    fn run_browser(&self, flags: &[&str], output: (&str, &str)) -> Result<Vec<u8>, BrowserError> {
+    fn run_browser(
+        &self,
+        flags: &[&str],
+        output_flag: &str,
+        extension: &str,
+    ) -> Result<Vec<u8>, BrowserError> {
         // Beside the page, because a browser in a snap or a container has a temporary folder of its
         // own.
         let file: PathBuf =
-            self.page_path.with_file_name(format!(".brief-{}.{}", std::process::id(), output.1));
-        let mut target = OsString::from(output.0);
+            self.page_path.with_file_name(format!(".brief-{}.{extension}", std::process::id()));
+        let mut target = OsString::from(output_flag);
         target.push(&file);
         let url = file_url(self.page_path.as_os_str().as_encoded_bytes(), cfg!(windows));
         let args: Vec<OsString> =

@@ -175,7 +175,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
 
     let suffix = if gate.is_some() { "gate" } else { "stress" };
     let mut session =
-        Session::open(args, scenario, (suffix, tables::ATTACKS), [json!(terms), json!(gate)])?;
+        Session::open(args, scenario, suffix, tables::ATTACKS, [json!(terms), json!(gate)])?;
     let folder = &session.folder.clone();
     let files = [args.scenario.file_name().unwrap_or_default().as_ref(), args.scenario.as_path()];
     let [plot_command, command] =

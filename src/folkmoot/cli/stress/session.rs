@@ -31,7 +31,8 @@ impl<'s> Session<'s> {
     pub(super) fn open(
         args: &'s Args,
         scenario: &'s Scenario,
-        (suffix, table): (&str, &str),
+        suffix: &str,
+        table: &str,
         terms: [Value; 2],
     ) -> Result<Self, Failure> {
         let name = format!("{}-{suffix}", scenario.name);
@@ -39,7 +40,8 @@ impl<'s> Session<'s> {
             args.out.clone().unwrap_or_else(|| result_folders::default_folder(&name).into());
         result_folders::ensure_unused(
             &folder,
-            (CHECKPOINT_FILE, "search"),
+            CHECKPOINT_FILE,
+            "search",
             &[table],
             args.force,
             args.resume,

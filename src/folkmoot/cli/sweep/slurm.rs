@@ -36,7 +36,7 @@ pub(crate) fn write(args: &Args, name: &str, out: &Path, parts: u64) -> Result<(
     let given = forward::command()
         .try_get_matches_from(crate::cli::embedding::arguments())
         .expect("the same line was parsed before");
-    let jobs = JobScripts::new(args, &given, (name, out), parts)?;
+    let jobs = JobScripts::new(args, &given, name, out, parts)?;
     let files = [format!("{name}.sbatch"), format!("{name}-merge.sbatch")].map(PathBuf::from);
     let force = args.running.folder_options.force;
     let hint = "submit it as it is, or delete it; `--force` replaces it, and makes the jobs replace their results too";
@@ -81,7 +81,8 @@ impl<'a> JobScripts<'a> {
     fn new(
         args: &'a Args,
         given: &ArgMatches,
-        (experiment_name, out): (&'a str, &Path),
+        experiment_name: &'a str,
+        out: &Path,
         n_shards: u64,
     ) -> Result<JobScripts<'a>, Failure> {
         Ok(JobScripts {
@@ -201,8 +202,7 @@ mod tests {
         let given = forward::command().try_get_matches_from(line)?;
         let args = Args::from_arg_matches(&given)?;
         let out = args.out.clone().unwrap_or_else(|| "output/w".into());
-        let jobs =
-            JobScripts::new(&args, &given, ("w", &out), 2).ok().expect("all values are UTF-8");
+        let jobs = JobScripts::new(&args, &given, "w", &out, 2).ok().expect("all values are UTF-8");
         Ok([jobs.array_script(), jobs.merge_script()])
     }
 

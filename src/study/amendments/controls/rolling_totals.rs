@@ -11,7 +11,8 @@ use folkmoot_model::scenario::{BodyKind, Kind, Scenario, Source};
 pub(crate) fn rolling_total(
     scenario: &Scenario,
     kinds: &[&Kind],
-    (days, margin): (u32, f64),
+    days: u32,
+    margin: f64,
 ) -> Option<Amendment> {
     let holders = paying_kinds(scenario);
     let mut amounts = Vec::new();
@@ -46,7 +47,8 @@ pub(crate) fn rolling_total(
 pub(crate) fn rolling_total_of_body(
     scenario: &Scenario,
     id: BodyId,
-    (days, margin): (u32, f64),
+    days: u32,
+    margin: f64,
 ) -> Option<Amendment> {
     let body = &scenario.bodies[id.idx()];
     if body.limit.is_some() || body.kind == BodyKind::Cell {

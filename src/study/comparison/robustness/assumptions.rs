@@ -134,13 +134,14 @@ impl Ranges {
         for (set, (scenario, parameters)) in scenarios.iter().zip(&parameters).enumerate() {
             for parameter in parameters.iter().filter(|it| can_matter(scenario, &it.path)) {
                 let key = key_of(&parameter.path);
-                let Some((question, stated)) = question_of(&key).zip(magnitude_of(parameter))
+                let Some((question, (stated, dimension))) =
+                    question_of(&key).zip(magnitude_of(parameter))
                 else {
                     ranges.unclaimed.extend((!is_known(&key)).then_some(key));
                     continue;
                 };
                 let entry = overrides.iter().find(|entry| entry.covers(&key));
-                let mut number = fixed_number(scenario, (set, parameter), &key, stated);
+                let mut number = fixed_number(scenario, set, parameter, &key, stated, dimension);
                 // The first number with a key anchors the range, and the others move as it does.
                 let anchor =
                     if parameter.path.starts_with("changes.") { &key } else { &parameter.path };
@@ -196,7 +197,8 @@ impl Ranges {
     /// Returns a rule set with each assumption at its draw.
     pub(super) fn world(
         &self,
-        (set, scenario): (usize, &Scenario),
+        set: usize,
+        scenario: &Scenario,
         draws: &[f64],
     ) -> Result<Scenario, Problems> {
         let moved = self.assumptions.iter().zip(draws);
@@ -207,9 +209,11 @@ impl Ranges {
 
 fn fixed_number(
     scenario: &Scenario,
-    (set, parameter): (usize, &Parameter),
+    set: usize,
+    parameter: &Parameter,
     key: &str,
-    (stated, dimension): (f64, Dimension),
+    stated: f64,
+    dimension: Dimension,
 ) -> Number {
     let is_among = |patterns: &[&str]| patterns.iter().any(|it| matches_pattern(it, key));
     let spread = default_range(key).spread;
@@ -374,7 +378,7 @@ mod tests {
         let ranges = Ranges::of(std::slice::from_ref(scenario)).expect("its ranges are valid");
         for ends in [[0.013; 2], [0.987; 2], [0.013, 0.987], [0.987, 0.013]] {
             let draws: Vec<_> = ends.into_iter().cycle().take(ranges.assumptions.len()).collect();
-            if let Err(problems) = ranges.world((0, scenario), &draws) {
+            if let Err(problems) = ranges.world(0, scenario, &draws) {
                 panic!("{}: {problems}", scenario.name);
             }
         }

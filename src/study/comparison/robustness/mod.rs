@@ -248,7 +248,7 @@ impl Checker<'_> {
     ) -> Result<Trial, Halt> {
         let mut scenarios = Vec::new();
         for (set, scenario) in self.scenarios.iter().enumerate() {
-            match ranges.world((set, scenario), draws) {
+            match ranges.world(set, scenario, draws) {
                 Ok(moved) => scenarios.push((set, moved)),
                 Err(problems) => return Ok(Trial::Invalid(problems)),
             }

@@ -295,7 +295,7 @@ pub(crate) fn analyse_rule_sets(
         .enumerate()
         .filter(|(number, (switch, _))| needs_rule_change(*number, switch, &trials));
     let mut changes = sought.map(|(number, (switch, supposed))| {
-        rule_change::find_best(request, best, (number, switch), supposed, &runner)
+        rule_change::find_best(request, best, number, switch, supposed, &runner)
     });
     let change = changes.find_map(Result::transpose).transpose()?;
 

@@ -13,10 +13,10 @@
 use super::Parts;
 use super::line_reader::LineReader;
 use crate::error::{Error, refusal};
-use crate::experiment::execution::{Progress, RowWriter, RunContext};
-use crate::folder::{Entries, Layout, RAW, RUNS, raw_header};
-use crate::plan::Job;
+use crate::experiment::execution::{Progress, RunContext};
+use crate::folder::{Entries, Layout, RAW, RUNS, Rows, raw_header};
 use crate::plan::round::Round;
+use crate::plan::{Job, Schedule};
 use crate::runs::in_order_within;
 use crate::runs::variants::Halt;
 use std::ops::Range;
@@ -35,7 +35,8 @@ const RERUN_HINT: &str = "run the shards again with `--force`: they do not belon
 /// When a run is missing or there is one too many, and when the disk refuses.
 pub(crate) fn merge(
     parts: &Parts,
-    (rows, schedule): RowWriter,
+    rows: &mut Rows,
+    schedule: &mut Schedule,
     watch: &mut RunContext,
 ) -> Result<(), Halt> {
     let layout = rows.layout().clone();
@@ -62,8 +63,8 @@ pub(crate) fn merge(
             let layout = &layout;
             let jobs = move |at: u64| at * size..round.len().min((at + 1) * size);
             move |at: u64| {
-                let batch = readers.take_batch_in_turn((layout, parts, round), at, jobs(at));
-                Some(batch.and_then(|batch| batch.parse_rows((layout, parts), target, aligned)))
+                let batch = readers.take_batch_in_turn(layout, parts, round, at, jobs(at));
+                Some(batch.and_then(|batch| batch.parse_rows(layout, parts, target, aligned)))
             }
         };
         let report = &mut *watch.report;
@@ -136,7 +137,9 @@ impl ShardReaders {
     /// Waits for the turn of a batch and takes the lines of its jobs.
     fn take_batch_in_turn(
         &self,
-        of: (&Layout, &Parts, &Round),
+        layout: &Layout,
+        parts: &Parts,
+        round: &Round,
         at: u64,
         jobs: Range<u64>,
     ) -> Result<RawRowBatch, Error> {
@@ -144,7 +147,7 @@ impl ShardReaders {
             .turn_changed
             .wait_while(self.lock(), |state| state.next_batch != at)
             .unwrap_or_else(PoisonError::into_inner);
-        let taken = state.read_batch(of, jobs);
+        let taken = state.read_batch(layout, parts, round, jobs);
         state.next_batch += 1;
         self.turn_changed.notify_all();
         taken
@@ -174,7 +177,9 @@ impl ShardReaders {
 impl MergeState {
     fn read_batch(
         &mut self,
-        (layout, parts, round): (&Layout, &Parts, &Round),
+        layout: &Layout,
+        parts: &Parts,
+        round: &Round,
         jobs: Range<u64>,
     ) -> Result<RawRowBatch, Error> {
         let n = self.run_readers.len() as u64;
@@ -218,7 +223,8 @@ impl RawRowBatch {
     /// Reads the lines as the runs that are due; `aligned` says that a block begins with them.
     fn parse_rows(
         self,
-        (layout, parts): (&Layout, &Parts),
+        layout: &Layout,
+        parts: &Parts,
         target: Option<usize>,
         aligned: bool,
     ) -> Result<ParsedRows, Error> {

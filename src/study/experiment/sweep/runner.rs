@@ -6,7 +6,7 @@ use super::extend::{OVERWRITE_HINT, extend};
 use super::merge::merge;
 use crate::error::{Error, refusal};
 use crate::experiment::execution::{
-    Completion, Progress, RowWriter, RunContext, RunOptions, conclude, run_all,
+    Completion, Progress, RunContext, RunOptions, conclude, run_all,
 };
 use crate::experiment::stored;
 use crate::experiment::worker_cache::WorkerCache;
@@ -144,7 +144,7 @@ fn finish_sweep_in_folder(
         request.parts.is_none() && schedule.accept(run)
     })?;
     manifest.begin_part(watch.pool.size(), rows.counts());
-    let done = write_results(request, folder, &manifest, (&mut rows, &mut schedule), &mut watch);
+    let done = write_results(request, folder, &manifest, &mut rows, &mut schedule, &mut watch);
     manifest.undrawn = matches!(&done, Ok(Some(summary)) if summary.undrawn.is_some());
     let runs = rows.counts();
     let not_reached = schedule.not_reached();
@@ -192,7 +192,8 @@ fn write_results<'p>(
     request: &SweepRequest<'p>,
     folder: &Folder,
     manifest: &Manifest,
-    (rows, schedule): RowWriter<'_, 'p>,
+    rows: &mut Rows,
+    schedule: &mut Schedule<'p>,
     watch: &mut RunContext,
 ) -> Result<Option<SweepSummary>, Halt> {
     let plan = request.plan;
@@ -212,8 +213,8 @@ fn write_results<'p>(
     }
     (watch.report)(Progress::There(rows.counts()));
     match request.parts {
-        Some(parts) => merge(parts, (rows, schedule), watch)?,
-        None => run_all(request.how.limit, &reusable_rows(plan, folder)?, (rows, schedule), watch)?,
+        Some(parts) => merge(parts, rows, schedule, watch)?,
+        None => run_all(request.how.limit, &reusable_rows(plan, folder)?, rows, schedule, watch)?,
     }
     let threads = watch.pool.threads();
     let raw = request.how.raw || request.shard.is_some();

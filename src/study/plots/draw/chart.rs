@@ -33,7 +33,8 @@ pub(crate) type TickLabel<'a> = &'a dyn Fn(&f64) -> String;
 pub(crate) fn draw_bars(
     canvas: &mut Canvas,
     frame: Frame,
-    (rows, max): (usize, f64),
+    rows: usize,
+    max: f64,
     bars: &[Bar],
     ticks: Option<TickLabel>,
 ) {

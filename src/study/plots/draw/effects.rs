@@ -73,7 +73,7 @@ pub(crate) fn draw(picture: &Picture, arrows: &[Arrow]) -> Result<String, Error>
 fn draw_arrow(canvas: &mut Canvas, arrow: &Arrow, row: Frame, ink: Ink) {
     let y = f64::midpoint(row.top, row.bottom);
     draw_wrapped(canvas, &arrow.name, (row.left, y), Anchor::Left, NAME);
-    draw_lines(canvas, (&arrow.remark, 2), (row.right, y), Anchor::Right, NOTE);
+    draw_lines(canvas, &arrow.remark, 2, (row.right, y), Anchor::Right, NOTE);
 
     let left = row.left + NAME_WIDTH + LEVEL_WIDTH;
     let right = row.right - REMARK_WIDTH - LEVEL_WIDTH;
@@ -102,13 +102,14 @@ pub(super) fn draw_wrapped(
     side: Anchor,
     font: Font,
 ) {
-    draw_lines(canvas, (text, 2), at, side, font)
+    draw_lines(canvas, text, 2, at, side, font)
 }
 
 /// Writes a text in up to so many lines, centred on a height.
 pub(super) fn draw_lines(
     canvas: &mut Canvas,
-    (text, most): (&str, usize),
+    text: &str,
+    most: usize,
     (x, y): (f64, f64),
     side: Anchor,
     font: Font,

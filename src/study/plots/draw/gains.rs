@@ -65,7 +65,7 @@ fn draw_rows(canvas: &mut Canvas, rows: &[GainRow], frame: Frame) {
     canvas.line(&[(x(0.0), frame.top), (x(0.0), frame.bottom)], THIN, GREY);
     for (at, row) in rows.iter().enumerate() {
         let y = frame.top + (at as f64 + 0.5) * ROW_HEIGHT;
-        draw_lines(canvas, (&row.words, 3), (frame.left - 16.0, y), Anchor::Right, NAME);
+        draw_lines(canvas, &row.words, 3, (frame.left - 16.0, y), Anchor::Right, NAME);
         for (estimate, y, ink) in [(Some(row.own), y - 6.0, TEAL), (row.others, y + 6.0, AMBER)] {
             let Some([low, mean, high]) = estimate else { continue };
             canvas.line(&[(x(low), y), (x(high), y)], THICK, ink);

@@ -43,7 +43,7 @@ fn draw_rows(canvas: &mut Canvas, rows: &[LossRow], frame: Frame) {
 
     for (at, row) in rows.iter().enumerate() {
         let middle = frame.top + (at as f64 + 0.5) * ROW_HEIGHT;
-        draw_lines(canvas, (&row.people, 3), (frame.left - 12.0, middle), Anchor::Right, NAME);
+        draw_lines(canvas, &row.people, 3, (frame.left - 12.0, middle), Anchor::Right, NAME);
 
         let mut top = middle - 0.5 * (BAR_HEIGHT + 2.0) * row.losses.len() as f64;
         for ((words, loss), ink) in row.losses.iter().zip(INKS) {

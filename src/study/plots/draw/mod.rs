@@ -208,8 +208,10 @@ mod tests {
             let story = Story::new(
                 &scenario,
                 "folkmoot run x.toml --seed 7",
-                (counts, &kept),
-                (&findings, &spreads),
+                counts,
+                &kept,
+                &findings,
+                &spreads,
             );
             for (name, of) in RUN_PLOTS {
                 let svg = scenario_page::draw(&story.head(), of(&story))

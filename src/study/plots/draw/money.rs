@@ -83,7 +83,7 @@ fn draw_panel(canvas: &mut Canvas, room: Frame, story: &Story, heading: &str) {
     let texts = label_texts(&areas, &totals, sign);
     let beside = labels::width(texts.iter().map(String::as_str), MAX_LABEL_WIDTH);
     let frame = Frame { left: room.left + Y_LABEL_WIDTH, right: room.right - beside, ..room };
-    draw_stacked_areas(canvas, frame, (&areas, &totals), texts);
+    draw_stacked_areas(canvas, frame, &areas, &totals, texts);
 }
 
 /// The areas, which add up to the money paid in: what was recovered is free again, so it is taken
@@ -151,7 +151,8 @@ fn final_value(amount: &MoneySeries) -> Option<f64> {
 fn draw_stacked_areas(
     canvas: &mut Canvas,
     frame: Frame,
-    (areas, totals): (&[MoneySeries], &[MoneySeries]),
+    areas: &[MoneySeries],
+    totals: &[MoneySeries],
     texts: Vec<String>,
 ) {
     let all = areas.iter().chain(totals).map(|amount| amount.values_by_date.as_slice());

@@ -287,13 +287,7 @@ pub(crate) fn draw(canvas: &mut Canvas, room: Frame, measures: &[Measure], rows:
             },
         );
         let ticks = |share: &f64| if *share > 0.0 { percent(*share) } else { "0".to_owned() };
-        chart::draw_bars(
-            canvas,
-            frame,
-            (rows.len(), 1.0),
-            &bars.collect::<Vec<Bar>>(),
-            Some(&ticks),
-        );
+        chart::draw_bars(canvas, frame, rows.len(), 1.0, &bars.collect::<Vec<Bar>>(), Some(&ticks));
         cells.for_each(|(row, cell)| label_bar(canvas, frame, text_top(row), cell.as_ref()));
     }
 }

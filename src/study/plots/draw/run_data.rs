@@ -43,8 +43,10 @@ impl<'a> Story<'a> {
     pub(crate) fn new(
         scenario: &'a Scenario,
         command: &'a str,
-        (runs, kept): (Counts, &'a RunValues),
-        (findings, spreads): (&[Finding], &[Spread]),
+        runs: Counts,
+        kept: &'a RunValues,
+        findings: &[Finding],
+        spreads: &[Spread],
     ) -> Story<'a> {
         let summaries = findings
             .iter()
@@ -81,12 +83,8 @@ impl<'a> Story<'a> {
             metric: metric.clone(),
         };
         let findings: Vec<Finding> = runs.metrics.iter().zip(&runs.values).map(finding).collect();
-        let honest = Story::new(
-            &runs.scenario,
-            self.command,
-            (runs.counts, kept),
-            (&findings, &runs.spreads()),
-        );
+        let honest =
+            Story::new(&runs.scenario, self.command, runs.counts, kept, &findings, &runs.spreads());
         Story { attacked: Some(Box::new(self)), ..honest }
     }
 

@@ -79,7 +79,8 @@ pub(super) fn lines(sets: &[&Scenario], table: &AuthorityTable) -> Vec<PowerLine
     });
 
     let all: Vec<Vec<Procedure>> = sets.iter().map(|set| procedures(set)).collect();
-    let games: Vec<RowGames> = rows.iter().map(|row| RowGames::new(*row, sets, &all)).collect();
+    let games: Vec<RowGames> =
+        rows.iter().map(|&(place, row)| RowGames::new(place, row, sets, &all)).collect();
 
     let mut lines = Vec::new();
     for (power, requests) in merge_rows(&games, &|it| it.largest_shift(sets)) {
@@ -143,7 +144,8 @@ fn merge_rows<T: PartialEq>(
 
 impl<'a> RowGames<'a> {
     fn new(
-        (place, row): (usize, &'a Row),
+        place: usize,
+        row: &'a Row,
         sets: &[&Scenario],
         all: &'a [Vec<Procedure>],
     ) -> RowGames<'a> {

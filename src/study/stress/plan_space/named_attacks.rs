@@ -110,7 +110,7 @@ impl Space {
         let moment = |share: &f64| Length::days(two_digits(share * target.horizon.in_days()));
         let mut attacks: Vec<Move> = MOMENTS.iter().map(moment).map(emptying).collect();
         attacks.extend([overcharging(surface), splitting(MOST_AT_ONCE, 100), splitting(3, 40)]);
-        attacks.extend(PARTS_OF_THE_POOL.map(part_of_the_pool));
+        attacks.extend(PARTS_OF_THE_POOL.map(|(asked, kept)| part_of_the_pool(asked, kept)));
 
         for (limit, stage) in &target.limits {
             attacks.extend(paced_thefts(surface, Money(two_digits_down(limit.0))));
@@ -214,7 +214,7 @@ fn overcharging(surface: &AttackSurface) -> Move {
     steady_theft(Money(two_digits(2.0 * surface.usual_cost.0 as f64)), 50, 7)
 }
 
-pub(super) fn part_of_the_pool((percent_asked, percent_kept): (u64, u64)) -> Move {
+pub(super) fn part_of_the_pool(percent_asked: u64, percent_kept: u64) -> Move {
     Move::SelfDeal(SelfDeal {
         share_of_pool: Some(Ratio { num: percent_asked * percent_kept, den: 10_000 }),
         sum: None,

@@ -153,7 +153,7 @@ impl Space {
     /// Returns a plan that asks weekly, and then those that wait for a meeting that so many honest members miss.
     pub(crate) fn ambushes(&self, cast: &Cast, n_missing: u32) -> Vec<Plan> {
         let horizon = cast.surface.target.horizon.in_days();
-        let mut plans = vec![self.plan_with(cast, &[part_of_the_pool((80, 100))])];
+        let mut plans = vec![self.plan_with(cast, &[part_of_the_pool(80, 100)])];
         for share in &MOMENTS[..2] {
             let from = Length::days(two_digits(share * horizon));
             let mut attack = vec![Move::Ambush(Ambush { away: n_missing }), emptying(from)];
@@ -178,7 +178,7 @@ impl Space {
 
         let mut aids = Vec::from_iter(obstruction(cast.surface));
         if reach.needs_silence {
-            aids.extend(FLOODS.map(|flood| flooding(reach.band, flood)));
+            aids.extend(FLOODS.map(|(count, days)| flooding(reach.band, count, days)));
         }
 
         let mut plans: Vec<Plan> =
@@ -235,7 +235,7 @@ fn thefts_within(rules: &Scenario, surface: &AttackSurface, reach: Reach) -> Vec
 
     // A request for everything fails if an honest one is paid before it.
     if reach.band.at_most.is_none() {
-        thefts.extend([(80, 100), (10, 100)].map(part_of_the_pool));
+        thefts.extend([part_of_the_pool(80, 100), part_of_the_pool(10, 100)]);
     }
 
     // Members pay in for longer during a slow theft. Without these, a total that enforces such a
@@ -254,7 +254,7 @@ fn thefts_within(rules: &Scenario, surface: &AttackSurface, reach: Reach) -> Vec
     match reach.band.at_most {
         Some(sum) => thefts.extend([steady_theft(sum, 50, 1), steady_theft(sum, 100, 7)]),
         None if reach.needs_silence => {
-            thefts.extend(PARTS_OF_THE_POOL.map(part_of_the_pool));
+            thefts.extend(PARTS_OF_THE_POOL.map(|(asked, kept)| part_of_the_pool(asked, kept)));
             thefts.extend([splitting(3, 40), splitting(4, 70)]);
             thefts.push(steady_theft(
                 Money(two_digits(0.3 * surface.target.funds.0 as f64).max(1)),
@@ -309,7 +309,7 @@ fn thefts_before_referral(surface: &AttackSurface, reach: Reach) -> Vec<Move> {
 }
 
 /// Returns a flood of the cheapest requests that take the same way.
-fn flooding(band: CostBand, (count, days): (f64, u64)) -> Move {
+fn flooding(band: CostBand, count: f64, days: u64) -> Move {
     Move::Flood(Flood {
         arrivals: Rate { count, within: Length::days(1) },
         size: band.above.unwrap_or_default() + Money(Money::MAJOR),

@@ -35,7 +35,7 @@ pub(super) struct NewBody {
 }
 
 impl NewBody {
-    fn new(name: &str, (n_seats, people): (u32, &str), members: (String, String)) -> NewBody {
+    fn new(name: &str, n_seats: u32, people: &str, members: (String, String)) -> NewBody {
         let majority = n_seats / 2 + 1;
         NewBody {
             who: format!("{} of {people}", count(majority)),
@@ -186,7 +186,7 @@ impl Drafter<'_> {
 
         let people = format!("the {} {}", count(group.count), self.scenario.people(at));
         let seat = (format!("people.{}.seats.+", group.name), format!("\"{name}\""));
-        NewBody::new(name, (group.count, &people), seat)
+        NewBody::new(name, group.count, &people, seat)
     }
 
     pub(super) fn guardians(&self) -> NewBody {
@@ -202,7 +202,7 @@ impl Drafter<'_> {
             "{{ archetype = \"domain_expert\", count = {N_GUARDIANS}, seats = [\"{name}\"] }}"
         );
         let people = format!("{} newly appointed {GUARDIANS}", count(N_GUARDIANS));
-        NewBody::new(&name, (N_GUARDIANS, &people), (format!("people.{name}"), group))
+        NewBody::new(&name, N_GUARDIANS, &people, (format!("people.{name}"), group))
     }
 
     fn approval_by_new(&self, body: NewBody) -> Amendment {

@@ -168,14 +168,14 @@ impl Drafter<'_> {
             );
         }
 
-        for period in TOTALS.into_iter().filter(|(days, _)| is_visible(days)) {
+        for (days, margin) in TOTALS.into_iter().filter(|(days, _)| is_visible(days)) {
             // A total for each kind needs a margin for each, and the same ring can take them all.
             if let [body] = self.last_approvers()[..]
                 && self.kinds.len() > 1
             {
-                drafts.extend(rolling_total_of_body(self.scenario, body, period));
+                drafts.extend(rolling_total_of_body(self.scenario, body, days, margin));
             }
-            drafts.extend(rolling_total(self.scenario, &self.kinds, period));
+            drafts.extend(rolling_total(self.scenario, &self.kinds, days, margin));
         }
         drafts
     }

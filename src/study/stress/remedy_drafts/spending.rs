@@ -22,15 +22,16 @@ const DAYS_BETWEEN_INSTALMENTS: u32 = 30;
 impl Drafter<'_> {
     /// Returns a total for a period; and the same with a higher body beyond it.
     pub(super) fn totals(&self) -> Vec<Amendment> {
-        let Some(period) = PERIODS.into_iter().find(|(days, _)| fits(self.scenario, 2 * days))
+        let Some((days, margin)) =
+            PERIODS.into_iter().find(|(days, _)| fits(self.scenario, 2 * days))
         else {
             return Vec::new();
         };
 
         let paying: Vec<&Kind> = self.scenario.kinds.iter().filter(|kind| kind.pays_out).collect();
-        self.referral(period.0)
+        self.referral(days)
             .into_iter()
-            .chain(rolling_total(self.scenario, &paying, period))
+            .chain(rolling_total(self.scenario, &paying, days, margin))
             .collect()
     }
 

@@ -38,7 +38,9 @@ impl Tactic {
     fn new(
         rules: &Scenario,
         bloc: &[usize],
-        (favours, demands, boycotts): (Bias, Bias, bool),
+        favours: Bias,
+        demands: Bias,
+        boycotts: bool,
     ) -> Tactic {
         Tactic {
             groups: bloc.iter().map(|group| rules.groups[*group].name.clone()).collect(),
@@ -57,12 +59,16 @@ impl Tactic {
             |favours| [ZERO, Bias::ALL, SOME, LESS].map(|demands| (favours, demands, false));
         let boycotts = [ZERO, Bias::ALL, SOME].map(|demands| (ZERO, demands, true));
         let all = [&lines(ZERO)[..], &boycotts, &lines(Bias::ALL), &lines(LESS)].concat();
-        all.into_iter().map(|line| Tactic::new(rules, bloc, line)).collect()
+        all.into_iter()
+            .map(|(favours, demands, boycotts)| {
+                Tactic::new(rules, bloc, favours, demands, boycotts)
+            })
+            .collect()
     }
 
     /// Returns the two ways to refuse all others' work: by ballot, and by absence.
     pub(super) fn refusals(rules: &Scenario, bloc: &[usize]) -> [Tactic; 2] {
-        [false, true].map(|boycotts| Tactic::new(rules, bloc, (ZERO, Bias::ALL, boycotts)))
+        [false, true].map(|boycotts| Tactic::new(rules, bloc, ZERO, Bias::ALL, boycotts))
     }
 
     /// Returns in how many ways it departs from the bloc's sincere interest.

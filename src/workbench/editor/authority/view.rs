@@ -237,7 +237,7 @@ impl Viewer<'_> {
                 .tables
                 .columns
                 .iter()
-                .map(|it| self.cell((kind, at), now, it, &way))
+                .map(|it| self.cell(kind, at, now, it, &way))
                 .collect(),
             warning: (way.is_empty() && others.is_empty()).then_some("no approval"),
             others,
@@ -267,13 +267,7 @@ impl Viewer<'_> {
         lines
     }
 
-    fn cell(
-        &self,
-        (kind, at): (&Kind, usize),
-        now: Option<&Kind>,
-        column: &str,
-        way: &[&str],
-    ) -> Cell {
+    fn cell(&self, kind: &Kind, at: usize, now: Option<&Kind>, column: &str, way: &[&str]) -> Cell {
         let word = kind.bands[at].cells.get(column);
         let present =
             now.and_then(|now| now.bands[now.band_of(kind.cost_in(at))].cells.get(column));

@@ -175,7 +175,7 @@ impl<'s> Comparison<'s> {
     }
 
     pub(crate) fn level(&self, side: usize, row: Criterion) -> String {
-        level(&self.trials, self.scenarios[1], &self.findings, (side, row))
+        level(&self.trials, self.scenarios[1], &self.findings, side, row)
     }
 
     /// Returns the verdict on a difference in the words of the form; empty after too few runs.

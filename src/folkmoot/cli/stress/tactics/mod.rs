@@ -39,7 +39,7 @@ pub(super) fn run(args: &Args, scenario: &Scenario) -> Result<ExitCode, Failure>
     let replicates = args.replicates.unwrap_or(SearchOptions::usual(scenario).replicates);
     let terms = json!({ "goal": "tactics", "replicates": replicates });
     let mut session =
-        Session::open(args, scenario, ("tactics", files::TABLE), [terms.clone(), Value::Null])?;
+        Session::open(args, scenario, "tactics", files::TABLE, [terms.clone(), Value::Null])?;
     let (found, n_runs) = session.run(
         EXPECTED_RUNS[0] + EXPECTED_RUNS[1] * replicates,
         |lab, _| Ok((find_tactics(lab, scenario, replicates, !args.no_mitigations)?, lab.n_runs())),

@@ -32,7 +32,8 @@ pub struct Remedy {
 pub(crate) fn find_best(
     request: &BriefRequest,
     best: usize,
-    (number, switch): (usize, &DecisiveAssumption),
+    number: usize,
+    switch: &DecisiveAssumption,
     supposed: &[Scenario],
     runner: &TrialRunner,
 ) -> Result<Option<Remedy>, Halt> {

@@ -41,7 +41,7 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
         "A line climbs from none of its {all} to all, and crosses 50 % at the median.{means}"
     );
     let rows = vec![panel::row(PLOT_HEIGHT); metrics.len()];
-    Some(Page::with_title(&subject, Vec::new(), (notes, rows), move |canvas, rows| {
+    Some(Page::with_title(&subject, Vec::new(), notes, rows, move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
             let note = format!("{}; up: share of {all} at or below", better_direction_text(seen));
             let room = panel::add_heading(canvas, *row, &panel_heading(seen), &note);

@@ -57,11 +57,11 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     let dot =
         if survey.present.is_some() { " The dot marks the scenario as it stands." } else { "" };
     let notes = format!("Means over {}.{dot} {CAPTION}", survey.over.word());
-    let rest = (notes, vec![height; metrics.len().div_ceil(beside)]);
-    Some(Page::with_title(&title(survey), Vec::new(), rest, move |canvas, rows| {
+    let heights = vec![height; metrics.len().div_ceil(beside)];
+    Some(Page::with_title(&title(survey), Vec::new(), notes, heights, move |canvas, rows| {
         for (pair, row) in metrics.chunks(beside).zip(rows) {
             for (seen, half) in pair.iter().zip(panel::parts(*row, beside)) {
-                draw_heat_map(canvas, half, survey, (seen, &down, &along));
+                draw_heat_map(canvas, half, survey, seen, &down, &along);
             }
         }
     }))
@@ -88,7 +88,9 @@ fn draw_heat_map(
     canvas: &mut Canvas,
     room: Frame,
     survey: &Survey,
-    (seen, down, along): (&Response, &[&str], &[&str]),
+    seen: &Response,
+    down: &[&str],
+    along: &[&str],
 ) {
     let told = match seen.size() {
         _ if seen.counts() || seen.range().is_none() => "",

@@ -32,7 +32,7 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     let rows = if n > 1 { format!(" Rows: {}.", survey.names()) } else { String::new() };
     let notes = format!("{}{rows}{order}{grey}", survey.means_caption());
     let signs = legend(survey, [LegendSymbol::Interval, LegendSymbol::Half, LegendSymbol::Most]);
-    Some(Page::with_title(&title(survey), signs, (notes, heights), move |canvas, rows| {
+    Some(Page::with_title(&title(survey), signs, notes, heights, move |canvas, rows| {
         for (seen, row) in metrics.iter().zip(rows) {
             let note = one_line(&seen.measure.definition, row.right - row.left);
             let room = panel::add_heading(canvas, *row, &panel_heading(seen), &note);

@@ -154,7 +154,8 @@ impl<'s> Page<'s> {
     fn with_title(
         finding: &str,
         signs: Vec<LegendEntry>,
-        (notes, rows): (String, Vec<f64>),
+        notes: String,
+        rows: Vec<f64>,
         draw: impl FnOnce(&mut Canvas, &[Frame]) + 's,
     ) -> Page<'s> {
         Page {

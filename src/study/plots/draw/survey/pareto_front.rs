@@ -62,8 +62,8 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     }
 
     let rows = vec![HEADING_HEIGHT + PLOT_HEIGHT + panel::AXIS];
-    Some(Page::with_title(&title, Vec::new(), (notes, rows), move |canvas, rows| {
-        draw_scatter(canvas, rows[0], survey, (&front, &dots));
+    Some(Page::with_title(&title, Vec::new(), notes, rows, move |canvas, rows| {
+        draw_scatter(canvas, rows[0], survey, &front, &dots);
     }))
 }
 
@@ -120,12 +120,7 @@ fn is_far_behind(survey: &Survey, front: &Front, setting: usize) -> bool {
     })
 }
 
-fn draw_scatter(
-    canvas: &mut Canvas,
-    room: Frame,
-    survey: &Survey,
-    (front, dots): (&Front, &[Marker]),
-) {
+fn draw_scatter(canvas: &mut Canvas, room: Frame, survey: &Survey, front: &Front, dots: &[Marker]) {
     let frame = Frame {
         left: room.left + panel::Y_MARGIN + 8.0,
         top: room.top + HEADING_HEIGHT,
@@ -148,7 +143,7 @@ fn draw_scatter(
             axis_range(dots.iter().map(|dot| dot.summaries[which]).collect(), factors[which]);
         widened(range, metrics[which], factors[which])
     });
-    draw_axes(canvas, frame, survey, (front, [along, up]));
+    draw_axes(canvas, frame, survey, front, [along, up]);
 
     let at = |x: f64, y: f64| {
         (
@@ -178,7 +173,7 @@ fn draw_scatter(
             } else {
                 series.ink(dot.setting_index).unwrap_or(TEAL)
             };
-            draw_error_bars(canvas, frame, (dot, ink), &at);
+            draw_error_bars(canvas, frame, dot, ink, &at);
             canvas.dot(*spot, 4.2, ink);
             if place == Standing::Unsure {
                 canvas.dot(*spot, 2.4, WHITE);
@@ -218,7 +213,8 @@ fn draw_axes(
     canvas: &mut Canvas,
     frame: Frame,
     survey: &Survey,
-    (front, [along, up]): (&Front, [AxisRange; 2]),
+    front: &Front,
+    [along, up]: [AxisRange; 2],
 ) {
     let units = front.metrics.map(|metric| axis_unit_suffix(survey.metrics[metric].measure.unit));
     let mut ticks = up.ticks(6);
@@ -266,7 +262,8 @@ fn draw_axes(
 fn draw_error_bars(
     canvas: &mut Canvas,
     frame: Frame,
-    (dot, ink): (&Marker, Ink),
+    dot: &Marker,
+    ink: Ink,
     at: &impl Fn(f64, f64) -> (f64, f64),
 ) {
     let [x, y] = dot.summaries;

@@ -25,7 +25,8 @@ pub(crate) fn page(survey: &Survey) -> Option<Page<'_>> {
     Some(Page::with_title(
         &(title(survey) + &key),
         signs,
-        (format!("{notes} {lines}"), rows),
+        format!("{notes} {lines}"),
+        rows,
         move |canvas, rows| {
             for (seen, row) in metrics.iter().zip(rows) {
                 let room = panel::add_heading(

@@ -37,7 +37,8 @@ pub(crate) fn ribbon(survey: &Survey) -> Option<Page<'_>> {
     Some(Page::with_title(
         &title(survey),
         legend(survey, LEGEND_ENTRIES),
-        (notes, rows),
+        notes,
+        rows,
         move |canvas, rows| {
             for (seen, row) in metrics.iter().zip(rows) {
                 let room = panel::add_heading(
@@ -46,7 +47,7 @@ pub(crate) fn ribbon(survey: &Survey) -> Option<Page<'_>> {
                     &panel_heading(seen),
                     better_direction_text(seen),
                 );
-                let course = response_curve(seen, (lever, numbers), |_| true);
+                let course = response_curve(seen, lever, numbers, |_| true);
                 let look = CurveStyle {
                     unit: seen.measure.unit,
                     name: &axis_title(lever),
@@ -83,7 +84,8 @@ fn unit_suffix(suffix: &str) -> String {
 /// A metric along the numbers of a lever, at the settings that are wanted.
 fn response_curve(
     seen: &Response,
-    (lever, numbers): (&Lever, &[f64]),
+    lever: &Lever,
+    numbers: &[f64],
     wanted: impl Fn(usize) -> bool,
 ) -> Curve {
     let directed = seen.measure.better.more().is_some();
@@ -142,7 +144,7 @@ pub(crate) fn small_panels(survey: &Survey) -> Option<Page<'_>> {
     let heights = rows.iter().map(tall).collect();
     let axes = if sampled { String::new() } else { axes_note(survey, &rows[0]) };
     let signs = if sampled { Vec::new() } else { legend(survey, LEGEND_ENTRIES) };
-    Some(Page::with_title(&subject, signs, (notes, heights), move |canvas, frames| {
+    Some(Page::with_title(&subject, signs, notes, heights, move |canvas, frames| {
         for ((seen, parts), frame) in metrics.iter().zip(&rows).zip(frames) {
             let frame = Frame { bottom: frame.bottom + panel::AXIS, ..*frame };
             let room = panel::add_heading(
@@ -203,7 +205,7 @@ fn facets(survey: &Survey, seen: &Response) -> Option<Vec<Facet>> {
     let part = |value: &&str| Facet {
         title: (*value).to_owned(),
         x_axis_title: axis_title(x),
-        curve: response_curve(seen, (x, numbers), |setting| {
+        curve: response_curve(seen, x, numbers, |setting| {
             survey.settings[setting][panels] == *value
         }),
     };

@@ -119,7 +119,7 @@ impl RequestPicture {
                 wait_days,
                 lines: lines(run, selection),
                 boxes: (0..waits.columns.len())
-                    .map(|column| body_box(found, (run, side), selection, column))
+                    .map(|column| body_box(found, run, side, selection, column))
                     .collect(),
                 marks: run.marks(sampling),
                 paid: run.paid(),
@@ -271,7 +271,8 @@ fn lines(run: &ShownRun, selection: &Selection) -> Vec<Line> {
 
 fn body_box(
     found: &Comparison,
-    (run, side): (&ShownRun, usize),
+    run: &ShownRun,
+    side: usize,
     selection: &Selection,
     column: usize,
 ) -> BodyBox {
