@@ -24,7 +24,16 @@ fn n_signatures(stage: &Stage) -> u32 {
     match &stage.mechanism {
         Mechanism::Executive(_) => 1,
         Mechanism::Council(rule) => rule.approvals.saturating_mul(rule.committees.unwrap_or(1)),
-        _ => 0,
+        Mechanism::Optimistic(_)
+        | Mechanism::Vote(_)
+        | Mechanism::Consent(_)
+        | Mechanism::Timelock(_)
+        | Mechanism::Conviction(_)
+        | Mechanism::Hat(_)
+        | Mechanism::Round(_)
+        | Mechanism::Choice(_)
+        | Mechanism::Dispute(_)
+        | Mechanism::Jury(_) => 0,
     }
 }
 

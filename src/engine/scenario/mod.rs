@@ -361,6 +361,9 @@ pub struct Source {
     /// The share of the way to the organisation's position that each accepted proposal moves the
     /// cells; `None` if they take no notice.
     pub aligns_cells: Option<Ratio>,
+    /// What the stream's motions would do to an accused member; `None` for any other stream.
+    #[doc(hidden)]
+    pub case_motion: Option<CaseMotion>,
 }
 
 impl Source {

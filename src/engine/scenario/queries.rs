@@ -42,13 +42,7 @@ fn is_bare_title(name: &str) -> bool {
 impl Scenario {
     /// Returns what the motions of a stream would do in a case; `None` for any other stream.
     pub(crate) fn case_motion_of(&self, source: SourceId) -> Option<CaseMotion> {
-        let source = Some(&self.sources[source.idx()]).filter(|source| source.is_motion)?;
-        let is_named = |aim: &CaseMotion| {
-            source.name.trim_end_matches(|c: char| c == '_' || c.is_ascii_digit()) == aim.noun()
-        };
-        [CaseMotion::Dismissal, CaseMotion::Suspension, CaseMotion::Reinstatement]
-            .into_iter()
-            .find(is_named)
+        self.sources[source.idx()].case_motion
     }
 
     /// What people call a group, body, kind or stage of this name.
@@ -168,16 +162,20 @@ impl Scenario {
     pub fn follows_seats(&self, stage: &Stage, body: BodyId) -> bool {
         let body = &self.bodies[body.idx()];
         let rule = &stage.mechanism;
-        if rule.asks() == Asks::Nothing
-            || matches!(rule, Mechanism::Dispute(_) | Mechanism::Jury(_))
-        {
+        if rule.asks() == Asks::Nothing {
             return false;
         }
-        let is_sitting = stage.at_meeting
-            || matches!(
-                rule,
-                Mechanism::Council(_) | Mechanism::Consent(_) | Mechanism::Executive(_)
-            );
+        let is_sitting = match rule {
+            Mechanism::Dispute(_) | Mechanism::Jury(_) => return false,
+            Mechanism::Council(_) | Mechanism::Consent(_) | Mechanism::Executive(_) => true,
+            Mechanism::Optimistic(_)
+            | Mechanism::Vote(_)
+            | Mechanism::Timelock(_)
+            | Mechanism::Conviction(_)
+            | Mechanism::Hat(_)
+            | Mechanism::Round(_)
+            | Mechanism::Choice(_) => stage.at_meeting,
+        };
         let is_token_vote = rule.weighting().basis.reads(Measure::Tokens);
         body.elected.is_some()
             || !is_token_vote && (is_sitting || !body.eligibility.among.is_empty())

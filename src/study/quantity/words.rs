@@ -74,9 +74,11 @@ impl Scale {
             }
             (Scale::Share, _) => format!("{} %", rounded(100.0 * value, further)),
             (Scale::OfHundred, _) => {
-                format!("{} of 100", format::fixed(100.0 * value, further as usize))
+                format!("{} of 100", Scale::count_of_hundred(value, further))
             }
-            (Scale::Time(unit), _) => format::with_noun(rounded(value, further), unit),
+            (Scale::Time(unit), _) => {
+                format::with_noun(Scale::time_without_unit(value, further), unit)
+            }
             (Scale::Money(currency), _) => {
                 let mut steps = std::iter::successors(Some(1.0), |step| Some(10.0 * step));
                 let most = f64::from(10_u32.pow(2 + further as u32));
@@ -88,6 +90,16 @@ impl Scale {
                 rounded(value, further + i32::from(value.abs() < 1.0))
             }
         }
+    }
+
+    /// Formats the number in a level of [`Scale::OfHundred`]: the `12` of `12 of 100`.
+    pub(crate) fn count_of_hundred(share: f64, further: i32) -> String {
+        format::fixed(100.0 * share, further as usize)
+    }
+
+    /// Formats the number in a level of [`Scale::Time`]: the `4` of `4 days`.
+    pub(crate) fn time_without_unit(time: f64, further: i32) -> String {
+        rounded(time, further)
     }
 }
 

@@ -27,12 +27,9 @@ impl Resolver<'_, '_> {
         let file = self.file;
         let all = &self.shared.case_motions;
         for (aim, proposed) in all {
-            self.add_motion_stream(
-                aim.path(),
-                &stream_name(all, *aim, proposed),
-                proposed,
-                sources,
-            );
+            let name = stream_name(all, *aim, proposed);
+            let stream = self.add_motion_stream(aim.path(), &name, proposed, sources);
+            sources[stream.idx()].case_motion = Some(*aim);
         }
         for ((name, written), body) in file.bodies.0.iter().zip(bodies) {
             let path = format!("bodies.{name}.removal");

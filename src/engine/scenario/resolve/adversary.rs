@@ -85,6 +85,7 @@ impl Resolver<'_, '_> {
             admits: None,
             refills: None,
             is_motion: false,
+            case_motion: None,
             aligns_cells: None,
         }
     }

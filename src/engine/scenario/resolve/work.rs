@@ -168,6 +168,7 @@ impl Resolver<'_, '_> {
             },
             refills: self.resolve_refill(path, stream),
             is_motion: false,
+            case_motion: None,
             aligns_cells: stream.aligns_cells,
             body,
             per_day: stream.per_day(),

@@ -10,12 +10,20 @@ const MAX_FURTHER_DIGITS: i32 = 2;
 impl Finding {
     /// Formats both levels, with the digits that it takes to show a difference that counts.
     pub fn levels(&self) -> [String; 2] {
-        let with = |further| {
-            [self.paired.a, self.paired.b]
-                .map(|it| self.quantity.level_with(it, self.base, further))
+        self.levels_with(self.further_digits())
+    }
+
+    fn levels_with(&self, further: i32) -> [String; 2] {
+        [self.paired.a, self.paired.b].map(|it| self.quantity.level_with(it, self.base, further))
+    }
+
+    /// Returns the fewest extra digits that show a difference that counts; 0 if none would.
+    fn further_digits(&self) -> i32 {
+        let shows_difference = |further: &i32| {
+            let [one, other] = self.levels_with(*further);
+            one != other
         };
-        let mut finer = (0..=MAX_FURTHER_DIGITS).map(with).filter(|_| self.counts());
-        finer.find(|[one, other]| one != other).unwrap_or_else(|| with(0))
+        (0..=MAX_FURTHER_DIGITS).find(shows_difference).filter(|_| self.counts()).unwrap_or(0)
     }
 
     /// Formats both levels for a sentence, in which a wait of some hours beside one of days is `the same day`.
@@ -40,12 +48,19 @@ impl Finding {
         if self.side_without_wait().is_some() {
             return format!("{from} to {to}");
         }
-        if self.quantity.scale == Scale::OfHundred {
-            return format!("{} to {to}", from.split(' ').next().unwrap_or_default());
-        }
 
-        let unit = matches!(self.quantity.scale, Scale::Time(_)).then(|| to.rsplit_once(' '));
-        format!("{from} to {}", unit.flatten().map_or(to.as_str(), |(number, _)| number))
+        let further = self.further_digits();
+        match self.quantity.scale {
+            Scale::OfHundred => {
+                format!("{} to {to}", Scale::count_of_hundred(self.paired.a, further))
+            }
+            Scale::Time(_) => {
+                format!("{from} to {}", Scale::time_without_unit(self.paired.b, further))
+            }
+            Scale::Share | Scale::Money(_) | Scale::Index | Scale::Number => {
+                format!("{from} to {to}")
+            }
+        }
     }
 
     /// Returns the long form: `the wait for a decision falls from 29 days to 4`. What does not hold only

@@ -148,6 +148,10 @@ pub struct DecisiveAssumption {
     /// What was assumed, if that is one percentage: `60 %`.
     #[doc(hidden)]
     pub assumed_share: Option<String>,
+    /// The index of the step that counts one person, and `when` with its verb in the singular.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub singular: Option<(usize, String)>,
 }
 
 /// An answer.
@@ -372,6 +376,8 @@ fn find_reversal(
     let nearest = (0..steps.len())
         .filter(|&at| steps[at].best != best)
         .min_by_key(|at| at.abs_diff(assumed))?;
+    let singular =
+        below.iter().enumerate().find_map(|(at, step)| Some((at, step.singular_when.clone()?)));
     let supposed = below.into_iter().chain(above).nth(if nearest < assumed {
         nearest
     } else {
@@ -379,7 +385,7 @@ fn find_reversal(
     })?;
     let at_stake = lost(&steps[nearest]);
     Some((
-        DecisiveAssumption { ask, when, asker, steps, nearest, at_stake, assumed_share },
+        DecisiveAssumption { ask, when, asker, steps, nearest, at_stake, assumed_share, singular },
         supposed.scenarios,
     ))
 }

@@ -23,6 +23,8 @@ pub(crate) struct Alternative {
     pub words: String,
     /// The rule sets with it.
     pub scenarios: Vec<Scenario>,
+    /// The supposition with its verb in the singular, if this answer counts one person.
+    pub singular_when: Option<String>,
 }
 
 /// A question with its steps in order; the assumption itself stands between them.
@@ -126,6 +128,7 @@ fn merit_question(scenarios: &[Scenario]) -> Option<Assumption> {
             |scenario: &Scenario| Some(Variant::new(scenario, &edits(scenario, by))?.scenario);
         Some(vec![Alternative {
             words: words.to_owned(),
+            singular_when: None,
             scenarios: scenarios.iter().map(moved).collect::<Option<_>>()?,
         }])
     };
@@ -190,7 +193,11 @@ fn build_assumption(
             .into_iter()
             .zip(scenarios)
             .map(|(moved, own)| moved.map_or_else(|| own.clone(), |(_, other)| other));
-        is_moved.then_some(Alternative { words, scenarios: scenarios.collect() })
+        is_moved.then_some(Alternative {
+            words,
+            singular_when: None,
+            scenarios: scenarios.collect(),
+        })
     };
     let [below, above] = [(Direction::Half, words[0]), (Direction::Double, words[1])]
         .map(|side| step(side).into_iter().collect::<Vec<_>>());
@@ -285,6 +292,7 @@ fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
         }
         n => folkmoot_model::story::words::count(n),
     };
+    let of = if is_one_group { format!(" of the {name}") } else { String::new() };
     let step = |n: u32| {
         let other = |scenario: &Scenario| {
             let Some((_, count, own)) = insiders(scenario) else { return Some(scenario.clone()) };
@@ -302,10 +310,10 @@ fn insider_count_question(scenarios: &[Scenario]) -> Option<Assumption> {
         };
         Some(Alternative {
             words: words(n),
+            singular_when: (is_one_number && n == 1).then(|| format!("{{}}{of} is dishonest")),
             scenarios: scenarios.iter().map(other).collect::<Option<_>>()?,
         })
     };
-    let of = if is_one_group { format!(" of the {name}") } else { String::new() };
     let steps = |is_there: &dyn Fn(u32) -> bool| {
         let mut steps: Vec<u32> =
             numbers.iter().copied().filter(|&n| is_there(n)).map(|n| n.min(count)).collect();

@@ -48,7 +48,7 @@ impl Screening<'_> {
             .flat_map(|(at, question)| question.alternatives().map(move |one| (at, one)))
             .collect();
         let simulate = |job: u64| {
-            let (at, Alternative { words, scenarios }) = jobs[job as usize];
+            let (at, Alternative { words, scenarios, .. }) = jobs[job as usize];
             Some(self.simulate(scenarios).map(|trials| (at, self.reply(words, false, &trials))))
         };
         let mut answers = vec![Vec::new(); questions.len()];

@@ -7,12 +7,11 @@ use crate::export::brief::verdict::Verdict;
 use crate::export::brief::{Alternative, Doubt};
 
 /// Fills `answers` into the condition `when`, and sets it against the `assumed` share.
-fn format_condition(when: &str, answers: &str, assumed: Option<&str>) -> String {
+fn format_condition(switch: &DecisiveAssumption, answers: &str, assumed: Option<&str>) -> String {
     // The verb agrees with a single thief.
-    let when = if answers == "one" {
-        when.replace(" are dishonest", " is dishonest")
-    } else {
-        when.to_owned()
+    let when = match &switch.singular {
+        Some((at, singular)) if answers == switch.steps[*at].words => singular,
+        _ => &switch.when,
     };
     let assumed = assumed.map_or_else(String::new, |share| format!(" instead of {share}"));
     when.replace("{}", &format!("{answers}{assumed}"))
@@ -28,16 +27,12 @@ fn reversing_condition(switch: &DecisiveAssumption, assumed_share: Option<&str>)
     let above = switch.steps[assumed..].iter().find(reverses);
     let answers: Vec<String> =
         below.into_iter().chain(above).map(|step| describe_reversing_value(switch, step)).collect();
-    format!("if {}", format_condition(&switch.when, &answers.join(" or "), assumed_share))
+    format!("if {}", format_condition(switch, &answers.join(" or "), assumed_share))
 }
 
 /// States the single nearest value that reverses the recommendation.
 pub(crate) fn nearest_reversing_condition(switch: &DecisiveAssumption) -> String {
-    format_condition(
-        &switch.when,
-        &describe_reversing_value(switch, nearest_reversal(switch)),
-        None,
-    )
+    format_condition(switch, &describe_reversing_value(switch, nearest_reversal(switch)), None)
 }
 
 /// Describes a reversing value. It is marked "exactly" if a more extreme value changes the choice
