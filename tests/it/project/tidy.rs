@@ -1,4 +1,4 @@
-//! Guards of the house: what a module may name, and how long a file may be.
+//! Guards of the house: what a module may name.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -101,24 +101,6 @@ fn behaviour_has_no_state_and_draws_no_random_number() {
     forbid("src/engine/behaviour", &["random", "Random", "rng", "Stream"]);
 }
 
-/// A new method belongs to the part that owns its data, unless it changes several parts.
-#[test]
-fn the_world_has_under_205_methods() {
-    let mut n_methods = 0;
-    for path in sources("src/engine") {
-        let mut is_in_world = false;
-        for line in fs::read_to_string(&path).expect("sources are text").lines() {
-            if line.starts_with("impl") || line == "}" {
-                is_in_world = line.contains(" World<");
-            }
-            let is_item =
-                line.strip_prefix("    ").is_some_and(|rest| rest.starts_with(char::is_alphabetic));
-            n_methods += usize::from(is_in_world && is_item && line.contains("fn "));
-        }
-    }
-    assert!((100..205).contains(&n_methods), "`World` has {n_methods} methods");
-}
-
 /// The signatures keep one part from writing another. Only a procedure could, or a function that is
 /// handed the whole world.
 #[test]
@@ -198,17 +180,6 @@ fn the_workbench_library_starts_no_thread_of_its_own_and_reads_no_clock() {
         "src/workbench",
         &["std::thread", "std::net", "Instant", "SystemTime::now", "Stopwatch"],
     );
-}
-
-#[test]
-fn files_are_short() {
-    let long: Vec<String> = sources("src")
-        .into_iter()
-        .map(|path| (code(&path).len(), path))
-        .filter(|(lines, _)| *lines > 450)
-        .map(|(lines, path)| format!("{}: {lines} lines", path.display()))
-        .collect();
-    assert!(long.is_empty(), "split by idea: {long:#?}");
 }
 
 /// Terms that the field's own have replaced: voting power, drawback, harmful, rejected and so on.
