@@ -193,7 +193,7 @@ fn minimum_attack_stake(given: &Input) -> Result<Value, VectorError> {
     let honest = tokens("honest_veto_power")?;
     let threshold = tokens("total")?.zip(ratio).map(|(total, ratio)| ratio.ceil_of_tokens(total));
     let rule = given.get("rule")?;
-    let told = match rule.word(&attacks)? {
+    let reported = match rule.word(&attacks)? {
         ControlAttack::Carry => quorum
             .zip(against)
             // One more than is cast against, and enough for a quorum that only votes in favour
@@ -208,7 +208,7 @@ fn minimum_attack_stake(given: &Input) -> Result<Value, VectorError> {
             .map(|threshold| json!({ "veto_threshold": long(threshold), "power_to_block_everything": long(threshold) })),
     };
     let needs = "`quorum` and `honest_against` for an active vote, else `total`, `min_veto_ratio_ppm` and `honest_veto_power`";
-    told.ok_or_else(|| rule.refused(needs, "add what the rule needs"))
+    reported.ok_or_else(|| rule.refused(needs, "add what the rule needs"))
 }
 
 fn concave_power_share(given: &Input) -> Result<Value, VectorError> {

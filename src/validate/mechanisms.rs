@@ -161,13 +161,13 @@ fn resolve_delegations(given: &Input) -> Result<Value, VectorError> {
             None => lost += 1,
         }
     }
-    let told: Map<String, Value> = weights
+    let reported: Map<String, Value> = weights
         .iter()
         .enumerate()
         .map(|(member, weight)| (member.to_string(), json!(weight)))
         .collect();
     Ok(
-        json!({ "weights": told, "lost_to_cycles": lost, "max_weight": weights.iter().max().copied().unwrap_or(0) }),
+        json!({ "weights": reported, "lost_to_cycles": lost, "max_weight": weights.iter().max().copied().unwrap_or(0) }),
     )
 }
 

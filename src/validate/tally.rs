@@ -253,14 +253,14 @@ fn safe_threshold_check(given: &Input) -> Result<Value, VectorError> {
         veto_for: None,
         keeps_approvals: false,
     };
-    let mut told = CouncilValidator(left == 0);
-    let council = Council::resolve(&written, &mut told);
-    told.0 |= council
+    let mut validator = CouncilValidator(left == 0);
+    let council = Council::resolve(&written, &mut validator);
+    validator.0 |= council
         .check(&Electors { seats: Some(left), groups: Vec::new(), votes: None })
         .iter()
         .any(|defect| defect.is_fatal);
-    let (owners, threshold) = if told.0 { (owners, threshold) } else { (left, wanted) };
-    Ok(json!({ "accepted": !told.0, "owners": owners, "threshold": threshold }))
+    let (owners, threshold) = if validator.0 { (owners, threshold) } else { (left, wanted) };
+    Ok(json!({ "accepted": !validator.0, "owners": owners, "threshold": threshold }))
 }
 
 /// A stage is a council of bodies, which may go on until its longest stay is over.

@@ -427,7 +427,7 @@ mod tests {
     }
 
     #[test]
-    fn a_quorum_tells_the_least_that_meets_it() {
+    fn a_quorum_reports_the_least_that_meets_it() {
         let third = ratio(1, 3);
         for (quorum, rounding, had, needed) in [
             (Quorum::Participation(third), Rounding::Exact, 6, 3_333_334),

@@ -93,8 +93,9 @@ pub fn decide(
             }
         }
         if proposal.asks == Asks::Nothing {
-            let teller =
-                readers.iter().find(|(party, _)| whistleblowing::tells(view, *party, &proposal));
+            let teller = readers
+                .iter()
+                .find(|(party, _)| whistleblowing::reports_theft(view, *party, &proposal));
             intents.extend(teller.map(|(party, _)| Intent::Tell(*party, slot)));
         }
     }

@@ -9,14 +9,14 @@ use folkmoot_base::units::PartyId;
 pub fn speak_up(view: View, intents: &mut Vec<Intent>) {
     for (slot, mut readers) in view.let_pass() {
         let proposal = view.passed_matter(slot);
-        let teller = readers.find(|party| tells(view, *party, &proposal));
+        let teller = readers.find(|party| reports_theft(view, *party, &proposal));
         intents.extend(teller.map(|party| Intent::Tell(party, slot)));
     }
 }
 
 /// Whether a party that has read a proposal sees a theft in it, and tells others.
 #[inline(always)]
-pub(crate) fn tells(view: View, party: PartyId, proposal: &ProposalView) -> bool {
+pub(crate) fn reports_theft(view: View, party: PartyId, proposal: &ProposalView) -> bool {
     is_blatant(view.evidence(party, proposal).loss)
         && !view.is_behind(party, proposal)
         && view.speaks_up(party, proposal)

@@ -102,14 +102,16 @@ impl<'w> ProposalCase<'w> {
             return vec![self];
         }
         let (stages, game) = self.compound_game(false);
-        let has_say = |party: &PartyId| {
+        let has_voting_power = |party: &PartyId| {
             stages.iter().any(|(_, participants)| {
                 has_seat(participants, *party) || judges(participants, *party)
             })
         };
         let (mut seated, others): (Vec<PartyId>, Vec<PartyId>) = match self.removal_from() {
-            Some(body) => self.world.seats().members(body).partition(has_say),
-            None => (0..self.world.parties().active().len()).map(PartyId::at).partition(has_say),
+            Some(body) => self.world.seats().members(body).partition(has_voting_power),
+            None => (0..self.world.parties().active().len())
+                .map(PartyId::at)
+                .partition(has_voting_power),
         };
         seated.dedup_by_key(|party| self.scenario.group_of(*party));
         let is_alike = |one: PartyId, other: PartyId| {
@@ -341,13 +343,13 @@ impl<'w> ProposalCase<'w> {
         }
         let recused: Vec<usize> = self.recused_groups(id).map(GroupId::idx).collect();
         let absent = self.absent.filter(|_| stage.recuses_proposer || self.source().is_motion);
-        let has_say = |party: PartyId| {
+        let has_voting_power = |party: PartyId| {
             Some(party) != absent && !recused.contains(&self.scenario.group_of(party))
         };
         let was_staffed = !seats.is_empty();
-        seats.retain(|(party, _)| has_say(*party));
+        seats.retain(|(party, _)| has_voting_power(*party));
         if was_staffed && seats.is_empty() {
-            seats = self.deputies(id, has_say);
+            seats = self.deputies(id, has_voting_power);
         }
         Assembly { seating: self.seating(id, seats.len()), seats }
     }
@@ -356,7 +358,7 @@ impl<'w> ProposalCase<'w> {
     pub(crate) fn deputies(
         &self,
         id: StageId,
-        has_say: impl Fn(PartyId) -> bool,
+        has_voting_power: impl Fn(PartyId) -> bool,
     ) -> Vec<(PartyId, Seat)> {
         let Some(body) = self.deciding_body(id).map(|body| &self.scenario.bodies[body.idx()])
         else {
@@ -367,7 +369,7 @@ impl<'w> ProposalCase<'w> {
                 .groups_in_any_version
                 .iter()
                 .position(|group| group.idx() == self.scenario.group_of(party))?;
-            has_say(party).then_some((party, Seat { group, weight: Weight::ONE }))
+            has_voting_power(party).then_some((party, Seat { group, weight: Weight::ONE }))
         };
         let all = body
             .eligibility

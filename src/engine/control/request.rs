@@ -125,9 +125,9 @@ impl<'c> Request<'c> {
             Some(party) == proposer || recused.clone().any(|place| place.player == party)
         };
         judges.iter_mut().for_each(|judges| judges.retain(|party| !stands_aside(*party)));
-        let has_say = |party: PartyId| !stage.recuses_proposer || Some(party) != proposer;
+        let has_voting_power = |party: PartyId| !stage.recuses_proposer || Some(party) != proposer;
         let was_staffed = !seats.is_empty();
-        seats.retain(|(party, _)| has_say(*party));
+        seats.retain(|(party, _)| has_voting_power(*party));
         if was_staffed && seats.is_empty() {
             let is_recused = |party: PartyId| {
                 case.scenario.is_group_recused(
@@ -136,7 +136,7 @@ impl<'c> Request<'c> {
                     case.proposal_source,
                 )
             };
-            seats = case.deputies(id, |party| has_say(party) && !is_recused(party));
+            seats = case.deputies(id, |party| has_voting_power(party) && !is_recused(party));
         }
         let seating = case.seating(id, seats.len());
         let rule =

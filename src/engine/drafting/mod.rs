@@ -103,8 +103,8 @@ pub(crate) fn add_drafting_warnings(
     findings.extend(diligence::findings(scenario, document));
     for Finding { flaw, path, message, hint } in findings {
         let problem = Problem { flaw, ..document.at(&path, message).hint(hint).warning() };
-        let is_significant = |told: &Problem| {
-            told.flaw == flaw && told.span == problem.span && told.text == problem.text
+        let is_significant = |reported: &Problem| {
+            reported.flaw == flaw && reported.span == problem.span && reported.text == problem.text
         };
         if flaw.is_none() || !warnings.iter().any(is_significant) {
             warnings.push(problem);

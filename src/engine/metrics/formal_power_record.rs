@@ -4,7 +4,7 @@
 //! if seats have changed. In a large body, they must have changed by 1 %.
 
 use super::roll::{Roll, is_large};
-use super::say_by_seat::sum_by_seat;
+use super::voting_power_by_seat::sum_by_seat;
 use crate::control::flows::Flow;
 use crate::control::formal_power::{self, Flows, FormalPower, ScopedPower};
 use crate::control::known_games::KnownGames;

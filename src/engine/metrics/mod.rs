@@ -40,12 +40,12 @@ mod record;
 pub mod report_scope;
 mod role_counts;
 mod roll;
-mod say_by_seat;
 mod stages;
 mod standstill;
 mod throughput;
 mod timeline;
 mod treasury;
+mod voting_power_by_seat;
 mod weights;
 
 pub use blockers::blocking_groups;

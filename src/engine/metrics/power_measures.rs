@@ -19,7 +19,7 @@ const DEFAULTS: Metric = Metric {
 
 /// The starts of the ids that come from the games of formal power.
 const FORMAL_POWER: [&str; 4] =
-    ["formal_power_", "indirect_power_", "veto_share_", super::report_scope::SAY_PREFIX];
+    ["formal_power_", "indirect_power_", "veto_share_", super::report_scope::VOTING_POWER_PREFIX];
 
 /// A single member within this of the top share is the top member in nearly every run.
 const TOP_TOLERANCE: f64 = 0.02;

@@ -10,7 +10,7 @@ use super::funding::FundingRecord;
 use super::habits::HabitCounts;
 use super::payoffs::PayoffRecord;
 use super::quorum::QuorumRecord;
-use super::role_counts::tells_parts;
+use super::role_counts::reports_parts;
 use super::standstill::Impasse;
 use super::{CountedPeriod, Groups, History, MemberRecord, Pull, Weights, id, is_formal_power};
 use crate::event::Event;
@@ -444,7 +444,7 @@ impl<'s> Recorder<'s> {
     /// So many of the decisions in which somebody had a part, as a share; `None` where nobody's
     /// part can be told.
     pub fn share_of_decisions(&self, part: u32) -> Option<f64> {
-        self.mean_per_closed_proposal(f64::from(part)).filter(|_| tells_parts(self.scenario))
+        self.mean_per_closed_proposal(f64::from(part)).filter(|_| reports_parts(self.scenario))
     }
 
     /// Divides by the decisions and the automatic refusals, in whose stages members also take part.

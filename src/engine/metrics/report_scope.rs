@@ -79,7 +79,7 @@ pub enum ScopeMetric {
 }
 
 /// The start of the ids that come from the games of formal power.
-pub(super) const SAY_PREFIX: &str = "scope_say_";
+pub(super) const VOTING_POWER_PREFIX: &str = "scope_say_";
 
 impl ScopeRow {
     /// Returns whether an honest request belongs to it.
@@ -176,7 +176,7 @@ impl ScopeMetric {
             ScopeMetric::TopSay => id::SCOPE_SAY_TOP.to_owned(),
             ScopeMetric::Row(row, sum) => format!("scope_row_{row}_{sum:?}"),
             ScopeMetric::Part(seat, part, measure) => {
-                format!("{SAY_PREFIX}{seat}_{part:?}_{measure:?}")
+                format!("{VOTING_POWER_PREFIX}{seat}_{part:?}_{measure:?}")
             }
         }
     }

@@ -8,7 +8,7 @@ use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::ProposalId;
 
 /// Whether it can be told who had a part in what: not where proposals are only decided together.
-pub(crate) fn tells_parts(scenario: &Scenario) -> bool {
+pub(crate) fn reports_parts(scenario: &Scenario) -> bool {
     let stages = || {
         scenario.all_versions().flat_map(|(.., rules)| &rules.kinds).flat_map(|kind| &kind.route)
     };

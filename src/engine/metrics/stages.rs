@@ -160,7 +160,7 @@ impl StageTotals {
             let counts = StageCounts::take(&mut sums)?;
             let ticks = sums.next()?;
             let by_one = sums.next()?;
-            let tells =
+            let reports_pivots =
                 rule.tells_who_turned_it() && !rule.is_joint() && rule.asks() != Asks::Nothing;
             let top = scenario
                 .groups
@@ -168,14 +168,14 @@ impl StageTotals {
                 .zip(sums)
                 .rev()
                 .max_by_key(|(_, n)| *n)
-                .filter(|(_, n)| tells && *n > 0);
+                .filter(|(_, n)| reports_pivots && *n > 0);
             let (top_group, turned_by_top_group) =
                 top.map(|(group, n)| (group.name.clone(), n)).unzip();
             let days_mean = (counts.ended() > 0)
                 .then(|| ticks as f64 * scenario.clock.days_per_tick() / counts.ended() as f64);
             let kind = kind.clone();
             let stage = stage.name.clone();
-            let turned_by_one = tells.then_some(by_one);
+            let turned_by_one = reports_pivots.then_some(by_one);
             Some(StageTotals {
                 kind,
                 stage,

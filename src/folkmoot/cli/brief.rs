@@ -246,7 +246,7 @@ fn write_meeting_view(args: &Args) -> Result<ExitCode, Failure> {
     let file = args.out.join("brief.html");
     stale.fold(output, |output, name| output.file(name, Vec::new())).deliver(&args.out, &file)?;
     if args.interactive {
-        take_home::tell_contents(&variants.iter().map(|it| &it.scenario).collect::<Vec<_>>());
+        take_home::report_contents(&variants.iter().map(|it| &it.scenario).collect::<Vec<_>>());
     } else {
         printing::print(&browsers, &file)?;
     }

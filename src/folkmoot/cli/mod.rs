@@ -146,7 +146,7 @@ pub fn main() -> ExitCode {
     // The `folkmoot` program has already set the commit of its checkout; this is for other callers.
     embedding::record_commit(env!("FOLKMOOT_PACKAGED_COMMIT"));
     match parse_command_line() {
-        Ok((verb, json)) => verb.run().unwrap_or_else(|failure| failure.tell(json)),
+        Ok((verb, json)) => verb.run().unwrap_or_else(|failure| failure.report(json)),
         Err(error) => report_parse_error(&error),
     }
 }
@@ -194,7 +194,7 @@ fn report_parse_error(error: &clap::Error) -> ExitCode {
             .and_then(|word| word.into_string().ok())
             .filter(|word| !word.starts_with('-'));
         return usage_errors::failure(error, verb.as_deref())
-            .tell(embedding::arguments().iter().any(|arg| arg == "--json"));
+            .report(embedding::arguments().iter().any(|arg| arg == "--json"));
     }
     // A closed pipe is the reader's way of having seen enough.
     let _ = error.print();

@@ -99,7 +99,7 @@ fn write_page(args: &Args, out: &std::path::Path, threads: usize) -> Result<Exit
         }
     };
     if let Some(setup) = &setup {
-        take_home::tell_contents(&[&crate::scenario::Scenario::parse(&name, &setup.texts[0])?]);
+        take_home::report_contents(&[&crate::scenario::Scenario::parse(&name, &setup.texts[0])?]);
     }
     run_options::install_handlers();
     let page = setup

@@ -152,7 +152,7 @@ pub(crate) fn of_variants(
 }
 
 /// Says what a reader can unpack from the page of these rule sets, if they list their members.
-pub(crate) fn tell_contents(scenarios: &[&Scenario]) {
+pub(crate) fn report_contents(scenarios: &[&Scenario]) {
     if let Some(contents) = describe_contents(scenarios) {
         messages::say(&format!(
             "{contents} For a copy without the names, open it with `folkmoot serve`, and save the meeting."

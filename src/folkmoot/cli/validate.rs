@@ -72,7 +72,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let report = ValidateReport::new(&text).map_err(|error| malformed(&error))?;
     Output::new(args.json, || render_report(&report), || &report).print()?;
     let invalid: Vec<&VectorError> = report.kinds.iter().flat_map(|kind| &kind.refused).collect();
-    invalid.iter().filter(|_| !args.json).for_each(|error| _ = malformed(error).tell(false));
+    invalid.iter().filter(|_| !args.json).for_each(|error| _ = malformed(error).report(false));
     Ok(ExitCode::from(if invalid.is_empty() {
         u8::from(report.failed > 0)
     } else {

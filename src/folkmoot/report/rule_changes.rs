@@ -114,8 +114,8 @@ fn recommendation(request: &ReformRequest, found: &Reforms) -> String {
         .map_or_else(String::new, |effect| describe_shift(request.metrics[0].unit, effect));
     let mut text =
         format!("{scope}Change this first ({}): {goal} goes {shift}.", best.change.words);
-    if let Some(price) = describe_price(best) {
-        text += &format!(" {price}");
+    if let Some(drawback) = describe_drawbacks(best) {
+        text += &format!(" {drawback}");
     }
 
     let reach = |reform: &Reform| reform.effects[0].and_then(|effect| effect.interval);
@@ -158,7 +158,7 @@ pub(crate) fn format_value(unit: Unit, number: f64) -> String {
 }
 
 /// Says what a change trades for what; `None` unless it has been priced.
-pub(crate) fn describe_price(reform: &Reform) -> Option<String> {
+pub(crate) fn describe_drawbacks(reform: &Reform) -> Option<String> {
     let findings = reform.findings.as_ref().filter(|it| it.iter().next().is_some())?;
     Some(format!("If everybody is honest: {}", findings.list_differences()))
 }

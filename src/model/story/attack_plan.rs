@@ -27,8 +27,9 @@ pub fn plan_in_words(scenario: &Scenario) -> Option<(String, Vec<String>)> {
     let adversary = amended
         .and_then(|version| scenario.version(version).organisation.adversary.as_ref())
         .unwrap_or(adversary);
-    let told = |wording: &Wording| adversary.plan.iter().map(|step| step.told(wording)).collect();
-    Some((who + with, with_wording(scenario, told)))
+    let describe =
+        |wording: &Wording| adversary.plan.iter().map(|step| step.told(wording)).collect();
+    Some((who + with, with_wording(scenario, describe)))
 }
 
 /// Names so many members of a group or a body of some size.

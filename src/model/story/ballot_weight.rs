@@ -69,15 +69,18 @@ impl WeightWords {
             (None, QuorumBase::No) => " against",
         };
         if let Some(unit) = self.unit.filter(|_| !is_one_each(had) || !is_one_each(whole)) {
-            let told = |weight| words::weight(weight, self.per_vote);
+            let describe = |weight| words::weight(weight, self.per_vote);
             let in_full = |weight: Weight| {
                 format!("{}", (weight.0 as f64 / self.per_vote * 1e6).round() / 1e6)
             };
             let more = if is_more { "more than " } else { "" };
-            let alike = told(had.weight) == told(needed);
+            let alike = describe(had.weight) == describe(needed);
             let [had, needed] = [had.weight, needed]
-                .map(|weight| if alike && !is_more { in_full(weight) } else { told(weight) });
-            return format!("{had} of {} {unit}{which}, {more}{needed} needed", told(whole.weight));
+                .map(|weight| if alike && !is_more { in_full(weight) } else { describe(weight) });
+            return format!(
+                "{had} of {} {unit}{which}, {more}{needed} needed",
+                describe(whole.weight)
+            );
         }
         let votes =
             if is_more { needed.0 / Weight::ONE.0 + 1 } else { needed.0.div_ceil(Weight::ONE.0) };

@@ -130,7 +130,7 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
             vec![("upheld", json!(upheld)), ("judges", json!(judges))]
         }
         Event::StageEnded(p, stage, ending) => {
-            let told = vec![
+            let described = vec![
                 ("stage", json!(names.stage(world, p, stage).name)),
                 ("ending", json!(ending)),
             ];
@@ -139,7 +139,8 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
                 .iter()
                 .find(|closing| (closing.proposal, closing.stage) == (p, stage));
             let per_vote = scenario.per_vote(names.stage(world, p, stage));
-            told.into_iter()
+            described
+                .into_iter()
                 .chain(closing.into_iter().flat_map(|closing| tally_fields(closing, per_vote)))
                 .collect()
         }

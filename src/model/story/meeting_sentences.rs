@@ -10,8 +10,9 @@ pub(super) fn describe_meeting(body: &str, present: u32, is_quorate: bool) -> St
     )
 }
 
-pub(super) fn describe_agenda_item(body: &str, n_with_a_say: u32) -> String {
-    let some = if n_with_a_say == 0 { "none".to_owned() } else { count(n_with_a_say) };
+pub(super) fn describe_agenda_item(body: &str, n_with_voting_power: u32) -> String {
+    let some =
+        if n_with_voting_power == 0 { "none".to_owned() } else { count(n_with_voting_power) };
     format!("{body} considers it, {some} of those present may take part")
 }
 

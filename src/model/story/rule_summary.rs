@@ -64,7 +64,7 @@ pub fn admission(scenario: &Scenario) -> Option<String> {
         .into_iter()
         .flatten()
         .reduce(|before, part| format!("{before}; {part}"))
-        .map(|told| capital(&told) + ".")
+        .map(|description| capital(&description) + ".")
 }
 
 /// `the six stakeholders`, `the core team of four`, `three drawn from the 50 members`.

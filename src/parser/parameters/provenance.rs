@@ -89,7 +89,7 @@ impl SourcedValue {
                 .filter(|(_, word)| *word == "*");
             names.map(|(name, _)| name).collect::<Vec<_>>().join(".")
         };
-        let told = |same: &Vec<&SourcedValue>| {
+        let describe = |same: &Vec<&SourcedValue>| {
             if alike.len() == 1 || same.len() == n_with_key {
                 value(&same[0].value)
             } else {
@@ -102,7 +102,7 @@ impl SourcedValue {
         };
         group_alike(alike.iter().copied(), |one, other| one.value == other.value)
             .iter()
-            .map(told)
+            .map(describe)
             .collect::<Vec<_>>()
             .join("; ")
     }

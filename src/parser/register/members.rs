@@ -192,17 +192,17 @@ mod tests {
         let members = Register::parse(text.to_owned(), "m.csv", &COLUMNS)
             .map_err(|problems| problems.0)
             .and_then(|register| read_members(register, "m.csv"));
-        let told =
+        let reported =
             |problems: &[Problem]| format!("{}: {}", problems[0].place(), problems[0].message);
         match members {
-            Ok((_, warnings)) if !warnings.is_empty() => Err(told(&warnings)),
+            Ok((_, warnings)) if !warnings.is_empty() => Err(reported(&warnings)),
             Ok((members, _)) => {
                 let tokens = |member: &MemberFile| {
                     member.tokens.as_ref().map_or(String::new(), TokenAmount::to_string)
                 };
                 Ok(members.iter().map(|member| (member.name.clone(), tokens(member))).collect())
             }
-            Err(problems) => Err(told(&problems)),
+            Err(problems) => Err(reported(&problems)),
         }
     }
 
@@ -228,7 +228,7 @@ mod tests {
 
     #[test]
     fn what_has_two_meanings_or_none_is_refused_with_its_place() {
-        for (text, told) in [
+        for (text, reported) in [
             (
                 "name,tokens\nAda,30\nBo,20\nAda,30\n",
                 "m.csv:4:1: expected every name once, found `Ada` again, as in line 2",
@@ -302,7 +302,7 @@ mod tests {
             ("name,tokens\n", "m.csv: expected one row for each member, found none"),
             ("", "m.csv: expected one row for each member, found none"),
         ] {
-            assert_eq!(said(text), Err(told.to_owned()), "{text:?}");
+            assert_eq!(said(text), Err(reported.to_owned()), "{text:?}");
         }
     }
 
@@ -321,9 +321,9 @@ mod tests {
             let problems = read_members(register, "m.csv").expect_err("a row is no member");
             let errors: Vec<&Problem> =
                 problems.iter().filter(|problem| problem.severity == Severity::Error).collect();
-            let told = (errors.len(), errors[0].place(), errors[0].message.clone());
+            let reported = (errors.len(), errors[0].place(), errors[0].message.clone());
             assert_eq!(
-                told,
+                reported,
                 (
                     1,
                     format!("m.csv:{place}"),
@@ -339,7 +339,7 @@ mod tests {
 
     #[test]
     fn what_may_be_left_out_is_left_out_with_a_word() {
-        for (text, told) in [
+        for (text, reported) in [
             (
                 "name,tokens\nAda,30\nBo,20\n* as of 1 May,\n",
                 "4:1: `* as of 1 May` is ignored: it is a footnote",
@@ -353,7 +353,7 @@ mod tests {
             ("nmae,tokens\n7,30\n", "1:1: `nmae` is not read"),
             ("name,token\nAda,30\n", "1:6: unknown column `token`"),
         ] {
-            assert_eq!(said(text), Err(format!("m.csv:{told}")), "{text:?}");
+            assert_eq!(said(text), Err(format!("m.csv:{reported}")), "{text:?}");
         }
         // A date in a column that is not read does not tell how numbers are written.
         let text = "name,tokens,since\nAda,1.234,1.5\n".to_owned();

@@ -2,8 +2,8 @@
 
 use super::{Authority, RowFigures, Segment};
 use crate::error::Error;
-use crate::folder::columns::{OF_AUTHORITY, OF_SAY};
-use crate::folder::{AUTHORITY, Folder, SAY, cell, column_names, csv_table, table};
+use crate::folder::columns::{OF_AUTHORITY, OF_VOTING_POWER};
+use crate::folder::{AUTHORITY, Folder, VOTING_POWER, cell, column_names, csv_table, table};
 use csv::StringRecord;
 use folkmoot_base::text::unguarded;
 use folkmoot_model::scenario::Scenario;
@@ -14,7 +14,7 @@ const FIRST_FIGURE: usize = 6;
 impl Authority {
     /// Returns the name and the content of both files, with these names for the rule sets.
     pub fn files(&self, names: &[&str]) -> [(&'static str, Vec<u8>); 2] {
-        [(AUTHORITY, self.rows_csv(names)), (SAY, self.say_csv(names))]
+        [(AUTHORITY, self.rows_csv(names)), (VOTING_POWER, self.voting_power_csv(names))]
     }
 
     fn rows_csv(&self, names: &[&str]) -> Vec<u8> {
@@ -50,8 +50,8 @@ impl Authority {
         csv_table(lines)
     }
 
-    fn say_csv(&self, names: &[&str]) -> Vec<u8> {
-        let mut lines: Vec<Vec<String>> = vec![column_names(OF_SAY).collect()];
+    fn voting_power_csv(&self, names: &[&str]) -> Vec<u8> {
+        let mut lines: Vec<Vec<String>> = vec![column_names(OF_VOTING_POWER).collect()];
         for (set, name) in names.iter().enumerate() {
             for it in &self.say {
                 let shares = [it.members[set], it.money_share[set], it.say[set]].map(Some);
@@ -66,7 +66,7 @@ impl Authority {
     /// Reads the results of one scenario; the table has no figures if the folder is older than them.
     pub(crate) fn read(folder: &Folder, scenario: &Scenario) -> Result<Authority, Error> {
         let mut authority = Authority::of_rules(&[scenario]);
-        let [rows, say] = [AUTHORITY, SAY].map(|name| folder.path().join(name));
+        let [rows, say] = [AUTHORITY, VOTING_POWER].map(|name| folder.path().join(name));
         if !rows.is_file() || !say.is_file() {
             return Ok(authority);
         }

@@ -3,10 +3,10 @@
 
 mod files;
 pub(crate) mod honest_runs;
-mod say;
+mod voting_power;
 
-pub(crate) use say::others_of;
-pub use say::{Bar, Segment};
+pub(crate) use voting_power::others_of;
+pub use voting_power::{Bar, Segment};
 
 use folkmoot_base::units::share_of;
 use folkmoot_model::metrics::CountedPeriod;
@@ -77,7 +77,7 @@ impl Authority {
                 *figures = RowFigures::new(scenarios[set], &row.kind, n_runs[set], &sum);
             }
         }
-        authority.say = say::segments(scenarios, scope, mean);
+        authority.say = voting_power::segments(scenarios, scope, mean);
         authority
     }
 

@@ -61,12 +61,13 @@ pub(crate) fn describe_different_attacks(scenarios: &[&Scenario]) -> Option<Stri
 }
 
 fn describe_blocs_of(scenarios: &[&Scenario], names: &[String]) -> Vec<String> {
-    let told: Vec<_> = scenarios.iter().map(|it| describe_blocs(it)).collect();
+    let descriptions: Vec<_> = scenarios.iter().map(|it| describe_blocs(it)).collect();
     let sentence = |bloc: String| {
-        let sets: Vec<_> = (0..told.len()).filter(|set| told[*set].contains(&bloc)).collect();
+        let sets: Vec<_> =
+            (0..descriptions.len()).filter(|set| descriptions[*set].contains(&bloc)).collect();
         capital(&format!("{}{bloc}.", under(&sets, names)))
     };
-    distinct(told.concat()).into_iter().map(sentence).collect()
+    distinct(descriptions.concat()).into_iter().map(sentence).collect()
 }
 
 /// Warns where rule sets count the votes of an election differently, and no camp runs a slate.

@@ -1,7 +1,7 @@
 //! Finds the assumptions under which a scenario agrees with its facts.
 
-use super::dials::{Dial, Key, Values, stream_keys};
 use super::fact::{Check, Fact, Measure};
+use super::parameters::{FittedParameter, Key, Values, stream_keys};
 use super::search::{Aim, Search, edits_at};
 use super::tally::{Counter, Tally, counted_replicates};
 use super::values::are_same;
@@ -64,13 +64,13 @@ pub fn fit_to_facts(
 ) -> Result<Fitted, Halt> {
     Override::read_all(scenario)?;
     let values = Values::of(scenario);
-    let mut dials = Dial::all_of(scenario, &values, &Fact::all_of(scenario));
+    let mut parameters = FittedParameter::all_of(scenario, &values, &Fact::all_of(scenario));
     let mut asking = Asking::AsStated;
-    let mut first = attempt(scenario, load, &values, &dials, asking, counter)?;
+    let mut first = attempt(scenario, load, &values, &parameters, asking, counter)?;
 
     // Members who ask first object seldom, whatever their `theta`.
     if first.facts.iter().any(has_too_few_objections) && may_stop_asking(scenario, &values) {
-        let other = attempt(scenario, load, &values, &dials, Asking::Never, counter)?;
+        let other = attempt(scenario, load, &values, &parameters, Asking::Never, counter)?;
         if n_agreeing(&other.facts) > n_agreeing(&first.facts) {
             asking = Asking::Never;
             first = other;
@@ -81,16 +81,18 @@ pub fn fit_to_facts(
     let has_failed: Vec<bool> =
         first.facts.iter().map(|check| check.agrees == Some(false)).collect();
     let mut is_repeated = false;
-    for (dial, _) in dials.iter_mut().zip(&has_failed).filter(|(_, has_failed)| **has_failed) {
-        is_repeated |= !dial.keys.is_empty();
-        dial.keys.clear();
+    for (parameter, _) in
+        parameters.iter_mut().zip(&has_failed).filter(|(_, has_failed)| **has_failed)
+    {
+        is_repeated |= !parameter.keys.is_empty();
+        parameter.keys.clear();
     }
     if !is_repeated {
         return Ok(first);
     }
 
-    let mut second = attempt(scenario, load, &values, &dials, asking, counter)?;
-    for at in (0..dials.len()).filter(|at| has_failed[*at]) {
+    let mut second = attempt(scenario, load, &values, &parameters, asking, counter)?;
+    for at in (0..parameters.len()).filter(|at| has_failed[*at]) {
         second.sentences[at].clone_from(&first.sentences[at]);
     }
     Ok(second)
@@ -121,14 +123,14 @@ fn attempt(
     scenario: &Scenario,
     load: &dyn Fn(&[Edit]) -> Option<Scenario>,
     values: &Values,
-    dials: &[Dial],
+    parameters: &[FittedParameter],
     asking: Asking,
     counter: Counter,
 ) -> Result<Fitted, Halt> {
     let replicates = counted_replicates(scenario);
     let stated = honest(scenario);
     let before = counter.tally(&stated, replicates.clone())?;
-    let (mut first_edits, mut notes) = first_changes(&before, values, dials);
+    let (mut first_edits, mut notes) = first_changes(&before, values, parameters);
     if asking == Asking::Never {
         first_edits.push((SECOND_LOOK.to_owned(), "\"0%\"".to_owned()));
         notes.push("Members now object without asking first: otherwise there are fewer objections than you count.".to_owned());
@@ -136,20 +138,24 @@ fn attempt(
 
     let build = |edits: &[Edit]| load(&[&first_edits, edits, &honest_edits()].concat());
     let start = build(&[]);
-    let search =
-        Search { dials, values, build: &build, replicates: replicates.clone(), aim: Aim::Close };
+    let search = Search {
+        parameters,
+        values,
+        build: &build,
+        replicates: replicates.clone(),
+        aim: Aim::Close,
+    };
     let mut offsets = search.run(start.as_ref().unwrap_or(&stated), counter)?.offsets;
     let final_checks = meet_counts(&search, &mut offsets, counter)?;
     notes.extend(
-        dials
-            .iter()
-            .zip(&offsets)
-            .filter_map(|(dial, offset)| describe_demand(scenario, values, dial, *offset)),
+        parameters.iter().zip(&offsets).filter_map(|(parameter, offset)| {
+            describe_demand(scenario, values, parameter, *offset)
+        }),
     );
 
-    let dial_edits = edits_at(values, dials, &offsets);
-    let matched = build(&dial_edits);
-    let mut edits = [first_edits.clone(), dial_edits].concat();
+    let parameter_edits = edits_at(values, parameters, &offsets);
+    let matched = build(&parameter_edits);
+    let mut edits = [first_edits.clone(), parameter_edits].concat();
     if matched.is_none() {
         // Nothing is changed, so no change is described.
         edits.clear();
@@ -157,21 +163,22 @@ fn attempt(
     }
 
     let after = counter.tally(matched.as_ref().unwrap_or(&stated), replicates)?;
-    let mut checks: Vec<Check> = dials.iter().map(|dial| dial.fact.check(&after)).collect();
+    let mut checks: Vec<Check> =
+        parameters.iter().map(|parameter| parameter.fact.check(&after)).collect();
 
     // Every report judges by these runs, but the further ones tell the levels better.
     for (check, finer) in checks.iter_mut().zip(final_checks) {
         check.simulated = finer.simulated;
     }
 
-    let outcomes = checks.iter().zip(dials).zip(offsets);
-    let sentences =
-        outcomes.map(|((check, dial), offset)| describe(scenario, values, check, dial, offset));
+    let outcomes = checks.iter().zip(parameters).zip(offsets);
+    let sentences = outcomes
+        .map(|((check, parameter), offset)| describe(scenario, values, check, parameter, offset));
     Ok(Fitted {
         sentences: sentences.chain(notes).collect(),
         moves: edits
             .into_iter()
-            .filter_map(|edit| move_of(scenario, values, dials, edit))
+            .filter_map(|edit| move_of(scenario, values, parameters, edit))
             .collect(),
         facts: checks,
     })
@@ -189,13 +196,19 @@ fn meet_counts(
     let mut least_gap = f64::INFINITY;
 
     for _ in 0..MAX_FINAL_STEPS {
-        let Some(scenario) = (search.build)(&edits_at(search.values, search.dials, &next)) else {
+        let Some(scenario) = (search.build)(&edits_at(search.values, search.parameters, &next))
+        else {
             break;
         };
         let tally = counter.tally(&scenario, 0..FINAL_RUNS_FACTOR * search.replicates.end)?;
-        let found: Vec<Check> = search.dials.iter().map(|dial| dial.fact.check(&tally)).collect();
+        let found: Vec<Check> =
+            search.parameters.iter().map(|parameter| parameter.fact.check(&tally)).collect();
 
-        let gaps = search.dials.iter().zip(&next).map(|(dial, at)| gap_of_count(dial, *at, &tally));
+        let gaps = search
+            .parameters
+            .iter()
+            .zip(&next)
+            .map(|(parameter, at)| gap_of_count(parameter, *at, &tally));
         let gaps: Vec<f64> = gaps.collect();
         let total: f64 = gaps.iter().map(|gap| gap.abs()).sum();
 
@@ -210,8 +223,8 @@ fn meet_counts(
             break;
         }
 
-        for ((offset, gap), dial) in next.iter_mut().zip(gaps).zip(search.dials) {
-            *offset = (*offset - gap).clamp(dial.limits[0], dial.limits[1]);
+        for ((offset, gap), parameter) in next.iter_mut().zip(gaps).zip(search.parameters) {
+            *offset = (*offset - gap).clamp(parameter.limits[0], parameter.limits[1]);
         }
     }
     Ok(checks)
@@ -223,11 +236,11 @@ fn n_agreeing(checks: &[Check]) -> usize {
 
 /// Returns how far the number of requests is too high, in logarithms; 0 if it is met, and for any
 /// other dial. Arrivals that are still as the user wrote them do not move for noise.
-fn gap_of_count(dial: &Dial, offset: f64, tally: &Tally) -> f64 {
-    if dial.fact.measure != Measure::Decided || dial.keys.is_empty() {
+fn gap_of_count(parameter: &FittedParameter, offset: f64, tally: &Tally) -> f64 {
+    if parameter.fact.measure != Measure::Decided || parameter.keys.is_empty() {
         return 0.0;
     }
-    let Some(gap) = dial.fact.gap(tally) else { return 0.0 };
+    let Some(gap) = parameter.fact.gap(tally) else { return 0.0 };
 
     let noise = if offset.abs() > 0.0 { 0.0 } else { 2.0 * gap.noise };
     if gap.size.abs() > MAX_GAP_OF_COUNT.max(noise) { gap.size } else { 0.0 }
@@ -237,27 +250,33 @@ fn gap_of_count(dial: &Dial, offset: f64, tally: &Tally) -> f64 {
 fn describe_demand(
     scenario: &Scenario,
     values: &Values,
-    dial: &Dial,
+    parameter: &FittedParameter,
     offset: f64,
 ) -> Option<String> {
-    let is_notable = dial.fact.measure == Measure::Decided
+    let is_notable = parameter.fact.measure == Measure::Decided
         && offset.abs() > ln(NOTABLE_FACTOR)
-        && scenario.kinds[dial.fact.kind].pays_out
-        && !values.moved(&dial.keys, offset).is_empty();
+        && scenario.kinds[parameter.fact.kind].pays_out
+        && !values.moved(&parameter.keys, offset).is_empty();
 
-    let requests = words::requests(scenario, dial.fact.kind);
+    let requests = words::requests(scenario, parameter.fact.kind);
     let more = if offset > 0.0 { "more" } else { "less" };
     is_notable
         .then(|| format!("The {requests} keep their `size`, so far {more} money is asked for."))
 }
 
 /// Returns the changes that are made once, before the search, and a sentence on each.
-fn first_changes(before: &Tally, values: &Values, dials: &[Dial]) -> (Vec<Edit>, Vec<String>) {
+fn first_changes(
+    before: &Tally,
+    values: &Values,
+    parameters: &[FittedParameter],
+) -> (Vec<Edit>, Vec<String>) {
     let scenario = before.scenario;
     let mut edits = Vec::new();
     let mut notes = Vec::new();
 
-    for Dial { fact, .. } in dials.iter().filter(|dial| !dial.keys.is_empty()) {
+    for FittedParameter { fact, .. } in
+        parameters.iter().filter(|parameter| !parameter.keys.is_empty())
+    {
         let Some(gap) = fact.gap(before).filter(|gap| gap.size.abs() > gap.error) else { continue };
         let requests = words::requests(scenario, fact.kind);
 
@@ -278,7 +297,7 @@ fn first_changes(before: &Tally, values: &Values, dials: &[Dial]) -> (Vec<Edit>,
 fn move_of(
     scenario: &Scenario,
     values: &Values,
-    dials: &[Dial],
+    parameters: &[FittedParameter],
     (path, new): Edit,
 ) -> Option<Move> {
     let key = Key::parse(&path);
@@ -287,13 +306,13 @@ fn move_of(
         return None;
     }
 
-    let owns = |dial: &&Dial| {
-        let of_streams = stream_keys(scenario, dial.fact.kind, "selective");
-        dial.keys.iter().any(|(own, _)| *own == key)
+    let owns = |parameter: &&FittedParameter| {
+        let of_streams = stream_keys(scenario, parameter.fact.kind, "selective");
+        parameter.keys.iter().any(|(own, _)| *own == key)
             || of_streams.contains(&key)
-            || path == SECOND_LOOK && dial.fact.measure == Measure::Objected
+            || path == SECOND_LOOK && parameter.fact.measure == Measure::Objected
     };
-    let kind = scenario.kinds[dials.iter().find(owns)?.fact.kind].name.clone();
+    let kind = scenario.kinds[parameters.iter().find(owns)?.fact.kind].name.clone();
     Some(Move { kind, path, old: old.to_string(), new })
 }
 
@@ -301,7 +320,7 @@ fn describe(
     scenario: &Scenario,
     values: &Values,
     check: &Check,
-    dial: &Dial,
+    parameter: &FittedParameter,
     offset: f64,
 ) -> String {
     let label = words::label(scenario, check);
@@ -310,9 +329,9 @@ fn describe(
 
     // The search leaves a dial at rest if no move of it has any effect.
     let is_stuck = !has_moved && check.agrees == Some(false);
-    let wanted = if is_stuck { dial.limits[1] } else { offset };
+    let wanted = if is_stuck { parameter.limits[1] } else { offset };
     if (has_moved || is_stuck)
-        && let Some(path) = values.first_held(&dial.keys, wanted)
+        && let Some(path) = values.first_held(&parameter.keys, wanted)
     {
         let verdict = if check.agrees == Some(true) { "Near enough" } else { "Cannot match" };
         return format!(
@@ -328,7 +347,7 @@ fn describe(
         Some(true) if has_moved => {
             format!(
                 "Matched: {label}, {known}; now {simulated} ({}).",
-                describe_offset(dial, offset)
+                describe_offset(parameter, offset)
             )
         }
         Some(true) if words::is_far_off(check) => format!(
@@ -338,7 +357,7 @@ fn describe(
         Some(true) => format!("Agrees as it is: {label}, {known}; simulated {simulated}."),
         Some(false) => {
             let limit = if has_moved {
-                format!(", even if {}", describe_offset(dial, offset))
+                format!(", even if {}", describe_offset(parameter, offset))
             } else {
                 String::new()
             };
@@ -350,10 +369,10 @@ fn describe(
     }
 }
 
-fn describe_offset(dial: &Dial, offset: f64) -> String {
+fn describe_offset(parameter: &FittedParameter, offset: f64) -> String {
     let factor = significant((100.0 * exp(offset)).round() / 100.0);
     let rises = offset > 0.0;
-    match dial.fact.measure {
+    match parameter.fact.measure {
         Measure::Decided => format!("ideas arrive {factor} times as often"),
         Measure::Turnout | Measure::Lapsed => {
             format!("{} members take part", if rises { "more" } else { "fewer" })

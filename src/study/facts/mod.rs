@@ -10,10 +10,10 @@
 //! # Source
 //! History matching: Craig, Goldstein, Seheult and Smith (1997).
 
-mod dials;
 mod fact;
 mod fitting;
 mod other_rule_sets;
+mod parameters;
 mod search;
 mod tally;
 mod values;
@@ -27,6 +27,6 @@ pub use other_rule_sets::{Carried, carried_values, match_special_meetings};
 pub use tally::{Counter, WatchedRuns};
 pub use words::{Habits, Rate};
 
-pub(crate) use dials::countable_keys;
+pub(crate) use parameters::countable_keys;
 pub(crate) use within_facts::KnownFacts;
 pub(crate) use words::do_facts_confirm_refusals;

@@ -1,7 +1,7 @@
 //! Gives the other rule sets of a comparison the habits of the first, so that nobody fits twice.
 
-use super::dials::{Dial, Key, Values};
 use super::fact::{Fact, Measure, has_business};
+use super::parameters::{FittedParameter, Key, Values};
 use super::search::{Aim, Search, edits_at};
 use super::tally::{Counter, counted_replicates};
 use super::values::are_same;
@@ -72,24 +72,29 @@ pub fn match_special_meetings(
         };
 
         let values = Values::of(scenario);
-        let dials = Dial::all_of(scenario, &values, &[fact]);
+        let parameters = FittedParameter::all_of(scenario, &values, &[fact]);
         let build = |edits: &[Edit]| {
             Some(Variant::new(scenario, &[edits, &honest_edits()].concat())?.scenario)
         };
         let replicates = counted_replicates(first);
-        let search =
-            Search { dials: &dials, values: &values, build: &build, replicates, aim: Aim::Close };
+        let search = Search {
+            parameters: &parameters,
+            values: &values,
+            build: &build,
+            replicates,
+            aim: Aim::Close,
+        };
         let setting = search.run(&honest(scenario), counter)?;
 
         // A rule set that states another rate than the first has that as its amendment.
         let stated = Values::of(first);
         for (other, edits) in scenarios.iter().zip(&mut edits) {
             let own = Values::of(other);
-            let mut keys = dials[0].keys.iter();
+            let mut keys = parameters[0].keys.iter();
             if keys.all(|(key, _)| {
                 own.get(key).zip(stated.get(key)).is_some_and(|(a, b)| are_same(a, b))
             }) {
-                edits.extend(edits_at(&values, &dials, &setting.offsets));
+                edits.extend(edits_at(&values, &parameters, &setting.offsets));
             }
         }
     }

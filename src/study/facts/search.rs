@@ -1,7 +1,7 @@
 //! Moves the dials until the simulation agrees with their facts. Every step uses the same replicates.
 
-use super::dials::{Dial, Values};
 use super::fact::{Gap, MAX_ERRORS, Measure};
+use super::parameters::{FittedParameter, Values};
 use super::tally::Counter;
 use crate::command_line::Edit;
 use crate::runs::variants::Halt;
@@ -58,7 +58,7 @@ pub(super) struct Setting {
 
 /// A search from the values of one scenario.
 pub(super) struct Search<'a> {
-    pub dials: &'a [Dial],
+    pub parameters: &'a [FittedParameter],
     pub values: &'a Values,
     /// Returns the scenario with these edits and nobody dishonest; `None` if it is invalid.
     pub build: &'a dyn Fn(&[Edit]) -> Option<Scenario>,
@@ -67,8 +67,16 @@ pub(super) struct Search<'a> {
 }
 
 /// Returns the edits that move some values by the offset of each dial.
-pub(super) fn edits_at(values: &Values, dials: &[Dial], offsets: &[f64]) -> Vec<Edit> {
-    dials.iter().zip(offsets).flat_map(|(dial, offset)| values.moved(&dial.keys, *offset)).collect()
+pub(super) fn edits_at(
+    values: &Values,
+    parameters: &[FittedParameter],
+    offsets: &[f64],
+) -> Vec<Edit> {
+    parameters
+        .iter()
+        .zip(offsets)
+        .flat_map(|(parameter, offset)| values.moved(&parameter.keys, *offset))
+        .collect()
 }
 
 /// Where a dial stands, and the last offsets at which it was too low and too high.
@@ -111,7 +119,7 @@ impl Position {
 impl Search<'_> {
     /// Searches from the scenario as it is, which has nobody dishonest.
     pub(super) fn run(&self, start: &Scenario, counter: Counter) -> Result<Setting, Halt> {
-        let mut positions = vec![Position::default(); self.dials.len()];
+        let mut positions = vec![Position::default(); self.parameters.len()];
         let mut best = Setting { offsets: vec![0.0; positions.len()], agrees: false };
         let mut least_excess = f64::INFINITY;
         let mut moved: Option<Scenario> = None;
@@ -119,14 +127,16 @@ impl Search<'_> {
         for n_evaluations in 1..=self.aim.max_evaluations() {
             let tally = counter.tally(moved.as_ref().unwrap_or(start), self.replicates.clone())?;
             let gaps: Vec<Option<Gap>> =
-                self.dials.iter().map(|dial| dial.fact.gap(&tally)).collect();
+                self.parameters.iter().map(|parameter| parameter.fact.gap(&tally)).collect();
             let excesses: Vec<f64> =
                 gaps.iter().zip(&positions).map(|(gap, at)| self.excess(*gap, at)).collect();
 
             let agrees = excesses.iter().all(|excess| *excess <= 0.0);
-            let with_dial =
-                excesses.iter().zip(self.dials).filter(|(_, dial)| !dial.keys.is_empty());
-            let excess: f64 = with_dial.map(|(excess, _)| excess).sum();
+            let with_parameter = excesses
+                .iter()
+                .zip(self.parameters)
+                .filter(|(_, parameter)| !parameter.keys.is_empty());
+            let excess: f64 = with_parameter.map(|(excess, _)| excess).sum();
             if agrees || excess < least_excess {
                 least_excess = excess;
                 best = Setting { offsets: positions.iter().map(|it| it.offset).collect(), agrees };
@@ -138,7 +148,7 @@ impl Search<'_> {
             }
 
             let offsets: Vec<f64> = positions.iter().map(|it| it.offset).collect();
-            let Some(next) = (self.build)(&edits_at(self.values, self.dials, &offsets)) else {
+            let Some(next) = (self.build)(&edits_at(self.values, self.parameters, &offsets)) else {
                 break;
             };
             moved = Some(next);
@@ -155,9 +165,9 @@ impl Search<'_> {
     /// Returns whether too few requests pass while more of them lapse than the minutes say. That may
     /// be within its own error, but no merit makes up for it.
     fn holds_back_passing(&self, at: usize, gaps: &[Option<Gap>], excesses: &[f64]) -> bool {
-        let fact = self.dials[at].fact;
+        let fact = self.parameters[at].fact;
         let passes_too_few = |other: usize| {
-            let its = self.dials[other].fact;
+            let its = self.parameters[other].fact;
             its.kind == fact.kind
                 && its.measure == Measure::Passed
                 && excesses[other] > 0.0
@@ -166,24 +176,24 @@ impl Search<'_> {
 
         fact.measure == Measure::Lapsed
             && gaps[at].is_some_and(|gap| gap.size > MAX_MATCHED_GAP)
-            && (0..self.dials.len()).any(passes_too_few)
+            && (0..self.parameters.len()).any(passes_too_few)
     }
 
     /// Returns whether too few requests pass while too many meet an objection. Better ideas would
     /// then explain what the objections cause.
     fn waits_for_objections(&self, at: usize, gaps: &[Option<Gap>], excesses: &[f64]) -> bool {
-        let fact = self.dials[at].fact;
-        let objects_too_often = |(other, dial): (usize, &Dial)| {
-            dial.fact.kind == fact.kind
-                && dial.fact.measure == Measure::Objected
-                && !dial.keys.is_empty()
+        let fact = self.parameters[at].fact;
+        let objects_too_often = |(other, parameter): (usize, &FittedParameter)| {
+            parameter.fact.kind == fact.kind
+                && parameter.fact.measure == Measure::Objected
+                && !parameter.keys.is_empty()
                 && excesses[other] > 0.0
                 && gaps[other].is_some_and(|gap| gap.size > 0.0)
         };
 
         fact.measure == Measure::Passed
             && gaps[at].is_some_and(|gap| gap.size < 0.0)
-            && self.dials.iter().enumerate().any(objects_too_often)
+            && self.parameters.iter().enumerate().any(objects_too_often)
     }
 
     /// Moves each dial whose fact is off, and returns whether any could move.
@@ -198,15 +208,15 @@ impl Search<'_> {
         let mut has_moved = false;
         let mut is_disturbed = false;
 
-        for (at, (dial, position)) in self.dials.iter().zip(positions).enumerate() {
+        for (at, (parameter, position)) in self.parameters.iter().zip(positions).enumerate() {
             let before = position.offset;
             if let Some(gap) = gaps[at]
                 && (excesses[at] > 0.0 || self.holds_back_passing(at, gaps, excesses))
-                && !dial.keys.is_empty()
+                && !parameter.keys.is_empty()
                 && !(may_wait && self.waits_for_objections(at, gaps, excesses))
             {
-                let [low, high] = dial.limits;
-                position.offset = position.next(dial.fact.measure, gap.size).clamp(low, high);
+                let [low, high] = parameter.limits;
+                position.offset = position.next(parameter.fact.measure, gap.size).clamp(low, high);
             }
             if is_disturbed {
                 position.bracket = [None; 2];
@@ -215,7 +225,7 @@ impl Search<'_> {
             // Turnout moves the share that passes, and merit the share that meets an objection.
             let step = (position.offset - before).abs();
             has_moved |= step > 0.0;
-            is_disturbed |= step > MIN_DISTURBANCE && dial.fact.measure != Measure::Decided;
+            is_disturbed |= step > MIN_DISTURBANCE && parameter.fact.measure != Measure::Decided;
         }
         has_moved
     }

@@ -1,7 +1,7 @@
 //! Keeps the sets of assumptions behind a verdict within what is known.
 
-use super::dials::{Dial, Values};
 use super::fact::Fact;
+use super::parameters::{FittedParameter, Values};
 use super::search::{Aim, Search, edits_at};
 use super::tally::{Counter, counted_replicates};
 use super::words::honest;
@@ -12,7 +12,7 @@ use std::ops::Range;
 
 /// The facts with which the first rule set agrees as it is stated. Others filter nothing.
 pub(crate) struct KnownFacts {
-    dials: Vec<Dial>,
+    parameters: Vec<FittedParameter>,
     pub has_differing_fact: bool,
 }
 
@@ -29,8 +29,8 @@ impl KnownFacts {
         let has_differing_fact = facts.iter().any(|fact| fact.check(&tally).agrees == Some(false));
         facts.retain(|fact| fact.check(&tally).agrees == Some(true));
 
-        let dials = Dial::all_of(scenario, &Values::of(scenario), &facts);
-        Ok((!dials.is_empty()).then_some(KnownFacts { dials, has_differing_fact }))
+        let parameters = FittedParameter::all_of(scenario, &Values::of(scenario), &facts);
+        Ok((!parameters.is_empty()).then_some(KnownFacts { parameters, has_differing_fact }))
     }
 
     /// Moves the dials of all rule sets of one set of assumptions alike, until the first agrees with
@@ -46,7 +46,7 @@ impl KnownFacts {
             Some(Variant::new(first, &[edits, &honest_edits()].concat())?.scenario)
         };
         let search = Search {
-            dials: &self.dials,
+            parameters: &self.parameters,
             values: &Values::of(first),
             build: &build,
             replicates,
@@ -58,7 +58,7 @@ impl KnownFacts {
         }
 
         for (_, scenario) in scenarios {
-            let edits = edits_at(&Values::of(scenario), &self.dials, &setting.offsets);
+            let edits = edits_at(&Values::of(scenario), &self.parameters, &setting.offsets);
             let Some(moved) = Variant::new(scenario, &edits) else { return Ok(false) };
             *scenario = moved.scenario;
         }

@@ -519,7 +519,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_share_is_told_as_the_nearest_plain_fraction() {
+    fn a_share_is_described_as_the_nearest_plain_fraction() {
         for (share, words) in [
             (0.0, "none"),
             (0.004, "under 1 in 100"),

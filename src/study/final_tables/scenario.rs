@@ -32,8 +32,8 @@ pub(crate) fn finish_with(
     honest: Option<&HonestRuns>,
 ) -> Result<(Vec<Finding>, Option<Error>), Error> {
     let FinishedSweep { folder, plan, command, threads, plots, .. } = *ending;
-    let told = summarise_points(plan, rows, order, threads)?;
-    let answers = || plan.columns.iter().zip(&told.points[0]);
+    let sweep_summary = summarise_points(plan, rows, order, threads)?;
+    let answers = || plan.columns.iter().zip(&sweep_summary.points[0]);
     let findings: Vec<Finding> = answers().map(|(column, answer)| answer.about(column)).collect();
     folder.write("summary.csv", &summary::to_csv(answers()))?;
     folder.write(STAGES, &stages::to_csv(&plan.base, rows)?)?;

@@ -18,7 +18,7 @@ use super::manifest::{Manifest, State};
 use super::owned_files::{self, BOOKKEEPING_FILES, DERIVED_FILES, Hashes};
 use super::writer::{Existing, Writer};
 use super::{
-    AUTHORITY, CHECKPOINT, RECOVERY, SAY, SIDES, STAGES, SUMMARY, WITHOUT, WITHOUT_ATTACK,
+    AUTHORITY, CHECKPOINT, RECOVERY, SIDES, STAGES, SUMMARY, VOTING_POWER, WITHOUT, WITHOUT_ATTACK,
     WITHOUT_HONEST, atomic_write,
 };
 use crate::error::{Error, refusal};
@@ -97,7 +97,7 @@ impl Folder {
                             AUTHORITY,
                             RECOVERY,
                             RUNS,
-                            SAY,
+                            VOTING_POWER,
                             SIDES,
                             STAGES,
                             SUMMARY,

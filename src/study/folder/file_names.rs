@@ -49,7 +49,7 @@ pub(crate) const RECOVERY: &str = "recovery.csv";
 /// The table of who decides what.
 pub(crate) const AUTHORITY: &str = "authority.csv";
 /// The table of the say by seat.
-pub(crate) const SAY: &str = "say.csv";
+pub(crate) const VOTING_POWER: &str = "say.csv";
 
 /// What each side can stop and withdraw.
 pub(crate) const SIDES: &str = "sides.csv";

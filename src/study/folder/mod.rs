@@ -55,7 +55,9 @@ pub use columns::{
     unit, unit_of, when,
 };
 pub use existing_rows::{ExistingRows, Lookup};
-pub(crate) use file_names::{AUTHORITY, RECOVERY, SAY, SIDES, WITHOUT_ATTACK, WITHOUT_HONEST};
+pub(crate) use file_names::{
+    AUTHORITY, RECOVERY, SIDES, VOTING_POWER, WITHOUT_ATTACK, WITHOUT_HONEST,
+};
 pub use file_names::{
     CHECKPOINT, COLUMNS, CONTRASTS, Kind, MANIFEST, POINTS, RAW, RUNS, SEED, SENSITIVITY, SERIES,
     SETTINGS, STAGES, SUMMARY, WITHOUT,

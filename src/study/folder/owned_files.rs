@@ -6,8 +6,8 @@
 //! names decide.
 
 use super::file_names::{
-    AUTHORITY, BLOCKS, COLUMNS, EARLIER, MANIFEST, OF_ONE_SCENARIO, RECOVERY, SAY, SIDECAR, SIDES,
-    TABLES, TIMING, WITHOUT_ATTACK, WITHOUT_HONEST,
+    AUTHORITY, BLOCKS, COLUMNS, EARLIER, MANIFEST, OF_ONE_SCENARIO, RECOVERY, SIDECAR, SIDES,
+    TABLES, TIMING, VOTING_POWER, WITHOUT_ATTACK, WITHOUT_HONEST,
 };
 use super::{CHECKPOINT, CONTRASTS, Kind, SENSITIVITY, SETTINGS, atomic_write};
 use crate::error::{Error, refusal};
@@ -30,7 +30,7 @@ static RESULT_FILES: LazyLock<Vec<String>> = LazyLock::new(|| {
         AUTHORITY,
         COLUMNS,
         RECOVERY,
-        SAY,
+        VOTING_POWER,
         SIDES,
         WITHOUT_ATTACK,
         WITHOUT_HONEST,
@@ -85,7 +85,8 @@ pub(crate) fn result_files(of_sweep: bool) -> impl Iterator<Item = &'static str>
         let is_of_sweep = SWEEP_FILE_STEMS.contains(&stem);
         let is_of_one_scenario = name.starts_with("plots/")
             || OF_ONE_SCENARIO.contains(&stem)
-            || [AUTHORITY, RECOVERY, SAY, SIDES, WITHOUT_ATTACK, WITHOUT_HONEST].contains(name);
+            || [AUTHORITY, RECOVERY, VOTING_POWER, SIDES, WITHOUT_ATTACK, WITHOUT_HONEST]
+                .contains(name);
         if of_sweep { is_of_sweep || !is_of_one_scenario } else { !is_of_sweep }
     })
 }

@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn a_table_without_rows_has_its_columns_and_a_text_among_numbers_is_told() {
+    fn a_table_without_rows_has_its_columns_and_a_text_among_numbers_is_reported() {
         let place = tempfile::tempdir().expect("a folder can be made");
         let table = place.path().join("t.csv");
         let copy = place.path().join("t.parquet");

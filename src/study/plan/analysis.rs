@@ -65,7 +65,7 @@ fn resolve_baseline(
     let mut settings: Vec<usize> = points.iter().filter(fits).map(|point| point.lever).collect();
     settings.sort_unstable();
     settings.dedup();
-    let told =
+    let describe =
         |message: &str, hint: &str| -> Problem { wrong(&first.1, message.to_owned()).hint(hint) };
     match settings.len() {
         1 => Ok(parts),
@@ -75,13 +75,13 @@ fn resolve_baseline(
             } else {
                 ""
             };
-            Err(told(
+            Err(describe(
                 "no setting that is run has these values",
                 &format!("use values that the levers list{titles}"),
             )
             .into())
         }
-        n => Err(told(&format!("{n} settings have these values"), "name every lever").into()),
+        n => Err(describe(&format!("{n} settings have these values"), "name every lever").into()),
     }
 }
 

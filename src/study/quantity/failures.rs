@@ -133,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn running_out_is_told_if_it_is_usual_or_both_possible_and_early() {
+    fn running_out_is_reported_if_it_is_usual_or_both_possible_and_early() {
         let scenario =
             Scenario::load("../../scenarios/all_honest.toml").expect("a shipped scenario");
         for (share, month, expected) in [

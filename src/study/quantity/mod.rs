@@ -25,7 +25,7 @@ use folkmoot_model::story::words::decisions;
 /// The id of the complement of `survived`.
 pub(crate) const STANDSTILL: &str = "standstill_share";
 pub(crate) const HOURS: &str = id::GOVERNANCE_HOURS_PER_DECISION;
-const SAY_OF: &str = "formal_power_";
+const VOTING_POWER_OF: &str = "formal_power_";
 
 /// The question that a quantity answers, in the order of a table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -100,7 +100,7 @@ pub fn headline_metrics(scenarios: &[&Scenario]) -> Vec<String> {
         scenarios.iter().all(|it| it.groups.iter().any(|group| group.name == **name))
     };
     let groups = scenarios[0].groups.iter().map(|group| &group.name).filter(is_shared);
-    let says = groups.map(|name| format!("{SAY_OF}{}", snake_case(name)));
+    let says = groups.map(|name| format!("{VOTING_POWER_OF}{}", snake_case(name)));
     let waits = waits_by_kind(scenarios).into_iter().map(|(_, id)| id);
     plain.map(str::to_owned).chain(says).chain(waits).collect()
 }
@@ -234,7 +234,7 @@ impl Quantity {
     }
 
     fn of_group(self, scenario: &Scenario) -> Quantity {
-        let name = self.id.strip_prefix(SAY_OF);
+        let name = self.id.strip_prefix(VOTING_POWER_OF);
         let mut groups = scenario.groups.iter();
         let Some(at) = groups.position(|it| name == Some(&snake_case(&it.name))) else {
             return self;

@@ -13,7 +13,7 @@ use std::sync::atomic::AtomicBool;
 const MAX_COLUMNS: usize = 6;
 
 /// A larger share of requests that are never answered is told.
-const MAX_UNTOLD_LAPSES: f64 = 0.05;
+const MAX_UNREPORTED_LAPSES: f64 = 0.05;
 
 /// Runs of a large organisation are slow, and vary less.
 const MAX_MEMBERS_IF_SMALL: u32 = 1_000;
@@ -195,7 +195,7 @@ impl Waits {
     pub fn describe_lapses(&self, side: usize) -> Option<String> {
         let shares = &self.sides[side].unanswered;
         let all: f64 = shares.iter().sum();
-        if all <= MAX_UNTOLD_LAPSES {
+        if all <= MAX_UNREPORTED_LAPSES {
             return None;
         }
 

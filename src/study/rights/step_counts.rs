@@ -124,7 +124,7 @@ impl<'a> Ballots<'a> {
             to_block: self.fewest(&|no| !self.passes(self.all - no, no)),
             ..StepCounts::default()
         };
-        if !self.do_votes_tell_the_quorum() {
+        if !self.do_votes_describe_the_quorum() {
             return counts;
         }
 
@@ -206,7 +206,7 @@ impl<'a> Ballots<'a> {
     }
 
     /// Returns whether each quorum of the meeting counts heads, or weighs members as the vote does.
-    fn do_votes_tell_the_quorum(&self) -> bool {
+    fn do_votes_describe_the_quorum(&self) -> bool {
         let Some(meetings) = self.meetings else { return true };
         let stage = self.seats.stage;
         let quorums =

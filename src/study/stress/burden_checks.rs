@@ -1,8 +1,8 @@
 //! Measures what rule changes cost honest work.
 
 use super::Halt;
-use super::mitigations::Burden;
 use super::plan_evaluator::{PlanEvaluator, under_attack};
+use super::remedies::Burden;
 use super::successive_halving::shared_replicates;
 use folkmoot_base::stats::mean;
 use folkmoot_base::text::snake_case;
@@ -48,7 +48,7 @@ impl<'s> UsualBurden<'s> {
 }
 
 /// Returns the formal power of each group where nobody attacks.
-pub(crate) fn measure_say(
+pub(crate) fn measure_voting_power(
     lab: &mut PlanEvaluator,
     rules: &Scenario,
 ) -> Result<Vec<Option<f64>>, Halt> {

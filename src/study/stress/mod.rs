@@ -23,7 +23,6 @@ mod evolution;
 mod gate;
 mod left_out;
 mod lines;
-mod mitigations;
 mod named_races;
 mod obstruction_checks;
 mod own_money;
@@ -31,6 +30,7 @@ mod patience;
 mod plan_evaluator;
 mod plan_parameters;
 mod plan_space;
+mod remedies;
 mod remedy_drafts;
 mod remedy_ranking;
 mod remedy_rules;
@@ -59,9 +59,9 @@ pub(crate) use lines::rings::{Ring, Rings};
 #[doc(hidden)]
 pub use lines::{ComparedRow, LineComparison};
 pub use lines::{TheftBasis, TheftLine};
-pub use mitigations::{Burden, InterimRemedy, Remedies, Remedy};
 pub use obstruction_checks::Obstruction;
 pub use plan_evaluator::{JournalEntry, PlanEvaluator, under_attack};
+pub use remedies::{Burden, InterimRemedy, Remedies, Remedy};
 #[doc(hidden)]
 pub use remedy_search::remedies_in_steps;
 pub use remedy_search::{remedies, remedies_with_preview};

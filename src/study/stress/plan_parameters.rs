@@ -53,7 +53,7 @@ impl Scaler {
 
     /// Moves that do not begin at the start.
     pub(crate) fn n_delays(plan: &Plan) -> usize {
-        let is_late = |dial: &SearchParameter| matches!(dial, SearchParameter::Moment(moment) if moment.0 > 0);
+        let is_late = |parameter: &SearchParameter| matches!(parameter, SearchParameter::Moment(moment) if moment.0 > 0);
         plan.plan.clone().iter_mut().flat_map(|step| step.dials()).filter(is_late).count()
     }
 
@@ -65,7 +65,7 @@ impl Scaler {
             .iter_mut()
             .flat_map(|step| step.dials())
             .enumerate()
-            .for_each(|(at, dial)| self.scale(dial, factor(at)));
+            .for_each(|(at, parameter)| self.scale(parameter, factor(at)));
         // What is asked for is the quotient of two shares here. It stays as it is when less of it
         // is kept, and is never more than there is: the best plans lie along that edge, and steps
         // in one share fall off it.
@@ -82,10 +82,10 @@ impl Scaler {
         scaled
     }
 
-    fn scale(&self, dial: SearchParameter, factor: f64) {
+    fn scale(&self, parameter: SearchParameter, factor: f64) {
         let scaled =
             |number: u64, most: u64| two_digits(number as f64 * factor).clamp(1, most.max(1));
-        match dial {
+        match parameter {
             SearchParameter::Share(share) => {
                 *share =
                     Ratio::new(scaled(share.floor_of(10_000), 10_000), 10_000).unwrap_or(*share)

@@ -287,9 +287,10 @@ impl Space {
 
     /// The plan with one number turned, a little and much.
     pub(crate) fn rescalings(&self, plan: &Plan) -> Vec<Plan> {
-        let rescalings = |dial| {
-            [0.5, 0.85, 1.2, 2.0]
-                .map(|factor| self.scaler.scaled(plan, |at| if at == dial { factor } else { 1.0 }))
+        let rescalings = |parameter| {
+            [0.5, 0.85, 1.2, 2.0].map(|factor| {
+                self.scaler.scaled(plan, |at| if at == parameter { factor } else { 1.0 })
+            })
         };
         (0..Scaler::n_parameters(plan)).flat_map(rescalings).collect()
     }

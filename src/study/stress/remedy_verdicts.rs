@@ -1,7 +1,7 @@
 //! Measures the listed remedies on held-out runs: under attack, and where nobody attacks.
 
 use super::attack_search::find_lines_and_climb;
-use super::burden_checks::{measure_burden, measure_in_peace, measure_say};
+use super::burden_checks::{measure_burden, measure_in_peace, measure_voting_power};
 use super::lines::{Scope, best_by_row};
 use super::obstruction_checks::fewest_to_halt;
 use super::remedy_ranking::Losses;
@@ -215,7 +215,7 @@ impl<'s> Judge<'s> {
             curve: curve(&rows),
             at_a_loss: worst.filter(|it| !it.is_hole(goal)),
             obstruction: None,
-            say: measure_say(lab, rules)?,
+            say: measure_voting_power(lab, rules)?,
             rows,
             halves_a_row: false,
             fewest_to_halt,

@@ -78,7 +78,7 @@ pub(crate) fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
     };
     let subjects: Vec<_> = matched.iter().take(MAX_EXAMPLES).map(subject).collect();
     let first = subjects.first().and_then(|first| {
-        tell(
+        describe(
             pair,
             first,
             logs.each_ref().map(|log| &log.runs[first.replicate as usize].requests[..]),
@@ -131,7 +131,7 @@ pub(crate) fn story(pair: &Pair, subject: &Subject, stop: &AtomicBool) -> Result
     let runs = pair.scenarios().map(|scenario| {
         LoggedRun::record(scenario, subject.replicate.into(), stop).unwrap_or_default().requests
     });
-    let mut story = tell(pair, subject, runs.each_ref().map(Vec::as_slice))?;
+    let mut story = describe(pair, subject, runs.each_ref().map(Vec::as_slice))?;
     if subject.with_traces {
         let trace = |scenario| trace(scenario, subject).unwrap_or_else(|| NOT_SUBMITTED.to_owned());
         story["traces"] = json!(pair.scenarios().map(trace));
@@ -141,7 +141,7 @@ pub(crate) fn story(pair: &Pair, subject: &Subject, stop: &AtomicBool) -> Result
 
 const NOT_SUBMITTED: &str = "Not submitted under these rules.";
 
-fn tell(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Value, Rejection> {
+fn describe(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Value, Rejection> {
     let scenarios = pair.scenarios();
     let both = runs.map(|run| run.iter().find(|request| request.name == subject.proposal));
     let Some((scenario, request)) = (0..2).find_map(|side| Some((scenarios[side], both[side]?)))

@@ -27,7 +27,7 @@ fn json(place: &Place, args: &[&str]) -> Value {
 const FOUNDERS: &str = "Germany=4,France=4,Italy=4,Belgium=2,Netherlands=2,Luxembourg=1";
 
 #[test]
-fn a_council_is_told_seat_by_seat() {
+fn a_council_is_described_seat_by_seat() {
     says(
         &Place::new(),
         &["--weights", FOUNDERS, "--quota", "12"],
@@ -77,7 +77,7 @@ fn a_quota_may_be_a_share_and_a_tie_falls_where_it_says() {
 }
 
 #[test]
-fn json_tells_fractions_exactly() {
+fn json_reports_fractions_exactly() {
     let found =
         json(&Place::new(), &["--weights", "10,9,6,5", "--names", "a,b,c,d", "--quota", "16"]);
     // numbersandshapes.net, "Voting power (5)".
@@ -275,7 +275,7 @@ timelock = { delay = "3 days" }
 
 #[test]
 #[expect(clippy::too_many_lines, reason = "one message, whole")]
-fn every_rule_of_a_scenario_is_told_as_a_game() {
+fn every_rule_of_a_scenario_is_described_as_a_game() {
     let place = Place::new();
     place.write("every_rule.toml", EVERY_RULE);
     says(

@@ -280,7 +280,7 @@ fn with_draft() -> (Client, Value) {
 
 #[test]
 #[ignore = "gate"]
-fn results_are_published_and_a_request_is_told() {
+fn results_are_published_and_a_request_is_reported() {
     let (mut client, revision) = with_draft();
     let is_of_draft = |data: &Value| data["revision"] == revision;
     // It is the last, so the other topics have their final messages.

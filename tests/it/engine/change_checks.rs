@@ -94,7 +94,7 @@ const PLANTED: &[(Flaw, &str, &str, &str)] = &[
 
 #[test]
 #[ignore = "slow"]
-fn each_planted_flaw_is_told_once_and_its_counterpart_is_quiet() {
+fn each_planted_flaw_is_reported_once_and_its_counterpart_is_quiet() {
     let mut failed = String::new();
     for (flaw, words, case, fix) in PLANTED {
         let messages = |found: Vec<Problem>| {
@@ -127,7 +127,7 @@ fn a_body_that_comes_later_is_judged_when_it_is_there() {
 }
 
 #[test]
-fn a_flaw_that_needs_two_changes_is_told_at_an_edit() {
+fn a_flaw_that_needs_two_changes_is_reported_at_an_edit() {
     let vote = "decisions.grant.route.board={ name = 'board', vote = { body = 'board', period = '7 days' } }";
     let weights = "x={ set = { 'decisions.grant.route.board.vote.weight' = 'contribution' } } & people.founder.pledge=1_000";
     let case = format!(

@@ -182,7 +182,7 @@ fn one_ballot_over_many_proposals_is_one_ballot() {
 }
 
 #[test]
-fn the_quorum_of_a_choice_counts_all_who_have_a_say() {
+fn the_quorum_of_a_choice_counts_all_who_have_voting_power() {
     // Three of six fill in a ballot where the first camp has no time to read.
     for (attention, quorum, passes) in
         [("0", "50%", true), ("0", "60%", false), ("1_000", "60%", true)]

@@ -381,7 +381,7 @@ fn check_shows_the_place_and_names_the_kind() {
 }
 
 #[test]
-fn check_tells_of_queues_of_what_it_could_not_try_and_of_a_kind_that_nobody_wrote() {
+fn check_reports_queues_of_what_it_could_not_try_and_of_a_kind_that_nobody_wrote() {
     for (stages, set, words) in [
         ("SIGN", "bodies.board.meets.slots=1", "per meeting of `board`, which handles 1"),
         ("VOTE, one_per = '60 days'", "seed=1", "are still queued for `vote`"),

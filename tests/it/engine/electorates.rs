@@ -212,7 +212,7 @@ fn a_new_board_decides_what_the_old_one_left_and_the_old_one_no_longer_acts() {
 }
 
 #[test]
-fn a_recused_group_has_no_say() {
+fn a_recused_group_has_no_voting_power() {
     let groups = |recuse: &str| {
         let scenario = edited(
             ASSOCIATION,
@@ -390,7 +390,7 @@ fn the_runner_up_is_put_forward_when_a_winner_is_refused() {
 }
 
 #[test]
-fn a_deputy_is_called_in_when_the_last_member_with_a_say_leaves() {
+fn a_deputy_is_called_in_when_the_last_member_with_voting_power_leaves() {
     // In some runs the board is the officer and one recused employee.
     let scenario = edited(
         ASSOCIATION,

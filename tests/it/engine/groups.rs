@@ -342,7 +342,7 @@ fn a_name_that_gives_a_column_two_meanings_is_refused() {
 }
 
 #[test]
-fn who_may_veto_an_approval_has_a_say_in_how_many_it_takes() {
+fn who_may_veto_an_approval_has_voting_power_in_how_many_it_takes() {
     // Two of nine approve and two may veto: eight carry it against all the rest, and two stop it,
     // as `folkmoot power` says.
     let text = include_str!("../../../scenarios/mechanisms/staged_council.toml");

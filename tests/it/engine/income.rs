@@ -271,7 +271,7 @@ fn stress_finds_the_treasurer_of_an_association_without_pledges() {
 }
 
 #[test]
-fn explain_and_trace_tell_of_dues_and_offices() {
+fn explain_and_trace_report_dues_and_offices() {
     let (_, told) = folkmoot("explain", &[ARREARS, SUSPENDS, THIEF], &[]);
     for words in [
         "dues of the members are 60 a member",

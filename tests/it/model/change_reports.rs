@@ -116,7 +116,7 @@ fn a_pilot_is_narrated_from_its_trigger_to_its_confirmation() {
 }
 
 #[test]
-fn only_the_condition_that_holds_is_told_with_its_value_and_bounds() {
+fn only_the_condition_that_holds_is_reported_with_its_value_and_bounds() {
     let when = r#"[{ backlog = { above = 1000 } }, { members = { of = "kitchen", above = 5 } }]"#;
     let split = format!(
         r#"{{ when = {when}, does = [{{ splits = {{ cell = "kitchen", into = "garden" }} }}] }}"#
@@ -172,7 +172,7 @@ fn the_closure_of_a_cell_is_the_reason_why_its_proposals_end() {
 }
 
 #[test]
-fn a_successor_is_told_in_place_of_the_member_who_left() {
+fn a_successor_is_reported_in_place_of_the_member_who_left() {
     let edits = [
         ("cells.kitchen.turnover", "\"1 per 60 days\""),
         ("cells.kitchen.replaced_after", "\"5 days\""),

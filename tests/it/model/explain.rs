@@ -233,7 +233,7 @@ fn a_figure_comes_with_what_it_rests_on() {
 
 #[test]
 #[ignore = "slow"]
-fn sampled_power_is_told_no_more_finely_than_it_is_known() {
+fn sampled_power_is_reported_no_more_finely_than_it_is_known() {
     assert!(
         said("explain @partnership.toml @token_vote.toml")
             .contains("holders, from 0 % to about 100 %")

@@ -275,7 +275,7 @@ fn every_key_of_an_event_is_explained_by_the_help() {
 }
 
 #[test]
-fn a_run_is_told_day_by_day() {
+fn a_run_is_described_day_by_day() {
     let told = printed(&["trace", PARTNERSHIP, "--to", "34"]);
     expect![[r#"
         partnership, replicate 0, seed 7, days 0 to 34 of 730.
@@ -354,7 +354,7 @@ fn ending(name: &str, words: &str) -> String {
 }
 
 #[test]
-fn what_is_decided_by_weight_is_told_by_weight() {
+fn what_is_decided_by_weight_is_reported_by_weight() {
     let told = [
         ("federation", "it passes"),
         ("four_weights", "it passes"),
@@ -386,7 +386,7 @@ fn what_is_decided_by_weight_is_told_by_weight() {
 }
 
 #[test]
-fn a_party_is_told_by_what_it_does() {
+fn a_party_is_described_by_what_it_does() {
     let told = printed(&["trace", PARTNERSHIP, "--member", "domain_expert", "--to", "160"]);
     expect![[r#"
         partnership, replicate 0, seed 7, days 0 to 160 of 730.

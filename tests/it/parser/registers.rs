@@ -222,7 +222,7 @@ fn a_name_in_two_groups_is_warned_of_with_both_places() {
 }
 
 #[test]
-fn what_many_rows_have_wrong_is_told_once() {
+fn what_many_rows_have_wrong_is_reported_once() {
     let rows: String = (0..3_000).map(|n| format!("m{n},{n}.5\n")).collect();
     let said =
         Club::of("table = \"members.csv\"\ndecimals = 18", &format!("name,tokens\n{rows}")).said(2);

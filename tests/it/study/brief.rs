@@ -314,7 +314,7 @@ fn the_flagship_names_the_funders_and_agrees_with_compare() {
 }
 
 #[test]
-fn rules_that_differ_are_never_told_as_the_same() {
+fn rules_that_differ_are_never_described_as_the_same() {
     let cases = [
         ("on_lapse={ revise = { at_most = 1, takes = \"1 day\" } }", "revise"),
         ("vote.rounding=\"floor\"", "rounded down"),

@@ -46,7 +46,7 @@ fn every_engine_says_which_part_it_is() {
 }
 
 #[test]
-fn the_first_variable_that_is_set_counts_and_none_or_a_wrong_one_is_told() {
+fn the_first_variable_that_is_set_counts_and_none_or_a_wrong_one_is_reported() {
     let place = place();
     let args = ["sweep", "what.toml", "--shard", "env/4", "--out", "parts"];
     let done = part(&place, &args, &[(NUMBERS[0], ""), (NUMBERS[1], "2"), (NUMBERS[3], "1")]);

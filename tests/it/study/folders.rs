@@ -256,7 +256,7 @@ fn spoilt(bytes: &[u8], random: Key) -> Vec<u8> {
 
 #[test]
 #[ignore = "slow"]
-fn a_spoilt_folder_is_told_or_refused_and_never_read_in_silence() {
+fn a_spoilt_folder_is_reported_or_refused_and_never_read_in_silence() {
     let place = swept();
     let mut whole = place.results("swept");
     whole.insert("manifest.json".to_owned(), place.read("swept/manifest.json").into_bytes());
@@ -382,7 +382,7 @@ fn two_stages_and_two_pairs_have_pictures_of_their_own() {
 }
 
 #[test]
-fn a_short_line_and_counts_that_cannot_be_are_told_with_their_place() {
+fn a_short_line_and_counts_that_cannot_be_are_reported_with_their_place() {
     let place = run();
     let rows = place.read("run/runs.csv");
     let id = rows.lines().nth(1).map(|row| row[..16].to_owned()).expect("a row");

@@ -47,7 +47,7 @@ fn every_row_is_made_again_with_its_own_numbers() {
 }
 
 #[test]
-fn a_run_is_found_by_its_first_digits_and_told_in_words() {
+fn a_run_is_found_by_its_first_digits_and_described_in_words() {
     let place = swept();
     let row = &rows(&place, "output/what")[4];
     let done = place.folkmoot(&["replay", &row[0][..9]]);

@@ -271,7 +271,7 @@ fn rewrite(place: &Place, folder: &str, metric: &str, value: impl Fn(&str) -> Op
 
 #[test]
 #[ignore = "gate"]
-fn a_small_effect_that_is_sure_is_told_by_its_rank_correlation() {
+fn a_small_effect_that_is_sure_is_reported_by_its_rank_correlation() {
     let place = place(&three("{ latin_hypercube = { samples = 60 } }"));
     place.printed(&["sensitivity", "what.toml", "--replicates", "1"]);
     let points: BTreeMap<String, Vec<String>> = table(&place, "output/what/points.csv")

@@ -193,7 +193,7 @@ fn what_stands_out_names_the_cause_that_was_planted() {
 }
 
 #[test]
-fn an_ending_is_told_by_what_follows_from_it() {
+fn an_ending_is_described_by_what_follows_from_it() {
     for (name, phrases) in [
         ("sociocratic_rounds", &["good drafts were sent back", "some member,"] as &[&str]),
         (

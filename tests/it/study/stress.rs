@@ -287,7 +287,7 @@ fn a_limit_that_is_all_but_broken_is_not_said_to_hold() {
 
 /// All three of a board must sign, and only they may ask.
 #[test]
-fn the_lone_thief_is_told_beside_the_rings() {
+fn the_lone_thief_is_reported_beside_the_rings() {
     let place = place();
     let edits = [
         (

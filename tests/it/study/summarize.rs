@@ -193,7 +193,7 @@ fn one_sign_for_no_value_does_not_make_a_metric_vanish() {
 }
 
 #[test]
-fn a_column_with_more_words_than_numbers_is_there_and_its_words_are_told() {
+fn a_column_with_more_words_than_numbers_is_there_and_its_words_are_reported() {
     let points = Some("point,window\na,1\nb,2\n");
     let runs =
         "point,replicate,harm,day,name\na,0,1,10,x\na,1,2,never,y\nb,0,3,never,z\nb,1,4,never,7\n";
@@ -312,7 +312,7 @@ fn refuses(place: &Place, args: &[&str], message: &Expect) {
 }
 
 #[test]
-fn tables_that_do_not_fit_together_are_told_with_the_line() {
+fn tables_that_do_not_fit_together_are_reported_with_the_line() {
     for (runs, points, message) in [
         (
             "replicate,x\n0,1\n",
@@ -402,7 +402,7 @@ fn the_best_on_average_may_regret_more_than_another() {
 }
 
 #[test]
-fn a_sampled_lever_is_told_with_the_others_held() {
+fn a_sampled_lever_is_reported_with_the_others_held() {
     // The window makes a day a day, the rule two days; windows are drawn, and the old rule met
     // longer ones.
     let windows = [21, 3, 18, 9, 20, 15, 12, 19, 2, 8, 1, 11, 14, 5, 6, 17];

@@ -424,7 +424,7 @@ fn a_table_a_zip_and_constraints_choose_points() {
 }
 
 #[test]
-fn screening_designs_tell_which_row_is_which_point() {
+fn screening_designs_report_which_row_is_which_point() {
     let place = place(&format!(
         "design = {{ morris = {{ walks = 4 }} }}\n\"{SEATS}\" = [1, 2]\n\"people.core.context\" = [0.5]\n"
     ));

@@ -226,7 +226,7 @@ fn what_passes_is_counted() {
 }
 
 #[test]
-fn what_fails_is_told_with_its_source() {
+fn what_fails_is_reported_with_its_source() {
     let mut wrong = vector();
     wrong["expected"] = json!({ "threshold": 201, "can_execute": true, "sent": 5 });
     check(

@@ -90,7 +90,7 @@ fn the_map_names_its_kind_of_decision_if_there_are_others() {
 
 #[test]
 #[ignore = "gate"]
-fn a_small_share_of_the_say_comes_with_what_the_group_can_stop() {
+fn a_small_share_of_the_voting_power_comes_with_what_the_group_can_stop() {
     let found = summary_of(&cooperative(""), json!({}));
     assert_eq!(found.say[0].can.as_deref(), Some("together can stop every request above £5 000"));
     assert!(steps(&cooperative("rule=1"))[1].contains("majority; meetings every 30 days"));

@@ -169,7 +169,7 @@ fn slides_show_the_seats_of_those_who_pay_nothing_and_dues_that_savings_replace(
 
 #[test]
 #[ignore = "slow"]
-fn a_signature_is_told_as_a_veto() {
+fn a_signature_is_described_as_a_veto() {
     let charter = CHARTER
         .replace("decision\t", "Treasurer\t1\t\tBoard\tBoard\ton any day\ndecision\t")
         .replace("Advisers\tBoard\n", "Advisers\tBoard\tTreasurer\n")
@@ -188,7 +188,7 @@ fn a_signature_is_told_as_a_veto() {
 
 #[test]
 #[ignore = "slow"]
-fn a_deck_tells_that_an_amendment_lets_one_member_pay_alone() {
+fn a_deck_reports_that_an_amendment_lets_one_member_pay_alone() {
     let mut page = Page::pasted(CHARTER).proposing();
     page.edit(
         json!({ "edit": "set_cell", "row": "decisions.grant", "column": "Board", "value": "" }),

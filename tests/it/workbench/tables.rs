@@ -309,7 +309,7 @@ fn after_random_edits_the_stages_of_each_band_are_its_filled_cells_in_order() {
 
 #[test]
 #[ignore = "gate"]
-fn an_amendment_adds_one_stage_and_moves_say_from_the_board_to_the_members() {
+fn an_amendment_adds_one_stage_and_moves_voting_power_from_the_board_to_the_members() {
     let mut page = Page::pasted(WORKSHOP).proposing();
     page.amend_contracts();
     let stage = "decisions.contract.route.full_members";

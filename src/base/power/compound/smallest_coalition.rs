@@ -60,7 +60,8 @@ impl Compound {
             let votes = self.votes[*player].iter();
             let here = votes.clone().filter(|(counter, _)| counters.contains(counter));
             // Floats without a sign are in the order of their bits.
-            [here.map(share).sum::<f64>(), votes.map(share).sum()].map(|say| say.abs().to_bits())
+            [here.map(share).sum::<f64>(), votes.map(share).sum()]
+                .map(|voting_power| voting_power.abs().to_bits())
         });
         let mut tally = self.full_tally.clone();
         players.retain(|player| {

@@ -592,7 +592,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_vote_lacks_is_told_as_the_rule_counts_it() {
+    fn what_a_vote_lacks_is_described_as_the_rule_counts_it() {
         let half = Quorum::Participation(Ratio::HALF);
         let all = None;
         let cast = Some(QuorumBase::Cast);

@@ -413,7 +413,7 @@ fn above(estimates: &[Estimate], measure: Measure, mut inputs: std::ops::Range<u
 #[test]
 #[ignore = "gate"]
 fn in_one_of_twenty_studies_an_input_that_only_shuffles_the_dice_passes_for_one_that_matters() {
-    let mut told = [0; 2];
+    let mut n_significant = [0; 2];
     let trials = 100;
     for trial in 0..trials {
         // The random numbers fall otherwise in every row, and in every trial.
@@ -421,19 +421,19 @@ fn in_one_of_twenty_studies_an_input_that_only_shuffles_the_dice_passes_for_one_
         let others = |mut cells: Vec<Cell>| cells.split_off(trial * rows.len());
         let cells =
             others(lived(&vec![vec![0.5; 3]; (trial + 1) * rows.len()], 8, [0.0, 1.0, 1.0]));
-        told[0] +=
+        n_significant[0] +=
             usize::from(above(&with(|luck| morris(&rows, &cells, luck)), Measure::MuStar, 0..3));
         let rows = blocks(12, 3);
         let cells = lived(&rows, 8, [3.0, 1.0, 0.0]).into_iter().zip(cells);
         let cells: Vec<Cell> = cells
             .map(|(row, rest)| row.iter().zip(rest).map(|(a, b)| Some((*a)? + b?)).collect())
             .collect();
-        told[1] +=
+        n_significant[1] +=
             usize::from(above(&with(|luck| sobol(3, &cells, luck)), Measure::TotalOrder, 1..3));
     }
     // 5 % of 100 studies, and four standard deviations; two inputs of three pass less often than
     // all.
-    assert!((1..=14).contains(&told[0]) && told[1] <= 14, "{told:?}");
+    assert!((1..=14).contains(&n_significant[0]) && n_significant[1] <= 14, "{n_significant:?}");
 }
 
 #[test]

@@ -104,12 +104,12 @@ impl Bodies {
     ) -> bool {
         let source = decisions.source_of(run, proposal);
         let decided = decisions.proposals.decided()[proposal.idx()];
-        let has_say = source.body == body
+        let has_voting_power = source.body == body
             || decisions
                 .route_of(run, proposal)
                 .iter()
                 .any(|stage| stage.decider.body(source.own_body) == Some(body));
-        has_say
+        has_voting_power
             && self.elected_seats.mandates[body.idx()]
                 .is_some_and(|mandate| mandate.since <= decided)
     }

@@ -51,7 +51,7 @@ impl Seats {
 
     /// Number of chairs of a body, those kept for newcomers included.
     pub fn n_seats(&self, body: BodyId) -> u32 {
-        self.runs(body).iter().map(|run| run.capacity).sum()
+        self.runs(body).iter().map(|seat_run| seat_run.capacity).sum()
     }
 
     /// Everybody with a chair in a body, in seat order; where seats are elected, not all of them
@@ -74,10 +74,11 @@ impl Seats {
     /// Gives the next newcomer to a group its chairs, without the seats as yet.
     pub(in crate::world) fn add_newcomer(&mut self, group: GroupId, party: PartyId) {
         for body in 0..self.seat_runs_by_body.len() {
-            if let Some(run) =
-                self.seat_runs_by_body[body].iter_mut().find(|run| run.group == group.idx())
+            if let Some(seat_run) = self.seat_runs_by_body[body]
+                .iter_mut()
+                .find(|seat_run| seat_run.group == group.idx())
             {
-                run.len += 1;
+                seat_run.len += 1;
                 self.set_held(BodyId::at(body), party, false);
             }
         }
@@ -90,12 +91,12 @@ impl Seats {
 
     /// The party whose chair this is.
     pub(in crate::world) fn chair(&self, body: BodyId, seat: usize) -> PartyId {
-        let run = self
+        let seat_run = self
             .runs(body)
             .iter()
-            .rfind(|run| run.seat as usize <= seat && run.capacity > 0)
+            .rfind(|seat_run| seat_run.seat as usize <= seat && seat_run.capacity > 0)
             .expect("the first run begins with seat 0");
-        PartyId::at(run.first.idx() + seat - run.seat as usize)
+        PartyId::at(seat_run.first.idx() + seat - seat_run.seat as usize)
     }
 
     /// Whether a seat is held: not by a candidate who lost, a suspended or removed member, a
@@ -146,8 +147,8 @@ impl Seats {
     pub(in crate::world) fn seat_of(&self, body: BodyId, party: PartyId) -> Option<u32> {
         self.runs(body)
             .iter()
-            .find(|run| run.parties().contains(&party.idx()))
-            .map(|run| run.seat + party.0 - run.first.0)
+            .find(|seat_run| seat_run.parties().contains(&party.idx()))
+            .map(|seat_run| seat_run.seat + party.0 - seat_run.first.0)
     }
 
     /// Everybody holds a seat, version 0 is in force, and nothing is weighed yet.
@@ -167,12 +168,12 @@ impl Seats {
             is_vacant: take_each(&mut self.is_vacant, n_bodies),
             ..Seats::default()
         };
-        for (runs, body) in self.seat_runs_by_body.iter_mut().zip(&scenario.bodies) {
+        for (seat_runs, body) in self.seat_runs_by_body.iter_mut().zip(&scenario.bodies) {
             let mut seat = 0;
             for id in &body.groups_in_any_version {
                 let group = &scenario.groups[id.idx()];
                 let len = if group.membership.later { 0 } else { group.count };
-                runs.push(SeatRun {
+                seat_runs.push(SeatRun {
                     group: id.idx(),
                     first: group.first,
                     len,
@@ -216,10 +217,10 @@ impl Seats {
         let StageRow { body, seats, weight_table_idx, .. } = &self.stage_rows[row];
         let weight_table_idx = self.snapshots.get(*weight_table_idx);
         let roll = BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, *body, active);
-        roll.seats().filter_map(move |(seat, run, holder)| {
+        roll.seats().filter_map(move |(seat, seat_run_idx, holder)| {
             holder.map(|party| {
                 (
-                    run,
+                    seat_run_idx,
                     PartyId::at(party),
                     if seat < *seats { weight_table_idx[party] } else { Weight(0) },
                 )
@@ -405,11 +406,10 @@ impl<'a> BodySeats<'a> {
     /// Every seat: its number, its run, and the party that holds it; `None` for one that nobody
     /// holds.
     fn seats(self) -> impl Iterator<Item = (u32, usize, Option<usize>)> + 'a {
-        let chairs = self
-            .seat_runs
-            .iter()
-            .enumerate()
-            .flat_map(|(idx, run)| run.occupied().map(move |(seat, p)| (seat, idx, p)));
+        let chairs =
+            self.seat_runs.iter().enumerate().flat_map(|(idx, seat_run)| {
+                seat_run.occupied().map(move |(seat, p)| (seat, idx, p))
+            });
         chairs.map(move |(seat, idx, p)| (seat, idx, self.holder(seat, p)))
     }
 
@@ -421,13 +421,13 @@ impl<'a> BodySeats<'a> {
     /// The first member of a group who holds a seat.
     fn first_holder(self, group: GroupId) -> Option<usize> {
         self.seats()
-            .filter(|(_, run, _)| self.seat_runs[*run].group == group.idx())
+            .filter(|(_, idx, _)| self.seat_runs[*idx].group == group.idx())
             .find_map(|(.., holder)| holder)
     }
 
     /// Seats of a run that are held.
-    fn n_held_seats(self, run: &SeatRun) -> u32 {
-        let held = run.occupied().filter(|(seat, p)| self.holder(*seat, *p).is_some());
+    fn n_held_seats(self, seat_run: &SeatRun) -> u32 {
+        let held = seat_run.occupied().filter(|(seat, p)| self.holder(*seat, *p).is_some());
         u32::try_from(held.count()).expect("seats are counted in u32")
     }
 }
@@ -449,22 +449,24 @@ fn fill_seat_weights(
     let weight = |holder: Option<usize>| {
         holder.map_or(Weight(0), |p| weighting.uncapped(&parties.holdings(p, per_hundredth), &all))
     };
-    for run in roll.seat_runs {
-        let seats = run.occupied().zip(table.of_mut(run.parties()));
+    for seat_run in roll.seat_runs {
+        let seats = seat_run.occupied().zip(table.of_mut(seat_run.parties()));
         seats.for_each(|((seat, p), own)| *own = weight(roll.holder(seat, p)));
     }
 }
 
 /// Shares the votes out among groups.
 fn apportion_group_votes(table: &mut WeightTable, roll: BodySeats, federation: &Federation) {
-    let seats = roll.seat_runs.iter().map(|run| roll.n_held_seats(run)).sum();
-    let groups =
-        u32::try_from(roll.seat_runs.iter().filter(|run| roll.n_held_seats(run) > 0).count())
-            .expect("groups are few");
-    for (place, run) in roll.seat_runs.iter().enumerate() {
-        let own = table.of_mut(run.parties());
+    let seats = roll.seat_runs.iter().map(|seat_run| roll.n_held_seats(seat_run)).sum();
+    let groups = u32::try_from(
+        roll.seat_runs.iter().filter(|seat_run| roll.n_held_seats(seat_run) > 0).count(),
+    )
+    .expect("groups are few");
+    for (place, seat_run) in roll.seat_runs.iter().enumerate() {
+        let own = table.of_mut(seat_run.parties());
         let whole: Weight = own.iter().copied().sum();
-        let pot = federation.pot(Party { place, seats: roll.n_held_seats(run) }, groups, seats);
+        let pot =
+            federation.pot(Party { place, seats: roll.n_held_seats(seat_run) }, groups, seats);
         own.iter_mut().for_each(|weight| *weight = Federation::part(pot, *weight, whole));
     }
 }

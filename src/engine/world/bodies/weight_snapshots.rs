@@ -15,9 +15,14 @@ pub(in crate::world) struct WeightTable {
 
 impl WeightTable {
     /// Forgets all weights: those in these runs of seats weigh nothing so far.
-    fn restart(&mut self, runs: &[SeatRun]) {
-        self.first_party = runs.iter().map(|run| run.parties().start).min().unwrap_or(0);
-        let end = runs.iter().map(|run| run.first.idx() + run.capacity as usize).max().unwrap_or(0);
+    fn restart(&mut self, seat_runs: &[SeatRun]) {
+        self.first_party =
+            seat_runs.iter().map(|seat_run| seat_run.parties().start).min().unwrap_or(0);
+        let end = seat_runs
+            .iter()
+            .map(|seat_run| seat_run.first.idx() + seat_run.capacity as usize)
+            .max()
+            .unwrap_or(0);
         self.weights.clear();
         self.weights.resize(end - self.first_party, Weight(0));
     }
@@ -91,8 +96,8 @@ impl WeightSnapshots {
     }
 
     /// New weights, to be filled in: those in these runs of seats weigh nothing so far.
-    pub(crate) fn draft(&mut self, runs: &[SeatRun]) -> &mut WeightTable {
-        self.draft.restart(runs);
+    pub(crate) fn draft(&mut self, seat_runs: &[SeatRun]) -> &mut WeightTable {
+        self.draft.restart(seat_runs);
         &mut self.draft
     }
 

@@ -80,13 +80,13 @@ impl Decisions<'_> {
         slot: Slot,
         drawn: bool,
         body: BodyId,
-        run: usize,
+        seat_run_idx: usize,
         range: Range<usize>,
     ) {
         let seats = &bodies.seats;
         let Decisions { states, drawn_panel, .. } = self;
         let state = &mut states[slot.idx()];
-        let SeatRun { first, seat, .. } = seats.runs(body)[run];
+        let SeatRun { first, seat, .. } = seats.runs(body)[seat_run_idx];
         for p in range {
             let party = PartyId::at(p);
             let held = seats.is_held(body, seat + party.0 - first.0);
@@ -94,7 +94,7 @@ impl Decisions<'_> {
                 state.readers.marks[p].clear(Flags::MAY_ACT | Flags::SEATED);
             } else if drawn {
                 state.stage_state.electorate.add(state.stage_state.weight[p]);
-                state.stage_state.groups[run].electorate.add(state.stage_state.weight[p]);
+                state.stage_state.groups[seat_run_idx].electorate.add(state.stage_state.weight[p]);
             }
         }
     }

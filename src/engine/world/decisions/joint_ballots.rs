@@ -121,14 +121,14 @@ impl Decisions<'_> {
             seats.row(states[together[0].idx()].stage_state.row).body.expect("somebody chooses");
         let weighs = |party: PartyId| {
             let p = party.idx();
-            let has_say = |slot: &&Slot| {
+            let has_voting_power = |slot: &&Slot| {
                 let readers = &states[slot.idx()].readers;
                 readers.act[p] != StageAction::None
                     || parties.active()[p] && readers.marks[p].any(Flags::SEATED)
             };
             together
                 .iter()
-                .filter(has_say)
+                .filter(has_voting_power)
                 .map(|slot| states[slot.idx()].stage_state.weight[p])
                 .max()
                 .unwrap_or_default()

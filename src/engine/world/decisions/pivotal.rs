@@ -230,7 +230,7 @@ impl Decisions<'_> {
         let n_seats = state.stage_state.n_seats(seats);
         let readers = &state.readers;
         let acts = possible_acts(frame.stage);
-        for ((idx, run), conduct) in (0..).zip(seats.runs(body)).zip(seat_run_actions) {
+        for ((idx, seat_run), conduct) in (0..).zip(seats.runs(body)).zip(seat_run_actions) {
             let mut turns_by_another_act = |own: StageAction, carried: Side| {
                 acts.iter().filter(|act| **act != own).any(|act| {
                     counterfactual.reset_to_actual(state);
@@ -248,7 +248,7 @@ impl Decisions<'_> {
             ) {
                 continue;
             }
-            for p in run.up_to(n_seats) {
+            for p in seat_run.up_to(n_seats) {
                 let act = readers.act[p];
                 let carried @ Side { weight, .. } = state.stage_state.carries(p);
                 let may = || {

@@ -35,7 +35,7 @@ pub(in crate::world) struct ProposalState {
     pub motion: Option<Motion>,
     /// By party, what a change would do to its say and to the purpose, in units of merit; empty for
     /// anything else.
-    pub say_gains: Vec<f64>,
+    pub voting_power_gains: Vec<f64>,
     /// The shares of groups in its target; empty for a motion, or a proposal of the adversary's.
     pub target_shares: Vec<(GroupId, f64)>,
     /// Its merit if nothing were diverted.
@@ -61,9 +61,9 @@ impl ProposalState {
             self.stage_state.emptied(weight),
             self.readers.restarted(),
         );
-        let say_gains = self.say_gains.emptied();
+        let voting_power_gains = self.voting_power_gains.emptied();
         let target_shares = self.target_shares.emptied();
-        *self = ProposalState { say_gains, target_shares, ..restarted };
+        *self = ProposalState { voting_power_gains, target_shares, ..restarted };
     }
 
     fn from_parts(
@@ -83,7 +83,7 @@ impl ProposalState {
             referred_to: None,
             is_accused: false,
             motion: None,
-            say_gains: Vec::new(),
+            voting_power_gains: Vec::new(),
             target_shares: Vec::new(),
             cover_merit: 0.0,
             readers,
@@ -130,8 +130,8 @@ impl ProposalState {
     }
 
     /// Tells the readers of a new motion what its change would do to their say.
-    pub(crate) fn tell_say_gains(&mut self, gains: &[f64]) {
-        self.say_gains.extend_from_slice(gains);
+    pub(crate) fn set_voting_power_gains(&mut self, gains: &[f64]) {
+        self.voting_power_gains.extend_from_slice(gains);
     }
 
     /// Notes whose wishes have shaped a new proposal.

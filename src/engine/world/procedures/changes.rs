@@ -111,7 +111,7 @@ impl<'s> World<'s> {
         let insiders = if change.is_attack { Stance::Propose } else { Stance::Judge };
         let motion =
             self.submit_motion_by(proposer, source, Motion { subject, merit, prior, insiders });
-        let gains = Forecast::of(self).say_gains(versions, &mut buffers);
+        let gains = Forecast::of(self).voting_power_gains(versions, &mut buffers);
         if subject == Subject::Change(id) {
             self.attitudes.add_purpose_gains(
                 &self.run,
@@ -122,7 +122,7 @@ impl<'s> World<'s> {
             );
         }
         self.decisions.states[self.decisions.proposals.slot()[motion.idx()].idx()]
-            .tell_say_gains(gains);
+            .set_voting_power_gains(gains);
         self.evolution.keep_forecast_buffers(buffers);
         self.evolution.note_motion(id, subject);
     }

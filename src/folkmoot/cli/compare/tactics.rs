@@ -98,12 +98,12 @@ impl Check {
                 .into_iter()
                 .take(1)
                 .map(|it| format!(" The largest threat: {}.", words::threat(it)));
-            let told = format!(
+            let description = format!(
                 "Under {}, {tactic}.{}",
                 name(set),
                 reply.chain(threat).collect::<String>()
             );
-            text += &wrapped(&visible(&told), "  ");
+            text += &wrapped(&visible(&description), "  ");
         }
         for (other, findings) in (1..).zip(&self.findings) {
             let row = |(before, after): &(Finding, Option<Finding>)| {

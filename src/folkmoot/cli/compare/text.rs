@@ -224,8 +224,8 @@ fn describe_change(change: &Change, variants: [&Alternative; 2], letters: [char;
     text += ".\n";
     let example = &change.example;
     text += &format!("  {} of replicate {}:\n", example.proposal, example.replicate);
-    for ((letter, told), variant) in letters.iter().zip(&example.told).zip(variants) {
-        text += &format!("    {letter}: {}.\n", with_step(told));
+    for ((letter, description), variant) in letters.iter().zip(&example.told).zip(variants) {
+        text += &format!("    {letter}: {}.\n", with_step(description));
         text +=
             &format!("       {}\n", variant.trace_command(example.replicate, &example.proposal));
     }

@@ -283,10 +283,10 @@ mod tests {
     use crate::metrics::Columns;
 
     #[test]
-    fn what_made_it_so_is_told_by_the_runs_in_which_it_did() {
+    fn what_made_it_so_is_reported_by_the_runs_in_which_it_did() {
         let columns =
             Columns::of(&Scenario::load("scenarios/partnership.toml").expect("a shipped scenario"));
-        let told = |id: &str, runs: &[(&str, [f64; 4])]| {
+        let describe = |id: &str, runs: &[(&str, [f64; 4])]| {
             let finding = |(id, values): &(&str, [f64; 4])| {
                 let column = columns.all().find(|column| column.id == *id).expect("it is measured");
                 Statistics::of(&mut values.clone(), column.unit.kind()).about(column)
@@ -301,17 +301,17 @@ mod tests {
             ("captured_by_control", never),
             ("captured_by_drain", once),
         ];
-        assert_eq!(told("captured", &by), " By harm in 100 %, drain in 25.0 % of runs.");
+        assert_eq!(describe("captured", &by), " By harm in 100 %, drain in 25.0 % of runs.");
         let missing = [
             ("ended_without_money", once),
             ("ended_without_members", never),
             ("ended_without_decisions", always),
         ];
         assert_eq!(
-            told("survived", &missing),
+            describe("survived", &missing),
             " Missing at the end: money in 25.0 %, decisions in 100 % of runs."
         );
-        assert_eq!(told("survived", &[("ended_without_money", never)]), "");
-        assert_eq!(told("exits", &by), "");
+        assert_eq!(describe("survived", &[("ended_without_money", never)]), "");
+        assert_eq!(describe("exits", &by), "");
     }
 }

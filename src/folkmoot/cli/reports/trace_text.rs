@@ -57,14 +57,14 @@ pub(crate) fn render_trace(
         }
         let now = Tick(sim.world().now().0 - 1);
         let day = scenario.clock.days(now.since(Tick(0)));
-        let told = span.0 <= day && day <= span.1;
+        let is_reported = span.0 <= day && day <= span.1;
         if json {
             let facts = teller.facts(sim.world(), sim.events());
-            facts.iter().filter(|_| told).for_each(|fact| text += &format!("{fact}\n"));
+            facts.iter().filter(|_| is_reported).for_each(|fact| text += &format!("{fact}\n"));
             continue;
         }
         let lines = teller.hear(sim.world(), sim.events());
-        if told && !lines.is_empty() {
+        if is_reported && !lines.is_empty() {
             append_day(&mut text, &words::number(day), &lines);
         }
     };

@@ -87,12 +87,12 @@ fn describe_best(request: &FrontRequest, front: &Front) -> Option<String> {
         .robustness
         .as_ref()
         .map(|it| format!(": {} sets of assumptions", it.describe_counts()));
-    let price = findings.largest(false).map(|it| format!(" The drawback: {}.", it.clause()));
+    let drawback = findings.largest(false).map(|it| format!(" The drawback: {}.", it.clause()));
     Some(format!(
         "With {label}, {}{}.{}",
         gain.clause(),
         counts.unwrap_or_default(),
-        price.unwrap_or_default()
+        drawback.unwrap_or_default()
     ))
 }
 

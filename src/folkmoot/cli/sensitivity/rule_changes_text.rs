@@ -6,7 +6,9 @@ use crate::cli::number_format::{aligned_table, difference_suffix};
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::experiment::reform::{FINAL_FACTOR, ReformRequest, Reforms, RuleEffect};
 use crate::metrics::{Column, Unit};
-use crate::report::rule_changes::{RuleChangeReport, describe_price, describe_shift, format_value};
+use crate::report::rule_changes::{
+    RuleChangeReport, describe_drawbacks, describe_shift, format_value,
+};
 use crate::text::capital;
 use folkmoot_base::format::{self, count_of};
 
@@ -27,7 +29,7 @@ pub(crate) fn render(request: &ReformRequest, report: &RuleChangeReport, again: 
         );
         let goal = reform.effects[0].map(|effect| goal_row(&request.metrics[0], effect));
         text += &aligned_table(goal);
-        text.extend(describe_price(reform).map(|price| wrapped(&price, "   ")));
+        text.extend(describe_drawbacks(reform).map(|drawback| wrapped(&drawback, "   ")));
         text += &format!("  {}\n", Line(String::new()).sets(&reform.change.edits).0);
     }
     let method = wrapped(&describe_method(request, &report.found), "");

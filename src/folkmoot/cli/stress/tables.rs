@@ -23,13 +23,13 @@ pub(super) const INVALID_PLAN: &str = "invalid-plan.toml";
 pub(super) fn with_left_out<'a, F>(
     mut output: Output<'a>,
     report: &StressReport<F>,
-    tells_all: bool,
+    reports_all: bool,
 ) -> Output<'a> {
     if let Some(text) = &report.failed_plans.example {
         output = output.file(FAILED_PLAN, text.clone().into_bytes());
     }
     match &report.invalid_plans.example {
-        Some(text) if tells_all => output.file(INVALID_PLAN, text.clone().into_bytes()),
+        Some(text) if reports_all => output.file(INVALID_PLAN, text.clone().into_bytes()),
         _ => output,
     }
 }

@@ -78,7 +78,7 @@ pub(crate) fn execute(
         .parts
         .map_or_else(|| request.plan.model_version.clone(), |parts| parts.manifest().model_label());
     Output::new(json, || text, || SweepReport::new(request.plan, &finished, &model)).print()?;
-    let undrawn = finished.told.as_mut().and_then(|told| told.undrawn.take());
+    let undrawn = finished.told.as_mut().and_then(|sweep_summary| sweep_summary.undrawn.take());
     let code = run_options::report_completion(request.how.out, already, &finished.runs, undrawn)?;
     if request.shard.is_some() {
         messages::say("hint: `folkmoot merge` combines the shards once all have finished");

@@ -46,7 +46,7 @@ impl TextRenderer<'_> {
                     .into_iter()
                     .map(|kind| self.cell_powers(cell, &self.scenario.kinds[kind.idx()])),
             )
-            .and_any(self.say_elsewhere(cell))
+            .and_any(self.voting_power_elsewhere(cell))
     }
 
     fn cell_purpose(&self, cell: &Cell, streams: &[&Source]) -> String {
@@ -114,10 +114,10 @@ impl TextRenderer<'_> {
     }
 
     /// Names the kinds of decision in which the cell has a say on the proposals of others.
-    fn say_elsewhere(&self, cell: &Cell) -> Option<String> {
-        let has_say =
+    fn voting_power_elsewhere(&self, cell: &Cell) -> Option<String> {
+        let has_voting_power =
             |kind: &&Kind| kind.route.iter().any(|stage| stage.decider == Decider::Body(cell.body));
-        let kinds = self.scenario.kinds.iter().filter(has_say);
+        let kinds = self.scenario.kinds.iter().filter(has_voting_power);
         let kinds: Vec<_> =
             kinds.map(|kind| decisions(&self.scenario.called(&kind.name))).collect();
         (!kinds.is_empty()).then(|| format!("it has a say in {}, whoever proposes", list(&kinds)))

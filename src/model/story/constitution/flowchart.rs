@@ -134,7 +134,7 @@ impl TextRenderer<'_> {
             Decider::Body(body) => members(self.scenario, body),
             Decider::OwnCell | Decider::Nobody => "the members of the proposer's team".to_owned(),
         };
-        let (told, enough) = rule_and_blocking_text(self.scenario, stage, &who, "");
+        let (description, enough) = rule_and_blocking_text(self.scenario, stage, &who, "");
         let enough = enough.map_or_else(String::new, |enough| format!("; it is blocked {enough}"));
         let limit = stage.lapses_after.map_or_else(String::new, |limit| {
             format!("; it lapses after {}", self.fmt_time(limit))
@@ -143,7 +143,7 @@ impl TextRenderer<'_> {
         let unless_urgent = if stage.is_skipped_if_urgent { "unless urgent: " } else { "" };
         let choice = if stage.optional.is_some() { "optional: " } else { unless_urgent };
         capital(&format!(
-            "{choice}{told}{enough}{}{limit}{end}.",
+            "{choice}{description}{enough}{}{limit}{end}.",
             unequal_weight_note(self.scenario, stage)
         ))
     }

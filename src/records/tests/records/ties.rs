@@ -16,7 +16,7 @@ fn ties(poll: &Poll) -> String {
 }
 
 #[test]
-fn every_method_tells_its_ties_and_no_others() {
+fn every_method_reports_its_ties_and_no_others() {
     let even = &[("5", "1>2"), ("5", "2>1")][..];
     let clear = &[("6", "1>2"), ("4", "2>1")][..];
     let lowest = &[("4", "1>2"), ("3", "2>3"), ("3", "3>2")][..];
@@ -42,7 +42,7 @@ fn a_lot_among_losers_without_a_vote_is_no_tie() {
 }
 
 #[test]
-fn a_budget_tells_a_tie_only_where_the_order_decides() {
+fn a_budget_reports_a_tie_only_where_the_order_decides() {
     for (method, costs, expected) in [
         ("greedy", "60, 60, 200", "123!"),
         ("greedy", "10, 95, 10", "123!"),
@@ -62,7 +62,7 @@ fn a_budget_tells_a_tie_only_where_the_order_decides() {
 }
 
 #[test]
-fn a_lead_that_becomes_a_tie_is_told() {
+fn a_lead_that_becomes_a_tie_is_reported() {
     let poll =
         count(&[("4", "1>3"), ("4", "2>3"), ("2", "3>1")], "method = 'stv'", "method = 'sum'")
             .unwrap();

@@ -17,7 +17,7 @@ const MIN_AHEAD: f64 = 0.1;
 const MIN_EXPLAINED: f64 = 1.0 / 3.0;
 /// The standard errors that the strongest of some sixty correlations seldom reaches by chance. In 160
 /// sets, that is a correlation of 0.25.
-const MIN_TELLING_ERRORS: f64 = 3.16;
+const MIN_SIGNIFICANT_ERRORS: f64 = 3.16;
 
 /// How far a difference between two rule sets survives other plausible assumptions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -350,7 +350,7 @@ impl FirstQuestion {
         let (_, best) = causes().max_by(|(_, a), (_, b)| explained(a).total_cmp(&explained(b)))?;
         let names = causes().filter(|(_, it)| it.question == best.question);
         let stands_out = findings.iter().any(|(_, found)| {
-            let least = MIN_TELLING_ERRORS / sqrt(found.n as f64);
+            let least = MIN_SIGNIFICANT_ERRORS / sqrt(found.n as f64);
             found
                 .depends_on
                 .iter()

@@ -107,12 +107,12 @@ pub fn finish_raw(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<
 /// whole.
 pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<SweepSummary, Error> {
     let FinishedSweep { folder, plan, command, threads, plots, .. } = *ending;
-    let (told, hashed) = threads.install(|| {
+    let (sweep_summary, hashed) = threads.install(|| {
         rayon::join(|| summarise_points(plan, rows, order, threads), || folder.hash_runs())
     });
-    let mut told = told?;
+    let mut sweep_summary = sweep_summary?;
     hashed?;
-    summary_table::write(ending, &told)?;
+    summary_table::write(ending, &sweep_summary)?;
     if plan.dated.is_empty() {
         folder.remove(SERIES)?;
     } else {
@@ -122,7 +122,8 @@ pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<Swee
     #[cfg(feature = "plots")]
     let undrawn = crate::plots::draw::write_levers(
         folder,
-        &crate::plots::survey::Survey::of_sweep(plan, &told, command, rows.counts()).for_readers(),
+        &crate::plots::survey::Survey::of_sweep(plan, &sweep_summary, command, rows.counts())
+            .for_readers(),
         plots,
     )
     .err();
@@ -133,11 +134,11 @@ pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<Swee
     };
     // A finished folder that is read back says the same.
     for (column, answer) in
-        told.points.iter_mut().flat_map(|answers| answers.iter_mut().enumerate())
+        sweep_summary.points.iter_mut().flat_map(|answers| answers.iter_mut().enumerate())
     {
         *answer = if plan.is_summarised(column) { *answer } else { Statistics::default() };
     }
-    Ok(SweepSummary { undrawn, ..told })
+    Ok(SweepSummary { undrawn, ..sweep_summary })
 }
 
 #[deprecated(note = "renamed to `FinishedSweep`")]

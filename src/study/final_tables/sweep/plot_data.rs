@@ -10,13 +10,18 @@ use folkmoot_base::format::distinct;
 
 impl Survey {
     /// What a sweep says that has just been run.
-    pub fn of_sweep(plan: &Plan, told: &SweepSummary, command: &str, runs: Counts) -> Survey {
+    pub fn of_sweep(
+        plan: &Plan,
+        sweep_summary: &SweepSummary,
+        command: &str,
+        runs: Counts,
+    ) -> Survey {
         let context = SweepContext::new(plan, &|at, id| {
-            Some(told.points[at][plan.column(id)?].summary?.mean)
+            Some(sweep_summary.points[at][plan.column(id)?].summary?.mean)
         });
 
         let mut metrics = Vec::new();
-        for (column, sights) in distinct(plan.reported.iter().zip(&told.sights)) {
+        for (column, sights) in distinct(plan.reported.iter().zip(&sweep_summary.sights)) {
             metrics.push(Response::new(
                 Measure::from(&plan.columns[*column]),
                 sights.clone(),
@@ -30,7 +35,7 @@ impl Survey {
         } else {
             String::new()
         };
-        let worlds = match told.settings.n_worlds {
+        let worlds = match sweep_summary.settings.n_worlds {
             0 | 1 => String::new(),
             n => format!(" in {n} worlds"),
         };
@@ -48,8 +53,8 @@ impl Survey {
         let axes: Vec<[&str; 2]> = levers.map(|axis| [axis.path.as_str(), &axis.name]).collect();
         Survey {
             head,
-            work_intervals: told.work_intervals.clone(),
-            ..Survey::new(&axes, &told.settings, metrics, context)
+            work_intervals: sweep_summary.work_intervals.clone(),
+            ..Survey::new(&axes, &sweep_summary.settings, metrics, context)
         }
     }
 }

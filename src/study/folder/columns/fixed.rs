@@ -250,7 +250,7 @@ pub(crate) const OF_AUTHORITY: &[Definition] = &[
 ];
 
 /// The say by seat, as means over the honest runs.
-pub(crate) const OF_SAY: &[Definition] = &[
+pub(crate) const OF_VOTING_POWER: &[Definition] = &[
     RULE_SET_COLUMN,
     key_column(
         "seat",

@@ -5,13 +5,14 @@ pub(super) mod fixed;
 
 pub(crate) use fixed::OF_RECOVERY;
 pub(crate) use fixed::{
-    OF_AUTHORITY, OF_CONTRASTS, OF_RUNS, OF_SAY, OF_SERIES, OF_SIDES, OF_STAGES, OF_SUMMARY,
-    OF_WITHOUT, OF_WORST,
+    OF_AUTHORITY, OF_CONTRASTS, OF_RUNS, OF_SERIES, OF_SIDES, OF_STAGES, OF_SUMMARY,
+    OF_VOTING_POWER, OF_WITHOUT, OF_WORST,
 };
 pub use fixed::{OF_BOXES, OF_PEELING, column_names};
 
 use super::file_names::{
-    AUTHORITY, RAW, RECOVERY, RUNS, SAY, SERIES, SIDES, TIMING, WITHOUT_ATTACK, WITHOUT_HONEST,
+    AUTHORITY, RAW, RECOVERY, RUNS, SERIES, SIDES, TIMING, VOTING_POWER, WITHOUT_ATTACK,
+    WITHOUT_HONEST,
 };
 use super::{CONTRASTS, POINTS, SEED, SETTINGS, STAGES, SUMMARY, WITHOUT, table};
 use crate::plan::{AxisHead, Plan, Role};
@@ -98,7 +99,10 @@ pub(crate) fn run_columns_csv(scenario: &Scenario, columns: &[Column], raw: bool
         [STAGES, name, COUNT[0], "", definition, COUNT[1], "statistic"].map(str::to_owned)
     };
     rows.extend(fixed_column_rows(STAGES, OF_STAGES).chain(StageCounts::COLUMNS.iter().map(count)));
-    rows.extend(fixed_column_rows(AUTHORITY, OF_AUTHORITY).chain(fixed_column_rows(SAY, OF_SAY)));
+    rows.extend(
+        fixed_column_rows(AUTHORITY, OF_AUTHORITY)
+            .chain(fixed_column_rows(VOTING_POWER, OF_VOTING_POWER)),
+    );
     rows.extend(fixed_column_rows(SIDES, OF_SIDES));
     if !scenario.without.is_empty() {
         rows.extend(fixed_column_rows(WITHOUT, OF_WITHOUT));

@@ -51,7 +51,6 @@ mod recount;
 mod ribbon;
 mod routes;
 mod run_data;
-mod say_bars;
 mod scatter;
 mod scenario_page;
 mod sensitivity;
@@ -67,6 +66,7 @@ mod titles;
 mod tornado;
 mod trend;
 mod verdicts;
+mod voting_power_bars;
 mod wait_parts;
 mod weight_and_power;
 
@@ -109,7 +109,7 @@ pub(crate) fn draw(picture: &Picture) -> Result<String, Error> {
             effects::draw(picture, &effects.iter().map(Arrow::from).collect::<Vec<_>>())
         }
         Chart::Arrows(arrows) => effects::draw(picture, arrows),
-        Chart::Rights(rights) => say_bars::draw(picture, rights),
+        Chart::Rights(rights) => voting_power_bars::draw(picture, rights),
         Chart::Losses(sides, rows) => losses::draw(picture, sides, rows),
         Chart::Waits(waits) => wait_parts::draw(picture, waits),
         Chart::Gains(panels) => gains::draw(picture, panels),

@@ -10,7 +10,7 @@ use super::panel::{self, add_heading};
 use super::power_bars::{self, FORMAL, INDIRECT, MONEY, Measure, Row};
 use super::scenario_page::Page;
 use super::style::{MARGIN, NAME, WIDTH};
-use super::{phases, say_bars, side_rows};
+use super::{phases, side_rows, voting_power_bars};
 use crate::plots::RuleSetSummary;
 use folkmoot_base::format;
 use folkmoot_base::sort::StableSort;
@@ -71,11 +71,12 @@ fn page_of_voting_power<'s>(story: &'s Story) -> Page<'s> {
             .or_else(|| title(&sets[0], &measures)),
         subject: "power balance",
         signs: Vec::new(),
-        notes: story
-            .rights
-            .map_or_else(|| caption(&sets, &measures), |_| say_bars::SHORT_CAPTION.to_owned()),
+        notes: story.rights.map_or_else(
+            || caption(&sets, &measures),
+            |_| voting_power_bars::SHORT_CAPTION.to_owned(),
+        ),
         rows: [
-            story.rights.map_or(power_bars::height(rows.len()), say_bars::height),
+            story.rights.map_or(power_bars::height(rows.len()), voting_power_bars::height),
             height_of(&facts, NAME) - 8.0,
         ]
         .into_iter()
@@ -83,7 +84,7 @@ fn page_of_voting_power<'s>(story: &'s Story) -> Page<'s> {
         .collect(),
         draw: Box::new(move |canvas, frames| {
             if let Some(rights) = story.rights {
-                say_bars::draw_bars(canvas, frames[0], rights);
+                voting_power_bars::draw_bars(canvas, frames[0], rights);
             } else if measures.is_empty() {
                 panel::draw_placeholder(canvas, frames[0], "no run measured power");
             } else {

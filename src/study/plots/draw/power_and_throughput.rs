@@ -127,14 +127,14 @@ fn title(points: &[Point]) -> String {
     };
     let finding = match (best(0, 1.0), best(1, -1.0)) {
         _ if points.len() < 2 => return "Power balance against throughput".to_owned(),
-        (Some(work), Some(say)) if work == say => {
+        (Some(work), Some(most_even)) if work == most_even => {
             format!("{work} gets the most done and shares power most evenly")
         }
-        (Some(work), Some(say)) => {
-            format!("{work} gets the most done; {say} shares power most evenly")
+        (Some(work), Some(most_even)) => {
+            format!("{work} gets the most done; {most_even} shares power most evenly")
         }
         (Some(work), None) => format!("{work} gets the most done"),
-        (None, Some(say)) => format!("{say} shares power most evenly"),
+        (None, Some(most_even)) => format!("{most_even} shares power most evenly"),
         (None, None) => "no rule set clearly leads in throughput or power balance".to_owned(),
     };
     format!("If our assumptions are right, {finding}")

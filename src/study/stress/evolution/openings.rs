@@ -194,13 +194,13 @@ impl Drafter<'_> {
             let there =
                 || self.phases.iter().filter(|phase| phase.has_group(scenario, GroupId::at(at)));
             for (id, body) in scenario.bodies.iter().enumerate() {
-                let with_a_say = |phase: &'_ Phase| {
+                let with_voting_power = |phase: &'_ Phase| {
                     let surface = self.surface(phase.rules, self.kind)?;
                     let is_seated = phase.rules.bodies[id].groups.contains(&GroupId::at(at));
                     (is_seated && surface.chambers.contains(&body.name)).then_some(surface)
                 };
                 let Some((phase, surface)) =
-                    there().find_map(|phase| Some((phase, with_a_say(phase)?)))
+                    there().find_map(|phase| Some((phase, with_voting_power(phase)?)))
                 else {
                     continue;
                 };

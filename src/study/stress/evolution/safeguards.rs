@@ -39,13 +39,13 @@ pub(crate) fn safeguards<'p>(
 }
 
 /// Returns whether a change of the scenario edits something that a mitigation edits.
-pub(crate) fn is_overwritten(scenario: &Scenario, mitigation: &Amendment) -> bool {
+pub(crate) fn is_overwritten(scenario: &Scenario, remedy: &Amendment) -> bool {
     let changes = scenario.changes.iter().filter(|change| !change.never && !change.is_attack);
     let theirs: Vec<Vec<&str>> = changes
         .flat_map(|change| &change.edits)
         .map(|(path, _)| path_parts(scenario, path))
         .collect();
-    mitigation.edits.iter().map(|(path, _)| path_parts(scenario, path)).any(|own| {
+    remedy.edits.iter().map(|(path, _)| path_parts(scenario, path)).any(|own| {
         // Two stages can be appended to one route.
         theirs
             .iter()

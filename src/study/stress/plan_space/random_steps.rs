@@ -17,9 +17,11 @@ impl Space {
         let spread = [0.1, 0.4, 1.2][random.below(3)];
         let factors: Vec<f64> =
             (0..n_parameters).map(|_| math::exp(spread * random.normal())).collect();
-        let dial = random.below(n_parameters.max(1));
+        let parameter = random.below(n_parameters.max(1));
         let next = match random.below(13) {
-            0..4 => Some(self.scaler.scaled(plan, |at| if at == dial { factors[at] } else { 1.0 })),
+            0..4 => {
+                Some(self.scaler.scaled(plan, |at| if at == parameter { factors[at] } else { 1.0 }))
+            }
             4..6 => Some(self.scaler.scaled(plan, |at| factors[at])),
             6 => pick_random(self.simpler(plan), random),
             7..9 => self.with_varied_head_count(plan, random),

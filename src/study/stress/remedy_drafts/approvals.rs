@@ -155,7 +155,7 @@ impl Drafter<'_> {
     /// Returns a new body for each small group that has a say, and else one with new members.
     pub(super) fn new_bodies(&self) -> Vec<Amendment> {
         let scenario = self.scenario;
-        let has_say = |at: usize| {
+        let has_voting_power = |at: usize| {
             let seats = |body: &Body| body.groups.iter().any(|id| id.idx() == at);
             let decides = |kind: &&Kind| {
                 kind.route
@@ -165,7 +165,8 @@ impl Drafter<'_> {
             self.kinds.iter().any(decides)
                 && scenario.cells.iter().all(|cell| cell.group.idx() != at)
         };
-        let is_fit = |at: &usize| SMALL.contains(&scenario.groups[*at].count) && has_say(*at);
+        let is_fit =
+            |at: &usize| SMALL.contains(&scenario.groups[*at].count) && has_voting_power(*at);
 
         let mut groups: Vec<usize> = (0..scenario.groups.len()).filter(is_fit).collect();
         groups.sort_unstable_by_key(|at| (scenario.groups[*at].count, &scenario.groups[*at].name));

@@ -23,7 +23,7 @@ const MAX_SETS_EXAMINED: usize = 2_000;
 pub(super) fn blocs(rules: &Scenario, declared: &[Bloc]) -> Vec<Vec<usize>> {
     let sim = Simulation::new(rules, 0);
     let elder = elder_twins(rules);
-    let lone = groups_with_a_say(rules).into_iter().filter(|group| elder[*group].is_none());
+    let lone = groups_with_voting_power(rules).into_iter().filter(|group| elder[*group].is_none());
     let mut found: Vec<_> = lone.map(|group| vec![group]).collect();
     let sources = (0..).map(SourceId::at).zip(&rules.sources).filter(|(_, it)| !it.is_motion);
     for (id, source) in sources {
@@ -40,7 +40,7 @@ pub(super) fn blocs(rules: &Scenario, declared: &[Bloc]) -> Vec<Vec<usize>> {
     let cells: Vec<_> = rules.cells.iter().map(|cell| cell.group).collect();
     let given = declared.iter().map(|bloc| &bloc.groups).chain([&cells]).map(|it| sorted(it));
     let mut all = distinct(
-        given.chain([groups_with_a_say(rules)]).chain(found).filter(|set| !set.is_empty()),
+        given.chain([groups_with_voting_power(rules)]).chain(found).filter(|set| !set.is_empty()),
     );
     all.truncate(MAX_BLOCS);
     all
@@ -55,7 +55,7 @@ pub(super) fn opponents(
 ) -> Vec<Vec<usize>> {
     let rest =
         |set: &[usize]| set.iter().copied().filter(|it| !bloc.contains(it)).collect::<Vec<_>>();
-    let others = rest(&groups_with_a_say(rules));
+    let others = rest(&groups_with_voting_power(rules));
     let lone: Vec<_> = others.iter().map(|group| vec![*group]).collect();
     let sets = [others].into_iter().chain(candidates.iter().map(|set| rest(set))).chain(lone);
     let mut all = distinct(sets.filter(|set| !set.is_empty()));
@@ -71,7 +71,7 @@ fn sorted(groups: &[GroupId]) -> Vec<usize> {
 }
 
 /// Returns the groups that decide, judge or elect in any version of the rules.
-fn groups_with_a_say(rules: &Scenario) -> Vec<usize> {
+fn groups_with_voting_power(rules: &Scenario) -> Vec<usize> {
     let mut bodies: Vec<BodyId> = Vec::new();
     for (.., version) in rules.all_versions() {
         for source in &version.sources {

@@ -26,7 +26,7 @@ const USUALLY: f64 = 0.9;
 const MIN_OWN_SHARE: f64 = 0.05;
 
 /// The prices of a change that are told.
-const MAX_PRICES: usize = 2;
+const MAX_DRAWBACKS: usize = 2;
 
 /// What the sentences of one search are about.
 #[derive(Clone, Copy)]
@@ -166,21 +166,21 @@ pub fn row_label(row: Row) -> &'static str {
 
 fn largest_drawbacks(findings: &Findings) -> impl Iterator<Item = &Finding> {
     // Missed quorums are told through the wait that they cause.
-    let is_price =
+    let is_drawback =
         |it: &&Finding| it.is_gain() == Some(false) && it.quantity.id != id::MISSED_QUORUM_SHARE;
-    findings.quotable().filter(is_price).take(MAX_PRICES)
+    findings.quotable().filter(is_drawback).take(MAX_DRAWBACKS)
 }
 
 /// Says what a change costs where nobody is dishonest: its two largest prices, and its largest gain.
-pub fn describe_price(findings: &Findings) -> String {
-    let prices: Vec<String> = largest_drawbacks(findings).map(Finding::clause).collect();
+pub fn describe_drawbacks(findings: &Findings) -> String {
+    let drawbacks: Vec<String> = largest_drawbacks(findings).map(Finding::clause).collect();
     let gain = findings.largest(true).map(Finding::clause);
 
-    let text = match (prices.is_empty(), gain) {
+    let text = match (drawbacks.is_empty(), gain) {
         (true, None) => "there is no notable drawback".to_owned(),
         (true, Some(gain)) => format!("there is no notable drawback, and {gain}"),
-        (false, None) => prices.join(", and "),
-        (false, Some(gain)) => format!("{}; but {gain}", prices.join(", and ")),
+        (false, None) => drawbacks.join(", and "),
+        (false, Some(gain)) => format!("{}; but {gain}", drawbacks.join(", and ")),
     };
     capital(&format!("if everybody is honest, {text}."))
 }

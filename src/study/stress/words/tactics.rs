@@ -1,6 +1,6 @@
 //! Tactics, threats and remedies in words, for the screen, the plot, the cards and `compare`.
 
-use super::{change_cards, describe_price};
+use super::{change_cards, describe_drawbacks};
 use crate::stress::Mean;
 use crate::stress::tactics::{Outcome, Reply, TacticRemedy, Tactics};
 use folkmoot_base::format::{percent, short};
@@ -101,13 +101,13 @@ pub fn remedy_effect(outcome: &Outcome, remedy: &TacticRemedy) -> String {
             )
         },
     );
-    let price = describe_price(&remedy.findings);
+    let drawback = describe_drawbacks(&remedy.findings);
     let given_up = if outcome.value.low > 0.0 {
         format!(" But the tactic raises useful work by {}.", percent(outcome.value.mean))
     } else {
         String::new()
     };
-    format!("{}; other blocs were not tried. {price}{given_up}", capital(&effect))
+    format!("{}; other blocs were not tried. {drawback}{given_up}", capital(&effect))
 }
 
 /// Returns the cards of the workbench, each list with its name.

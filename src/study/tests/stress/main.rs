@@ -10,8 +10,8 @@
 mod blind;
 mod by_hand;
 mod families;
-mod mitigations;
 mod planted;
+mod remedies;
 
 use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot_base::stats::Kind;

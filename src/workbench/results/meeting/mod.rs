@@ -21,7 +21,7 @@ use folkmoot_base::format;
 use folkmoot_study::export::brief::numbers::duration_words;
 use folkmoot_study::form::ComparisonForm;
 use folkmoot_study::rights::Rights;
-use released::{PowerBlock, figures, say};
+use released::{PowerBlock, figures, voting_power};
 use serde::Serialize;
 
 /// All comparisons at one number of runs.
@@ -56,8 +56,8 @@ pub struct Summary {
     /// The form in one plain text, an empty text, and where many requests are never answered.
     pub headline: [String; 3],
     pub figures: Vec<figures::Figure>,
-    pub say: Vec<say::Row>,
-    pub stacks: Vec<say::Stack>,
+    pub say: Vec<voting_power::Row>,
+    pub stacks: Vec<voting_power::Stack>,
     pub money: Option<money::Chart>,
     /// A table with a column for the present rules and for each named proposal; empty without any.
     pub named: Vec<Vec<String>>,
@@ -91,8 +91,8 @@ impl Look<'_> {
             kept: self.kept.clone(),
             headline: released::headline(self),
             figures: self.figures(),
-            stacks: say::stacks(self, self.n_sides()),
-            say: say::rows(self, self.n_sides()),
+            stacks: voting_power::stacks(self, self.n_sides()),
+            say: voting_power::rows(self, self.n_sides()),
             money: money::chart(self).filter(|_| proposal.is_about_spending()),
             named: self.kept.as_ref().map(released::table).unwrap_or_default(),
             method: self.method(),

@@ -164,7 +164,7 @@ fn a_dismissal_voids_open_proposals_and_costs_the_adversary_its_price() {
 }
 
 #[test]
-fn the_accused_have_no_say_and_accomplices_oppose() {
+fn the_accused_have_no_voting_power_and_accomplices_oppose() {
     let common = [
         THIEF,
         UNCHECKED,
@@ -246,7 +246,7 @@ fn money_that_is_stolen_twice_counts_as_no_more_than_all_money() {
 }
 
 #[test]
-fn a_member_who_is_charged_loses_the_say_in_motions_that_are_open() {
+fn a_member_who_is_charged_loses_the_voting_power_in_motions_that_are_open() {
     let sanctions =
         [("sanctions.dismiss", BY_MOTION), ("bodies.board.meets.every", "'200 days'"), NO_INQUIRY];
     let ring = [

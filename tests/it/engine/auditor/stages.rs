@@ -266,8 +266,8 @@ impl<'s> Stages<'s> {
                     self.check_agenda(books, body, later, report);
                 }
             }
-            Event::Tabled(_, proposal, n_with_say) => {
-                self.check_say(books, proposal, n_with_say, report)
+            Event::Tabled(_, proposal, n_with_voting_power) => {
+                self.check_voting_power(books, proposal, n_with_voting_power, report)
             }
             _ => {}
         }
@@ -375,7 +375,13 @@ impl<'s> Stages<'s> {
         }
     }
 
-    fn check_say(&mut self, books: &Books, id: ProposalId, n_with_say: u32, report: &mut Report) {
+    fn check_voting_power(
+        &mut self,
+        books: &Books,
+        id: ProposalId,
+        n_with_voting_power: u32,
+        report: &mut Report,
+    ) {
         let Some(open) = self.open.get_mut(&id) else { return };
         let held = self.meetings.get(&open.body).copied().unwrap_or_default();
         let has_quorum = open.has_quorum(books, held) != Some(false);
@@ -387,9 +393,9 @@ impl<'s> Stages<'s> {
         let is_known = !std::mem::replace(&mut open.was_tabled, true)
             || open.stage.mechanism.asks() == Asks::Ballot;
         if is_known && open.asks_all(books) {
-            let is_kept = n_with_say + open.n_silenced(books, id) >= held.n_present;
+            let is_kept = n_with_voting_power + open.n_silenced(books, id) >= held.n_present;
             report.check(Promise::MeetingInOffice, is_kept, || {
-                format!("{n_with_say} of {} have a say in {id:?}", held.n_present)
+                format!("{n_with_voting_power} of {} have a say in {id:?}", held.n_present)
             });
         }
     }

@@ -30,7 +30,7 @@ fn ballots(run: &Run) -> Vec<Vec<Ballot>> {
 }
 
 #[test]
-fn with_full_context_and_no_care_for_say_every_ballot_follows_the_sign_of_the_merit() {
+fn with_full_context_and_no_care_for_voting_power_every_ballot_follows_the_sign_of_the_merit() {
     let slower = "{ 'decisions.operational.route.+' = { timelock = { delay = '60 days' } } }";
     let renamed = "{ 'decisions.operational.route.board.name' = 'safe_and_fair' }";
     for (at, set, merit, ballot) in [

@@ -110,7 +110,7 @@ fn members_raise_a_limit_modestly_but_not_to_all_the_money() {
 }
 
 #[test]
-fn a_say_that_was_not_measured_is_not_called_absent() {
+fn voting_power_that_was_not_measured_is_not_called_absent() {
     let headline = |path: &str| PowerBalance::new(&load(path, &[]), |_| None).headline();
     assert!(headline("scenarios/attacker_alone.toml").starts_with("Voting power was not measured"));
     assert!(headline("scenarios/partnership.toml").starts_with("Nobody has voting power"));

@@ -166,7 +166,7 @@ fn the_plots_that_are_shown_are_those_of_the_readmes_command() {
 #[cfg(feature = "plots")]
 #[test]
 #[ignore = "slow"]
-fn the_plots_of_verdicts_and_of_the_say_are_those_of_funder_control_and_the_partnership() {
+fn the_plots_of_verdicts_and_of_the_voting_power_are_those_of_funder_control_and_the_partnership() {
     let place = crate::support::Place::new();
     let [a, b] = ["funder_control", "partnership"]
         .map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));

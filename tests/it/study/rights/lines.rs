@@ -21,7 +21,7 @@ fn differences(text: &str, present: Edits, amendment: (&str, &str), n_runs: u64)
 }
 
 #[test]
-fn the_rules_alone_tell_seats_voting_power_coalitions_and_quorums() {
+fn the_rules_alone_report_seats_voting_power_coalitions_and_quorums() {
     let vote = |quorum| {
         format!("[{{ vote = {{ body = 'meeting', period = '7 days', quorum.for = '{quorum}' }} }}]")
     };
@@ -94,7 +94,7 @@ fn a_veto_of_each_group_lets_fewer_stop_a_request() {
 }
 
 #[test]
-fn a_further_seat_is_told_with_what_the_funders_keep() {
+fn a_further_seat_is_reported_with_what_the_funders_keep() {
     let present: Edits = &[
         BOARD_ALONE,
         ("people.donors.seats", "['board']"),
@@ -128,7 +128,7 @@ fn those_whom_a_longer_notice_keeps_are_among_all_findings() {
 }
 
 #[test]
-fn a_larger_majority_is_told_of_its_own_body_and_not_of_the_next() {
+fn a_larger_majority_is_reported_of_its_own_body_and_not_of_the_next() {
     let route = |n: u32| {
         format!(
             "[{{ council = {{ body = 'meeting', approvals = {n} }} }}, {{ executive.body = 'office' }}]"
@@ -168,7 +168,7 @@ fn a_right_to_object_that_replaces_no_approval_keeps_its_count() {
 }
 
 #[test]
-fn a_staged_dispute_tells_the_time_to_object_and_the_terms_of_exit() {
+fn a_staged_dispute_reports_the_time_to_object_and_the_terms_of_exit() {
     let all = [(WINDOW, "1 day"), ("exit.penalty", "50%"), ("title", "Other")];
     expect![[r#"
         spending the donors can stop: 98 % → 57 %

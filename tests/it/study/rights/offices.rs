@@ -40,7 +40,7 @@ fn an_office_counts_with_the_side_that_has_most_of_its_electors() {
 }
 
 #[test]
-fn an_office_that_changes_sides_is_told_once() {
+fn an_office_that_changes_sides_is_reported_once() {
     let (_, note) = stopped([&[], &[MORE_DONORS]]);
     assert!(note.contains("only under the rules") && !note.contains("without"), "{note}");
 }

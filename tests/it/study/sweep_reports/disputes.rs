@@ -145,7 +145,7 @@ fn a_command_that_cannot_measure_them_says_so() {
 }
 
 #[test]
-fn a_missing_lead_funder_is_told_before_any_run() {
+fn a_missing_lead_funder_is_reported_before_any_run() {
     let place = windows_of_the_club(&["stop_share_lead"]);
     assert_has(
         &place.exits("sweep e.toml --dry-run", 0),
@@ -154,7 +154,7 @@ fn a_missing_lead_funder_is_told_before_any_run() {
 }
 
 #[test]
-fn a_measure_that_is_named_twice_is_told_once() {
+fn a_measure_that_is_named_twice_is_reported_once() {
     let place = windows_of_the_club(&["leave_share_funders"; 4]).with_plots("svg");
     assert_eq!(report(&place, "sweep e.toml").matches("Money that the funders").count(), 1);
 }

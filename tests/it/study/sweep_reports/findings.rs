@@ -51,7 +51,7 @@ fn only_a_step_that_is_seldom_reached_is_called_so() {
 }
 
 #[test]
-fn a_fact_that_differs_is_told_above_the_finding() {
+fn a_fact_that_differs_is_reported_above_the_finding() {
     let place = experiment(
         "'club.toml'",
         "set.facts = { operational.decided = 90 }\nlevers.'people.members.count' = [8, 9]",
@@ -110,7 +110,7 @@ fn neither_the_base_of_the_index_nor_theft_without_thieves_has_an_interval() {
 }
 
 #[test]
-fn settings_are_told_in_words_and_without_levers_of_one_value() {
+fn settings_are_described_in_words_and_without_levers_of_one_value() {
     let rest = format!(
         "[levers]\n'exit.takes' = ['own_uncommitted', 'pro_rata']\n'people.members.count' = [12]\n\
          '{ROUTE}.review' = ['none', 'unchanged']"

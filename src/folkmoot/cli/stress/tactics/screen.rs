@@ -176,10 +176,10 @@ impl Screen<'_> {
             return "      No change of one rule that was tried halves that loss.\n".to_owned();
         }
         let shown = remedies.iter().take(if self.all { usize::MAX } else { 1 });
-        let told = shown.map(|it| {
+        let descriptions = shown.map(|it| {
             format!("Remedy: {}. {}", it.change.words, words::remedy_effect(outcome, it))
         });
-        told.map(|it| paragraph(&it, "      ")).collect()
+        descriptions.map(|it| paragraph(&it, "      ")).collect()
     }
 
     fn render_notes(&self) -> String {

@@ -90,7 +90,7 @@ pub fn topics(scenario: &Scenario, states_exit: bool) -> Vec<Topic> {
 }
 
 /// Returns the sentences of a text that are not yet told.
-fn without(mut text: Prose, told: &Prose) -> Prose {
-    text.0.retain(|sentence| !told.0.contains(sentence));
+fn without(mut text: Prose, described: &Prose) -> Prose {
+    text.0.retain(|sentence| !described.0.contains(sentence));
     text
 }

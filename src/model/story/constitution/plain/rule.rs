@@ -142,7 +142,7 @@ fn describe_vote(vote: &Vote, article: &Article) -> PlainRule {
     };
     let is_of_all = vote.approval.is_some()
         || matches!(vote.majority, Majority::AboveOfAll(_) | Majority::AtLeastOfAll(_));
-    let mut told = Vote::plain(vote.period, vote.quorum, vote.majority);
+    let mut described = Vote::plain(vote.period, vote.quorum, vote.majority);
     summary += &match vote.quorum {
         Quorum::None if meeting.is_empty() && !is_of_all => ", with no minimum turnout".to_owned(),
         Quorum::None => String::new(),
@@ -161,7 +161,7 @@ fn describe_vote(vote: &Vote, article: &Article) -> PlainRule {
         }
         Quorum::FollowsTurnout { min, .. } | Quorum::GrowsWithOpposition { min, .. } => {
             // How the share rises is left to the details.
-            told.quorum = match vote.quorum.counted() {
+            described.quorum = match vote.quorum.counted() {
                 QuorumBase::Yes => Quorum::For(min),
                 QuorumBase::YesAndNo => Quorum::ForAndAgainst(min),
                 _ => Quorum::Participation(min),
@@ -169,7 +169,10 @@ fn describe_vote(vote: &Vote, article: &Article) -> PlainRule {
             format!("; a varying share of all votes, {}, {must}", at_least(min, exact_part))
         }
     };
-    PlainRule { summary, details: without(vote.provisions(article), &told.provisions(article)) }
+    PlainRule {
+        summary,
+        details: without(vote.provisions(article), &described.provisions(article)),
+    }
 }
 
 /// Words a number of members: `two of the partners`, `two members of the board`.
@@ -191,7 +194,7 @@ fn describe_council(council: &Council, article: &Article) -> PlainRule {
     };
     let vetoes =
         council.vetoes.map_or_else(String::new, |n| format!("; {} can block it", count(n.max(1))));
-    let told = Council {
+    let described = Council {
         or_share: None,
         not_before: None,
         veto_for: None,
@@ -200,7 +203,7 @@ fn describe_council(council: &Council, article: &Article) -> PlainRule {
     };
     PlainRule {
         summary: summary + &vetoes,
-        details: without(council.provisions(article), &told.provisions(article)),
+        details: without(council.provisions(article), &described.provisions(article)),
     }
 }
 

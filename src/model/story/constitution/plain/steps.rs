@@ -109,7 +109,7 @@ pub(in crate::story) fn changed_details(
 fn details((scenario, kind): KindIn, at: usize) -> Prose {
     let text = TextRenderer { scenario };
     let stage = &scenario.kinds[kind.idx()].route[at];
-    let untold = Stage {
+    let undescribed = Stage {
         optional: None,
         is_skipped_if_urgent: false,
         recuses_proposer: false,
@@ -121,7 +121,7 @@ fn details((scenario, kind): KindIn, at: usize) -> Prose {
     let mut details = text
         .plain_rule(stage)
         .details
-        .then(text.conditions_clause(kind, at, &untold))
+        .then(text.conditions_clause(kind, at, &undescribed))
         .and_any(stage.optional.map(|share| format!("{share} of requests take this step")))
         .and_any(
             stage.lapses_after.map(|time| format!("the time to decide is {}", text.fmt_time(time))),

@@ -412,10 +412,10 @@ mod tests {
         let groups = ["core", "strategic_partners"]
             .map(|name| scenarios[0].groups.iter().position(|group| group.name == name));
         let asked = competence_questions(&scenarios, &numbers, &groups);
-        let told: Vec<String> =
+        let descriptions: Vec<String> =
             asked.iter().map(|question| format!("{} {}", question.ask, question.when)).collect();
         assert_eq!(
-            told,
+            descriptions,
             [
                 "How much of a request does the core team understand? the core team understands {} of a request",
                 "How much of a request do the strategic partners understand? the strategic partners (two of the six) understand {} of a request",

@@ -92,7 +92,7 @@ fn draw_heat_map(
     down: &[&str],
     along: &[&str],
 ) {
-    let told = match seen.size() {
+    let description = match seen.size() {
         _ if seen.counts() || seen.range().is_none() => "",
         ..=1.0 => "; little or no change",
         _ => "; could go either way",
@@ -101,7 +101,7 @@ fn draw_heat_map(
         canvas,
         room,
         &panel_heading(seen),
-        &format!("{}{told}", better_direction_text(seen)),
+        &format!("{}{description}", better_direction_text(seen)),
     );
     let sight = |place: usize| {
         let row = place / along.len();

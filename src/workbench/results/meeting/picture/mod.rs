@@ -28,7 +28,7 @@ const MAX_LINES: usize = 4;
 const MAX_DRAWN_MARKS: usize = 200;
 
 /// A box says how often its body misses the quorum from this share of meetings on.
-const MIN_TOLD_MISSES: f64 = 0.1;
+const MIN_REPORTED_MISSES: f64 = 0.1;
 
 #[derive(Serialize)]
 pub struct RequestPicture {
@@ -297,7 +297,7 @@ fn body_box(
         rule: if rules.len() == 1 { rules.concat() } else { String::new() },
         part: whole_days(part_days),
         part_days,
-        quorum: if missed >= MIN_TOLD_MISSES {
+        quorum: if missed >= MIN_REPORTED_MISSES {
             format!("no quorum: {}", whole_percent(missed))
         } else {
             String::new()

@@ -1,7 +1,7 @@
 //! What only released keys of the routes and of `brief --json` need. Pages show the form instead.
 
 pub(super) mod figures;
-pub(super) mod say;
+pub(super) mod voting_power;
 
 use super::Look;
 use super::picture::{PROPOSAL_SIDES, describe_lapses};

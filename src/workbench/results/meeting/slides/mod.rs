@@ -4,7 +4,7 @@ mod rules;
 
 use super::lever::LeverTable;
 use super::picture::RequestPicture;
-use super::released::{self, PowerBlock, SlideFigure, say};
+use super::released::{self, PowerBlock, SlideFigure, voting_power};
 use super::{Look, money};
 use folkmoot_study::form::ComparisonForm;
 use serde::Serialize;
@@ -40,7 +40,7 @@ pub struct Slide {
 #[derive(Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Chart {
-    Say(Vec<say::Stack>),
+    Say(Vec<voting_power::Stack>),
     Money(Box<money::Chart>),
     /// Its first row has the headings.
     Table(Vec<Vec<String>>),
@@ -106,7 +106,7 @@ impl Look<'_> {
         };
         Slide {
             question: Some(question.to_owned()),
-            chart: Chart::Say(say::stacks(self, 1)),
+            chart: Chart::Say(voting_power::stacks(self, 1)),
             requests: RequestPicture::of_proposal(&self.proposal),
             ..Slide::of_form("Today", self.form.only(&["dispute", "throughput"]))
         }

@@ -220,7 +220,7 @@ fn a_row_that_is_not_marked_has_the_same_requests() {
 }
 
 /// Returns the say of each seat, by name.
-fn say_of(rules: &Table) -> Vec<(String, String)> {
+fn voting_power_of(rules: &Table) -> Vec<(String, String)> {
     let line = ["run", "now.toml", "--replicates", "4", "--plots", "none"];
     let report = place_with([rules, rules]).json(&line);
     let seats = items(&report["authority"]["say"]).iter().filter(|it| number(&it["say"][0]) > 0.0);
@@ -228,7 +228,7 @@ fn say_of(rules: &Table) -> Vec<(String, String)> {
 }
 
 #[test]
-fn splitting_or_renaming_a_group_leaves_the_say_of_each_body() {
+fn splitting_or_renaming_a_group_leaves_the_voting_power_of_each_body() {
     let (_, rules, _) = organisations().pop().expect("there is one");
     let mut split = rules.clone();
     let people = split["people"].as_table_mut().expect("it is a table");
@@ -236,7 +236,7 @@ fn splitting_or_renaming_a_group_leaves_the_say_of_each_body() {
     half["count"] = toml::Value::from(20);
     people.extend(["altos", "tenors"].map(|name| (name.to_owned(), half.clone())));
 
-    let [whole, halves] = [&rules, &split].map(say_of);
+    let [whole, halves] = [&rules, &split].map(voting_power_of);
     assert_eq!(whole.len(), 3, "the treasurer, the committee and the meeting: {whole:?}");
     let shares =
         |seats: &[(String, String)]| seats.iter().map(|it| it.1.clone()).collect::<Vec<_>>();

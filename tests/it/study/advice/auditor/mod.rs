@@ -9,7 +9,7 @@ mod reading;
 mod shapes;
 mod stated_figures;
 mod stress;
-mod untold;
+mod unreported;
 
 use crate::engine::random;
 use crate::support::{Place, code, form, stderr};
@@ -210,7 +210,7 @@ fn every_front_end_gives_the_same_waits_and_every_plot_can_be_read() {
 
 #[test]
 #[ignore = "slow"]
-fn the_known_effect_is_told_and_chosen_whatever_the_other_options() {
+fn the_known_effect_is_reported_and_chosen_whatever_the_other_options() {
     assert_silent(SHAPES.iter().map(|shape| {
         let audit = Audit::new(shape, |_, _| ());
         (shape.name.to_owned(), [audit.effect_faults(), audit.option_faults()].concat())

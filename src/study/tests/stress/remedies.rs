@@ -41,7 +41,7 @@ fn loss_without_cover(rules: &Scenario, attack: &Attack) -> f64 {
 
 #[test]
 #[ignore = "soak"]
-fn mitigations_are_found_in_few_runs_and_survive_a_longer_attack() {
+fn remedies_are_found_in_few_runs_and_survive_a_longer_attack() {
     let mut faults = Vec::new();
     for seed in seeds("FOLKMOOT_MITIGATIONS", 1..5).chain([SHIPPED_SEED]) {
         let edit = [("seed".to_owned(), seed.to_string())];

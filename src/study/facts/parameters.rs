@@ -121,7 +121,7 @@ impl Values {
 
 /// The keys that move together to match one fact.
 #[derive(Clone, Debug)]
-pub(super) struct Dial {
+pub(super) struct FittedParameter {
     pub fact: Fact,
     /// Empty for a fact that is only checked.
     pub keys: Vec<(Key, Movement)>,
@@ -129,13 +129,17 @@ pub(super) struct Dial {
     pub limits: [f64; 2],
 }
 
-impl Dial {
+impl FittedParameter {
     /// Returns a dial for each fact. A key that two facts would move belongs to the first.
-    pub(super) fn all_of(scenario: &Scenario, values: &Values, facts: &[Fact]) -> Vec<Dial> {
-        let mut dials: Vec<Dial> = Vec::new();
+    pub(super) fn all_of(
+        scenario: &Scenario,
+        values: &Values,
+        facts: &[Fact],
+    ) -> Vec<FittedParameter> {
+        let mut parameters: Vec<FittedParameter> = Vec::new();
         for fact in facts {
             let mut keys = keys_of(scenario, values, fact.kind, fact.measure);
-            keys.retain(|key| dials.iter().all(|dial| !dial.keys.contains(key)));
+            keys.retain(|key| parameters.iter().all(|parameter| !parameter.keys.contains(key)));
 
             let is_full = |(key, movement): &(Key, Movement)| {
                 *movement == Movement::Odds
@@ -152,9 +156,9 @@ impl Dial {
                 }
                 _ => [-ln(10.0), ln(10.0)],
             };
-            dials.push(Dial { fact: *fact, keys, limits });
+            parameters.push(FittedParameter { fact: *fact, keys, limits });
         }
-        dials
+        parameters
     }
 }
 

@@ -114,13 +114,13 @@ fn audit(n_organisations: usize) {
 
 #[test]
 #[ignore = "slow"]
-fn each_kind_of_amendment_is_told() {
+fn each_kind_of_amendment_is_reported() {
     audit(1);
 }
 
 #[test]
 #[ignore = "slow"]
-fn every_amendment_of_every_organisation_is_told() {
+fn every_amendment_of_every_organisation_is_reported() {
     audit(usize::MAX);
 }
 

@@ -11,7 +11,7 @@ use folkmoot_base::units::{BodyId, GroupId};
 struct Holder {
     group: usize,
     paid: f64,
-    say: f64,
+    voting_power: f64,
     veto: f64,
 }
 
@@ -25,8 +25,12 @@ pub(super) fn sum_by_seat(world: &World, scope: &ReportScope, power: &mut Scoped
     for (party, seat) in smallest_seats(world, scope).into_iter().enumerate() {
         if world.parties().active()[party] {
             let group = world.parties().group()[party].idx();
-            let holder =
-                Holder { group, paid: paid[party], say: shares[party], veto: vetoes[party] };
+            let holder = Holder {
+                group,
+                paid: paid[party],
+                voting_power: shares[party],
+                veto: vetoes[party],
+            };
             holders[seat].push(holder);
         }
     }
@@ -72,7 +76,9 @@ fn shares_of_money(world: &World) -> Vec<f64> {
 }
 
 fn parts_of(world: &World, seat: &ScopeSeat, mut holders: Vec<Holder>) -> Vec<PartValues> {
-    holders.stable_sort_by(|a, b| b.say.total_cmp(&a.say).then(b.paid.total_cmp(&a.paid)));
+    holders.stable_sort_by(|a, b| {
+        b.voting_power.total_cmp(&a.voting_power).then(b.paid.total_cmp(&a.paid))
+    });
 
     let groups = &world.scenario().groups;
     let values = |part: SeatPart| match part {
@@ -87,7 +93,7 @@ fn parts_of(world: &World, seat: &ScopeSeat, mut holders: Vec<Holder>) -> Vec<Pa
 }
 
 fn total<'h>(holders: impl Iterator<Item = &'h Holder>) -> PartValues {
-    holders.fold([0.0; 4], |[n, paid, say, veto], holder| {
-        [n + 1.0, paid + holder.paid, say + holder.say, holder.veto.max(veto)]
+    holders.fold([0.0; 4], |[n, paid, voting_power, veto], holder| {
+        [n + 1.0, paid + holder.paid, voting_power + holder.voting_power, holder.veto.max(veto)]
     })
 }
