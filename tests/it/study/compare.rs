@@ -184,6 +184,7 @@ fn a_metric_that_only_some_runs_have_says_on_how_many_its_difference_rests() {
 }
 
 #[test]
+#[expect(clippy::too_many_lines, reason = "the expected output is one whole report")]
 fn a_comparison_reads_in_plain_words() {
     let metrics = "harm_passed_share,delay_p90_days,captured";
     let told = printed(&[

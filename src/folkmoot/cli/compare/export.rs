@@ -171,8 +171,6 @@ fn describe_sides(report: &CompareReport) -> String {
     names.collect::<Vec<_>>().join(" ")
 }
 
-/// The most findings in a plot, besides those under attack.
-
 /// Returns whether the second rule set is the better. A lead without credit is no gain, but a risk
 /// that rises is still a drawback.
 fn side_of(finding: &Finding) -> Option<bool> {

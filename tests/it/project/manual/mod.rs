@@ -77,7 +77,8 @@ fn overall_lines(transcript: &str) -> Vec<OverallLine<'_>> {
         let indent = line.len() - line.trim_start().len();
         let mut texts = line.trim_start().split("  ");
         if indent == LABEL_INDENT {
-            lines.push(OverallLine { label: texts.next().unwrap(), ..OverallLine::default() });
+            let label = texts.next().expect("a line has a first cell");
+            lines.push(OverallLine { label, ..OverallLine::default() });
         }
         if indent != NOTE_INDENT {
             lines.last_mut().expect("a label comes first").add(texts);
