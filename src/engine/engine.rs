@@ -16,7 +16,11 @@ use folkmoot_base::units::{BodyId, Money, PartyId, SourceId};
 /// let mut sim = Simulation::new(&scenario, 0);
 /// let mut decisions = 0;
 /// while sim.step() {
-///     decisions += sim.events().iter().filter(|event| matches!(event, folkmoot_engine::event::Event::Decided(..))).count();
+///     decisions += sim
+///         .events()
+///         .iter()
+///         .filter(|event| matches!(event, folkmoot_engine::event::Event::Decided(..)))
+///         .count();
 /// }
 /// assert!(decisions > 0);
 /// # Ok::<(), folkmoot_engine::scenario::Problems>(())
@@ -33,7 +37,7 @@ pub struct Simulation<'s> {
 }
 
 impl<'s> Simulation<'s> {
-    /// Replicate `replicate` of a scenario, before its first tick.
+    /// Creates run number `replicate` of a scenario, ready for its first tick.
     pub fn new(scenario: &'s Scenario, replicate: u64) -> Simulation<'s> {
         let world = World::empty(scenario, replicate);
         let mut sim = Simulation {
@@ -50,16 +54,16 @@ impl<'s> Simulation<'s> {
         sim
     }
 
-    /// The same without working out who was decisive, which takes a tenth of the time. The events
-    /// that tell of it are missing, and capture by control; all else happens as before.
+    /// Turns off the search for decisive members, which takes a tenth of a run's time. The events
+    /// about decisive members and capture by control are then missing; all else is unchanged.
     #[must_use]
     pub fn without_pivots(mut self) -> Simulation<'s> {
         self.world.disable_pivotality();
         self
     }
 
-    /// The same without valuing each funder's exit at every reporting date, which is slow among
-    /// many funders. The metrics of dependence are then wrong; all else happens as before.
+    /// Turns off the valuation of each funder's exit at every reporting date, which is slow among
+    /// many funders. The metrics of dependence are then wrong; all else is unchanged.
     #[doc(hidden)]
     #[must_use]
     pub fn without_dependency(mut self) -> Simulation<'s> {
@@ -92,14 +96,15 @@ impl<'s> Simulation<'s> {
         })
     }
 
-    /// The same as `step`, with the acts of the day worked off in another order. Nothing may depend on it: a
-    /// test shuffles them.
+    /// Runs one tick like `step`, but lets `order` rearrange the intents before they are applied.
+    /// No result may depend on their order: a test shuffles them.
     pub fn step_in_order(&mut self, mut order: impl FnMut(&mut [Intent])) -> bool {
         self.step_revising(|sim, _| order(&mut sim.intents))
     }
 
-    /// Runs one tick, in which `revise` may change the members' intents before they take effect. It is
-    /// told the place from which on those due to act have not acted yet.
+    /// Runs one tick, in which `revise` may change the members' intents before they take effect.
+    /// `revise` receives the index of the first reader in `World::due_to_act` who has not yet
+    /// acted.
     fn step_revising(&mut self, mut revise: impl FnMut(&mut Self, usize)) -> bool {
         if self.world.now().0 >= self.world.scenario().horizon.0 {
             return false;
@@ -225,19 +230,19 @@ impl<'s> Simulation<'s> {
         self.assert_invariants();
     }
 
-    /// The world after the last tick.
+    /// Returns the state of the world after the last tick.
     pub fn world(&self) -> &World<'s> {
         &self.world
     }
 
-    /// What happened in the last tick, in order.
+    /// Returns the events of the last tick, in order.
     pub fn events(&self) -> &[Event] {
         self.world.events()
     }
 
-    /// Skips a step that has nothing to do. With debug assertions it runs all the same, and must
-    /// not change the events, readers, free money or seats; the golden hashes, which hold with and
-    /// without them, cover the rest.
+    /// Runs `step` if it is needed. With debug assertions an unneeded step runs too, and must not
+    /// change the events, readers, free money or seats. The golden hashes, which hold with and
+    /// without debug assertions, cover the rest of the state.
     #[inline(always)]
     fn run_if(&mut self, is_needed: bool, step: impl FnOnce(&mut Self)) {
         let effects = |sim: &Self| {
@@ -274,7 +279,7 @@ impl<'s> Simulation<'s> {
         }
     }
 
-    /// Elections whose day it is, one body after the other.
+    /// Holds the elections that are due today, one body after the other.
     fn hold_elections(&mut self) {
         while let Some(body) = self.world.begin_due_election() {
             let ranking = self.election.hold(View::new(&self.world), body);
@@ -282,7 +287,7 @@ impl<'s> Simulation<'s> {
         }
     }
 
-    /// Those who elect a body are asked whether they want another, where they may.
+    /// Holds the votes that are due on whether to recall an elected body.
     fn hold_recall_votes(&mut self) {
         for place in 0..self.world.scenario().bodies.len() {
             if let Some((body, elected)) = self.world.due_recall_vote(place) {
@@ -292,7 +297,7 @@ impl<'s> Simulation<'s> {
         }
     }
 
-    /// Members who can call a special meeting are asked about the proposals that wait for one.
+    /// Asks the members who can call a special meeting about each proposal that waits for one.
     fn call_special_meetings(&mut self) {
         for body in (0..self.world.scenario().bodies.len()).map(BodyId::at) {
             while let Some(slot) = self.world.begin_canvass(body, &mut self.canvassed) {
@@ -327,7 +332,7 @@ impl<'s> Simulation<'s> {
         }
     }
 
-    /// Supporters turn out for the votes that would end tonight short of their quorum.
+    /// Lets supporters turn out for the votes that would end with this tick short of their quorum.
     #[inline(never)]
     fn rally_supporters(&mut self) {
         for position in 0.. {
@@ -352,7 +357,7 @@ impl<'s> Simulation<'s> {
         }
     }
 
-    /// Asks everybody about one thing, and carries out what they want.
+    /// Collects the members' intents with the function `about`, and applies them.
     fn collect_and_apply(&mut self, about: fn(View, &mut Vec<Intent>)) {
         self.intents.clear();
         about(View::new(&self.world), &mut self.intents);

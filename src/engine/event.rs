@@ -34,43 +34,43 @@ pub enum Outcome {
     Executed,
     /// Accepted, but there was no money for it.
     Unfunded,
-    /// Stopped by somebody.
+    /// Blocked by the members in a stage.
     Rejected,
-    /// Stopped by nobody.
+    /// Ended without a decision, because a quorum was missed or time ran out.
     Lapsed,
     /// Given up by its proposer when no revision was left.
     Withdrawn,
 }
 
-/// What weighs most on a party that leaves.
+/// The main reason for which a member leaves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Reason {
-    /// What has been done was worth too little to it.
+    /// The completed work was worth too little to the member.
     Disappointed,
-    /// The course is too far from what it wants.
+    /// The organisation's position is too far from the member's ideal point.
     Estranged,
-    /// Others left.
+    /// The member follows others who left.
     Contagion,
-    /// Those who gave notice before it may leave nothing.
+    /// As in a bank run, the member fears that earlier leavers will take all the money.
     Run,
-    /// It was expelled.
+    /// The member was expelled.
     Expelled,
-    /// It was dismissed as a sanction.
+    /// The member was dismissed as a sanction.
     Dismissed,
-    /// It left for personal reasons.
+    /// The member left for personal reasons.
     Turnover,
-    /// A change sent it away.
+    /// A declared change of the scenario made the member leave.
     Planned,
-    /// Its membership lapsed, because it did not pay its dues.
+    /// The membership lapsed, because the member did not pay its dues.
     Arrears,
     /// A theft was discovered, and its proposer has met no sanction.
     Impunity,
 }
 
 impl Reason {
-    /// Returns whether others take a departure as a verdict on the organisation. Only those spread,
-    /// and count among `exits`.
+    /// Returns whether others take a departure as a verdict on the organisation. Only such
+    /// departures are contagious and count in the metric `exits`.
     pub fn counts_as_exit(self) -> bool {
         !matches!(self, Reason::Dismissed | Reason::Turnover | Reason::Arrears)
     }
@@ -82,7 +82,7 @@ impl Reason {
 pub enum Indicator {
     /// Thefts discovered lately.
     TheftsFound,
-    /// Those, and proposals stopped amid an accusation or a warning.
+    /// Recently discovered thefts, plus proposals stopped amid an accusation or a warning.
     Suspected,
     /// Work and purchases completed lately.
     Completed,
@@ -94,7 +94,7 @@ pub enum Indicator {
     Backlog,
     /// Days for which the money lasts.
     RunwayDays,
-    /// Members who are there.
+    /// The number of current members.
     Members,
 }
 
@@ -102,11 +102,11 @@ pub enum Indicator {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Cause {
-    /// A theft that it proposed was discovered.
+    /// A theft that the member proposed was discovered.
     Discovery,
-    /// An inquiry found that it supported a theft.
+    /// An inquiry found that the member supported a theft.
     Inquiry,
-    /// A proposal of its own was stopped, and somebody named self-dealing.
+    /// A proposal by the member was stopped, and an opponent gave self-dealing as the ground.
     Accusation,
 }
 
@@ -114,11 +114,11 @@ pub enum Cause {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Speech {
-    /// What it sees in it, as a member with a say.
+    /// The honest assessment of a member who has a vote.
     Opinion,
-    /// What it sees in it, as the liaison.
+    /// The honest assessment of the liaison.
     Report,
-    /// What it is paid to say. Hidden from agents.
+    /// A false assessment for which the speaker is paid. Agents cannot see that it is a lie.
     Lie,
 }
 
@@ -138,17 +138,17 @@ pub enum Means {
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Event {
-    /// Somebody had an idea and kept it back.
+    /// A member had an idea in this stream, but did not submit it.
     KeptBack(SourceId),
     /// A proposal entered its route.
     Submitted(ProposalId),
-    /// A stage opened for it.
+    /// A stage opened for a proposal.
     StageOpened(ProposalId, StageId),
-    /// A party read it: at its desk, at a meeting, or in order to judge.
+    /// A party read a proposal: from its reading queue, at a meeting, or in order to judge.
     Read(PartyId, ProposalId),
-    /// A body met: members present, and whether they were enough.
+    /// A body met. The values are the number of members present, and whether they made a quorum.
     Met(BodyId, u32, bool),
-    /// A meeting dealt with it: members present who had a say.
+    /// A meeting dealt with a proposal. The number counts the members present who had a vote.
     Tabled(BodyId, ProposalId, u32),
     /// A member cast a ballot.
     Voted(PartyId, ProposalId, Ballot),
@@ -158,17 +158,17 @@ pub enum Event {
     Judged(PartyId, ProposalId, bool, u32),
     /// A stage ended.
     StageEnded(ProposalId, StageId, Ending),
-    /// It was passed up to another stage.
+    /// A proposal was escalated to this stage.
     Escalated(ProposalId, StageId),
-    /// It went back to its proposer.
+    /// A proposal went back to its proposer for revision.
     Revised(ProposalId),
-    /// It left its route.
+    /// A proposal reached its final outcome.
     Decided(ProposalId, Outcome),
-    /// The work on it was done.
+    /// A cell completed the work on a proposal.
     Completed(ProposalId, CellId),
-    /// Money was diverted from it.
+    /// This much money was diverted from a proposal.
     Diverted(ProposalId, Money),
-    /// Somebody noticed that money had been diverted from it.
+    /// Somebody noticed that money had been diverted from a proposal.
     Discovered(ProposalId),
     /// A stage would have led elsewhere without this party.
     Decisive(PartyId, ProposalId),
@@ -176,15 +176,15 @@ pub enum Event {
     GroupDecisive(GroupId, ProposalId),
     /// A stage would have led elsewhere without the adversary's insiders.
     AdversaryDecisive(ProposalId),
-    /// A party gave notice, and what weighed most.
+    /// A party gave notice to leave, mainly for this reason.
     GaveNotice(PartyId, Reason),
     /// A party took its notice back.
     TookBack(PartyId),
     /// A party left, why, and with how much money.
     Left(PartyId, Reason, Money),
-    /// A funder kept its tranche.
+    /// A funder withheld a tranche of its pledge.
     Skipped(PartyId),
-    /// The adversary spent money on itself: votes bought, what they cost.
+    /// The adversary bought votes, at this cost.
     Bought(Money),
     /// A condition of capture came true.
     Captured(Means),
@@ -193,11 +193,11 @@ pub enum Event {
     /// A stage would have led elsewhere had this party done something else: another ballot, an
     /// objection, staying away.
     CouldTurn(PartyId, ProposalId),
-    /// A party was drawn for the panel that decides on it.
+    /// A party was drawn for the panel that decides on a proposal.
     Drawn(PartyId, ProposalId),
     /// A party was elected to a seat in a body.
     Elected(PartyId, BodyId),
-    /// Those who elect a body recalled its holders.
+    /// The electors of a body recalled its office holders.
     Recalled(BodyId),
     /// A protest began, grew, faded or ended: where it stands now.
     Protest(State),
@@ -205,9 +205,9 @@ pub enum Event {
     Staked(PartyId, ProposalId, Money),
     /// A party was paid what it had staked on a proposal, or what others had staked and lost.
     PaidBack(PartyId, ProposalId, Money),
-    /// A ballot over several proposals says something of this one.
+    /// A party's ballot over several proposals gave this mark to one proposal.
     Marked(PartyId, ProposalId, Mark),
-    /// A party filled in one ballot over all that waits for the same day.
+    /// A party filled in one ballot over all proposals that are decided together.
     Chose(PartyId),
     /// A party told others that money of a proposal would go astray.
     Warned(PartyId, ProposalId),
@@ -221,15 +221,15 @@ pub enum Event {
     Borrowed(Money),
     /// The adversary sold votes, for this much.
     Sold(Money),
-    /// It is void: its proposer has lost the right to ask, or it is a motion against a member who
-    /// has left.
+    /// A proposal became void: its proposer has lost the right to propose, or it is a motion
+    /// against a member who has left.
     Voided(ProposalId),
     /// A stage can pass nothing more, even if all remaining members agree. The source is the first
     /// whose proposals go through it.
     Locked(SourceId, StageId),
     /// A locked stage can pass proposals again.
     Unlocked(SourceId, StageId),
-    /// A control on spending keeps it from being paid.
+    /// A spending control keeps a proposal from being paid.
     OverLimit(ProposalId, SpendingControl),
     /// A case was opened against a party over this proposal.
     Charged(PartyId, ProposalId, Cause),
@@ -237,20 +237,21 @@ pub enum Event {
     Suspended(PartyId),
     /// A party's suspension ended.
     Reinstated(PartyId),
-    /// The motion to dismiss a party failed, or that to suspend it where there is no other.
+    /// A party was cleared: the motion to dismiss it failed, or the motion to suspend it if the
+    /// rules have no dismissal.
     Cleared(PartyId),
     /// A party was removed from a body.
     Removed(PartyId, BodyId),
-    /// Money that was stolen through it came back.
+    /// Money that was stolen through a proposal was recovered.
     Recovered(ProposalId, Money),
     /// An audit was held, for this fee.
     Audited(Money),
-    /// It was checked before an instalment.
+    /// A proposal was checked for theft before an instalment.
     Checked(ProposalId),
-    /// One of its instalments was paid.
+    /// An instalment of a proposal was paid.
     Released(ProposalId, Money),
-    /// Its remaining instalments, or its work when its cell closed, were cancelled, which freed
-    /// this much.
+    /// A proposal's remaining instalments were cancelled, or its work when its cell closed. This
+    /// much money was freed.
     Cancelled(ProposalId, Money),
     /// A condition that triggers a change today read this value.
     Observed(ChangeId, Indicator, f64),
@@ -262,11 +263,11 @@ pub enum Event {
     ChangeExpired(ChangeId),
     /// A temporary change was made permanent.
     ChangeConfirmed(ChangeId),
-    /// It began its route again, under other rules.
+    /// A proposal began its route again, under changed rules.
     Restarted(ProposalId),
     /// A newcomer joined.
     Joined(PartyId),
-    /// A member moved to another cell, where it is the second party.
+    /// A member moved to another cell. The ids are the member's old and new party.
     Transferred(PartyId, PartyId),
     /// A cell formed.
     CellOpened(CellId),
@@ -274,20 +275,20 @@ pub enum Event {
     CellClosed(CellId),
     /// A shock destroyed this much money.
     MoneyLost(Money),
-    /// A special meeting of a body was called for it: by members of which body, by how many (0 if
-    /// nobody had to ask), and for which tick.
+    /// A special meeting of a body was called for a proposal. The last three values are the
+    /// callers' body, the number of callers (0 if nobody had to ask), and the tick of the meeting.
     MeetingCalled(BodyId, ProposalId, BodyId, u32, u32),
-    /// All members of a body waived the notice that it needs.
+    /// All members of a body waived the notice period of a proposal.
     NoticeWaived(BodyId, ProposalId),
     /// A meeting of a body that missed its quorum was adjourned to this tick.
     Adjourned(BodyId, u32),
-    /// It waits for the submission window that opens on this tick.
+    /// A proposal waits for the submission window that opens on this tick.
     AwaitsWindow(ProposalId, u32),
     /// A party lost its seat in a body by missing too many meetings.
     SeatForfeited(PartyId, BodyId),
-    /// It skipped an optional stage, or one that emergencies skip.
+    /// A proposal skipped an optional stage, or a stage that emergencies skip.
     Bypassed(ProposalId, StageId),
-    /// It is an emergency.
+    /// A proposal is an emergency.
     Urgent(ProposalId),
     /// A member of a body became inactive: at its own request, or else by staying away or owing
     /// dues.
@@ -326,37 +327,38 @@ pub enum Event {
     InsiderDropped(PartyId),
     /// A party whose term is over left a body whose appointments need confirmation.
     SteppedDown(PartyId, BodyId),
-    /// A party spoke on it, at a meeting or on a forum.
+    /// A party spoke on a proposal, at a meeting or on a forum.
     Spoke(PartyId, ProposalId, Speech),
-    /// What a party has heard changed its response: in favour of the proposal, or else against it.
+    /// A discussion changed a party's response: towards the proposal if `true`, else against it.
     Persuaded(PartyId, ProposalId, bool),
-    /// A party facilitated the discussion of it.
+    /// A party facilitated the discussion of a proposal.
     Facilitated(PartyId, ProposalId),
-    /// A facilitator or liaison without a say attended its item at a meeting.
+    /// A facilitator or liaison without a vote attended the discussion of a proposal at a meeting.
     SatIn(PartyId, ProposalId),
-    /// So many members of a group took a course, for this fee.
+    /// This many members of a group took a training course, for this fee.
     Trained(GroupId, u32, Money),
     /// The course for a group was not held, because this fee could not be paid.
     TrainingUnfunded(GroupId, Money),
-    /// A party appeared as a further name of the second, an insider.
+    /// The first party was created as a false name of the second, who is an insider.
     AliasCreated(PartyId, PartyId),
-    /// A further name is gone, because its owner has left.
+    /// A false name was closed, because its owner has left.
     AliasClosed(PartyId),
     /// Too few attend a meeting of a body for the quorum of this proposal's stage. Later items that
     /// miss theirs at the same meeting have no event.
     StageQuorumMissed(BodyId, ProposalId),
-    /// It exceeds the limit of the body that approved it. Its escalation follows.
+    /// A proposal exceeds the spending limit of the body that approved it. Its escalation follows.
     BeyondLimit(ProposalId, BodyId),
-    /// A body judged it again before an instalment: members who oppose it, and members who judged.
+    /// A body judged a proposal again before an instalment. The numbers count the opponents and all
+    /// members who judged.
     Reviewed(ProposalId, BodyId, u32, u32),
-    /// The line of its bloc changed a party's response: in favour of the proposal, or else against it.
+    /// A bloc's line changed a party's response: towards the proposal if `true`, else against it.
     FollowedBloc(PartyId, ProposalId, bool),
     /// A party casts no ballot, because its bloc boycotts the vote.
     Boycotted(PartyId, ProposalId),
-    /// A party that would have come to a meeting of a body stayed away, because its bloc boycotts it.
+    /// A party that would have attended a body's meeting stayed away, in a boycott by its bloc.
     StayedAway(PartyId, BodyId),
-    /// So many absent members count as present by proxy at the meeting of a body that follows.
+    /// This many absent members count as present by proxy at a body's meeting, whose event follows.
     Represented(BodyId, u32),
-    /// Fixed costs fell due, or arrears were paid: the money paid, and the money that is still owed.
+    /// Fixed costs fell due, or arrears were paid: the money paid, and the money still owed.
     CostsPaid(Money, Money),
 }

@@ -10,12 +10,12 @@
 
 use std::collections::{BinaryHeap, VecDeque};
 
-/// A collection whose room can be used again.
+/// A collection whose allocation can be reused.
 pub(crate) trait ReusableBuffer: Default {
-    /// Takes everything out and keeps the room.
+    /// Removes all elements and keeps the allocation.
     fn empty(&mut self);
 
-    /// An empty one in the room of this.
+    /// Returns an empty collection that takes over the allocation of `self`.
     fn emptied(&mut self) -> Self {
         let mut room = std::mem::take(self);
         room.empty();
@@ -41,8 +41,9 @@ impl<T: Ord> ReusableBuffer for BinaryHeap<T> {
     }
 }
 
-/// A new value of a type in the room of an old one: what is listed first is emptied, what is listed
-/// after that starts over itself. The rest is as by default, or as in the value behind `..`.
+/// Builds a new struct that reuses the allocations of an old one. The fields of the first list are
+/// emptied. The fields after the semicolon are moved as they are, and must reset themselves. All
+/// other fields come from the default, or from the value after `..`.
 macro_rules! emptied {
     ($old:ident as $kind:ident: $($list:ident),* $(; $($whole:ident),*)?) => {
         $crate::reuse::emptied!($old as $kind: $($list),*; $($($whole),*)?; ..$kind::default())
@@ -59,7 +60,8 @@ macro_rules! emptied {
 }
 pub(crate) use emptied;
 
-/// Implements [`ReusableBuffer`]: these fields keep their room, and the rest is as by default.
+/// Implements [`ReusableBuffer`] for a struct. The listed fields keep their allocations, and the
+/// others return to their defaults.
 macro_rules! reusable {
     ($kind:ident: $($list:ident),*) => {
         impl $crate::reuse::ReusableBuffer for $kind {
@@ -71,7 +73,8 @@ macro_rules! reusable {
 }
 pub(crate) use reusable;
 
-/// A value of a type that has no default: the fields behind the semicolon have theirs.
+/// Builds a struct that does not implement `Default`. The fields after the semicolon get their own
+/// defaults.
 macro_rules! with_defaults {
     ($kind:ident { $($field:ident $(: $value:expr)?),*; $($rest:ident),* }) => {
         $kind { $($field $(: $value)?,)* $($rest: Default::default(),)* }
@@ -79,14 +82,14 @@ macro_rules! with_defaults {
 }
 pub(crate) use with_defaults;
 
-/// A list as long as this, with the same value everywhere, in its room.
+/// Takes a list, overwrites every element with `value`, and returns the list.
 pub(crate) fn take_and_refill<T: Clone>(list: &mut Vec<T>, value: T) -> Vec<T> {
     let mut list = std::mem::take(list);
     list.fill(value);
     list
 }
 
-/// As many empty lists, in the room of these.
+/// Returns `many` empty lists that reuse the allocations of `lists`.
 pub(crate) fn take_each<T>(lists: &mut Vec<Vec<T>>, many: usize) -> Vec<Vec<T>> {
     let mut lists = std::mem::take(lists);
     lists.resize_with(many, Vec::new);

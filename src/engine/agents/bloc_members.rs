@@ -9,8 +9,8 @@ use crate::world::{BlocStand, GroupView, Intent, ProposalView, View};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{BodyId, PartyId};
 
-/// Returns the act of a member of a bloc. An opposition that its own opinion would not support gives
-/// a pretext.
+/// Returns a bloc member's response to a proposal. A member who opposes only because of the bloc's
+/// line gives a pretext as its ground.
 pub(super) fn act(
     view: View,
     party: PartyId,
@@ -22,6 +22,7 @@ pub(super) fn act(
     if proposal.asks == Asks::Nothing || view.is_against(party, proposal) {
         return sincere;
     }
+
     let boycotts = stand.boycotts && view.is_in_voting_period(proposal.slot);
     let is_opposed = matches!(sincere, Some(Intent::Object(..) | Intent::Vote(.., Some(_))));
     let ground = |own| if is_opposed { own } else { view.pretext(proposal) };
@@ -35,8 +36,8 @@ pub(super) fn act(
     })
 }
 
-/// Adds the act of a member of a bloc, and before it whether a discussion or the line has changed
-/// its side.
+/// Appends a bloc member's response to a proposal, after the intents that record whether a
+/// discussion or the bloc's line changed the member's side.
 #[inline(never)]
 pub(super) fn respond(
     view: View,
@@ -61,7 +62,7 @@ pub(super) fn respond(
     intents.extend(intent);
 }
 
-/// Lists those who would boycott a meeting today, in order.
+/// Fills `absentees` with the members who boycott a meeting today, sorted by body and member.
 pub(crate) fn find_absentees(view: View, n_bodies: usize, absentees: &mut Vec<(BodyId, PartyId)>) {
     let boycotts = |party: &PartyId| {
         view.blocs().iter().any(|bloc| bloc.boycotts && bloc.groups.contains(&view.group(*party)))
@@ -82,8 +83,8 @@ pub(crate) fn find_absentees(view: View, n_bodies: usize, absentees: &mut Vec<(B
     absentees.sort_unstable();
 }
 
-/// Returns whether the line is against the business of a meeting, weighted by cost. A member who has
-/// brought an item, or is paid for one, does not ask.
+/// Returns whether the line of a party's bloc is against the agenda of a meeting, weighted by cost.
+/// Returns `false` for a member who has brought an item or is paid to take a side on one.
 fn dislikes_business(view: View, party: PartyId, body: BodyId) -> bool {
     let group = view.group(party);
     let mut total = 0.0;

@@ -9,12 +9,13 @@ use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::choice::{Mark, Says, TOP, WHOLE};
 use folkmoot_base::units::PartyId;
 
-/// How much somebody wants a proposal that it is behind, units of merit: more than anything else.
+/// The utility of a proposal to a member who is committed to it, in units of merit. The value
+/// exceeds any other utility.
 const OWN_PROPOSAL_UTILITY: f64 = 1e6;
 
-/// Ballots on everything that is chosen from tonight.
+/// Appends every voter's marks for the proposals that a joint ballot decides in this tick.
 ///
-/// * `wanted`: a buffer.
+/// * `wanted`: a scratch buffer.
 pub fn choose(view: View, wanted: &mut Vec<(f64, usize)>, intents: &mut Vec<Intent>) {
     for together in view.slate().chunk_by(|one, next| view.are_compared(*one, *next)) {
         let Asks::Choice(says) = view.matter(together[0]).asks else { continue };
@@ -33,8 +34,8 @@ pub fn choose(view: View, wanted: &mut Vec<(f64, usize)>, intents: &mut Vec<Inte
     }
 }
 
-/// Finds what a party wants, how much, and where it stands, the best first; `false` if it has read
-/// nothing.
+/// Fills `wanted` with the proposals that a party supports, best first, each as its utility and its
+/// index in `together`. Returns `false` if the party has read none of the proposals.
 fn rank_proposals(
     view: View,
     party: PartyId,
@@ -43,6 +44,7 @@ fn rank_proposals(
 ) -> bool {
     wanted.clear();
     let mut has_read = false;
+
     for (at, slot) in together.iter().enumerate().filter(|(_, slot)| view.has_read(party, **slot)) {
         has_read = true;
         let proposal = view.matter(*slot);
@@ -57,12 +59,13 @@ fn rank_proposals(
             wanted.push((total, at));
         }
     }
+
     wanted.sort_unstable_by(|one, other| other.0.total_cmp(&one.0).then(one.1.cmp(&other.1)));
     has_read
 }
 
-/// Turns how much a party wants things into what its ballot says of them: nothing is left of what
-/// there is no room for.
+/// Rescales a party's utilities to the points or parts of the ballot. A ballot with a single choice
+/// keeps only the best proposal.
 fn scale_utilities(says: Says, wanted: &mut Vec<(f64, usize)>) {
     let best = wanted.first().map_or(1.0, |(best, _)| *best);
     let all: f64 = wanted.iter().map(|(much, _)| much).sum();
@@ -74,8 +77,8 @@ fn scale_utilities(says: Says, wanted: &mut Vec<(f64, usize)>) {
     }
 }
 
-/// What a ballot says of what stands in a place of its owner's, from 0. Whatever is wanted gets
-/// something.
+/// Returns the mark for the proposal that a voter ranks at `place`, from 0, with the scaled utility
+/// `much`. A supported proposal gets at least one point or part.
 fn ballot_mark(says: Says, place: usize, much: f64) -> Mark {
     let number = (much + 0.5).max(1.0) as u16;
     match says {

@@ -4,7 +4,7 @@ use super::Opinion;
 use crate::world::{Hearing, Intent, View};
 use folkmoot_base::units::PartyId;
 
-/// The judges' votes at a hearing.
+/// Returns the ruling at a hearing: how many judges uphold the objection, and how many strike it.
 pub(crate) fn rule(view: View, number: u32, hearing: &Hearing) -> Intent {
     let (ground, slot, judges) = view.hearing(hearing);
     let proposal = view.matter(slot);

@@ -3,7 +3,8 @@
 
 use crate::world::{Intent, View};
 
-/// Notices that are given or taken back today. Everybody sees the same evening.
+/// Appends an intent for each member who gives notice or retracts it today. All members decide from
+/// the same state, at the end of the tick.
 pub fn decide(view: View, intents: &mut Vec<Intent>) {
     view.each_restless(|party, patience| {
         let changes = if patience < 0.0 {

@@ -40,13 +40,13 @@ use crate::world::{Hearing, Intent, Slot, View};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::PartyId;
 
-/// The rows of a larger group do not stay in the processor's cache, and are fetched ahead for so
-/// many readers at a time.
+/// The largest group whose data stays in the processor's cache. For a larger group, the data of
+/// `BATCH_SIZE` readers at a time is prefetched.
 const MAX_CACHED_MEMBERS: usize = 2_000;
 const BATCH_SIZE: usize = 64;
 
-/// What everybody wants to do today: those who have read something act on it, those who are called
-/// to judge judge.
+/// Replaces `intents` with the responses of the readers in `fresh` to the proposals that they have
+/// just read, and with the judges' rulings at `hearings`.
 pub fn decide(
     view: View,
     mut fresh: &[(PartyId, Slot)],
@@ -54,6 +54,7 @@ pub fn decide(
     intents: &mut Vec<Intent>,
 ) {
     intents.clear();
+
     while let Some(&(first, slot)) = fresh.first() {
         let group = view.group(first);
         let proposal = view.matter(slot);
@@ -64,6 +65,7 @@ pub fn decide(
             .take_while(|(party, read)| *read == slot && members.contains(&party.idx()))
             .count();
         let readers = fresh.split_off(..n_alike).unwrap_or_default();
+
         if let Some(stand) = view.bloc_stand(group, &proposal) {
             for (party, _) in readers {
                 bloc_members::respond(view, *party, &proposal, &crowd, stand, intents);
@@ -92,6 +94,7 @@ pub fn decide(
                 }
             }
         }
+
         if proposal.asks == Asks::Nothing {
             let teller = readers
                 .iter()
@@ -99,6 +102,7 @@ pub fn decide(
             intents.extend(teller.map(|(party, _)| Intent::Tell(*party, slot)));
         }
     }
+
     intents
         .extend((0..).zip(hearings).map(|(number, hearing)| judging::rule(view, number, hearing)));
 }

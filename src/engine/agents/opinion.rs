@@ -9,9 +9,9 @@ use folkmoot_base::rules::optimistic::Ground;
 /// large. Units of merit.
 const SELF_DEALING_THRESHOLD: f64 = -1.0;
 
-/// Whether money seems to go astray on purpose.
+/// Returns whether a proposal's apparent loss is so large that it looks like self-dealing.
 ///
-/// * `loss`: as it appears, units of merit.
+/// * `loss`: the loss as the reader perceives it, negative, in units of merit.
 pub(crate) fn is_blatant(loss: f64) -> bool {
     loss < SELF_DEALING_THRESHOLD
 }
@@ -20,22 +20,22 @@ pub(crate) fn is_blatant(loss: f64) -> bool {
 /// manual.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Opinion {
-    /// What the new course is worth.
+    /// The member's gain from the proposal's move of the organisation's position.
     pub course: f64,
-    /// What its risk costs.
+    /// The cost of the proposal's risk to the member.
     pub risk: f64,
-    /// What it brings the party itself.
+    /// The member's private benefit from the proposal.
     pub own: f64,
-    /// What it seems to achieve.
+    /// The merit that the proposal appears to have.
     pub merit: f64,
-    /// What seems to go astray.
+    /// The apparent loss from diverted money; negative if money seems to go astray.
     pub loss: f64,
     /// What it costs to have little money left for everything else.
     pub strain: f64,
 }
 
 impl Opinion {
-    /// The opinion of a member of this group.
+    /// Forms the opinion of a member of the group `crowd` who perceives a proposal as `sight`.
     #[inline]
     pub fn of(crowd: &GroupView, sight: &Perception) -> Opinion {
         let evidence = &sight.evidence;
@@ -49,7 +49,7 @@ impl Opinion {
         }
     }
 
-    /// The whole judgement.
+    /// Returns the sum of the six parts.
     #[inline]
     pub fn total(&self) -> f64 {
         self.course + self.risk + self.own + self.merit + self.loss + self.strain
@@ -64,8 +64,8 @@ impl Opinion {
         }
     }
 
-    /// What the opinion holds against the proposal most; ties go to the first in the order of
-    /// [`Ground`].
+    /// Returns the ground of objection that matches the lowest part of the opinion. Ties go to the
+    /// first in the order of [`Ground`].
     #[inline]
     pub fn worst_ground(&self) -> Ground {
         let of_money = if is_blatant(self.loss) { Ground::SelfDealing } else { Ground::OverBudget };
@@ -85,7 +85,7 @@ impl Opinion {
         others.into_iter().fold((self.course, Ground::OffPurpose), worse).1
     }
 
-    /// The part of the opinion that a ground speaks of.
+    /// Returns the part of the opinion to which a ground of objection refers.
     pub fn on(&self, ground: Ground) -> f64 {
         match ground {
             Ground::OffPurpose => self.course,

@@ -4,18 +4,18 @@ use super::Opinion;
 use crate::world::{Idea, View};
 use folkmoot_base::math;
 
-/// What is left of an idea for each proposal stopped before it; every two that were accepted win
-/// one back.
+/// The factor by which a proposer shrinks an idea for each earlier proposal that was stopped. Every
+/// two accepted proposals undo one such step.
 const CONCESSION_FACTOR: f64 = 0.98;
 
-/// Whether the owner of an idea wants it done. Indifference is enough.
+/// Returns whether the author of an idea wants it carried out. Indifference is enough.
 pub fn wants_to_submit(view: View, idea: &Idea) -> bool {
     let crowd = view.crowd(view.group(idea.proposer), idea.source);
     Opinion::of(&crowd, &view.sight_of_idea(idea, &crowd)).total() >= 0.0
 }
 
-/// The idea as its owner brings it forward: a proposer who anticipates makes it smaller the more
-/// often its source was stopped.
+/// Returns an idea as its author submits it. An author who anticipates opposition shrinks the idea
+/// more, the more often proposals of its stream were stopped.
 ///
 /// One dimension, one veto player and a course that starts on the far side of it: the first
 /// proposal that is let through lies where the veto player is just indifferent, as in the

@@ -2,7 +2,8 @@
 
 use crate::world::{Intent, View};
 
-/// Protests that are joined or left today. Everybody sees the same evening.
+/// Appends an intent for each member who joins or leaves the protest today. All members decide from
+/// the same state, at the end of the tick.
 pub fn decide(view: View, intents: &mut Vec<Intent>) {
     let changes = view
         .may_protest()

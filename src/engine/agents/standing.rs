@@ -7,10 +7,11 @@ use super::electing::Candidate;
 use crate::world::View;
 use folkmoot_base::units::{BodyId, GroupId};
 
-/// Up to so many eligible members, all of them stand.
+/// The largest number of eligible members who all stand as candidates.
 const MAX_WHOLE_FIELD: usize = 200;
 
-/// Of more, so many are drawn, or so many for each open seat if that is more.
+/// The number of candidates drawn from a field above `MAX_WHOLE_FIELD`, unless `N_DRAWN_PER_SEAT`
+/// for each open seat gives more.
 const N_DRAWN: usize = 100;
 const N_DRAWN_PER_SEAT: usize = 3;
 
@@ -28,7 +29,7 @@ struct Entry {
 pub(super) struct CandidateDraw(Vec<Entry>);
 
 impl CandidateDraw {
-    /// Keeps those of the eligible members who stand, in the order of their chairs.
+    /// Narrows `eligible` to the members who stand as candidates, in the order of their seats.
     pub(super) fn narrow(&mut self, view: View, body: BodyId, eligible: &mut Vec<Candidate>) {
         if eligible.len() <= MAX_WHOLE_FIELD {
             return;

@@ -24,15 +24,15 @@ pub trait Voter {
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Reading {
-    /// Who has read it.
+    /// The member who has read the proposal.
     pub member: PartyId,
     /// The member's group.
     pub group: GroupId,
-    /// What was read.
+    /// The proposal that was read.
     pub proposal: ProposalId,
     /// What the member is asked for: a ballot, consent or objections.
     pub asks: Asks,
-    /// What the member thinks of it.
+    /// The member's opinion of the proposal.
     pub opinion: Opinion,
     /// Whether the built-in response ignores the opinion, because the member has proposed it or
     /// follows the adversary's plan.
@@ -87,6 +87,7 @@ impl Consultation {
         if readings.is_empty() {
             return;
         }
+
         responses.clear();
         responses.extend(readings.iter().map(|reading| reading.response));
         voter.respond(view.now(), readings, responses);
@@ -108,13 +109,15 @@ impl Consultation {
     }
 }
 
-/// Returns `None` where the member is asked for no ballot, consent or objection.
+/// Describes a member's reading of a proposal for a custom voter. Returns `None` if the member is
+/// asked for no ballot, consent or objection.
 fn reading(view: View, member: PartyId, slot: Slot) -> Option<Reading> {
     let group = view.group(member);
     let proposal = view.matter(slot);
     if matches!(proposal.asks, Asks::Choice(_) | Asks::Nothing) || !view.may_act(member, slot) {
         return None;
     }
+
     let crowd = view.crowd(group, proposal.source);
     let built_in = match view.bloc_stand(group, &proposal) {
         Some(stand) => bloc_members::act(view, member, &proposal, &crowd, stand),
@@ -127,6 +130,7 @@ fn reading(view: View, member: PartyId, slot: Slot) -> Option<Reading> {
         Some(Intent::Vote(_, _, Ballot::Veto, _) | Intent::Object(..)) => Response::Object,
         _ => Response::Nothing,
     };
+
     Some(Reading {
         member,
         group,

@@ -4,8 +4,9 @@ use super::opinion::is_blatant;
 use crate::world::{Intent, ProposalView, View};
 use folkmoot_base::units::PartyId;
 
-/// Whoever was absent, outvoted, or only sees it now may tell others of what bodies have let pass
-/// today. One is enough.
+/// Appends a warning for each proposal that passed today in which a reader sees a theft and reports
+/// it. The reader may have been absent or outvoted, or may only see the theft now. One reporter is
+/// enough.
 pub fn speak_up(view: View, intents: &mut Vec<Intent>) {
     for (slot, mut readers) in view.let_pass() {
         let proposal = view.passed_matter(slot);
@@ -14,7 +15,7 @@ pub fn speak_up(view: View, intents: &mut Vec<Intent>) {
     }
 }
 
-/// Whether a party that has read a proposal sees a theft in it, and tells others.
+/// Returns whether a party that has read a proposal sees a theft in it, and reports the theft.
 #[inline(always)]
 pub(crate) fn reports_theft(view: View, party: PartyId, proposal: &ProposalView) -> bool {
     is_blatant(view.evidence(party, proposal).loss)

@@ -3,8 +3,8 @@
 use folkmoot_base::math;
 use folkmoot_base::units::{Point, distance_squared, moved};
 
-/// What a theft loses, and what honest work gains, per unit of size, in units of merit; assumed, as
-/// are the following.
+/// What a theft loses, and what honest work gains, per unit of size, in units of merit. All
+/// constants in this file are assumed.
 const THEFT_LOSS: f64 = 2.5;
 const HONEST_GAIN: f64 = 0.9;
 /// Probability that a reader opposes a theft, and an honest proposal.
@@ -22,11 +22,11 @@ const MAX_EFFECT: f64 = 2.0;
 /// What a route does to one proposal.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Treatment {
-    /// `stop(0.5)`: the probability that it is stopped if it is a theft.
+    /// `stop(0.5)`: the probability that the route stops the proposal if it is a theft.
     pub stops_theft: f64,
-    /// `stop(0.02)`: the same if it is honest.
+    /// `stop(0.02)`: the probability that the route stops the proposal if it is honest.
     pub stops_honest: f64,
-    /// The days that it takes.
+    /// The days that the proposal takes to pass the route.
     pub days: f64,
 }
 
@@ -84,13 +84,13 @@ pub fn prior(distrust: f64) -> f64 {
     -THEFT_LOSS * distrust
 }
 
-/// Returns the probability that so many members outside the proposer's team go along with a theft.
+/// Returns the probability that `n` members outside the proposer's team go along with a theft.
 #[inline]
 pub(crate) fn chance_outsiders_collude(n: u32) -> f64 {
     math::pow(OUTSIDER_COLLUDES, f64::from(n))
 }
 
-/// Returns the probability that so many of the proposer's colleagues go along with a theft.
+/// Returns the probability that `n` of the proposer's colleagues go along with a theft.
 #[inline]
 pub(crate) fn chance_colleagues_collude(n: u32) -> f64 {
     math::pow(COLLEAGUE_COLLUDES, f64::from(n))

@@ -7,8 +7,8 @@ pub(crate) fn stakes(stake: f64, course_gain: f64, rho: f64, risk: f64, own_bene
     stake * course_gain - rho * risk + own_benefit
 }
 
-/// Returns what takes the place of a member's own stakes in its judgement: the mean of `S_g` over
-/// the members of its bloc, plus `favours` for a proposer in the bloc, and otherwise less `demands`.
+/// Returns the stakes that replace a bloc member's own in its judgement: the mean of `S_g` over the
+/// bloc's members, plus `favours` for a proposer in the bloc, and otherwise less `demands`.
 #[inline]
 pub(crate) fn common_stakes(mean_stakes: f64, is_own: bool, favours: f64, demands: f64) -> f64 {
     mean_stakes + if is_own { favours } else { -demands }

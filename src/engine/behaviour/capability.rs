@@ -16,13 +16,14 @@ pub(crate) fn retention(days: f64, half_life: f64) -> f64 {
     math::pow(2.0, -days / half_life)
 }
 
-/// Returns a context of whose excess over the original this share is left.
+/// Returns a member's context after forgetting: the share `retention` of the gain over `original`
+/// remains.
 pub(crate) fn faded(context: f64, original: f64, retention: f64) -> f64 {
     original + retention * (context - original)
 }
 
-/// Returns the members of a team of five who would do as much as this team:
-/// `5 (members / 5)^returns`, and exactly `members` where `returns` is 1.
+/// Returns a team's effective size under returns to scale, relative to a team of five: `5 (members
+/// / 5)^returns`, and exactly `members` where `returns` is 1.
 #[inline]
 pub(crate) fn effective_members(members: f64, returns: f64) -> f64 {
     if returns.to_bits() == 1_f64.to_bits() {

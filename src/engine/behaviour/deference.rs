@@ -22,7 +22,8 @@ pub fn weight_per_dependency(deference: f64, total_dependency: f64) -> f64 {
     if total > 1.0 { deference / total } else { deference }
 }
 
-/// Returns a point `y` as it looks to somebody who leans: `(1 - sum(w)) y + sum(w_i y_i)`.
+/// Returns a point `y` after deference has pulled it towards the funders' ideal points: `(1 -
+/// sum(w)) y + sum(w_i y_i)`.
 ///
 /// * `weight`: `sum(w)`.
 /// * `pull`: `sum(w_i y_i)`.
@@ -31,8 +32,8 @@ pub fn bent(point: &Point, weight: f64, pull: &Point) -> Point {
     std::array::from_fn(|axis| (1.0 - weight) * point[axis] + pull[axis])
 }
 
-/// Returns what is left of a refund after `spent` has gone from the `money` behind it. A fixed claim
-/// stands as long as the money lasts, and any other shrinks in proportion.
+/// Returns what is left of a refund after `spent` has gone from the `money` behind it. A fixed
+/// claim stands as long as the money lasts, and any other shrinks in proportion.
 #[inline]
 pub(crate) fn refund_left(refund: f64, money: f64, spent: f64, is_fixed: bool) -> f64 {
     if spent >= money {

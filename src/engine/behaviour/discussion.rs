@@ -9,9 +9,9 @@ const MIN_SPEAKER_VARIANCE: f64 = 0.01;
 /// What one speaker says of a proposal.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Statement {
-    /// `t_j`, the weight that listeners give it.
+    /// `t_j`, the weight that listeners give the statement.
     precision: f64,
-    /// `e_j`, in units of merit.
+    /// `e_j`, the speaker's error of judgement, in units of merit.
     error: f64,
     is_lie: bool,
 }
@@ -19,11 +19,11 @@ pub(crate) struct Statement {
 /// How a reader judges after a discussion.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Pooled {
-    /// The context that has the variance `v'`.
+    /// The reader's effective context, which corresponds to the pooled error variance `v'`.
     pub context: f64,
-    /// `e' / sqrt(v')`.
+    /// The pooled error in standard deviations, `e' / sqrt(v')`.
     pub error: f64,
-    /// The share of `T` that comes from lying speakers.
+    /// The share of the total precision `T` that comes from lying speakers.
     pub deceived: f64,
 }
 
@@ -54,6 +54,7 @@ pub(crate) fn pooled(context: f64, error: f64, heard: impl Iterator<Item = State
         errors += statement.precision * statement.error;
         lies += if statement.is_lie { statement.precision } else { 0.0 };
     }
+
     if context >= 1.0 || precision <= 0.0 {
         return Pooled { context, error, deceived: 0.0 };
     }

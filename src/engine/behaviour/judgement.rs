@@ -8,7 +8,8 @@ const TYPICAL_THEFT_SHARE: f64 = 0.77;
 /// Stakes above this share strain the funds no further; it keeps the strain finite.
 const MAX_STRAINING_STAKES: f64 = 0.999;
 
-/// How a party judges what it reads. One row, since whoever judges needs all of it.
+/// The traits by which a party judges a proposal. They are stored together, because every judgement
+/// needs all of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Judging {
     /// Weight of what was read against what was expected, 0 (knows nothing) to 1 (knows all).

@@ -10,7 +10,7 @@ pub const MOTIVATION_RANGE: (f64, f64) = (0.1, 1.5);
 /// What a cell's motivation tends to, and how much each experience moves that.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Weights {
-    /// The level without any of them.
+    /// The level of motivation without autonomy, interference or waiting.
     pub base: f64,
     /// The gain from deciding everything alone.
     pub autonomy: f64,

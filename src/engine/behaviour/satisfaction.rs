@@ -35,7 +35,8 @@ pub fn level(satisfaction: f64, for_distance: f64, for_contagion: f64, for_waiti
     satisfaction - for_distance - for_contagion - for_waiting
 }
 
-/// Returns what a member who pays takes off that level besides: `reaction impunity U`.
+/// Returns the satisfaction that a paying member loses over unsanctioned thefts: `reaction impunity
+/// U`.
 #[inline]
 pub(crate) fn loss_from_impunity(reaction: f64, impunity: f64, unanswered: f64) -> f64 {
     reaction * impunity * unanswered

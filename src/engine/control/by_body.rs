@@ -16,7 +16,7 @@ use folkmoot_base::rules::{Asks, Next};
 use folkmoot_base::units::{BodyId, GroupId, PartyId};
 use std::collections::BTreeMap;
 
-/// What one member holds through one body.
+/// The formal power that one member holds through one body.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct UsedPower {
     pub share: f64,
@@ -26,11 +26,11 @@ pub struct UsedPower {
     pub veto_by_all_seats: f64,
 }
 
-/// By body and member. Power without a body comes from the right to ask.
+/// Formal power by body and member. Power without a body comes from the right to propose.
 pub type PowerByBody = BTreeMap<(Option<BodyId>, PartyId), UsedPower>;
 
-/// Returns the formal power in office over the requests of a scope, or over all. The shares add up to
-/// 1; there are none if no request can pass.
+/// Returns the formal power in office over the requests of a scope, or over all requests. The
+/// shares add up to 1; there are none if no request can pass.
 pub fn power_by_body(world: &World, scope: Option<&ReportScope>) -> PowerByBody {
     let rules = world.rules();
     let flows = match scope {
@@ -64,8 +64,8 @@ pub fn power_by_body(world: &World, scope: Option<&ReportScope>) -> PowerByBody 
     used
 }
 
-/// Divides each member's power on a route among the member's seats, by the part of its body that each
-/// seat is. So a director's vote at the general meeting takes little from the board.
+/// Divides each member's power on a route among the member's seats, in inverse proportion to the
+/// size of each body. So a director's vote at the general meeting takes little from the board.
 fn add_route(used: &mut PowerByBody, case: &ProposalCase, power: &MemberPower, weight: f64) {
     let bodies = stopping_bodies(case).into_iter();
     let seats: Vec<(BodyId, Vec<PartyId>)> =

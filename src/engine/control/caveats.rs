@@ -7,8 +7,8 @@ use folkmoot_base::rules::{Ending, Facts, Next};
 use folkmoot_base::units::{Money, StageId, Ticks};
 
 impl ProposalCase<'_> {
-    /// Why the game among electors, which gives each one vote for equal seats that are filled
-    /// together, does not describe a stage.
+    /// Returns the reason, if any, why the game among electors does not describe a stage. That game
+    /// gives each elector one vote, for equal seats that are filled together.
     pub(super) fn obstacle_to_election_game(&self, id: StageId) -> Option<&'static str> {
         let election = self.election_rule(id)?;
         let body = &self.scenario.bodies[self.deciding_body(id)?.idx()];
@@ -36,6 +36,7 @@ impl ProposalCase<'_> {
                 "this is not computed where elected members stand aside as a group",
             ),
         ];
+
         obstacles.into_iter().find_map(|(holds, why)| holds.then_some(why))
     }
 
@@ -51,6 +52,7 @@ impl ProposalCase<'_> {
         let is_confirmed = self
             .deciding_body(id)
             .is_some_and(|body| self.scenario.bodies[body.idx()].confirmation.is_some());
+
         let notes = [
             (is_relative && self.suspended().is_some(), "weights as before the suspension"),
             (
@@ -75,11 +77,12 @@ impl ProposalCase<'_> {
             (revises, "a revision changes nobody's mind"),
             (self.scenario.organisation.protest.is_some(), "no protest delays the request"),
         ];
+
         notes.into_iter().filter_map(|(holds, note)| holds.then_some(note))
     }
 
-    /// Whether silence does not pass a stage, and what lapses there goes further than what is
-    /// refused.
+    /// Returns whether silence fails to pass a stage, and a lapsed proposal then goes on by another
+    /// way than a blocked one.
     pub(super) fn is_bypassed_by_lapse(&self, id: StageId) -> bool {
         let stage = &self.route[id.idx()];
         let seats = self.world.seats();

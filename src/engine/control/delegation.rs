@@ -6,9 +6,9 @@ use folkmoot_base::rules::delegation::liquid::Passing;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{PartyId, Weight};
 
-/// Leaves only the voters in a stage, each with the votes entrusted to it.
+/// Removes the delegating members from a stage, and adds their weight to their delegates'.
 ///
-/// * `delegates`: by party.
+/// * `delegates`: the delegate of each party.
 pub(super) fn delegate_votes(
     stage: &mut Participants,
     rule: Passing,
@@ -20,6 +20,7 @@ pub(super) fn delegate_votes(
         |delegate: PartyId| seats.binary_search_by_key(&delegate, |(party, _)| *party).ok();
     let next: Vec<_> =
         seats.iter().map(|(party, _)| delegates[party.idx()].and_then(seat_of)).collect();
+
     let mut entrusted = vec![None::<Side>; seats.len()];
     for (at, (voter, hops)) in voters(&next, rule.hops).into_iter().enumerate() {
         let of_voter = entrusted[voter].get_or_insert_default();
@@ -27,6 +28,7 @@ pub(super) fn delegate_votes(
             of_voter.add(rule.passed_on(seats[at].1.weight, hops));
         }
     }
+
     let electorate: Weight = seats.iter().map(|(_, seat)| seat.weight).sum();
     stage.lost = electorate;
     for ((party, mut seat), entrusted) in std::mem::take(seats).into_iter().zip(entrusted) {
@@ -53,6 +55,7 @@ fn voters(next: &[Option<usize>], most_hops: Option<u32>) -> Vec<(usize, u32)> {
         }
         done += 1;
     }
+
     let mut voters: Vec<_> = (0..next.len()).map(|at| (at, 0)).collect();
     for at in order.into_iter().rev() {
         let through = next[at].map(|delegate| (voters[delegate].0, voters[delegate].1 + 1));

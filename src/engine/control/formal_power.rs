@@ -16,17 +16,18 @@ use std::collections::BTreeMap;
 /// Formal power at one moment.
 #[derive(Clone, Debug)]
 pub(crate) struct FormalPower {
-    /// In office, by group; the sum is 1.
+    /// Each group's share of the power in office; the sum is 1.
     pub by_group: Vec<f64>,
-    /// The same in the indirect game.
+    /// Each group's share of the power in the indirect game.
     pub indirect_by_group: Vec<f64>,
     /// By group, the largest share of the money that one member can stop alone, in either game.
     pub veto_by_group: Vec<f64>,
     /// The share of the most powerful member, in either game.
     pub top_member: f64,
-    /// Whether it depends on no random number.
+    /// Whether the values were computed without sampling.
     pub is_exact: bool,
-    /// `None` without a scope, or if none of its requests can pass.
+    /// The power over the requests of the report's scope; `None` without a scope, or if none of its
+    /// requests can pass.
     pub in_scope: Option<ScopedPower>,
 }
 
@@ -35,10 +36,10 @@ pub(crate) struct FormalPower {
 pub(crate) struct ScopedPower {
     /// The share of the most powerful member, in either game.
     pub top_member: f64,
-    /// In office, by member, until they are summed into `parts`.
+    /// Each member's share of the power in office, until the shares are summed into `parts`.
     pub shares: Vec<f64>,
     pub vetoes: Vec<f64>,
-    /// By seat and part.
+    /// The members' values, summed for each seat of the report and each part of that seat.
     pub parts: Vec<Vec<PartValues>>,
 }
 
@@ -49,7 +50,7 @@ pub(crate) type PartValues = [f64; 4];
 #[derive(Clone, Debug)]
 pub(crate) struct Flows {
     pub all: Vec<Flow>,
-    /// `None` unless the scenario has a scope that leaves rows out.
+    /// The flows within the report's scope; `None` unless the scope leaves rows out.
     in_scope: Option<Vec<Flow>>,
 }
 
@@ -73,9 +74,9 @@ impl ScopedPower {
 
 /// Power in one game, by member.
 pub(super) struct MemberPower {
-    /// The sum is 1.
+    /// Each member's Shapley value; the sum is 1.
     pub shares: Vec<f64>,
-    /// The share of the requests that each can stop alone.
+    /// The share of the requests that each member can stop alone.
     pub vetoes: Vec<f64>,
     top_share: f64,
     pub is_exact: bool,
@@ -87,10 +88,12 @@ pub(crate) fn inputs(world: &World, flows: &[Flow]) -> Vec<u64> {
     let rules = world.rules();
     let seats = world.seats();
     let parties = world.parties();
+
     let mut inputs = vec![u64::from(world.version().0)];
     inputs.extend(parties.active().iter().map(|is_active| u64::from(*is_active)));
     inputs
         .extend(parties.owner().iter().map(|owner| owner.map_or(u64::MAX, |party| party.0.into())));
+
     for (id, body) in (0..).map(BodyId::at).zip(&rules.bodies) {
         inputs.extend(seats.members(id).map(|party| u64::from(party.0)).chain([u64::MAX]));
         if let Some(election) = &body.elected {
@@ -99,6 +102,7 @@ pub(crate) fn inputs(world: &World, flows: &[Flow]) -> Vec<u64> {
             );
         }
     }
+
     for (id, kind) in (0..).map(KindId::at).zip(&rules.kinds) {
         inputs.extend(
             world
@@ -110,6 +114,7 @@ pub(crate) fn inputs(world: &World, flows: &[Flow]) -> Vec<u64> {
             inputs.extend(parties.tokens().iter().map(|tokens| u64::from(*tokens >= least)));
         }
     }
+
     for flow in flows.chunk_by(|one, next| one.source == next.source).map(|of_source| &of_source[0])
     {
         inputs.push(flow.is_open(world).into());
@@ -121,6 +126,7 @@ pub(crate) fn inputs(world: &World, flows: &[Flow]) -> Vec<u64> {
             );
         }
     }
+
     inputs
 }
 
@@ -190,8 +196,8 @@ pub(super) fn distinct_routes<'w>(
 }
 
 impl MemberPower {
-    /// Returns the weighted mean over the routes on which something can pass; `None` if there is
-    /// none.
+    /// Returns the members' power as a weighted mean over the routes on which something can pass;
+    /// `None` if there is no such route.
     pub(crate) fn of(
         world: &World,
         routes: &[(ProposalCase, f64)],
@@ -206,17 +212,20 @@ impl MemberPower {
             is_exact: true,
             is_approximate: false,
         };
+
         let mut total = 0.0;
         let mut contenders = Vec::<PartyId>::new();
         for (case, weight) in routes {
             let Some((game, is_approximate)) = Request::new(case, representation).game() else {
                 continue;
             };
+
             // Equal games get equal samples.
             let start = u64::from(world.now().0) << 32;
             let random = RandomSource::new(world.scenario().seed, world.replicate());
             let mut stream = random.stream(Purpose::Coalition, Key::NONE, Key::NONE, start);
             let (found, can_stop) = known.power(&game, &mut stream);
+
             for (party, (share, can_stop)) in
                 game.parties().iter().zip(found.shares.iter().zip(can_stop))
             {
@@ -228,7 +237,9 @@ impl MemberPower {
             power.is_approximate |= is_approximate;
             total += weight;
         }
+
         power.shares.iter_mut().chain(&mut power.vetoes).for_each(|sum| *sum /= total);
+
         let mut by_owner = BTreeMap::new();
         for (owner, share) in world.parties().owner().iter().zip(&power.shares) {
             if let Some(owner) = owner {
@@ -237,6 +248,7 @@ impl MemberPower {
         }
         let shares = contenders.iter().map(|party| power.shares[party.idx()]);
         power.top_share = shares.chain(by_owner.into_values()).fold(0.0, f64::max);
+
         (total > 0.0).then_some(power)
     }
 

@@ -1,21 +1,23 @@
-//! Remembers the games that were counted last. An election changes who plays, but seldom the game.
+//! Caches the most recently solved voting games. An election changes who plays, but seldom the
+//! game.
 
 use folkmoot_base::power::{QuickShapley, RequestGame};
 use folkmoot_base::random::Stream;
 
 const MAX_GAMES: usize = 32;
 
-/// Larger games would take much memory, and hardly ever recur.
+/// The most players of a cached game. Larger games would take much memory, and hardly ever recur.
 const MAX_PLAYERS: usize = 200;
 
-/// So many estimates give a share to about a point. That of a large game draws more orders, so fewer are needed.
+/// The most estimates that are averaged, which gives a share to about one percentage point. An
+/// estimate of a large game samples more orders, so fewer estimates are needed.
 const MAX_ESTIMATES: usize = 64;
 const PLAYERS_IN_ALL_ESTIMATES: usize = 32_000;
 
 /// Each player's Shapley value, and whether it can stop the request alone.
 type Power = (QuickShapley, Vec<bool>);
 
-/// Games with exact results, the one that was asked for last at the end.
+/// A cache of games with exact results, with the most recently used game last.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownGames {
     games: Vec<(RequestGame, Power)>,
@@ -23,13 +25,13 @@ pub(crate) struct KnownGames {
 }
 
 impl KnownGames {
-    /// Returns games whose estimates can be shown by themselves. The usual ones are several points off, which only a
-    /// mean over many runs makes up for.
+    /// Returns an empty cache that averages many estimates of each sampled game. A single estimate
+    /// is several percentage points off, which only a mean over many runs makes up for.
     pub(super) fn precise() -> KnownGames {
         KnownGames { games: Vec::new(), is_precise: true }
     }
 
-    /// Returns the same as [`RequestGame::power`].
+    /// Returns [`RequestGame::power`] of a game, from the cache if possible.
     pub(super) fn power(&mut self, game: &RequestGame, stream: &mut Stream) -> Power {
         if let Some(at) = self.games.iter().rposition(|(known, _)| known.is_played_like(game)) {
             let power = self.games[at].1.clone();
@@ -52,7 +54,7 @@ impl KnownGames {
     }
 }
 
-/// Averages an estimate with further ones.
+/// Replaces estimated Shapley values with their mean over several independent estimates.
 fn refine(shares: &mut [f64], game: &RequestGame, stream: &mut Stream) {
     let n_estimates = (PLAYERS_IN_ALL_ESTIMATES / shares.len()).clamp(1, MAX_ESTIMATES);
     for _ in 1..n_estimates {

@@ -1,5 +1,23 @@
-//! Who can carry or block a decision over its whole route: the [`Compound`] game of every kind and
-//! size of decision, with the initial members and weights of run 0. No time is simulated.
+//! Who can carry or block a decision over its whole route, computed from the rules. No time is
+//! simulated.
+//!
+//! A route is divided into *bands* of cost that take the same stages. For each kind of decision and
+//! band, `proposal_case` joins the voting games of the stages into one [`Compound`] game. Start
+//! with `procedures` in this file, which does so with the initial members and weights of run 0.
+//! `caveats` lists what a game assumes.
+//!
+//! Formal power is each member's Shapley value, averaged over the routes by the money that they
+//! pay. `flows` estimates that money for each stream and band, and `payable` cuts it to the
+//! spending controls. `request` builds the game of getting a request paid, with `delegation` for
+//! delegated votes and `stand_ins` for elected seats. `formal_power` takes the mean, and
+//! `known_games` caches solved games. `by_body` divides the result among bodies, `vetoes` counts
+//! who can block alone, and `scope` finds what the measure leaves out.
+//!
+//! For attacks, `payments` finds the smallest ring that can have a request paid, `unopposed` the
+//! ring that suffices if others stay silent, and `totals` how much the limits allow.
+//!
+//! A *way* is the list of stages that a request of one kind and cost passes. Large games are
+//! sampled, and equal games get equal samples.
 //!
 //! ```
 //! # use folkmoot_engine::{control, scenario::{PRESETS, Scenario}};
@@ -50,43 +68,43 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, PartyId, SourceId, StageId, Weight};
 use proposal_case::ProposalCase;
 
-/// Why costs above the largest payment make no game.
+/// The reason given for not analysing costs above the largest possible payment.
 pub const ABOVE_LIMIT: &str =
     "nobody can have it paid, because it costs more than a limit or a wallet allows";
 
-/// Why a route makes no game while a body on it is empty.
+/// The reason given for not analysing a route on which a body has no members.
 pub const NO_MEMBERS: &str = "nobody can decide it yet, because a body on its way has no members";
 
-/// How every reason begins for which a game that exists is not analysed.
+/// The prefix of every reason for which a voting game exists but is not analysed.
 #[doc(hidden)]
 pub const NOT_COMPUTED: &str = "this is not computed";
 
-/// The way of one kind and size of decision.
+/// The stages that one kind and size of decision passes, and who controls the outcome.
 #[derive(Clone, Debug)]
 pub struct Procedure {
-    /// The kind.
+    /// The kind of decision.
     pub kind: KindId,
-    /// The size.
+    /// The range of costs that take these stages.
     pub band: CostBand,
     /// The team that asks, where it decides for itself on the way, stands aside as a beneficiary,
     /// or has its own limit or wallet.
     pub own: Option<BodyId>,
-    /// Who asks, where that costs it a seat on the way: the first of its group, as an example.
+    /// An example proposer, the first of its group, if proposers must stand aside in some stage.
     pub proposer: Option<PartyId>,
-    /// The stages that it may enter when everybody takes a side, in the order of the route; none
-    /// behind one that is no game.
+    /// The stages that the proposal may enter when everybody takes a side, in the order of the
+    /// route. Stages behind one that is no voting game are left out.
     pub stages: Vec<StageId>,
-    /// Those of them from which silence leads another way, as it lets them lapse. The game leaves
-    /// that out.
+    /// The stages in which silence makes the proposal lapse and go on by another way. The game
+    /// leaves that way out.
     pub bypassed: Vec<StageId>,
     /// What the game assumes or leaves out, as clauses.
     pub notes: Vec<&'static str>,
-    /// Who can do what, or why that cannot be said, as a clause.
+    /// Who can carry or stop the decision, or a clause that says why this is unknown.
     pub control: Result<Control, &'static str>,
-    /// The same where electors seat whoever does their will; `None` where nobody on the way is
-    /// elected.
+    /// Who can carry or stop the decision if electors seat whoever does their will; `None` if no
+    /// body on the way is elected.
     pub by_election: Option<Result<Control, &'static str>>,
-    /// The stream that stands for all that take this way.
+    /// The stream of proposals that was analysed on behalf of all streams that take this way.
     pub source: SourceId,
     /// What is decided, if it is a motion and not a proposal.
     pub motion: Option<Motion>,
@@ -95,8 +113,8 @@ pub struct Procedure {
     /// The most that one proposal can be paid this way and the control that says so; `None` where
     /// the band is the only bound.
     pub largest_payment: Option<(Money, SpendingControl)>,
-    /// The way of a proposal that exceeds the limit of the body that approves it; `None` unless that
-    /// limit refers to a later stage.
+    /// The way of a proposal that exceeds the limit of the body that approves it; `None` unless
+    /// that limit refers to a later stage.
     #[doc(hidden)]
     pub referral: Option<Referral>,
 }
@@ -119,41 +137,41 @@ pub struct Motion {
     /// The accused, as an example of all with the same seats; `None` for one who has no seat on the
     /// way.
     pub accused: Option<PartyId>,
-    /// Whether it changes the rules; nobody is accused then.
+    /// Whether the motion changes the rules; nobody is accused then.
     pub is_amendment: bool,
 }
 
 /// Who can carry a decision against all others, and who can stop it.
 #[derive(Clone, Debug)]
 pub struct Control {
-    /// Parties with a seat on the way.
+    /// The number of parties with a seat in any of the stages.
     pub n_parties: usize,
-    /// Who can carry it.
+    /// The coalitions that can carry the decision.
     pub carry: Coalitions,
-    /// Who can stop it.
+    /// The coalitions that can stop the decision.
     pub stop: Coalitions,
-    /// The bodies whose members play, each with those who do.
+    /// The bodies that take part in the game, each with its participating members.
     pub bodies: Vec<(BodyId, Vec<PartyId>)>,
     /// Whether a panel is drawn on the way: with luck, fewer are enough.
     pub has_panel: bool,
-    /// The game, for any other question.
+    /// The compound voting game of the route, for further analysis.
     pub game: Compound,
 }
 
-/// Who is sure to have its way.
+/// The members, groups and smallest coalition that can force an outcome against all others.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Coalitions {
-    /// Each of these alone.
+    /// The parties that can each force the outcome alone.
     pub parties: Vec<PartyId>,
-    /// Each of these groups of the scenario, acting as one.
+    /// The indices of the scenario's groups that can each force the outcome by acting as one.
     pub groups: Vec<usize>,
     /// One smallest coalition, in order.
     pub smallest: Vec<PartyId>,
-    /// Whether none is smaller; if not, the search was given up.
+    /// Whether `smallest` is proven minimal; `false` if the search was given up.
     pub is_proven: bool,
 }
 
-/// The bands of a route, cheapest first; every cost is in one.
+/// Divides all costs into the bands that take the same stages of a route, cheapest first.
 pub fn bands(route: &Route) -> Vec<CostBand> {
     let limits =
         route.iter().flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]).flatten();
@@ -169,8 +187,9 @@ pub fn bands(route: &Route) -> Vec<CostBand> {
     limits.windows(2).map(|pair| CostBand { above: pair[0], at_most: pair[1] }).collect()
 }
 
-/// One for each kind that somebody proposes and each band; more where it matters who asks. Those of
-/// motions follow the others of their kind. No index is computed.
+/// Returns a procedure for each kind of decision that somebody proposes and each band of cost, or
+/// several if the proposer matters. Motions follow the other procedures of their kind. No power
+/// index is computed.
 pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
     let sim = Simulation::new(scenario, 0);
 
@@ -208,12 +227,14 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
             cases.dedup_by_key(|case| case.key());
             all.extend(cases.iter().map(ProposalCase::analyse_procedure));
         }
+
         let (amendments, motions): (Vec<SourceId>, Vec<SourceId>) =
             motions.into_iter().partition(|source| scenario.change_moved_by(*source).is_some());
         let cases = motions
             .into_iter()
             .flat_map(|source| ProposalCase::of_motion(sim.world(), source).by_accused());
         all.extend(cases.map(|case| case.analyse_procedure()));
+
         let mut cases: Vec<_> = amendments
             .into_iter()
             .map(|id| ProposalCase::of_motion(sim.world(), id).by_own_cell())
@@ -237,8 +258,8 @@ pub fn without_casting_vote(stage: &Stage, weight: Weight) -> Weight {
 }
 
 impl Procedure {
-    /// The Shapley-Shubik index of each group of the scenario, 0 to 1; `None` where there is no
-    /// game.
+    /// Returns the Shapley-Shubik index of each group of the scenario, 0 to 1; `None` where there
+    /// is no game.
     pub fn by_group(&self, scenario: &Scenario) -> Option<Vec<Estimate>> {
         let control = self.control.as_ref().ok()?;
         let mut shares = vec![Estimate::exact(0.0); scenario.groups.len()];
@@ -255,15 +276,15 @@ impl Procedure {
 }
 
 impl Control {
-    /// All indices, by party and by group of the scenario; this may take seconds. Equal games get
-    /// equal samples.
+    /// Computes all power indices, by party and by group of the scenario; this may take seconds.
+    /// Equal games get equal samples.
     pub fn power(&self, scenario: &Scenario) -> PowerTable {
         let mut stream =
             RandomSource::new(scenario.seed, 0).stream(Purpose::Coalition, Key::NONE, Key::NONE, 0);
         self.game.power(&self.groups(scenario), &mut stream)
     }
 
-    /// The group of each party of the game.
+    /// Returns the index of the group of each party of the game.
     pub fn groups(&self, scenario: &Scenario) -> Vec<usize> {
         self.game.parties().iter().map(|party| scenario.group_of(*party)).collect()
     }

@@ -17,9 +17,9 @@ pub(super) struct Demand {
     pub refills: Option<BodyId>,
     /// Equally likely costs.
     pub costs: Vec<Money>,
-    /// Requests a day at each of those costs.
+    /// The number of requests a day at each of the `costs`.
     pub per_day: f64,
-    /// The share of their money that counts, 0 to 1.
+    /// The share of the requested money that can be paid and so counts, 0 to 1.
     pub share: f64,
 }
 
@@ -71,7 +71,8 @@ impl Demand {
     }
 }
 
-/// Lowers each share to what can be paid. What exceeds a limit with `beyond` moves to a longer route.
+/// Lowers each demand's share to what limits and wallets allow. The excess over a limit with
+/// `beyond` becomes a new demand on a longer route.
 pub(super) fn cut_to_controls(rules: &Scenario, demands: &mut Vec<Demand>) {
     let bodies = || (0..rules.bodies.len()).map(BodyId::at);
     // What one body refers to another may exceed that one's limit in turn. Referrals lead forward,
@@ -79,6 +80,7 @@ pub(super) fn cut_to_controls(rules: &Scenario, demands: &mut Vec<Demand>) {
     for _ in 0..=rules.limits().filter(|limit| limit.beyond.is_some()).count() {
         bodies().for_each(|body| cut_to_body_limit(rules, demands, body));
     }
+
     let cells = (0..rules.cells.len()).map(|at| SpendingControl::Cell(CellId::at(at)));
     let kinds = (0..rules.kinds.len()).map(|at| SpendingControl::Kind(KindId::at(at)));
     for control in cells.chain(kinds) {
@@ -87,6 +89,7 @@ pub(super) fn cut_to_controls(rules: &Scenario, demands: &mut Vec<Demand>) {
         let fit = share_that_fits(rules, demands, &is_covered, *limit);
         scale(demands, &is_covered, fit);
     }
+
     divide_budgets(rules, demands);
     bodies().for_each(|body| cut_to_wallet(rules, demands, body));
 

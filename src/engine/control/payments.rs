@@ -23,24 +23,26 @@ pub struct Payment<'w> {
     source: SourceId,
     band: CostBand,
     route: Route,
-    /// The stages that it may enter, before anybody stands aside as its asker.
+    /// The stages that the request may enter, with their participants before any proposer's
+    /// recusal.
     stages: Vec<(StageId, Participants)>,
 }
 
-/// Members who need nobody else.
+/// A ring of members who can have a request paid without anybody else's support.
 #[derive(Clone, Debug)]
 pub struct Payers {
-    /// The asker comes first.
+    /// The members of the ring, with the proposer first.
     pub members: Vec<PartyId>,
-    /// What they need of the others; `None` if they prevail against all.
+    /// The silence that the ring needs from other members; `None` if it prevails against all.
     pub silence: Option<Silence>,
     /// Whether it is proven that no fewer will do.
     pub is_proven: bool,
 }
 
 impl<'w> Payment<'w> {
-    /// Returns the request within the total of the body that approves it, or beyond that total.
-    /// `None` without an adversary or such a way, or if no cost in the band can be paid.
+    /// Returns the adversary's request in a band of cost. With `is_referred`, the request exceeds
+    /// the total of the approving body, and takes the longer route. Returns `None` without an
+    /// adversary or such a route, or if no cost in the band can be paid.
     pub fn new(world: &'w World<'w>, band: CostBand, is_referred: bool) -> Option<Self> {
         let rules = world.rules();
         let source = rules.organisation.adversary.as_ref()?.source;
@@ -66,12 +68,12 @@ impl<'w> Payment<'w> {
         case
     }
 
-    /// Returns the stages that it may enter.
+    /// Returns the stages that the request may enter.
     pub fn stages(&self) -> impl Iterator<Item = StageId> {
         self.stages.iter().map(|(stage, _)| *stage)
     }
 
-    /// Returns the body through which it is asked for.
+    /// Returns the body whose members propose the request.
     pub fn asking_body(&self) -> BodyId {
         self.case().source().body
     }
@@ -88,7 +90,7 @@ impl<'w> Payment<'w> {
         distinct(bodies.flatten())
     }
 
-    /// Returns what the limits allow so many askers.
+    /// Returns the most that limits and wallets let `n_askers` proposers be paid.
     pub fn totals(&self, n_askers: usize) -> Totals {
         let source = self.case().source();
         let cost = self.band.cost();
@@ -107,13 +109,14 @@ impl<'w> Payment<'w> {
         weights
     }
 
-    /// Returns the fewest who prevail against all others; `None` if nobody can.
+    /// Returns the smallest ring that has the request paid against all others; `None` if no ring
+    /// can.
     ///
     /// # Errors
     /// If the route makes no game.
     pub fn against_all(&self) -> Result<Option<Payers>, &'static str> {
         let mut rings = Vec::new();
-        // The search is the slow part, and all askers who keep their say share it.
+        // The search is the slow part, and all askers who keep their vote share it.
         let mut shared = None;
         for asker in self.askers() {
             let (members, is_proven) = match self.case().without(asker).compound_game(false).1 {
@@ -134,7 +137,8 @@ impl<'w> Payment<'w> {
         Ok(rings.into_iter().min_by_key(|ring| ring.members.len()))
     }
 
-    /// Returns those who are enough if the others stay silent; `None` if that helps nowhere.
+    /// Returns a ring that has the request paid if the others stay silent; `None` if silence helps
+    /// in no stage.
     pub fn unopposed(&self) -> Option<Payers> {
         let mut rings = Vec::new();
         for asker in self.askers() {
@@ -145,7 +149,7 @@ impl<'w> Payment<'w> {
         rings.into_iter().min_by_key(|ring| ring.members.len())
     }
 
-    /// Returns whether some members can ask for it and have it paid.
+    /// Returns whether `members` can propose the request and have it paid.
     pub fn is_carried_by(&self, members: &[PartyId], are_others_silent: bool) -> bool {
         if !self.holds_enough(members) {
             return false;
@@ -181,8 +185,8 @@ impl<'w> Payment<'w> {
         self.one_of_each_sort(self.case().active_members(self.asking_body()))
     }
 
-    /// Keeps the heaviest and the lightest of those with seats in the same stages: the one is best where
-    /// an asker votes, and the other where an asker stands aside.
+    /// Keeps the heaviest and the lightest of the parties who have seats in the same stages. The
+    /// heaviest is the best proposer where proposers vote, and the lightest where they stand aside.
     fn one_of_each_sort(&self, parties: Vec<PartyId>) -> Vec<PartyId> {
         let mut ranked = Vec::new();
         for party in parties {

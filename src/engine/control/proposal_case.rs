@@ -1,4 +1,4 @@
-//! Builds the game of one proposal or motion: who has a say in each stage, and who stands aside.
+//! Builds the game of one proposal or motion: who votes in each stage, and who stands aside.
 
 use super::flows::Flow;
 use super::{
@@ -16,7 +16,7 @@ use folkmoot_base::rules::{Asks, Next, Route, Stage, Vote};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, GroupId, PartyId, SourceId, StageId, Weight};
 
-/// What is asked for, and by whom.
+/// A hypothetical proposal or motion whose voting game is analysed: its stream, cost and proposer.
 #[derive(Clone, Copy)]
 pub(super) struct ProposalCase<'w> {
     pub scenario: &'w Scenario,
@@ -24,9 +24,9 @@ pub(super) struct ProposalCase<'w> {
     pub route: &'w Route,
     pub proposal_source: SourceId,
     pub cost_band: CostBand,
-    /// See [`Procedure::own`].
+    /// The proposing team, if it makes a difference; see [`Procedure::own`].
     own: Option<BodyId>,
-    /// The proposer, or the accused of a motion, where that costs a seat on the way.
+    /// The proposer, or the accused of a motion, if that member must stand aside in some stage.
     absent: Option<PartyId>,
 }
 
@@ -41,7 +41,7 @@ impl<'w> ProposalCase<'w> {
         ProposalCase { scenario, world, route, proposal_source, cost_band, own: None, absent: None }
     }
 
-    /// A motion costs nothing, so it takes the stages of the cheapest band.
+    /// Returns the case of a motion, which costs nothing and so takes the cheapest band's stages.
     pub(crate) fn of_motion(world: &'w World<'w>, source: SourceId) -> Self {
         let scenario = world.scenario();
         Self::new(
@@ -55,7 +55,7 @@ impl<'w> ProposalCase<'w> {
         ProposalCase { absent: Some(party), ..self }
     }
 
-    /// Cases of one kind and band with the same key are the same.
+    /// Returns a key that is equal for equivalent cases of one kind and band.
     pub(crate) fn key(&self) -> (Option<PartyId>, Option<BodyId>, Option<BodyId>) {
         (self.absent, self.own, self.own.map(|_| self.source().own_body))
     }
@@ -72,7 +72,7 @@ impl<'w> ProposalCase<'w> {
         }
     }
 
-    /// One case for each proposer who makes a difference.
+    /// Splits the case into one case for each proposer who changes the game.
     pub(crate) fn by_proposer(self) -> Vec<Self> {
         let scenario = self.scenario;
         let source = self.source();
@@ -82,6 +82,7 @@ impl<'w> ProposalCase<'w> {
         let mut recused = stages.iter().flat_map(|(stage, _)| self.recused_groups(*stage));
         let benefits = recused
             .any(|group| scenario.groups[group.idx()].benefits_from != BenefitsFrom::Everything);
+
         let has_limit = scenario
             .limits_on(source, Approvers::default())
             .any(|(by, _)| matches!(by, SpendingControl::Cell(_)));
@@ -89,18 +90,20 @@ impl<'w> ProposalCase<'w> {
         let own = asker
             .or((decides || has_limit).then_some(source.own_body))
             .filter(|_| !scenario.is_dormant(self.proposal_source));
+
         self.proposer_set(&stages)
             .into_iter()
             .map(|absent| ProposalCase { own, absent, ..self })
             .collect()
     }
 
-    /// One case for an accused without a seat on the way, and one for the first of each group with
-    /// seats that no earlier one has.
+    /// Splits a motion into one case for an accused without a seat on the way, and one for the
+    /// first seated member of each group, unless an earlier accused plays the same role.
     pub(crate) fn by_accused(self) -> Vec<Self> {
         if self.scenario.body_confirmed_by(self.proposal_source).is_some() {
             return vec![self];
         }
+
         let (stages, game) = self.compound_game(false);
         let has_voting_power = |party: &PartyId| {
             stages.iter().any(|(_, participants)| {
@@ -114,6 +117,7 @@ impl<'w> ProposalCase<'w> {
                 .partition(has_voting_power),
         };
         seated.dedup_by_key(|party| self.scenario.group_of(*party));
+
         let is_alike = |one: PartyId, other: PartyId| {
             game.as_ref().is_ok_and(|game| game.are_alike(&[one, other]))
         };
@@ -135,10 +139,12 @@ impl<'w> ProposalCase<'w> {
             .filter(|(most, _)| band.at_most.is_none_or(|top| *most < top));
         let is_payable =
             largest_payment.is_none_or(|(most, _)| most > band.above.unwrap_or_default());
+
         let is_elected = is_payable
             && !source.is_motion
             && stages.iter().any(|stage| self.election_rule(*stage).is_some());
         let obstacle = stages.iter().find_map(|stage| self.obstacle_to_election_game(*stage));
+
         let mut notes: Vec<&str> =
             stages.iter().flat_map(|stage| self.stage_assumptions(*stage)).collect();
         notes.sort_unstable();
@@ -147,6 +153,7 @@ impl<'w> ProposalCase<'w> {
             stages.iter().flat_map(|stage| self.recused_groups(*stage)).collect();
         recused.sort_unstable();
         recused.dedup();
+
         let is_amendment = self.scenario.change_moved_by(self.proposal_source).is_some();
         Procedure {
             kind: source.kind,
@@ -219,7 +226,7 @@ impl<'w> ProposalCase<'w> {
             .map(BodyId::at)
     }
 
-    /// The accused of a motion, if its seats are vacant while the motion is decided.
+    /// Returns the accused of a motion, if that member is suspended while the motion is decided.
     pub(super) fn suspended(&self) -> Option<PartyId> {
         let is_appeal =
             self.scenario.case_motion_of(self.proposal_source) == Some(CaseMotion::Reinstatement);
@@ -251,6 +258,7 @@ impl<'w> ProposalCase<'w> {
         } else {
             game
         };
+
         let judges = |(stage, participants): &(StageId, Participants)| {
             let body = self
                 .judging_body(*stage)
@@ -267,6 +275,7 @@ impl<'w> ProposalCase<'w> {
                     assembly.seats.iter().map(|(party, _)| *party).collect(),
                 )),
             };
+
         let control = game.map(|game| Control {
             n_parties: game.parties().len(),
             carry: Coalitions::from_game(self.scenario, &game, Acts::Carry),
@@ -284,8 +293,8 @@ impl<'w> ProposalCase<'w> {
         (stages.iter().map(|(stage, _)| *stage).collect(), control)
     }
 
-    /// Whether every proposal needs the approval of a body that has no members yet, and ends there
-    /// without it.
+    /// Returns whether every proposal ends in this stage, because it needs the approval of a body
+    /// that has no members yet.
     pub(super) fn awaits_members(&self, id: StageId) -> bool {
         let stage = &self.route[id.idx()];
         let is_needed = !stage.guard.only_escalated && stage.mechanism.asks() != Asks::Objection;
@@ -295,7 +304,8 @@ impl<'w> ProposalCase<'w> {
             && self.deciding_body(id).is_some_and(|body| self.scenario.is_unstaffed(body))
     }
 
-    /// The stages that it may enter with who takes part there, and their game.
+    /// Returns the stages that the proposal may enter, with their participants, and their joint
+    /// game.
     pub(super) fn compound_game(
         &self,
         electors_play: bool,
@@ -324,6 +334,7 @@ impl<'w> ProposalCase<'w> {
             .take(chairs.row(row).electorate.seats as usize);
         let mut seats: Vec<(PartyId, Seat)> =
             holders.map(|(group, party, weight)| (party, Seat { group, weight })).collect();
+
         if let Some((election, body)) =
             self.election_rule(id).zip(self.deciding_body(id)).filter(|_| electors_play)
         {
@@ -338,9 +349,11 @@ impl<'w> ProposalCase<'w> {
                 seating: Seating::Election(Election { seats: filled, ..election }, electors),
             };
         }
+
         if let Some(suspended) = self.suspended() {
             self.hand_over_office(stage, row, suspended, &mut seats);
         }
+
         let recused: Vec<usize> = self.recused_groups(id).map(GroupId::idx).collect();
         let absent = self.absent.filter(|_| stage.recuses_proposer || self.source().is_motion);
         let has_voting_power = |party: PartyId| {
@@ -351,6 +364,7 @@ impl<'w> ProposalCase<'w> {
         if was_staffed && seats.is_empty() {
             seats = self.deputies(id, has_voting_power);
         }
+
         Assembly { seating: self.seating(id, seats.len()), seats }
     }
 
@@ -380,7 +394,7 @@ impl<'w> ProposalCase<'w> {
         all.take(if self.route[id.idx()].mechanism.is_alone() { 1 } else { usize::MAX }).collect()
     }
 
-    /// Returns whether so many members all have a say in a stage, or a panel is drawn from them.
+    /// Returns whether all `n_members` vote in a stage, or a panel is drawn from them.
     pub(crate) fn seating(&self, id: StageId, n_members: usize) -> Seating {
         let panel = self
             .scenario
@@ -397,13 +411,13 @@ impl<'w> ProposalCase<'w> {
             .collect()
     }
 
-    /// The body that judges the objections in a stage.
+    /// Returns the body that judges the objections in a stage.
     pub(crate) fn judging_body(&self, id: StageId) -> Option<BodyId> {
         self.route[id.idx()].judges(self.source().own_body)
     }
 
-    /// Recused groups do not judge; of a body that is drawn, only those with a seat in the stage
-    /// do.
+    /// Returns the `members` who may judge objections in a stage. Recused groups may not. In a body
+    /// that is drawn by lot, only members with a seat in the stage may.
     pub(crate) fn able_to_judge(
         &self,
         id: StageId,
@@ -425,7 +439,7 @@ impl<'w> ProposalCase<'w> {
         members
     }
 
-    /// Gives the next member the sole say or the casting vote that a suspended member had.
+    /// Gives the next member the sole decision or the casting vote that a suspended member had.
     fn hand_over_office(
         &self,
         stage: &Stage,
@@ -445,8 +459,8 @@ impl<'w> ProposalCase<'w> {
         }
     }
 
-    /// Of those who may ask: the first of each group who must stay out somewhere, and `None` for
-    /// all who need not.
+    /// Returns the proposers to analyse: the first of each group who must stand aside in some
+    /// stage, and one `None` for all who need not.
     fn proposer_set(&self, stages: &[(StageId, Participants)]) -> Vec<Option<PartyId>> {
         let stays_out = |party: &PartyId| self.stays_out(stages, *party);
         let members =
@@ -468,7 +482,7 @@ impl<'w> ProposalCase<'w> {
         })
     }
 
-    /// The body that is asked in a stage.
+    /// Returns the body that decides in a stage; `None` if the stage asks nobody.
     pub(crate) fn deciding_body(&self, stage: StageId) -> Option<BodyId> {
         let Stage { decider, mechanism, .. } = &self.route[stage.idx()];
         decider.body(self.source().own_body).filter(|_| mechanism.asks() != Asks::Nothing)

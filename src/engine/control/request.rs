@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 /// and recusal is left out.
 const MAX_RECUSED_SETS: usize = 32;
 
-/// Which of the two games is played.
+/// Whether formal power is measured among office holders or among their electors.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Representation {
     /// Holders of seats and delegates play.
@@ -32,11 +32,11 @@ enum Role {
         n_represented: u32,
     },
     Judge,
-    /// Its recusal moves the votes of others.
+    /// A member whose recusal moves the delegated votes of others.
     Unique(PartyId),
 }
 
-/// A request in one of the two games.
+/// Builds the voting game of one request, either in office or indirect.
 pub(super) struct Request<'c> {
     case: &'c ProposalCase<'c>,
     stand_ins: StandIns,
@@ -53,7 +53,7 @@ impl<'c> Request<'c> {
         Request { case, stand_ins, delegates: representation == Representation::InOffice }
     }
 
-    /// Returns whether the two games of a case can differ.
+    /// Returns whether elections or delegation can make indirect power differ from power in office.
     pub(crate) fn has_representatives(case: &ProposalCase) -> bool {
         let delegates = stages(case).any(|(_, stage)| stage.mechanism.delegation().is_some());
         delegates || bodies(case).any(|body| case.scenario.bodies[body.idx()].elected.is_some())
@@ -76,6 +76,7 @@ impl<'c> Request<'c> {
         let admission = &case.scenario.kinds[case.source().kind.idx()].admission;
         let members =
             || (0..parties.active().len()).filter(|p| parties.active()[*p]).map(PartyId::at);
+
         let mut proposers = match admission.brought_by[..] {
             [] => members().collect(),
             _ => {
@@ -84,17 +85,20 @@ impl<'c> Request<'c> {
         };
         proposers.sort_unstable();
         proposers.dedup();
+
         let mut recused = self.recused_sets(&proposers);
         let ignores_recusal = recused.len() > MAX_RECUSED_SETS;
         if ignores_recusal {
             recused.clear();
         }
         proposers.retain(|party| recused.iter().all(|set| set.binary_search(party).is_err()));
+
         let backers = admission.holding.map(|least| {
             members().filter(|party| parties.tokens()[party.idx()] >= least).collect()
         });
         let rights =
             Rights { proposers, recused, backers, elections: self.stand_ins.elections.clone() };
+
         let game = RequestGame::of(case.route, case.cost_band.cost(), &rights, &|id, proposer| {
             self.participants(id, proposer)
         })?;
@@ -114,6 +118,7 @@ impl<'c> Request<'c> {
         let case = self.case;
         let stage = &self.case.route[id.idx()];
         let mut seats = self.seats(id);
+
         let mut judges =
             case.judging_body(id).map(|body| case.able_to_judge(id, self.players(body), &seats));
         let places =
@@ -125,6 +130,7 @@ impl<'c> Request<'c> {
             Some(party) == proposer || recused.clone().any(|place| place.player == party)
         };
         judges.iter_mut().for_each(|judges| judges.retain(|party| !stands_aside(*party)));
+
         let has_voting_power = |party: PartyId| !stage.recuses_proposer || Some(party) != proposer;
         let was_staffed = !seats.is_empty();
         seats.retain(|(party, _)| has_voting_power(*party));
@@ -138,6 +144,7 @@ impl<'c> Request<'c> {
             };
             seats = case.deputies(id, |party| has_voting_power(party) && !is_recused(party));
         }
+
         let seating = case.seating(id, seats.len());
         let rule =
             stage.mechanism.delegation().filter(|_| self.delegates && seating == Seating::Own);
@@ -158,11 +165,13 @@ impl<'c> Request<'c> {
         else {
             return seats;
         };
+
         for (party, _) in &mut seats {
             *party = places
                 .binary_search_by_key(party, |place| place.member)
                 .map_or(*party, |at| places[at].player);
         }
+
         // Electors can fill a vacant seat, and it then weighs as much as the lightest.
         let weight = seats
             .iter()
@@ -191,6 +200,7 @@ impl<'c> Request<'c> {
         if !has_conflicts || case.source().is_motion {
             return Vec::new();
         }
+
         let mut roles: BTreeMap<PartyId, (bool, Vec<(StageId, Role)>)> = BTreeMap::new();
         for (id, stage) in stages(case) {
             let mut note = |party: PartyId, role: Role, is_lost: bool| {
@@ -200,6 +210,7 @@ impl<'c> Request<'c> {
                     all.push((id, role));
                 }
             };
+
             let Participants { assembly, judges, n_represented, .. } = self.participants(id, None);
             let counts_groups = stage.mechanism.play().is_ok_and(|play| play != GameForm::Seats);
             for (at, (party, seat)) in assembly.seats.iter().enumerate() {
@@ -211,6 +222,7 @@ impl<'c> Request<'c> {
                     stage.recuses_proposer,
                 );
             }
+
             judges.into_iter().flatten().for_each(|party| note(party, Role::Judge, true));
             if stage.recuses_proposer && n_represented.iter().any(|n| *n > 0) {
                 self.seats(id)
@@ -218,6 +230,7 @@ impl<'c> Request<'c> {
                     .for_each(|(party, _)| note(party, Role::Unique(party), true));
             }
         }
+
         let mut sets: BTreeMap<Vec<(StageId, Role)>, Vec<PartyId>> = BTreeMap::new();
         for (party, (_, all)) in roles.into_iter().filter(|(_, (is_recused, _))| *is_recused) {
             sets.entry(all).or_default().push(party);

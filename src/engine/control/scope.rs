@@ -20,20 +20,21 @@ const MIN_DIFFERENCE: f64 = 0.1;
 /// The smallest group or body with more than half of the power; without one, the strongest group.
 #[derive(Clone, PartialEq)]
 pub struct Holder {
-    /// What readers call it.
+    /// The display name of the group or body.
     pub name: String,
     pub share: f64,
 }
 
-/// The limits of a scenario's formal power.
+/// What a scenario's figure of formal power approximates or leaves out.
 #[derive(Default)]
 pub struct Scope {
     pub is_approximate: bool,
-    /// What the kinds are called in which power lies differently, most frequent first.
+    /// The names and holders of the kinds of decision in which power lies differently from the
+    /// overall figure, most frequent first.
     pub other_kinds: Vec<(String, Holder)>,
     /// The kinds under which the rules can be changed; `None` for one that nobody can pass yet.
     pub amendments: Vec<(KindId, Option<Holder>)>,
-    /// Whether power lies differently in any of those.
+    /// Whether power over any of the `amendments` differs from the overall figure.
     pub amendments_differ: bool,
     /// The fewest members who can change the rules, and who can pass most spending, if the first
     /// are fewer.
@@ -45,6 +46,7 @@ impl Scope {
         if is_plain(scenario) {
             return Scope::default();
         }
+
         let sim = Simulation::new(scenario, 0);
         let world = sim.world();
         let flows = flows(sim.world().rules());
@@ -55,6 +57,7 @@ impl Scope {
             is_approximate: games.iter().any(|game| game.is_approximate),
             ..Scope::default()
         };
+
         let counted = weighted(world, flows.iter());
         let weight = |kind: Option<KindId>| -> f64 {
             counted
@@ -63,11 +66,13 @@ impl Scope {
                 .map(|(_, weight)| weight)
                 .sum()
         };
+
         let mut kinds: Vec<_> = (0..scenario.kinds.len()).map(KindId::at).collect();
         let rate = |kind: KindId| {
             scenario.sources.iter().filter(|it| it.kind == kind).map(|it| it.per_day).sum::<f64>()
         };
         kinds.stable_sort_by(|one, other| rate(*other).total_cmp(&rate(*one)));
+
         for kind in kinds {
             // The kind that carries most weight is what the figure describes, except for those of
             // its proposals that pay nothing.
@@ -78,6 +83,7 @@ impl Scope {
                 world,
                 flows.iter().filter(|flow| flow.kind == kind && flow.is_fed() && is_left_out(flow)),
             );
+
             let called = name(&scenario.called(&scenario.kinds[kind.idx()].name));
             let called = if is_main { format!("unpaid {called}") } else { called };
             let power = MemberPower::of(
@@ -92,12 +98,14 @@ impl Scope {
                     .map(|it| (called, holder(world, &it))),
             );
         }
+
         let mut motions: Vec<_> = (0..scenario.sources.len()).map(SourceId::at).collect();
         motions.retain(|source| scenario.change_moved_by(*source).is_some());
         motions.stable_sort_by_key(|source| scenario.sources[source.idx()].kind);
         motions.dedup_by_key(|source| scenario.sources[source.idx()].kind);
         let cases: Vec<_> =
             motions.into_iter().map(|source| ProposalCase::of_motion(world, source)).collect();
+
         for case in &cases {
             let power = MemberPower::of(
                 world,
@@ -109,6 +117,7 @@ impl Scope {
                 power.as_ref().is_some_and(|power| differ(world, power, &games[0]));
             scope.amendments.push((case.source().kind, power.map(|power| holder(world, &power))));
         }
+
         let both =
             fewest(cases).and_then(|to_amend| Some([to_amend, fewest_to_spend(world, &counted)?]));
         Scope { shortcut: both.filter(|[to_amend, to_spend]| to_amend < to_spend), ..scope }
@@ -137,7 +146,8 @@ fn is_plain(scenario: &Scenario) -> bool {
         && has_one_kind()
 }
 
-/// Compares member by member; samples, which say little about one member, group by group.
+/// Returns whether two distributions of power differ by more than `MIN_DIFFERENCE`. Exact values
+/// are compared by member. Samples say little about one member, and are compared by group.
 fn differ(world: &World, one: &MemberPower, other: &MemberPower) -> bool {
     let moved = |one: &[f64], other: &[f64]| {
         one.iter().zip(other).map(|(one, other)| (one - other).max(0.0)).sum::<f64>()

@@ -11,9 +11,9 @@ use std::collections::BTreeMap;
 /// One seat of a body.
 #[derive(Clone, Copy)]
 pub(super) struct Place {
-    /// Its holder; for a vacant seat, a candidate.
+    /// The holder of the seat; for a vacant seat, a candidate.
     pub member: PartyId,
-    /// Who plays it: the holder, or a stand-in whose id follows those of all members.
+    /// The seat's player in the game: the holder, or a stand-in whose id follows all members' ids.
     pub player: PartyId,
     pub is_vacant: bool,
 }
@@ -39,7 +39,8 @@ impl StandIns {
         self.by_body.get(&body).map(Vec::as_slice)
     }
 
-    /// Follows the electors of a body, and theirs, until one of the bodies `above` comes up again.
+    /// Returns the seats of a body, with stand-ins for the elected seats, and records the
+    /// elections. Recurses into the electors' body, until one of the bodies `above` comes up again.
     fn elect(&mut self, world: &World, id: BodyId, above: &[BodyId]) -> Vec<Place> {
         let body = &world.rules().bodies[id.idx()];
         let parties = world.parties();
@@ -47,6 +48,7 @@ impl StandIns {
         let members = world.seats().members(id).filter(|party| parties.active()[party.idx()]);
         let mut places: Vec<_> = members.map(|member| place(member, false)).collect();
         let Some(rule) = body.elected.filter(|_| !above.contains(&id)) else { return places };
+
         let weight = world.elector_weights(&rule);
         let mut voters = self.elect(world, rule.by, &[above, &[id]].concat());
         voters.retain(|voter| weight(voter.member) > 0);
@@ -55,6 +57,7 @@ impl StandIns {
         if electors.is_empty() {
             return places;
         }
+
         let group = |party: PartyId| parties.group()[party.idx()];
         let is_elected = |party: PartyId| !body.ex_officio.contains(&group(party));
         let candidates = || {
@@ -65,6 +68,7 @@ impl StandIns {
             };
             world.seats().chairs(id).filter(may_stand)
         };
+
         // Seats that get no vote are filled by lot, and their holders play for themselves.
         let n_classes = rule.staggered.unwrap_or(1).max(1) as usize;
         let n_votes = match rule.ballot {
@@ -74,6 +78,7 @@ impl StandIns {
             _ => (rule.votes_each() as usize).saturating_mul(electors.len()),
         };
         let n_filled = n_votes.saturating_mul(n_classes).min(rule.seats as usize);
+
         let mut n_vacant =
             n_filled.saturating_sub(places.iter().filter(|place| is_elected(place.member)).count());
         for member in candidates() {
@@ -89,6 +94,7 @@ impl StandIns {
             }
         }
         places.stable_sort_by_key(|place| place.member);
+
         let first = parties.active().len()
             + self.elections.iter().map(|election| election.seats.len()).sum::<usize>();
         let mut seats = Vec::new();
@@ -96,6 +102,7 @@ impl StandIns {
             place.player = PartyId::at(first + seats.len());
             seats.push(place.player);
         }
+
         let cap_of = |own: &GroupId| {
             let n_seats = rule
                 .per_group_at_most?
@@ -110,6 +117,7 @@ impl StandIns {
             ))
         };
         let caps: Vec<_> = body.groups.iter().filter_map(cap_of).collect();
+
         // Staggered seats are filled a class at a time, so one vote each protects a minority only
         // within a class. A cap binds all.
         let n_classes = if caps.is_empty() { n_classes } else { 1 };

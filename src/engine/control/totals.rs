@@ -3,12 +3,13 @@
 use crate::scenario::{Approvers, Limit, Pays, Period, Scenario, Source, SpendingControl};
 use folkmoot_base::units::{BodyId, Money, Tick, Ticks};
 
-/// The bounds on some requests. Each is `None` where nothing sets it.
+/// The bounds that limits and wallets put on a stream's payments. A bound that nothing sets is
+/// `None`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Totals {
-    /// The least of the totals, each times its periods in the run.
+    /// The most that can be paid in a run: the least of the totals, each times its periods.
     pub allowed: Option<Money>,
-    /// When that total is first renewed all at once.
+    /// When the tightest total is first renewed all at once.
     pub renewal: Option<Ticks>,
     /// The most that one request may cost.
     pub largest_cost: Option<Money>,
@@ -27,7 +28,7 @@ pub struct Total {
     pub control: SpendingControl,
     /// The sum for one period.
     pub amount: Money,
-    /// `None` for a total that is never renewed.
+    /// The period after which the total is renewed; `None` if it never is.
     pub period: Option<Period>,
     /// The periods that begin in a run.
     pub n_periods: u64,
@@ -108,7 +109,7 @@ impl Totals {
     }
 }
 
-/// Returns the times of a run at which a total is free again for somebody who always uses it at once.
+/// Returns the times in a run at which a total is renewed, if it is always spent at once.
 fn renewals(rules: &Scenario, period: Period) -> Vec<Ticks> {
     let mut all = Vec::new();
     let mut last_use = Tick(0);

@@ -1,5 +1,5 @@
-//! Finds who gets a request through if nobody else objects, or votes outside a meeting. At a meeting the
-//! others are asked, and are taken to be against.
+//! Finds who gets a request through if nobody else objects, or votes outside a meeting. At a
+//! meeting the others are asked, and are taken to be against.
 
 use super::proposal_case::ProposalCase;
 use folkmoot_base::power::{Seat, Seating, passes};
@@ -8,7 +8,7 @@ use folkmoot_base::rules::{Asks, Count, Ending, Facts, GameForm, Next, Side, Sta
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{PartyId, Ticks};
 
-/// What a ring needs of the others.
+/// The inaction of other members on which a ring relies to get a request through.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Silence {
     /// Nobody objects in time.
@@ -17,8 +17,8 @@ pub enum Silence {
     NoVote,
 }
 
-/// Adds members to a ring, stage by stage, until the request passes. `None` if it cannot, or if seats
-/// do not tell.
+/// Adds members to a ring, stage by stage, until the request passes. Returns the ring and the
+/// silence that it needs; `None` if the request cannot pass, or a stage is no plain vote of seats.
 ///
 /// * `n_seats`: the seats of a member on the way. Of equals, the one with more is taken.
 pub(super) fn unopposed_ring(
@@ -85,7 +85,7 @@ fn get_past(
     Some((Ending::Pass, None))
 }
 
-/// Returns how a stage ends if only those in favour take part; `None` unless the request then goes on.
+/// Returns how a stage ends if only supporters take part; `None` unless the request then goes on.
 fn silent_ending(stage: &Stage, electorate: Side, yes: Side) -> Option<Ending> {
     if stage.at_meeting {
         return None;

@@ -8,17 +8,19 @@ use folkmoot_base::format;
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{ChangeId, GroupId, Money, Ticks};
 
-/// Returns these flaws of every live change. What only waits for a change that cannot begin is not
-/// told.
+/// Reports changes that can never begin, do nothing, offer voters nothing, or are confirmed too
+/// late. A change that only waits for another that cannot begin is not reported.
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let starts = scenario.earliest_starts();
     let mut stuck = ChangeSet::default();
     let mut found = Vec::new();
+
     for id in scenario.live_changes() {
         let change = &scenario.changes[id.idx()];
         if scenario.with_prerequisites(id).iter().any(|other| stuck.contains(other)) {
             continue;
         }
+
         let obstacle = too_late(scenario, change, starts[id.idx()].unwrap_or_default())
             .or_else(|| closed_gate(scenario, id));
         stuck = stuck.with(id, obstacle.is_some());
@@ -30,6 +32,7 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
                 hint,
             )
         });
+
         let idle = never.or_else(|| no_effect(scenario, id)).or_else(|| blind_vote(scenario, id));
         let own = idle.into_iter().chain(late_confirmation(scenario, id));
         found.extend(own.map(|defect| defect.within(&format!("changes.{}", change.name))));
@@ -73,6 +76,7 @@ fn closed_gate(scenario: &Scenario, id: ChangeId) -> Option<Obstacle> {
             "raise it, or write `never = true`".to_owned(),
         ));
     }
+
     let mover = change.proposed.map(|source| scenario.sources[source.idx()].body);
     if let Some(body) =
         mover.filter(|body| most_members(scenario, id, Some(Among::Body(*body))) == 0)
@@ -87,6 +91,7 @@ fn closed_gate(scenario: &Scenario, id: ChangeId) -> Option<Obstacle> {
             "name a body that has members by then".to_owned(),
         ));
     }
+
     let unmet: Option<Vec<Obstacle>> =
         change.when.iter().map(|entry| unmet_condition(scenario, id, entry)).collect();
     unmet?.into_iter().next().map(|(key, why, hint)| (format!("when.0.{key}"), why, hint))
@@ -101,6 +106,7 @@ fn unmet_condition(scenario: &Scenario, id: ChangeId, entry: &Conditions) -> Opt
         let hint = "add an `[adversary]`, or ignore this if the change is meant for `stress`, which brings its own";
         return obstacle("thefts_found", "without an adversary there are no thefts to find", hint);
     }
+
     if let Some(survey) = entry.unhappy {
         if survey.response.num == 0 || most_members(scenario, id, survey.of) == 0 {
             return obstacle(
@@ -117,6 +123,7 @@ fn unmet_condition(scenario: &Scenario, id: ChangeId, entry: &Conditions) -> Opt
             );
         }
     }
+
     let (least, most) = entry
         .members
         .and_then(|count| Some((count.above?.0, most_members(scenario, id, count.of))))?;
@@ -134,6 +141,7 @@ fn unmet_condition(scenario: &Scenario, id: ChangeId, entry: &Conditions) -> Opt
 fn most_members(scenario: &Scenario, id: ChangeId, among: Option<Among>) -> u32 {
     let mut earlier = scenario.live_changes();
     earlier.retain(|other| !scenario.with_prerequisites(*other).contains(id));
+
     let of_group = |id: GroupId| {
         let group = &scenario.groups[id.idx()];
         let brought = earlier.iter().map(|change| &scenario.changes[change.idx()]).filter_map(|change| {
@@ -149,6 +157,7 @@ fn most_members(scenario: &Scenario, id: ChangeId, among: Option<Among>) -> u32 
         if is_open { u32::MAX } else { brought.fold(scenario.n_founders(id), u32::saturating_add) }
             .min(group.n_rows())
     };
+
     let counts = |group: &GroupId| match among {
         None => true,
         Some(Among::Group(only)) => *group == only,
@@ -157,6 +166,7 @@ fn most_members(scenario: &Scenario, id: ChangeId, among: Option<Among>) -> u32 
                 && rules.bodies[body.idx()].groups.contains(group)
         }),
     };
+
     (0..scenario.groups.len())
         .map(GroupId::at)
         .filter(counts)
@@ -183,6 +193,7 @@ fn no_effect(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
             (kinds, bodies, cells, sources, dues, &it.exit, &it.sanctions, &it.audit, &it.treasury)
         )
     };
+
     let is_awaited = scenario.changes.iter().any(|other| other.after.contains(id));
     if is_awaited
         || !change.effects.is_empty()
@@ -190,6 +201,7 @@ fn no_effect(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     {
         return None;
     }
+
     let why = if change.edits.is_empty() {
         "it has no `set` and no `does`"
     } else {
@@ -204,11 +216,12 @@ fn no_effect(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     ))
 }
 
-/// A motion whose merit is 0 whatever has happened: members only foresee the effect of stages
-/// outside the proposing cell.
+/// Reports a motion for a change whose merit is 0 whatever has happened. Members only foresee the
+/// effect of stages outside the proposing cell.
 fn blind_vote(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     let change = Some(&scenario.changes[id.idx()])
         .filter(|change| change.proposed.is_some() && change.merit.abs() <= 0.0)?;
+
     let differs = |rules: [&Scenario; 2], source: &Source| {
         let routes = rules.map(|rules| &rules.kinds[source.kind.idx()].route);
         let way = |at: usize, cost: Money| {
@@ -230,6 +243,7 @@ fn blind_vote(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
         };
         routes.into_iter().flat_map(bands).any(|band| !way(0, band.cost()).eq(way(1, band.cost())))
     };
+
     let is_used = |(at, source): &(usize, &Source)| {
         !source.is_motion
             && (source.is_attack()
@@ -241,6 +255,7 @@ fn blind_vote(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     {
         return None;
     }
+
     let message = format!(
         "members see nothing to gain from `{}`: it alters no outside check on ordinary requests, and its `merit` is 0",
         change.name
@@ -249,8 +264,8 @@ fn blind_vote(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     Some(Defect::new(Flaw::BlindVote, "proposed", message, hint))
 }
 
-/// A change expires in the morning and a verdict takes effect in the evening, so that an equal
-/// length is too late.
+/// Reports a temporary change that can expire before it is confirmed. A change expires at the start
+/// of a tick and a verdict takes effect at the end, so an equal length is too late.
 fn late_confirmation(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     let change = &scenario.changes[id.idx()];
     let rules = scenario.rules_under(scenario.with_prerequisites(id));
@@ -260,6 +275,7 @@ fn late_confirmation(scenario: &Scenario, id: ChangeId) -> Option<Defect> {
     let timing = rules.timing(&rules.kinds[source.kind.idx()], Money(0), &[source.body]);
     let verdict =
         timing.worst.ok().or(timing.best).filter(|verdict| confirm + *verdict >= lasts)?;
+
     let show = |ticks: Ticks| length(scenario, ticks.0.into());
     let message = format!(
         "`{}` can expire before it is confirmed: the motion is brought after {} and may take {}, but the change lasts {}",

@@ -11,7 +11,7 @@ use folkmoot_base::rules::{Defect, Flaw, Stage};
 use folkmoot_base::text::{count, counted};
 use folkmoot_base::units::{ChangeId, KindId, Money, StageId, Ticks};
 
-/// The rules on one side of a change, with everybody who can be there.
+/// The rules before or after a change, with all members who can be present then.
 struct Side {
     rules: Scenario,
     procedures: Vec<Procedure>,
@@ -25,7 +25,7 @@ struct Concentration {
     clause: String,
 }
 
-/// Returns these flaws of every live change.
+/// Reports changes that too few members can pass, or whose concentration of power does not end.
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let mut found = Vec::new();
     for id in scenario.live_changes() {
@@ -37,11 +37,13 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
         if change.edits.is_empty() || !matters {
             continue;
         }
+
         let Some((before, after)) =
             Side::of(scenario, with.with(id, false)).zip(Side::of(scenario, with))
         else {
             continue;
         };
+
         let lasting = concentration(&before, &after)
             .and_then(|moved| lasting_power(change, &after.rules, &moved));
         let own = weak_amendment(scenario, change, [&before, &after]).into_iter().chain(lasting);
@@ -144,6 +146,7 @@ fn lasting_power(change: &Change, rules: &Scenario, moved: &Concentration) -> Op
             .any(is_crisis)
             .then(|| Defect::new(Flaw::LastingPower, "when", message, hint));
     };
+
     let proposers: Vec<_> = rules
         .sources
         .iter()
@@ -155,6 +158,7 @@ fn lasting_power(change: &Change, rules: &Scenario, moved: &Concentration) -> Op
         Ok(takes) => format!("up to {} later", length(rules, takes.0.into())),
         Err(_) => "at any later time".to_owned(),
     };
+
     let lasts = length(rules, lasts.0.into());
     let message = format!(
         "the power of `{name}` outlives its {lasts}: {clause} that are submitted by then, {longer}"
@@ -164,8 +168,8 @@ fn lasting_power(change: &Change, rules: &Scenario, moved: &Concentration) -> Op
         .then(|| Defect::new(Flaw::LastingPower, "lasts", message, hint))
 }
 
-/// A motion that fewer members can carry than a decision needs in the stages which the motion
-/// alters.
+/// Reports a change whose motion needs fewer members than the stages that it alters need for a
+/// decision.
 fn weak_amendment(
     scenario: &Scenario,
     change: &Change,
@@ -177,6 +181,7 @@ fn weak_amendment(
         .filter(|way| way.motion.is_some_and(|motion| motion.is_amendment));
     // A route that asks nobody has a warning of its own.
     let n_amending = amending.filter_map(n_to_carry).min().filter(|n| *n > 0)?;
+
     let needed = |(kind, cost): (KindId, Money)| {
         let [old, new] = sides.map(|side| &side.rules.kinds[kind.idx()].route);
         let of_way = |way: &Procedure| {
@@ -189,6 +194,7 @@ fn weak_amendment(
                 });
                 then != now || !new.iter().any(|other| asks_the_same(stage, other, cost))
             };
+
             let bodies: Vec<_> = way
                 .stages
                 .iter()
@@ -205,8 +211,10 @@ fn weak_amendment(
         };
         Some((before.ways(kind, cost).filter_map(of_way).min()?, kind, cost))
     };
+
     let (n_needed, kind, cost) =
         cases(sides).into_iter().filter_map(needed).max().filter(|(n, ..)| *n > n_amending)?;
+
     let message = format!(
         "{} can pass `{}`, which amends a rule that needs {} to carry {}",
         counted(n_amending as u32, "member"),

@@ -13,8 +13,8 @@ use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::rules::{Asks, Defect, Flaw, Next, Verdict};
 use folkmoot_base::units::PartyId;
 
-/// Keys and values that are tried as mends, the mildest first. A rule refuses those that it does
-/// not have.
+/// The keys and values that are tried as fixes, the mildest first. A key that the stage's rule
+/// lacks is skipped.
 const FIXES_TO_TRY: [(&str, &str); 11] = [
     ("cap", "\"30%\""),
     ("cap", "\"20%\""),
@@ -29,7 +29,7 @@ const FIXES_TO_TRY: [(&str, &str); 11] = [
     ("quorum", "{ participation = \"50%\" }"),
 ];
 
-/// Stages for which mends are tried: each try reads the scenario anew.
+/// The most stages for which fixes are tried, because each try parses the scenario again.
 const MAX_FIXED_STAGES: usize = 8;
 
 /// What a seat can do against all others.
@@ -38,7 +38,7 @@ enum SeatPower {
     Pass,
     Stop,
     Boycott,
-    /// Where the rule is no game of yes and no.
+    /// Holds more than half of the weight, under a rule that is no game of yes and no.
     Outweigh,
 }
 
@@ -47,13 +47,13 @@ pub(crate) struct DecisiveSeat<'s> {
     context: StageContext<'s>,
     power: SeatPower,
     party: PartyId,
-    /// Its share of the weight, 0 to 1; `None` where all seats weigh alike.
+    /// The seat's share of the weight, 0 to 1; `None` where all seats weigh alike.
     share: Option<f64>,
-    /// Whether other runs have another such seat, or another share.
+    /// Whether the decisive seat or its share differs between runs.
     is_variable: bool,
 }
 
-/// The heaviest such seat of every stage that has one.
+/// Returns the heaviest seat that decides alone, for every stage that has such a seat.
 pub(crate) fn all<'s>(world: &World<'s>) -> Vec<DecisiveSeat<'s>> {
     StageContext::staffed(world.scenario())
         .into_iter()
@@ -61,7 +61,7 @@ pub(crate) fn all<'s>(world: &World<'s>) -> Vec<DecisiveSeat<'s>> {
         .collect()
 }
 
-/// Those whose no is not overruled further on the way.
+/// Reports the decisive seats, except those whose block a later stage can overrule.
 pub(crate) fn defects(scenario: &Scenario, seats: &[DecisiveSeat]) -> Vec<Defect> {
     let procedures = if seats.iter().any(|seat| seat.power == SeatPower::Stop) {
         procedures(scenario)
@@ -76,7 +76,7 @@ pub(crate) fn defects(scenario: &Scenario, seats: &[DecisiveSeat]) -> Vec<Defect
 }
 
 impl<'s> DecisiveSeat<'s> {
-    /// Whether the stage has such a seat in another run too.
+    /// Returns whether the stage has a decisive seat in another run too, and notes if it differs.
     pub(crate) fn recurs(&mut self, world: &World) -> bool {
         let other = DecisiveSeat::find(world, self.context);
         other
@@ -91,11 +91,13 @@ impl<'s> DecisiveSeat<'s> {
         let body = context.body()?;
         let seats = context.holders(world);
         let whole: u64 = seats.iter().map(|(.., weight)| weight.0).sum();
+
         // Where groups are counted apart, a seat in a small one is worth more.
         let has_groups = rule.counts_groups() || !rule.shares_of_groups().is_empty();
         let votes = |seat: &SeatHolder| without_casting_vote(context.stage(), seat.2);
         let is_equal = !has_groups && seats.iter().all(|seat| votes(seat) == votes(&seats[0]));
         let n_seats = body.drawn.map_or(seats.len(), |panel| seats.len().min(panel as usize));
+
         let shares = rule.shares();
         let is_said = shares.iter().any(|(_, share, _)| {
             if context.takes_objections() { share.num == 0 } else { share.num == share.den }
@@ -109,6 +111,7 @@ impl<'s> DecisiveSeat<'s> {
         if !(rule.counts_weight() || has_groups || rule.is_joint()) || is_plain {
             return None;
         }
+
         let seats = &seats[..n_seats];
         let passes =
             |side: &dyn Fn(PartyId) -> Option<bool>| context.verdict(seats, side) == Verdict::Pass;
@@ -132,6 +135,7 @@ impl<'s> DecisiveSeat<'s> {
             }
             Ok(_) => None,
         };
+
         let heaviest = seats
             .chunk_by(|one, next| one.0 == next.0)
             .filter_map(|group| group.iter().rev().max_by_key(|seat| seat.2));
@@ -171,6 +175,7 @@ impl<'s> DecisiveSeat<'s> {
             .iter()
             .find(|group| group.parties().contains(&party.idx()))
             .expect("a party has a group");
+
         let who = match self.share.map(percent) {
             None => "any one seat".to_owned(),
             Some(share) if self.is_variable => {
@@ -180,6 +185,7 @@ impl<'s> DecisiveSeat<'s> {
                 format!("`{}`, with {share} of the votes,", group.name_of(group.place_of(party)))
             }
         };
+
         let message = match self.power {
             SeatPower::Pass => {
                 format!("{who} can pass any request in `{stage}` against all others")
@@ -192,6 +198,7 @@ impl<'s> DecisiveSeat<'s> {
             }
             SeatPower::Outweigh => format!("{who} outweighs all others together in `{stage}`"),
         };
+
         let helps = |(key, value): &&(&str, &str)| {
             scenario_with_value(scenario, context.rule_path(key), value).is_some_and(|scenario| {
                 let sim = Simulation::new(&scenario, 0);
@@ -206,6 +213,7 @@ impl<'s> DecisiveSeat<'s> {
             .map(|(key, value)| format!("write `{key} = {value}` in this rule"));
         let mend =
             mend.as_deref().unwrap_or("distribute the votes more evenly, or change the threshold");
+
         Defect::new(
             Flaw::DecisiveSeat,
             context.rule_path("weight"),

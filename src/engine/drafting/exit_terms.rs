@@ -23,6 +23,7 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
         .iter()
         .filter_map(|group| turnover_defect(scenario, group, &starts))
         .collect();
+
     for id in scenario.live_changes() {
         let Some(start) = starts[id.idx()].filter(|start| *start < scenario.horizon) else {
             continue;
@@ -33,6 +34,7 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
             .iter()
             .all(|other| has_fixed_date(&scenario.changes[other.idx()]));
         let when = if is_dated { When::On(start) } else { When::From(start) };
+
         for (at, effect) in change.effects.iter().enumerate() {
             let Effect::Leaves(Movement { group, notice: false, .. }) = *effect else { continue };
             // Closing a team is no resignation.
@@ -41,6 +43,7 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
             {
                 continue;
             }
+
             let Some(terms) = overridden_terms(scenario, &starts, when, Some(id)) else { continue };
             let message = format!(
                 "`{}` leaves at once, which overrides {terms}",
@@ -55,6 +58,7 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
             ));
         }
     }
+
     found.extend(dismissal_defect(scenario));
     found.extend(grace_period_defect(scenario));
     found
@@ -142,7 +146,8 @@ fn turnover_defect(scenario: &Scenario, group: &Group, starts: &[Option<Ticks>])
     Some(Defect::new(Flaw::BypassedRule, path, message, hint))
 }
 
-/// A dismissal is meant to be immediate, but not to free money that is locked in.
+/// Reports a dismissal that pays out a funder during its lock-up. A dismissal is meant to be
+/// immediate, but not to free that money.
 fn dismissal_defect(scenario: &Scenario) -> Option<Defect> {
     let exit = &scenario.organisation.exit;
     let sanctions =
@@ -189,6 +194,7 @@ fn overridden_terms(
                 if in_force.contains(id) { can_have_begun } else { !is_certain }
             })
     };
+
     let versions = scenario
         .all_versions()
         .filter(|(_, in_force, rules)| rules.has_exit_terms() && is_possible(*in_force));
@@ -209,5 +215,6 @@ fn overridden_terms(
             terms.extend((!terms.contains(&term)).then_some(term));
         }
     }
+
     (!terms.is_empty()).then(|| list(&terms))
 }

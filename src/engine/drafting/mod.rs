@@ -1,11 +1,23 @@
 //! Finds drafting errors in a valid rule set, for [`Scenario::review`].
 //!
-//! ```text
-//!   the text                  limits, clocks and meetings, stages that no way leads to, controls without effect
-//!   the seats as runs begin   recusal, weights, a seat that decides alone
-//!   pilot runs                who reads and who votes in time, what limits stop, and when the money ends
-//!   changes                   all of that under each version, changes that cannot begin, and power that is too easy to get or keep
-//! ```
+//! A drafting error is a rule that is valid, but unlikely to do what its author meant. Each check
+//! returns `Defect`s with a key path, a message and a fix. Start with `add_drafting_warnings` and
+//! `review` in this file, which run the checks and place each warning once in the author's text.
+//! The checks use four kinds of evidence:
+//!
+//! * **The text:** `time_limits` for deadlines and meetings, `unused_stages`, `spending_controls`,
+//!   `sanctions`, `exit_terms`, `offices`, `unfilled_seats`, `split_identities` and `diligence`.
+//! * **The seats as runs begin:** `unreachable_outcomes` for recusal and weights, `super_quorum`,
+//!   and `dominant_seat` for a seat that decides alone.
+//! * **Pilot runs,** a few simulations made by `pilot`: `turnout` checks who reads and votes in
+//!   time, `overload` the queues, `spending_controls` what limits stop, and `runway` when the money
+//!   ends. `stage_pilot` makes a *rehearsal*, which sends extra proposals to a rarely reached
+//!   stage.
+//! * **Changes of the rules:** `snapshots` repeats the checks under each version. `change_gates`
+//!   finds changes that cannot begin, and `change_powers` power that is too easy to get or keep.
+//!
+//! Most checks read a stage through `stage_context`. Pilot runs have a budget of work, not of time,
+//! so every machine gives the same warnings.
 //!
 //! Cheap checks run whenever a scenario is loaded. These do not, because sweeps load thousands.
 //!
@@ -41,16 +53,17 @@ use folkmoot_base::rules::{Defect, Flaw};
 use pilot::{Observations, Pilot};
 use stage_context::StageContext;
 
-/// What comes about less often than this practically never does.
+/// The frequency below which an event counts as practically never happening.
 const RARE_EVENT_SHARE: f64 = 0.1;
 
-/// Runs whose seats must all show a fault: holdings may be drawn, and seats elected.
+/// The number of runs whose seats must all show a fault, since holdings may be drawn and seats
+/// elected.
 const N_SEAT_CHECK_RUNS: u64 = 5;
 
 /// A warning before it has a place in the author's text.
 #[derive(Clone)]
 struct Finding {
-    /// `None` for an overload, or an edit without its effect.
+    /// The kind of flaw; `None` for an overload, or an edit that lacks its intended effect.
     flaw: Option<Flaw>,
     path: String,
     message: String,
@@ -65,16 +78,16 @@ impl From<Defect> for Finding {
 
 /// What is wrong with one set of rules and members.
 struct Review {
-    /// Each with whether it says that something is never used, which is a flaw only if it holds in
-    /// every version.
+    /// The flaws, each with whether it says that something is never used. Such a finding is
+    /// reported only if it holds in every version of the rules.
     flaws: Vec<(Finding, bool)>,
     overloads: Vec<Finding>,
     /// Paths of the stages whose turnout could not be tried.
     untried: Vec<String>,
 }
 
-/// Adds to the warnings that reading a scenario gave; a stage, or any other place, is told of once
-/// for each kind of error. Gives the paths of the stages whose turnout could not be tried.
+/// Appends a scenario's drafting errors to the warnings from loading it, at most once for each
+/// place and kind of flaw. Returns the paths of the stages whose turnout could not be tried.
 pub(crate) fn add_drafting_warnings(
     scenario: &Scenario,
     document: &Document,
@@ -88,6 +101,7 @@ pub(crate) fn add_drafting_warnings(
     } else {
         pilot.survey_money(&honest)
     };
+
     let (mut findings, untried) = if scenario.changes.is_empty() {
         let Review { flaws, overloads, untried } = review(scenario, Some(&trial), &mut pilot);
         (flaws.into_iter().map(|(finding, _)| finding).chain(overloads).collect(), untried)
@@ -97,10 +111,12 @@ pub(crate) fn add_drafting_warnings(
     findings.extend(exit_terms::defects(scenario).into_iter().map(Finding::from));
     findings.extend(exit_terms::unbound_tranches_defect(scenario, document).map(Finding::from));
     findings.extend(runway::runway(scenario, &trial).map(Finding::from));
+
     let first_overload =
         findings.iter().position(|finding| finding.flaw.is_none()).unwrap_or(findings.len());
     findings.splice(first_overload..first_overload, overload::cells(scenario));
     findings.extend(diligence::findings(scenario, document));
+
     for Finding { flaw, path, message, hint } in findings {
         let problem = Problem { flaw, ..document.at(&path, message).hint(hint).warning() };
         let is_significant = |reported: &Problem| {
@@ -118,6 +134,7 @@ pub(crate) fn add_drafting_warnings(
 fn review(scenario: &Scenario, trial: Option<&Observations>, pilot: &mut Pilot) -> Review {
     let nothing = Observations::default();
     let seen = trial.unwrap_or(&nothing);
+
     let mut defects = scenario.cost_gap_defects(true);
     defects.extend(scenario.kinds.iter().flat_map(|kind| kind.overlap_defects(&scenario.currency)));
     let unused = unused_stages::defects(scenario, seen, trial.is_some().then_some(&mut *pilot));
@@ -128,9 +145,11 @@ fn review(scenario: &Scenario, trial: Option<&Observations>, pilot: &mut Pilot) 
     defects.extend(split_identities::defects(scenario));
     defects.extend(sanctions::defects(Simulation::new(scenario, 0).world()));
     defects.extend(spending_controls::defects(scenario, seen));
+
     let observe =
         |trial| turnout::defects(&without_adversary(scenario.clone()), trial, pilot, &defects);
     let (observed, untried) = trial.map(observe).unwrap_or_default();
+
     let with_scope = |defect: Defect| {
         let is_unused = defect.flaw == Flaw::IdleControl
             || defect.flaw == Flaw::UnreachableStage && unused.contains(&defect);
@@ -148,7 +167,8 @@ fn without_adversary(mut scenario: Scenario) -> Scenario {
     scenario
 }
 
-/// What the seats show before anybody has acted, with the numbers of the first run.
+/// Returns the defects that the initial seats show in each of the first few runs. The messages have
+/// the numbers of the first run.
 pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
     let look = |sim: &Simulation| {
         let world = sim.world();
@@ -171,9 +191,11 @@ pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
         );
         found
     };
+
     let mut sim = Simulation::new(scenario, 0);
     let mut found = look(&sim);
     let mut decisive = dominant_seat::all(sim.world());
+
     for replicate in 1..N_SEAT_CHECK_RUNS {
         if found.is_empty() && decisive.is_empty() {
             break;
@@ -185,29 +207,30 @@ pub fn at_the_start(scenario: &Scenario) -> Vec<Defect> {
         });
         decisive.retain_mut(|seat| seat.recurs(sim.world()));
     }
+
     found.extend(dominant_seat::defects(scenario, &decisive));
     found
 }
 
-/// The scenario with one value changed, so that a mend is tried before it is proposed; `None` if
-/// that is refused.
+/// Returns the scenario with one value changed, so that a fix can be tried before it is suggested;
+/// `None` if the result is invalid.
 fn scenario_with_value(scenario: &Scenario, path: String, value: &str) -> Option<Scenario> {
     Scenario::parse_with(&scenario.name, &scenario.resolved, &[(path, value.to_owned())])
         .ok()
         .map(|(scenario, _)| scenario)
 }
 
-/// The path of a key of a body's meetings.
+/// Returns the path of a key in a body's `meets` table.
 fn meeting_path(body: &Body, key: &str) -> String {
     body_path(body, &format!("meets.{key}"))
 }
 
-/// The path of a key of a body or a cell.
+/// Returns the path of a key in the table of a body or a cell.
 fn body_path(body: &Body, key: &str) -> String {
     format!("{}.{}.{key}", if body.kind == BodyKind::Cell { "cells" } else { "bodies" }, body.name)
 }
 
-/// A number of ticks as a file has it.
+/// Converts a number of ticks to a duration as a scenario file writes it.
 fn length(scenario: &Scenario, ticks: u64) -> Length {
     Length(ticks.saturating_mul(scenario.clock.tick_ms))
 }

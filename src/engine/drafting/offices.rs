@@ -6,7 +6,8 @@ use crate::scenario::{Body, Scenario};
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{SourceId, StageId};
 
-/// Returns all that is wrong with them.
+/// Reports recusals that never apply, casting votes in bodies of one or two seats, and elections
+/// without candidates.
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let contexts = StageContext::all(scenario);
     let mut found: Vec<_> = contexts.iter().filter_map(idle_recusal_defect).collect();
@@ -15,8 +16,8 @@ pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     found
 }
 
-/// Whether anybody can have to stand aside in a stage of a source's proposals. The accused stands
-/// aside from a motion in any case.
+/// Returns whether anybody can have to stand aside in a stage of a source's proposals. Motions do
+/// not count, because the accused stands aside in any case.
 fn can_recuse(scenario: &Scenario, source: SourceId, id: StageId) -> bool {
     let context = StageContext { scenario, source, id };
     let stream = &scenario.sources[source.idx()];
@@ -47,6 +48,7 @@ fn idle_recusal_defect(context: &StageContext) -> Option<Defect> {
     if sources.clone().any(|at| can_recuse(scenario, SourceId::at(at), context.id)) {
         return None;
     }
+
     let kind = &scenario.kinds[context.kind().idx()].name;
     let (why, hint) = match context.body() {
         None => (format!("nobody is asked in `{}`", stage.name), "remove `recuse`"),
@@ -68,6 +70,7 @@ fn idle_recusal_defect(context: &StageContext) -> Option<Defect> {
             "give the proposers `seats` in this body if they sit in it, or remove `recuse`",
         ),
     };
+
     Some(Defect::new(
         Flaw::IdleControl,
         context.path("recuse"),
@@ -95,6 +98,7 @@ fn casting_vote_defect(context: &StageContext) -> Option<Defect> {
         ),
         _ => return None,
     };
+
     Some(Defect::new(
         flaw,
         context.rule_path("casting_vote"),

@@ -48,11 +48,13 @@ fn full_agenda_warning(scenario: &Scenario, id: BodyId, trial: &Observations) ->
         let meets = body.meets.as_ref().filter(|meets| meets.convening.special.is_none())?;
         (meets.slots?, meets.every)
     };
+
     let of_body = trial.stages.iter().filter(|((.., body), _)| *body == Some(id));
     let tabled = of_body
         .filter(|((kind, stage, _), _)| scenario.kinds[kind.idx()].route[stage.idx()].at_meeting);
     let n_items: f64 = tabled.map(|(_, sample)| f64::from(sample.n_opened)).sum();
     let n_meetings = trial.n_ticks as f64 / f64::from(every.0);
+
     // Two standard errors: chance alone brings some more in a few runs.
     (n_items - 2.0 * math::sqrt(n_items) > f64::from(slots) * n_meetings).then(|| {
         let each = n_items / n_meetings;

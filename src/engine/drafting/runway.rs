@@ -7,11 +7,12 @@ use folkmoot_base::format;
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{DAYS_PER_MONTH, GroupId, Tick, Ticks};
 
-/// Less is paid in than is asked for, or it is not there when it is needed.
+/// Reports that less money is paid in than is asked for, or that it is not available when needed.
 pub(crate) fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect> {
     let outlook = scenario.outlook();
     let months = outlook.runway_months.filter(|months| *months > 0.0)?;
     let horizon = outlook.horizon_months;
+
     let paid = |group: &Group| scenario.expected_contribution(group);
     let funder =
         scenario.groups.iter().rev().max_by(|one, other| paid(one).total_cmp(&paid(other)))?;
@@ -24,16 +25,19 @@ pub(crate) fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect
         scenario.expected_revenue().max(scenario.opening_balance()).major() > paid(funder);
     let pledge =
         if lives_on_income { largest_revenue_path(scenario) } else { format!("{table}.pledge") };
+
     let mut dry: Vec<Tick> = trial.dry.iter().flatten().copied().collect();
     dry.sort_unstable();
     let n_dry = dry.len() as f64;
     let n_runs = trial.dry.len() as f64;
+
     // Rules that refuse some of it may make the money last; one that lets nothing pass only hides
     // that it does not. Stages are only sampled until the first change, which is too short to tell.
     let is_fixed = scenario.live_changes().is_empty();
     let mut samples = trial.stages.values().filter(|_| is_fixed);
     let is_stuck = samples
         .any(|sample| f64::from(sample.n_passed) <= RARE_EVENT_SHARE * f64::from(sample.n_ended));
+
     let funds = scenario.spendable_funds();
     let spare = if is_fixed {
         funds * (1.0 - horizon / months)
@@ -44,11 +48,13 @@ pub(crate) fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect
     if months < horizon && (n_dry >= RARE_EVENT_SHARE * n_runs || is_stuck || are_bills_unpaid) {
         return too_little_money(scenario, pledge, [months, horizon], -spare);
     }
+
     let first = dry.get(dry.len() / 2).filter(|_| n_dry >= (1.0 - RARE_EVENT_SHARE) * n_runs)?;
     let months = scenario.clock.days(Ticks(first.0)) / DAYS_PER_MONTH;
     let message = format!(
         "accepted work goes unfunded in {n_dry} of {n_runs} pilot runs, after about {months:.1} of {horizon:.1} months"
     );
+
     let budgets = scenario.cells.iter().filter_map(|cell| Some((cell.budget?.amount, &cell.name)));
     let set_aside: f64 = budgets.clone().map(|(amount, _)| amount.major()).sum();
     if let Some((_, cell)) = budgets.max().filter(|_| set_aside > spare) {
@@ -64,6 +70,7 @@ pub(crate) fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect
             hint,
         ));
     }
+
     let wallets = scenario.bodies.iter().filter_map(|body| Some((body.wallet?.amount, body)));
     let in_wallets: f64 = wallets.clone().map(|(amount, _)| amount.major()).sum();
     if let Some((_, body)) =
@@ -77,11 +84,13 @@ pub(crate) fn runway(scenario: &Scenario, trial: &Observations) -> Option<Defect
             hint,
         ));
     }
+
     if lives_on_income {
         let hint =
             "raise the income, or give a group a `pledge` that covers the time until it arrives";
         return Some(Defect::new(Flaw::ShortRunway, pledge, message, hint));
     }
+
     let (key, hint) = match funder.tranches {
         Some(_) => (
             "tranches",
@@ -132,7 +141,7 @@ fn too_little_money(
     Some(Defect::new(Flaw::ShortRunway, path, message, hint))
 }
 
-/// Returns the path of the amount that brings in most: the balance, the regular income, or a group's dues.
+/// Returns the path of the largest revenue: the balance, the regular income, or a group's dues.
 fn largest_revenue_path(scenario: &Scenario) -> String {
     if scenario.opening_balance() > scenario.expected_revenue() {
         return "treasury.balance".to_owned();

@@ -23,6 +23,7 @@ pub(crate) fn defects(world: &World) -> Vec<Defect> {
             .filter_map(|at| undecided_motion_defect(scenario, SourceId::at(at))),
     );
     found.extend(skipped_stage_defects(scenario));
+
     let Some(sanctions) = &scenario.organisation.sanctions else { return found };
     found.extend(idle_sanction_defects(scenario, sanctions));
     match sanctions.dismiss {
@@ -41,6 +42,7 @@ pub(crate) fn defects(world: &World) -> Vec<Defect> {
         }
         Some(Dismissal::AtOnce) | None => {}
     }
+
     found.extend(
         sanctions
             .suspension
@@ -49,6 +51,7 @@ pub(crate) fn defects(world: &World) -> Vec<Defect> {
     );
     found.extend(late_appeal_defect(scenario, sanctions));
     found.extend(overtaken_suspension_defect(scenario, sanctions));
+
     found.extend(
         StageContext::staffed(scenario)
             .iter()
@@ -66,6 +69,7 @@ fn audit_defect(scenario: &Scenario, audit: Audit) -> Option<Defect> {
     let idle = |path: &str, message: &str, hint: &str| {
         Some(Defect::new(Flaw::IdleControl, path, message, hint))
     };
+
     if let Some((key, _)) = [("share", audit.share), ("finds", audit.finds)]
         .into_iter()
         .find(|(_, share)| share.num == 0)
@@ -76,6 +80,7 @@ fn audit_defect(scenario: &Scenario, audit: Audit) -> Option<Defect> {
             &format!("raise `{key}` above 0"),
         );
     }
+
     if audit.every.ticks(scenario.clock) >= scenario.horizon {
         let run = length(scenario, scenario.horizon.0.into());
         let message = format!(
@@ -84,6 +89,7 @@ fn audit_defect(scenario: &Scenario, audit: Audit) -> Option<Defect> {
         );
         return idle("audit.every", &message, "shorten `every`, or lengthen the `horizon`");
     }
+
     let is_sanctioned = scenario.organisation.sanctions.as_ref().is_some_and(|sanctions| {
         recovers(sanctions) || sanctions.on.contains(&Trigger::Discovery) && takes_seats(sanctions)
     });
@@ -94,6 +100,7 @@ fn audit_defect(scenario: &Scenario, audit: Audit) -> Option<Defect> {
     {
         return None;
     }
+
     let message = "no rule acts on what an audit finds: a thief keeps the money and the seat, and may propose again";
     idle(
         "audit",
@@ -134,14 +141,15 @@ fn idle_sanction_defects(scenario: &Scenario, sanctions: &Sanctions) -> Vec<Defe
             "shorten `takes`, or lengthen the `horizon`",
         ),
     ];
+
     let found = cases.into_iter().filter(|(holds, ..)| *holds);
     found
         .map(|(_, path, message, hint)| Defect::new(Flaw::IdleControl, path, message, hint))
         .collect()
 }
 
-/// A suspension ends in the morning and a verdict takes effect in the evening, so that an equal
-/// length is too short.
+/// Reports a suspension that can end before the verdict. A suspension ends at the start of a tick
+/// and a verdict takes effect at the end, so an equal length is too short.
 fn short_suspension_defect(
     scenario: &Scenario,
     sanctions: &Sanctions,
@@ -155,6 +163,7 @@ fn short_suspension_defect(
         .ok()
         .or(timing.best)
         .filter(|verdict| *verdict >= suspend.ticks(scenario.clock))?;
+
     let [takes, enough] = [0, 1].map(|more| length(scenario, u64::from(verdict.0) + more));
     let message = format!(
         "a suspension of {suspend} can end before the verdict, which may take {takes}: the accused is then paid again"
@@ -173,7 +182,7 @@ fn motion_timing(scenario: &Scenario, source: SourceId) -> Timing {
     scenario.timing(&scenario.kinds[source.kind.idx()], Money(0), &[source.body])
 }
 
-/// A motion to reinstate that cannot pass before the suspension has run out.
+/// Reports a motion to reinstate that cannot pass before the suspension has run out.
 fn late_appeal_defect(scenario: &Scenario, sanctions: &Sanctions) -> Option<Defect> {
     let suspend = sanctions.suspend?;
     let timing = motion_timing(scenario, sanctions.suspension.reinstate?);
@@ -192,8 +201,8 @@ fn late_appeal_defect(scenario: &Scenario, sanctions: &Sanctions) -> Option<Defe
     ))
 }
 
-/// A motion to suspend that is decided together with the motion to dismiss, whose verdict closes
-/// the case.
+/// Reports a motion to suspend that is decided together with the motion to dismiss, whose verdict
+/// closes the case.
 fn overtaken_suspension_defect(scenario: &Scenario, sanctions: &Sanctions) -> Option<Defect> {
     let Some(Dismissal::Proposed(dismissal)) = sanctions.dismiss else { return None };
     let [one, other] = [sanctions.suspension.proposed?, dismissal]
@@ -204,7 +213,7 @@ fn overtaken_suspension_defect(scenario: &Scenario, sanctions: &Sanctions) -> Op
         .then(|| Defect::new(Flaw::IdleControl, CaseMotion::Suspension.path(), message, hint))
 }
 
-/// Whether members of a group propose payments.
+/// Returns whether members of a group propose payments, honestly or as insiders.
 fn spends(scenario: &Scenario, group: GroupId) -> bool {
     let is_inside =
         scenario.organisation.adversary.as_ref().is_some_and(|adversary| match adversary.office {
@@ -215,7 +224,7 @@ fn spends(scenario: &Scenario, group: GroupId) -> bool {
     is_inside || honest.any(|source| scenario.bodies[source.body.idx()].groups.contains(&group))
 }
 
-/// A team that spends money, and whose other members can keep one of them from being dismissed or
+/// Reports a team that spends money, and whose members can keep a colleague from being dismissed or
 /// suspended.
 fn own_judges_defect(world: &World, source: SourceId, aim: CaseMotion) -> Option<Defect> {
     let scenario = world.scenario();
@@ -230,10 +239,12 @@ fn own_judges_defect(world: &World, source: SourceId, aim: CaseMotion) -> Option
             && spends(scenario, GroupId::at(*at))
             && can_stop()
     };
+
     // Where there is only one group, nobody else could judge.
     let name = &scenario.groups
         [(0..scenario.groups.len()).find(shields).filter(|_| scenario.groups.len() > 1)?]
     .name;
+
     let message = format!(
         "`{name}` judges its own members: the colleagues of an accused member can prevent the {}",
         aim.noun()
@@ -243,7 +254,7 @@ fn own_judges_defect(world: &World, source: SourceId, aim: CaseMotion) -> Option
     Some(Defect::new(Flaw::UnsafeSanction, format!("{}.kind", aim.path()), message, hint))
 }
 
-/// A stage that silence passes, held by one team whose members can all be charged.
+/// Reports a stage that silence passes, held by one team whose members can all be charged.
 fn emptied_window_defect(context: &StageContext, sanctions: &Sanctions) -> Option<Defect> {
     let scenario = context.scenario;
     let body = context.body().filter(|_| context.is_veto() && takes_seats(sanctions))?;
@@ -266,7 +277,8 @@ fn emptied_window_defect(context: &StageContext, sanctions: &Sanctions) -> Optio
     })
 }
 
-/// A stage that needs the approval of one person, who spends money and so can be dismissed.
+/// Reports a stage that needs the approval of one person who has no successor, and who spends money
+/// and so can be dismissed.
 fn vacant_seat_defect(context: &StageContext, sanctions: &Sanctions) -> Option<Defect> {
     let scenario = context.scenario;
     let body = context.body().filter(|_| sanctions.dismiss.is_some() && !context.is_veto())?;
@@ -283,7 +295,7 @@ fn vacant_seat_defect(context: &StageContext, sanctions: &Sanctions) -> Option<D
     })
 }
 
-/// A motion that is accepted without anybody being asked.
+/// Reports a motion that is accepted without anybody being asked.
 fn undecided_motion_defect(scenario: &Scenario, id: SourceId) -> Option<Defect> {
     let source = Some(&scenario.sources[id.idx()]).filter(|source| source.is_motion)?;
     let kind = &scenario.kinds[source.kind.idx()];
@@ -294,6 +306,7 @@ fn undecided_motion_defect(scenario: &Scenario, id: SourceId) -> Option<Defect> 
         }
         step = route::advance(&kind.route, stage, Ending::Pass, Money(0), u8::MAX);
     }
+
     let body = scenario.bodies.iter().find(|body| body.removal == Some(id));
     let path = match (body, scenario.change_moved_by(id)) {
         (Some(body), _) => body_path(body, "removal.kind"),
@@ -303,6 +316,7 @@ fn undecided_motion_defect(scenario: &Scenario, id: SourceId) -> Option<Defect> 
             None => format!("{}.kind", scenario.case_motion_of(id)?.path()),
         },
     };
+
     let message = format!(
         "nobody decides on these motions: they cost nothing, and `{}` asks nobody at that cost",
         kind.name
@@ -311,7 +325,7 @@ fn undecided_motion_defect(scenario: &Scenario, id: SourceId) -> Option<Defect> 
     Some(Defect::new(Flaw::GapOrOverlap, path, message, hint))
 }
 
-/// Stages for larger costs in a kind that only carries motions.
+/// Reports stages with a minimum cost in a kind that only carries motions, which cost nothing.
 fn skipped_stage_defects(scenario: &Scenario) -> Vec<Defect> {
     let mut found = Vec::new();
     for (idx, kind) in scenario.kinds.iter().enumerate() {
@@ -324,6 +338,7 @@ fn skipped_stage_defects(scenario: &Scenario) -> Vec<Defect> {
         {
             continue;
         }
+
         for (at, stage) in kind
             .route
             .iter()

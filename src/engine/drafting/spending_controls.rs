@@ -41,7 +41,7 @@ pub(crate) fn defects(scenario: &Scenario, trial: &Observations) -> Vec<Defect> 
     found
 }
 
-/// Every limit and wallet of the scenario.
+/// Returns every limit and wallet of the scenario.
 fn controls(scenario: &Scenario) -> impl Iterator<Item = SpendingControl> {
     let kinds = scenario
         .kinds
@@ -75,7 +75,7 @@ fn control_path(scenario: &Scenario, control: SpendingControl) -> String {
     }
 }
 
-/// Whether a limit or a wallet can apply to a proposal of a source, at any cost.
+/// Returns whether a limit or a wallet can apply to a proposal of a source, at any cost.
 fn applies_to(scenario: &Scenario, control: SpendingControl, source: &Source) -> bool {
     if let SpendingControl::Wallet(body) = control {
         return scenario.wallet_of(source) == Some(body);
@@ -87,7 +87,8 @@ fn applies_to(scenario: &Scenario, control: SpendingControl, source: &Source) ->
         .any(|approver| scenario.limits_on(source, approver).any(|(other, _)| other == control))
 }
 
-/// A budget only sets money aside, so that without a limit per period the cell spends beyond it.
+/// Reports a cell that has a budget but no limit per period. A budget only sets money aside, so the
+/// cell can spend beyond it.
 fn budget_defect(scenario: &Scenario, cell: &Cell) -> Option<Defect> {
     let amount = cell.budget?.amount;
     let every = cell.budget?.interval();
@@ -113,6 +114,7 @@ fn idle_control_defect(scenario: &Scenario, control: SpendingControl) -> Option<
     if scenario.paying_sources().any(|source| applies_to(scenario, control, source)) {
         return None;
     }
+
     let name = |body: BodyId| &scenario.bodies[body.idx()].name;
     let (message, hint) = match control {
         SpendingControl::Kind(kind) => (
@@ -145,17 +147,19 @@ fn idle_control_defect(scenario: &Scenario, control: SpendingControl) -> Option<
         ),
         SpendingControl::Reserve => return None,
     };
+
     Some(Defect::new(Flaw::IdleControl, control_path(scenario, control), message, hint))
 }
 
-/// A body's limit that covers some payments, while others pass by it: they skip the body's stage,
-/// or it can only object to them.
+/// Reports a body's limit that covers some payments while others evade it: they skip the body's
+/// stage, or the body can only object to them.
 fn bypassed_limit_defect(scenario: &Scenario, id: BodyId) -> Option<Defect> {
     let body = &scenario.bodies[id.idx()];
     let control = SpendingControl::Body(id);
     body.limit.filter(|_| {
         scenario.paying_sources().any(|source| applies_to(scenario, control, source))
     })?;
+
     let bypass = |source: &Source, cost: Money| {
         let is_met = |stage: &&Stage| {
             stage.guard.holds(cost) && stage.decider.body(source.own_body) == Some(id)
@@ -167,6 +171,7 @@ fn bypassed_limit_defect(scenario: &Scenario, id: BodyId) -> Option<Defect> {
                 stages.all(|stage| stage.optional.is_some() || stage.is_skipped_if_urgent);
             return is_skipped.then(|| format!("skips the step of `{}`", body.name));
         }
+
         let last_asked = scenario.kinds[source.kind.idx()]
             .route
             .iter()
@@ -177,11 +182,13 @@ fn bypassed_limit_defect(scenario: &Scenario, id: BodyId) -> Option<Defect> {
             && other.limit.is_none())
         .then(|| format!("`{}` approves and `{}` does not object to", other.name, body.name))
     };
+
     let (kind, how) = scenario.paying_sources().find_map(|source| {
         let kind = &scenario.kinds[source.kind.idx()];
         let how = bands(&kind.route).iter().find_map(|band| bypass(source, band.cost()));
         Some((&kind.name, how.filter(|_| kind.limit.is_none())?))
     })?;
+
     let message = format!("this limit does not cover a request of kind `{kind}` that {how}");
     let hint = format!(
         "unless that is intended, give `decisions.{kind}` a `limit`: it covers every way through the route"
@@ -189,7 +196,7 @@ fn bypassed_limit_defect(scenario: &Scenario, id: BodyId) -> Option<Defect> {
     Some(Defect::new(Flaw::BypassedRule, body_path(body, "limit"), message, hint))
 }
 
-/// A stage that is only for costs above what the controls allow.
+/// Reports a stage that is only for costs above what the spending controls allow.
 fn unpayable_stage_defect(scenario: &Scenario, id: KindId, stage: usize) -> Option<Defect> {
     let route = &scenario.kinds[id.idx()].route;
     let costs: Vec<CostBand> =
@@ -223,6 +230,7 @@ fn instalments_defect(scenario: &Scenario, id: KindId, terms: Instalments) -> Op
             hint,
         ))
     };
+
     let buys =
         |source: &&Source| source.kind == id && matches!(source.pays, Pays::Work(_) | Pays::AtOnce);
     let sources: Vec<&Source> = scenario.paying_sources().filter(buys).collect();
@@ -236,6 +244,7 @@ fn instalments_defect(scenario: &Scenario, id: KindId, terms: Instalments) -> Op
             "give a stream of this kind `pays = \"at_once\"`, or remove `instalments`",
         );
     }
+
     if terms.count == 1 {
         return idle(
             ".count",
@@ -243,6 +252,7 @@ fn instalments_defect(scenario: &Scenario, id: KindId, terms: Instalments) -> Op
             "write `count = 3`, or remove `instalments`",
         );
     }
+
     let can_exceed = |source: &Source, least: Money| {
         let mut above =
             bands(route).into_iter().filter(|band| band.at_most.is_none_or(|top| top > least));
@@ -261,6 +271,7 @@ fn instalments_defect(scenario: &Scenario, id: KindId, terms: Instalments) -> Op
         );
         return idle(".cost_above", message, "lower `cost_above`, or remove it");
     }
+
     let last_due = u64::from(terms.every.ticks(scenario.clock).0) * u64::from(terms.count - 1);
     let [last, run] =
         [last_due, scenario.horizon.0.into()].map(|ticks| super::length(scenario, ticks));
@@ -306,7 +317,7 @@ fn whole_reserve_defect(scenario: &Scenario) -> Option<Defect> {
     ))
 }
 
-/// A limit or a wallet that stops many honest proposals in the pilot runs.
+/// Reports a limit or a wallet that stops many honest proposals in the pilot runs.
 fn tight_control_defect(
     scenario: &Scenario,
     control: SpendingControl,
@@ -323,6 +334,7 @@ fn tight_control_defect(
         format::count(n_stopped),
         format::count(n_decided)
     );
+
     let is_never_refilled = |body: BodyId| {
         scenario.bodies[body.idx()].wallet.is_some_and(|it| it.every.is_none())
             && !scenario.is_refilled_by_decision(body)
@@ -358,6 +370,7 @@ fn tight_control_defect(
             "unless that is intended, raise the limit",
         ),
     };
+
     let is_tight = n_decided >= FEWEST && f64::from(n_stopped) > most * f64::from(n_decided);
     is_tight
         .then(|| Defect::new(Flaw::TightControl, control_path(scenario, control), message, hint))

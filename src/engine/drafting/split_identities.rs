@@ -5,7 +5,7 @@ use crate::scenario::{BodyKind, Scenario, favour_to_small_holders};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Defect, Flaw};
 
-/// Returns one for each stage with such a rule.
+/// Reports each stage whose rule favours small holders in a community without identity checks.
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     let stages = scenario.kinds.iter().flat_map(|kind| &kind.route);
     let found = stages.filter_map(|stage| {

@@ -18,8 +18,8 @@ pub(crate) struct StageContext<'s> {
 pub(crate) type SeatHolder = (usize, PartyId, Weight);
 
 impl<'s> StageContext<'s> {
-    /// Every stage of a kind that has a source; once for each team where teams decide for
-    /// themselves.
+    /// Returns every stage of every kind that has a source. A stage in which teams decide for
+    /// themselves appears once for each team.
     pub(crate) fn all(scenario: &'s Scenario) -> Vec<StageContext<'s>> {
         StageContext::of_sources(scenario, |_| true)
     }
@@ -56,7 +56,7 @@ impl<'s> StageContext<'s> {
         all
     }
 
-    /// A stage as one proposal meets it.
+    /// Returns the context of a stage for the source of one proposal.
     pub(crate) fn of(world: &World<'s>, proposal: ProposalId, id: StageId) -> StageContext<'s> {
         StageContext {
             scenario: world.scenario(),
@@ -65,7 +65,7 @@ impl<'s> StageContext<'s> {
         }
     }
 
-    /// What tells it from others.
+    /// Returns the kind, stage and deciding body, which identify this context.
     pub(crate) fn key(&self) -> (KindId, StageId, Option<BodyId>) {
         (self.kind(), self.id, self.body_id())
     }
@@ -82,39 +82,41 @@ impl<'s> StageContext<'s> {
         self.stage().decider.body(self.scenario.sources[self.source.idx()].own_body)
     }
 
-    /// Who is asked; `None` where time alone decides.
+    /// Returns the body that decides in the stage; `None` where time alone decides.
     pub(crate) fn body(&self) -> Option<&'s Body> {
         self.body_id()
             .filter(|_| self.stage().mechanism.asks() != Asks::Nothing)
             .map(|id| &self.scenario.bodies[id.idx()])
     }
 
-    /// Whether only motions take its route.
+    /// Returns whether only motions take the stage's route.
     pub(crate) fn is_for_motions(&self) -> bool {
         self.scenario.sources.iter().all(|source| source.kind != self.kind() || source.is_motion)
     }
 
-    /// Whether a group of its body stands aside from the proposals of a source.
+    /// Returns whether a group, given by its index in the stage's body, stands aside from the
+    /// proposals of a source.
     pub(crate) fn is_recused(&self, group: usize, source: SourceId) -> bool {
         self.body().is_some_and(|body| {
             self.scenario.is_group_recused(self.stage(), body.groups_in_any_version[group], source)
         })
     }
 
-    /// Whether members are asked for objections, and not for ballots.
+    /// Returns whether members are asked for objections, and not for ballots.
     pub(crate) fn takes_objections(&self) -> bool {
         matches!(self.stage().mechanism.asks(), Asks::Objection | Asks::Consent)
     }
 
-    /// Whether staying away counts against a proposal.
+    /// Returns whether the stage has a quorum or a like hurdle, so that staying away counts against
+    /// a proposal.
     pub(crate) fn has_hurdles(&self) -> bool {
         let nobody =
             Facts { tabled: true, ..Facts::all_spoken(Side { seats: 1, weight: Weight::ONE }) };
         !self.stage().mechanism.hurdles(&nobody).is_empty()
     }
 
-    /// Whether silence lets a proposal pass when the time is over, whatever a word against it is
-    /// called.
+    /// Returns whether silence lets a proposal pass at the deadline, whether opponents object or
+    /// vote.
     pub(crate) fn is_veto(&self) -> bool {
         let Stage { mechanism, at_meeting, .. } = self.stage();
         let waits = mechanism.asks() == Asks::Ballot
@@ -124,7 +126,7 @@ impl<'s> StageContext<'s> {
         mechanism.asks() == Asks::Objection || waits && self.verdict(&[], |_| None) == Verdict::Pass
     }
 
-    /// The path of a key of the stage.
+    /// Returns the path of a key of the stage.
     pub(crate) fn path(&self, key: &str) -> String {
         format!(
             "decisions.{}.route.{}.{key}",
@@ -142,12 +144,12 @@ impl<'s> StageContext<'s> {
         )
     }
 
-    /// The path of a key of its rule.
+    /// Returns the path of a key of the stage's rule.
     pub(crate) fn rule_path(&self, key: &str) -> String {
         self.path(&format!("{}.{key}", self.stage().mechanism.key()))
     }
 
-    /// When its time is over, with the key that says so and the path of that.
+    /// Returns the stage's shortest time limit, with the key that sets it and the path of that key.
     pub(crate) fn deadline(&self) -> Option<(Ticks, &'static str, String)> {
         let Stage { mechanism, lapses_after, .. } = self.stage();
         let own = mechanism.clock().or(mechanism.wakes().filter(|_| self.is_veto()));
@@ -158,12 +160,12 @@ impl<'s> StageContext<'s> {
         own.into_iter().chain(patience).min_by_key(|(length, ..)| *length)
     }
 
-    /// A length as a file has it.
+    /// Converts ticks to a duration as a scenario file writes it.
     pub(crate) fn length(&self, ticks: Ticks) -> Length {
         super::length(self.scenario, ticks.0.into())
     }
 
-    /// Who sits now, or may be drawn.
+    /// Returns the current seat holders of the stage, or the members from whom its panel is drawn.
     pub(crate) fn holders(&self, world: &World) -> Vec<SeatHolder> {
         world
             .seats()
@@ -171,7 +173,8 @@ impl<'s> StageContext<'s> {
             .collect()
     }
 
-    /// The rule's last word, where each seat is in favour, against, or stays away (`None`).
+    /// Returns the rule's verdict at the deadline, if each seat is in favour, against, or absent
+    /// (`None`) as `is_in_favour` says.
     pub(crate) fn verdict(
         &self,
         seats: &[SeatHolder],
@@ -183,6 +186,7 @@ impl<'s> StageContext<'s> {
         ];
         let mut facts = Facts { elapsed: Ticks(u32::MAX), ..Facts::all_spoken(Side::default()) };
         let takes_objections = self.takes_objections();
+
         for &(group, party, weight) in seats {
             let group = &mut groups[group];
             facts.electorate.add(weight);
@@ -195,6 +199,7 @@ impl<'s> StageContext<'s> {
             };
             sides.into_iter().for_each(|side| side.add(weight));
         }
+
         if self.stage().mechanism.takes_vetoes() {
             facts.objections = facts.count.no;
         }

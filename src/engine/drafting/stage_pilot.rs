@@ -14,20 +14,21 @@ use folkmoot_base::rules::Next;
 use folkmoot_base::rules::admission::Admission;
 use folkmoot_base::units::{Money, Ticks};
 
-/// Ideas in a run.
+/// The mean number of ideas in one run of a rehearsal.
 const IDEAS_PER_RUN: f64 = 12.0;
 
 /// Days that a run lasts at least, unless the scenario's are shorter. Members need time to settle.
 const MIN_DAYS: u64 = 365;
 
-/// Merit of what stands in for a motion: most readers support it.
+/// The merit of the proposals that stand in for motions, at which most readers support them.
 const MOTION_MERIT: f64 = 2.0;
 
-/// The scenario in which all that is of the stage's kind is sent to it; `None` where no way leads
-/// there.
+/// Returns a copy of the scenario that sends all proposals of the stage's kind to the stage; `None`
+/// if no way leads there.
 pub(crate) fn rehearsal(context: &StageContext, trial: &Observations) -> Option<Scenario> {
     let mut scenario = context.scenario.clone();
     let kind = &mut scenario.kinds[context.kind().idx()];
+
     let usual = scenario.sources[context.source.idx()].cost.median();
     let nearest = |band: CostBand| {
         // Half a hundredth keeps it within the band when it is rounded down.
@@ -42,6 +43,7 @@ pub(crate) fn rehearsal(context: &StageContext, trial: &Observations) -> Option<
         .filter(|band| !context.is_for_motions() || band.contains(Money(0)))
         .filter_map(nearest)
         .min_by(|one, other| (one.0 - usual).abs().total_cmp(&(other.0 - usual).abs()))?;
+
     for (id, next) in way.into_iter().chain([(context.id, Next::Reject)]) {
         let stage = &mut kind.route[id.idx()];
         (stage.on_pass, stage.on_block, stage.on_lapse, stage.one_per) = (next, next, next, None);
@@ -53,12 +55,14 @@ pub(crate) fn rehearsal(context: &StageContext, trial: &Observations) -> Option<
             stage.lapses_after = Some(Ticks(1));
         }
     }
+
     kind.admission = Admission::default();
     scenario
         .sources
         .iter_mut()
         .filter(|source| source.kind == context.kind())
         .for_each(|source| source.per_day = 0.0);
+
     scenario.horizon = needed_horizon(context, cost);
     let source = &mut scenario.sources[context.source.idx()];
     (source.per_day, source.cost, source.anticipates) =

@@ -14,12 +14,14 @@ use folkmoot_base::units::{BodyId, Ratio, Tick, Ticks, Weight};
 /// Probabilities below this are left out of sums.
 const MIN_PROBABILITY: f64 = 1e-15;
 
-/// A stage that lapses before its rule's own time is over, or ends before its body meets.
+/// Reports a stage that lapses before its rule's period is over or objections are judged, or that
+/// ends before its body meets.
 pub(crate) fn cut_short(context: &StageContext) -> Option<Defect> {
     let stage = context.stage();
     let (limit, key, path) = context.deadline()?;
     let name = &stage.name;
     let has = context.length(limit);
+
     if let Some(own) =
         stage.mechanism.wakes().filter(|own| *own > limit).map(|own| context.length(own))
     {
@@ -32,6 +34,7 @@ pub(crate) fn cut_short(context: &StageContext) -> Option<Defect> {
             format!("write `{key} = \"{own}\"`, or remove the key"),
         ));
     }
+
     let judging = stage
         .judging
         .zip(stage.lapses_after)
@@ -49,6 +52,7 @@ pub(crate) fn cut_short(context: &StageContext) -> Option<Defect> {
             "remove the key, or shorten `judging`",
         ));
     }
+
     let body = context.body().filter(|_| stage.at_meeting)?;
     let meets = body.meets.as_ref()?;
     let notice = meets.shortest_notice();
@@ -66,6 +70,7 @@ pub(crate) fn cut_short(context: &StageContext) -> Option<Defect> {
             format!("write `{key} = \"{wait}\"`, or shorten the notice"),
         ));
     }
+
     let every = context.length(meets.every);
     let message = match meets.convening.special {
         Some(_) => return None,
@@ -91,7 +96,7 @@ pub(crate) fn cut_short(context: &StageContext) -> Option<Defect> {
     ))
 }
 
-/// A stage that waits for a meeting, or for the end of a pause, which no run lives to see.
+/// Reports a stage that waits for a meeting or a delay that lies beyond the end of the run.
 pub(crate) fn outlasting(context: &StageContext) -> Option<Defect> {
     let stage = context.stage();
     let horizon = context.scenario.horizon;
@@ -117,6 +122,7 @@ pub(crate) fn outlasting(context: &StageContext) -> Option<Defect> {
             .filter(|_| stage.on_pass != Next::Reject)
             .map(|(wait, _, path)| (wait, path))?,
     };
+
     let least = context.length(wait);
     let run = context.length(horizon);
     let message =
@@ -126,11 +132,12 @@ pub(crate) fn outlasting(context: &StageContext) -> Option<Defect> {
     })
 }
 
-/// What one person decides, or judges, waits for a meeting.
+/// Reports a stage in which one person decides or judges, but has to wait for a meeting.
 pub(crate) fn office(context: &StageContext) -> Option<Defect> {
     let scenario = context.scenario;
     let stage = context.stage();
     let body = context.body()?;
+
     let waits = |body: &Body, does: &str, key: &str, hint: &str| {
         let every = context.length(
             body.meets
@@ -145,6 +152,7 @@ pub(crate) fn office(context: &StageContext) -> Option<Defect> {
         (every.in_days() > 1.0)
             .then(|| Defect::new(Flaw::OfficeAtMeeting, context.path(key), message, hint))
     };
+
     let rule = &stage.mechanism;
     let seats = body.seats(&scenario.groups);
     let side = |seats: u32| Side { seats, weight: Weight(u64::from(seats) * Weight::ONE.0) };
@@ -156,6 +164,7 @@ pub(crate) fn office(context: &StageContext) -> Option<Defect> {
     let one_signs = rule.asks() == Asks::Ballot
         && !rule.counts_weight()
         && rule.verdict(&signed) == Verdict::Pass;
+
     if stage.at_meeting && (seats == 1 || one_signs) {
         let period = if rule.needs_meeting() {
             format!(", and give the rule a `{}`", rule.clock_key())
@@ -169,6 +178,7 @@ pub(crate) fn office(context: &StageContext) -> Option<Defect> {
             &format!("write `at = \"any_day\"` in this step{period}"),
         );
     }
+
     let Judge::Body(judges) = stage.judge else { return None };
     let judges = Some(&scenario.bodies[judges.idx()])
         .filter(|body| body.seats(&scenario.groups) == 1 && stage.judging.is_none())?;
@@ -176,7 +186,7 @@ pub(crate) fn office(context: &StageContext) -> Option<Defect> {
     waits(judges, "judges objections", "judging", &hint)
 }
 
-/// A meeting without a quorum to which often only one member comes, who then decides for all.
+/// Reports a meeting without a quorum that only one member often attends, who then decides for all.
 pub(crate) fn lone_attender(world: &World, context: &StageContext) -> Option<Defect> {
     let stage = context.stage();
     let body = context.body()?;
@@ -184,6 +194,7 @@ pub(crate) fn lone_attender(world: &World, context: &StageContext) -> Option<Def
     let meets = body.meets.as_ref().filter(|meets| {
         stage.at_meeting && meets.first_quorum_for(stage).is_none() && seats.len() > 2
     })?;
+
     let (_, lightest, _) = *seats.iter().min_by_key(|(.., weight)| *weight)?;
     let passes = |is_in_favour| {
         context.verdict(&seats, |party| (party == lightest).then_some(is_in_favour))
@@ -192,10 +203,12 @@ pub(crate) fn lone_attender(world: &World, context: &StageContext) -> Option<Def
     if office(context).is_some() || !passes(true) || passes(false) {
         return None;
     }
+
     let chance = attendance_pmf(world, context.body_id()?, meets)
         .get(1)
         .copied()
         .filter(|chance| *chance >= RARE_EVENT_SHARE)?;
+
     let name = &body.name;
     let share = percent(chance);
     let message = format!(
@@ -220,7 +233,7 @@ pub(crate) fn void_meetings(world: &World) -> Vec<Defect> {
     world.scenario().bodies.iter().enumerate().filter_map(void).collect()
 }
 
-/// Returns the same of a stage that has a quorum of its own.
+/// Reports a stage whose own meeting quorum is practically never met, or only by everybody.
 pub(crate) fn void_stage(world: &World, context: &StageContext) -> Option<Defect> {
     let quorum = context.stage().own_quorum()?;
     unmet_quorum(
@@ -232,6 +245,8 @@ pub(crate) fn void_stage(world: &World, context: &StageContext) -> Option<Defect
     )
 }
 
+/// Reports a meeting quorum that is practically never met, or that rounds up to all members.
+///
 /// * `key`: what the hint tells the author to write.
 fn unmet_quorum(
     world: &World,
@@ -259,6 +274,7 @@ fn unmet_quorum(
             Defect::new(Flaw::RoundedThreshold, path, message, hint)
         });
     }
+
     let fewer = present.iter().scan(0.0, |sum, mass| {
         *sum += mass;
         Some(*sum)
@@ -269,6 +285,7 @@ fn unmet_quorum(
     } else {
         share_below(Ratio { num: n_usual, den: seats.max(1) })
     };
+
     let chance = percent(chance.max(MIN_PROBABILITY));
     let message = format!(
         "a meeting of `{name}` needs {needed} of {seats} members: the probability that enough attend is {chance}"
@@ -277,8 +294,8 @@ fn unmet_quorum(
     Some(Defect::new(Flaw::UnmetQuorum, path, message, hint))
 }
 
-/// The probability of each number of members at a meeting, from none to all. They come
-/// independently, so it is exact.
+/// Returns the probability of each number of members at a meeting, from none to all. Members attend
+/// independently, so the distribution is exact.
 fn attendance_pmf(world: &World, id: BodyId, meets: &Meetings) -> Vec<f64> {
     let scenario = world.scenario();
     let body = &world.scenario().bodies[id.idx()];
@@ -296,7 +313,7 @@ fn attendance_pmf(world: &World, id: BodyId, meets: &Meetings) -> Vec<f64> {
         .fold(vec![1.0], |sum, group| convolution(&sum, &group))
 }
 
-/// The law of the sum of two independent counts.
+/// Returns the distribution of the sum of two independent counts.
 fn convolution(one: &[f64], other: &[f64]) -> Vec<f64> {
     let likely = |law: &[f64]| {
         law.iter()

@@ -7,7 +7,7 @@ use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::text::counted;
 use folkmoot_base::units::Tick;
 
-/// Returns all of them.
+/// Reports term limits and caps per group that leave seats unfilled, and caps that never apply.
 pub(crate) fn defects(scenario: &Scenario) -> Vec<Defect> {
     scenario
         .bodies
@@ -34,6 +34,7 @@ fn cap_defect(scenario: &Scenario, body: &Body) -> Option<Defect> {
     let path = body_path(body, "elected.per_group_at_most");
     let cap = elected.per_group_at_most?;
     let seats = elected.seats;
+
     if cap >= seats {
         let message = format!(
             "a cap of {cap} can never apply: `{}` elects {}",
@@ -42,10 +43,12 @@ fn cap_defect(scenario: &Scenario, body: &Body) -> Option<Defect> {
         );
         return Some(Defect::new(Flaw::IdleControl, path, message, "lower the cap, or remove it"));
     }
+
     let groups = candidate_groups(scenario, body)?;
     let n_seated = |cap: u32| {
         groups.iter().map(|group| group.count.min(cap)).fold(0, u32::saturating_add).min(seats)
     };
+
     let message = format!(
         "with at most {cap} from each group, only {} of the {seats} seats of `{}` can be filled",
         n_seated(cap),
@@ -69,12 +72,14 @@ fn term_limit_defect(scenario: &Scenario, body: &Body) -> Option<Defect> {
             "terms",
         ),
     };
+
     let n_members = candidate_groups(scenario, body)?
         .iter()
         .map(|group| group.count)
         .fold(0, u32::saturating_add);
     let Shortage { on, n_open, n_eligible } =
         first_shortage(&offices, limit, n_members, Tick(scenario.horizon.0))?;
+
     let message = format!(
         "if those in office are re-elected, the term limit leaves {} for {} of `{}` at the election on day {}",
         counted(n_eligible, "eligible candidate"),
@@ -113,17 +118,20 @@ fn first_shortage(
     if n_members < n_seats {
         return None;
     }
+
     let places = offices.iter().flat_map(|office| {
         (0..office.seats as usize).map(move |place| (Tick(0), office.first_term(place), office))
     });
     let mut seats = places.collect::<Vec<_>>();
     let mut careers = vec![Career::default(); n_members as usize];
+
     loop {
         let now = seats.iter().map(|(due, ..)| *due).min().filter(|now| *now < horizon)?;
         careers
             .iter_mut()
             .filter(|career| career.count_resets_on <= now)
             .for_each(|career| career.n_terms = 0);
+
         let mut eligible = careers
             .iter_mut()
             .filter(|career| career.in_office_until <= now && career.n_terms < limit.terms);

@@ -12,10 +12,11 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{PartyId, SourceId, Weight, gcd};
 use std::cmp::Reverse;
 
-/// Among more votes than these, held unequally, one more or less is no drafting error.
+/// The most unequally held votes among which the rounding of a threshold counts as a drafting
+/// error.
 const MAX_VOTES_FOR_ROUNDING: u64 = 200;
 
-/// All that is wrong with the seats of a stage.
+/// Reports the outcomes that the seats of a stage can never reach, with and without recusal.
 pub(crate) fn defects(world: &World, context: &StageContext) -> Vec<Defect> {
     let (scenario, stage, Some(body)) = (context.scenario, context.stage(), context.body()) else {
         return Vec::new();
@@ -25,6 +26,7 @@ pub(crate) fn defects(world: &World, context: &StageContext) -> Vec<Defect> {
     if seats.is_empty() && body.elected.is_some() {
         return Vec::new();
     }
+
     let mut found = Vec::from_iter(weightless_group_defect(context, body, &seats));
     // The best case: the heaviest are drawn, and the lightest proposes.
     seats.stable_sort_by_key(|(.., weight)| Reverse(*weight));
@@ -34,6 +36,7 @@ pub(crate) fn defects(world: &World, context: &StageContext) -> Vec<Defect> {
     if found.is_empty() {
         found.extend(futile_objection_defect(world, context, body, &seats));
     }
+
     let mut proposes = vec![false; scenario.groups.len()];
     let comes_here = |source: &&Source| {
         source.kind == context.kind()
@@ -46,6 +49,7 @@ pub(crate) fn defects(world: &World, context: &StageContext) -> Vec<Defect> {
             .iter()
             .for_each(|group| proposes[group.idx()] = true);
     }
+
     if let Mechanism::Dispute(rule) = &stage.mechanism
         && scenario
             .groups
@@ -62,6 +66,7 @@ pub(crate) fn defects(world: &World, context: &StageContext) -> Vec<Defect> {
             "give the proposers a larger `purse`",
         ));
     }
+
     if stage.recuses_groups() {
         let sources = scenario.sources.iter().enumerate().filter(|(_, source)| comes_here(source));
         let defects =
@@ -70,6 +75,7 @@ pub(crate) fn defects(world: &World, context: &StageContext) -> Vec<Defect> {
             return [found, defects].concat();
         }
     }
+
     let proposer =
         seats.iter().rposition(|(group, ..)| proposes[body.groups_in_any_version[*group].idx()]);
     if let Some(proposer) = proposer
@@ -81,7 +87,7 @@ pub(crate) fn defects(world: &World, context: &StageContext) -> Vec<Defect> {
     found
 }
 
-/// What is wrong with the seats that are left when whole groups stand aside from a source's
+/// Returns the defects of the seats that are left when whole groups stand aside from a source's
 /// proposals.
 fn beneficiary_defects(
     context: &StageContext,
@@ -142,7 +148,7 @@ fn beneficiary_defects(
     )]
 }
 
-/// What the rule itself finds wrong with these seats.
+/// Returns the defects that the stage's rule finds with these seats, including rounded thresholds.
 fn mechanism_defects(context: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
     // The first seats say nothing of a body that keeps growing.
     if body.groups.iter().any(|group| {
@@ -150,12 +156,14 @@ fn mechanism_defects(context: &StageContext, body: &Body, seats: &[SeatHolder]) 
     }) {
         return Vec::new();
     }
+
     let rule = &context.stage().mechanism;
     let n_seats = seats.len() as u32;
     let seats: Vec<_> = seats
         .iter()
         .map(|&(group, party, it)| (group, party, without_casting_vote(context.stage(), it)))
         .collect();
+
     // Reputation is earned as a run goes on.
     let is_fixed = !rule.weighting().basis.reads(Measure::Reputation);
     let votes = Some(seats.iter().map(|(.., weight)| *weight).sum::<Weight>())
@@ -164,6 +172,7 @@ fn mechanism_defects(context: &StageContext, body: &Body, seats: &[SeatHolder]) 
     seats.iter().for_each(|(group, ..)| groups[*group] += 1);
     let groups = Vec::from_iter(body.drawn.is_none().then_some(groups));
     let mut found = rule.check(&Electors { seats: Some(n_seats), groups, votes });
+
     let unit = seats.iter().fold(0, |unit, (.., weight)| gcd(unit, weight.0));
     let parts = votes
         .map(|votes| votes.0 / unit)
@@ -178,10 +187,11 @@ fn mechanism_defects(context: &StageContext, body: &Body, seats: &[SeatHolder]) 
     found.extend(
         rounded.map(|defect| Defect { message: defect.message.replace("seats", what), ..defect }),
     );
+
     found.into_iter().map(|defect| defect.within(&context.path(rule.key()))).collect()
 }
 
-/// The same with the seats that are left when a member proposes.
+/// Returns the defects of the seats that are left when the proposer stands aside.
 fn recusal_defects(context: &StageContext, body: &Body, seats: &[SeatHolder]) -> Vec<Defect> {
     if seats.is_empty() {
         let flaw =
@@ -197,6 +207,7 @@ fn recusal_defects(context: &StageContext, body: &Body, seats: &[SeatHolder]) ->
             (!has_deputy).then(|| Defect::new(flaw, context.path("recuse"), message, hint)),
         );
     }
+
     let recused = |defect: Defect| {
         let message = if defect.is_fatal {
             format!(
@@ -216,7 +227,7 @@ fn recusal_defects(context: &StageContext, body: &Body, seats: &[SeatHolder]) ->
     mechanism_defects(context, body, seats).into_iter().map(recused).collect()
 }
 
-/// Objections that stop nothing although there are seats enough.
+/// Reports objections that can stop nothing, although the body has enough seats.
 fn futile_objection_defect(
     world: &World,
     context: &StageContext,
@@ -229,6 +240,7 @@ fn futile_objection_defect(
         |party: PartyId| context.scenario.groups[world.parties().group()[party.idx()].idx()].purse;
     let blocks = |bond| context.verdict(seats, |party| Some(purse(party) < bond)) == Verdict::Block;
     let poorest = seats.iter().map(|(_, party, _)| purse(*party)).min()?;
+
     let (path, message, hint) = if let Some(appeal) = ineffective_appeal_stage(context) {
         let name = &appeal.stage().name;
         let message = format!(
@@ -255,10 +267,11 @@ fn futile_objection_defect(
     } else {
         return None;
     };
+
     Some(Defect::new(Flaw::FutileObjections, path, message, hint))
 }
 
-/// The vote that objections lead to, where its no counts as much as its yes.
+/// Returns the vote to which objections escalate, if a proposal continues whatever its result.
 fn ineffective_appeal_stage<'s>(context: &StageContext<'s>) -> Option<StageContext<'s>> {
     let Next::Escalate(id) = context.stage().on_block else { return None };
     let appeal = StageContext { id, ..*context };
@@ -267,8 +280,8 @@ fn ineffective_appeal_stage<'s>(context: &StageContext<'s>) -> Option<StageConte
     (is_idle && appeal.body().is_some() && !appeal.takes_objections()).then_some(appeal)
 }
 
-/// A group that has a part of the votes, a voice of its own or most seats, and nothing to weigh
-/// them by.
+/// Reports a group without any voting weight, although it has a fixed part of the votes, is counted
+/// separately, or holds most seats.
 fn weightless_group_defect(
     context: &StageContext,
     body: &Body,
@@ -285,7 +298,8 @@ fn weightless_group_defect(
     {
         return None;
     }
-    // Where a single seat has all the weight, that is told of the seat.
+
+    // A single seat with all the weight has a warning of its own.
     let is_shared =
         rule.counts_weight() && seats.iter().filter(|(.., weight)| weight.0 > 0).count() > 1;
     let matters =
@@ -293,6 +307,7 @@ fn weightless_group_defect(
     let house = seats
         .chunk_by(|one, next| one.0 == next.0)
         .find(|house| matters(house) && is_weightless(house))?;
+
     let name = &context.scenario.groups[body.groups_in_any_version[house[0].0].idx()].name;
     let has = if has_part(house[0].0) { "counts as a group" } else { "has most of the seats" };
     let message = format!("`{name}` {has}, but holds no voting weight");
@@ -300,11 +315,13 @@ fn weightless_group_defect(
     Some(Defect::new(Flaw::UnheldWeight, context.rule_path("weight"), message, hint))
 }
 
-/// Holdings that the right to propose, or a protest, asks for in vain.
+/// Reports a minimum holding for proposers that nobody has, and a protest in which nobody has
+/// weight.
 pub(crate) fn unheld(world: &World) -> Vec<Defect> {
     let scenario = world.scenario();
     let parties = world.parties();
     let mut found = Vec::new();
+
     let most = parties.tokens().iter().copied().max().unwrap_or_default();
     for kind in scenario
         .kinds
@@ -323,6 +340,7 @@ pub(crate) fn unheld(world: &World) -> Vec<Defect> {
             hint,
         ));
     }
+
     let Some(protest) = scenario.organisation.protest else { return found };
     let holds = |party: PartyId| match protest.weighting.basis.measure() {
         Some(Measure::Tokens) => parties.tokens()[party.idx()].0 > 0,
@@ -330,6 +348,7 @@ pub(crate) fn unheld(world: &World) -> Vec<Defect> {
         Some(Measure::Reputation) => scenario.organisation.reputation.is_some(),
         Some(Measure::Seat) | None => true,
     };
+
     let is_incomplete =
         scenario.bodies[protest.body.idx()].groups.iter().any(|group| scenario.is_absent(*group));
     if !is_incomplete

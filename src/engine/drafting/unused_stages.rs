@@ -11,14 +11,15 @@ use folkmoot_base::rules::{Asks, Defect, Facts, Flaw, Side, Verdict};
 use folkmoot_base::units::{KindId, Money, StageId, Weight};
 use std::collections::VecDeque;
 
-/// A stage is out of reach where less than this share of ideas costs what it is for.
+/// A stage counts as unreachable if less than this share of ideas fall in its range of costs.
 const NEGLIGIBLE_SHARE: f64 = 1e-3;
 
-/// The stages before one, each with where it has to lead.
+/// A path to a stage: the earlier stages, each with the transition that must be taken from it.
 pub(crate) type Way = Vec<(StageId, Next)>;
 
-/// Every such stage, unless a trial run came to it all the same: the adversary may ask for what
-/// nobody else does. Without a `pilot` the adversary is not tried.
+/// Reports stages that no proposal reaches, and cost limits and blocks without effect. A stage that
+/// a trial run entered counts as reachable, since the adversary may ask for what nobody else does.
+/// Without a `pilot` the adversary is not tried.
 pub(crate) fn defects(
     scenario: &Scenario,
     trial: &Observations,
@@ -32,6 +33,7 @@ pub(crate) fn defects(
                 attacked.get_or_insert_with(|| pilot.survey(scenario)).has_opened(kind, stage)
             })
     };
+
     let mut found = Vec::new();
     for (idx, kind) in scenario.kinds.iter().enumerate() {
         let id = KindId::at(idx);
@@ -53,6 +55,7 @@ pub(crate) fn defects(
                 hint,
             ));
         }
+
         let ways: Vec<(CostBand, Vec<Option<Way>>)> = bands(&kind.route)
             .into_iter()
             .map(|band| (band, ways(&kind.route, band.cost())))
@@ -67,6 +70,7 @@ pub(crate) fn defects(
             } else {
                 cost_range_defect(&kind.route[at], &costs, &sources, &scenario.currency)
             };
+
             let defect = defect.filter(|_| !is_entered(id, StageId::at(at)));
             let all = [
                 defect,
@@ -83,7 +87,7 @@ pub(crate) fn defects(
     found
 }
 
-/// By stage, a shortest way on which what costs this can come to it.
+/// Returns, for each stage of a route, a shortest path by which a proposal of this cost reaches it.
 pub(crate) fn ways(route: &Route, cost: Money) -> Vec<Option<Way>> {
     let mut ways = vec![None; route.len()];
     let mut open = VecDeque::from([(route::begin(route, cost), Way::new())]);
@@ -93,6 +97,7 @@ pub(crate) fn ways(route: &Route, cost: Money) -> Vec<Option<Way>> {
             route::bypass(route, step, cost)
                 .map(|step| (step, [&way[..], &[(id, Next::Continue)]].concat())),
         );
+
         for ending in Ending::ALL.into_iter().filter(|ending| can_end(&route[id.idx()], *ending)) {
             let step = route::advance(route, id, ending, cost, 0);
             let next = if let Step::Escalate(target) = step {
@@ -102,6 +107,7 @@ pub(crate) fn ways(route: &Route, cost: Money) -> Vec<Option<Way>> {
             };
             open.push_back((step, [&way[..], &[(id, next)]].concat()));
         }
+
         if let Some(higher) = route[id.idx()].beyond {
             open.push_back((
                 Step::Escalate(higher),
@@ -117,7 +123,7 @@ fn entered_stage(step: Step) -> Option<StageId> {
     if let Step::Enter(id) | Step::Escalate(id) = step { Some(id) } else { None }
 }
 
-/// Limits of a stage that only escalations lead to, where these bring it other costs too.
+/// Reports cost limits on a stage that only escalations reach, if those bring other costs too.
 fn moot_cap(Stage { name, guard, .. }: &Stage, costs: &[CostBand]) -> Option<Defect> {
     let exceeds = |band: &CostBand| {
         band.above < guard.cost_above
@@ -131,8 +137,8 @@ fn moot_cap(Stage { name, guard, .. }: &Stage, costs: &[CostBand]) -> Option<Def
         .then(|| Defect::new(Flaw::GapOrOverlap, "when", message, hint))
 }
 
-/// A no after which nobody is asked and all is accepted, or objections that lead where silence
-/// does. A vote may advise a later stage.
+/// Reports a stage whose block changes nothing: the proposal is then accepted without anybody being
+/// asked, or objections lead where silence does. A vote may advise a later stage.
 fn moot_end(route: &Route, id: StageId, costs: &[CostBand]) -> Option<Defect> {
     let stage = Some(&route[id.idx()])
         .filter(|stage| stage.on_pass == Next::Continue && can_end(stage, Ending::Block))?;
@@ -141,6 +147,7 @@ fn moot_end(route: &Route, id: StageId, costs: &[CostBand]) -> Option<Defect> {
             && !can_end(&route[id.idx()], Ending::Block)
     };
     let takes_objections = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent);
+
     let is_idle = |band: &CostBand| {
         let [yes, no] = [Ending::Pass, Ending::Block].map(|ending| {
             let mut step = route::advance(route, id, ending, band.cost(), 0);
@@ -151,6 +158,7 @@ fn moot_end(route: &Route, id: StageId, costs: &[CostBand]) -> Option<Defect> {
         });
         no == Step::Passed || takes_objections && no == yes
     };
+
     let what = if takes_objections { "objections stop" } else { "a no vote stops" };
     let message = format!(
         "{what} nothing in `{}`: a blocked request continues as if it had passed",
@@ -176,7 +184,7 @@ fn can_end(stage: &Stage, ending: Ending) -> bool {
     }
 }
 
-/// Why no way leads to a stage.
+/// Reports a stage to which no path leads, with the reason.
 fn unreachable_stage_defect(Kind { route, .. }: &Kind, at: usize) -> Defect {
     let stage = &route[at];
     let call = Next::Escalate(StageId::at(at));
@@ -189,6 +197,7 @@ fn unreachable_stage_defect(Kind { route, .. }: &Kind, at: usize) -> Defect {
             .find(|(next, ending, _)| *next == call && !can_end(other, *ending))?;
         Some(format!("`{}` never {does}", other.name))
     };
+
     let before = route[..at]
         .iter()
         .rfind(|other| other.on_pass != Next::Continue)
@@ -206,6 +215,7 @@ fn unreachable_stage_defect(Kind { route, .. }: &Kind, at: usize) -> Defect {
             format!("add `on_block = {{ escalate = \"{name}\" }}` to a step that can block"),
         ),
     };
+
     Defect::new(
         Flaw::UnreachableStage,
         "only",
@@ -214,7 +224,7 @@ fn unreachable_stage_defect(Kind { route, .. }: &Kind, at: usize) -> Defect {
     )
 }
 
-/// A stage whose own limits leave out practically all that is proposed.
+/// Reports a stage whose cost limits exclude practically all proposals.
 fn cost_range_defect(
     stage: &Stage,
     costs: &[CostBand],
@@ -224,6 +234,7 @@ fn cost_range_defect(
     const QUANTILE_STEPS: u64 = 1 << 30;
     let rate = Some(sources.iter().map(|source| source.per_day).sum::<f64>())
         .filter(|rate| *rate > 0.0)?;
+
     let up_to = |limit: Money| {
         let steps = |source: &Source| {
             least(QUANTILE_STEPS, |step| {
@@ -235,6 +246,7 @@ fn cost_range_defect(
             .map(|source| source.per_day / rate * steps(source) as f64 / QUANTILE_STEPS as f64)
             .sum::<f64>()
     };
+
     let share: f64 = costs
         .iter()
         .map(|band| band.at_most.map_or(1.0, up_to) - band.above.map_or(0.0, up_to))
@@ -244,6 +256,7 @@ fn cost_range_defect(
     if share >= NEGLIGIBLE_SHARE || stage.guard.only_escalated || is_closed {
         return None;
     }
+
     let quantile =
         |share| least(u64::MAX / Money::MAJOR, |major| up_to(Money(major * Money::MAJOR)) >= share);
     let median = quantile(0.5);
@@ -256,6 +269,7 @@ fn cost_range_defect(
             quantile(0.9).saturating_sub(1)
         ),
     };
+
     let message = format!(
         "step `{}` is almost never reached: fewer than 1 in 1000 honest requests fall within its cost limits",
         stage.name

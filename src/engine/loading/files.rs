@@ -27,9 +27,9 @@ impl Scenario {
         Scenario::load_of_any_size_with_warnings(path.as_ref(), sets).and_then(reject_if_too_large)
     }
 
-    /// The same with all [drafting errors](crate::drafting) among its warnings. Some take trial
-    /// runs to find: up to some seconds. Last come the paths of the stages whose turnout could not
-    /// be tried.
+    /// Reads a scenario from a file after the edits `(path, value)`, with all [drafting
+    /// errors](crate::drafting) among its warnings. Some errors take trial runs to find, for up to
+    /// some seconds. The last value lists the stages whose turnout could not be tried.
     ///
     /// # Errors
     /// Everything that is wrong with the file or an edit, each with its place.
@@ -65,8 +65,8 @@ impl Scenario {
         add_review(scenario, warnings, &path.display().to_string(), text, sets)
     }
 
-    /// Reads a file like [`Scenario::load_with`], but it may ask for too much, which
-    /// [`Scenario::too_large`] then says.
+    /// Reads a file like [`Scenario::load_with`], but accepts a scenario that exceeds the size
+    /// limits. [`Scenario::too_large`] then holds the problem.
     pub fn load_of_any_size(path: &Path, sets: &[(String, String)]) -> Result<Scenario, Problems> {
         Scenario::load_of_any_size_with_warnings(path, sets).map(|(scenario, _)| scenario)
     }
@@ -136,6 +136,7 @@ mod tests {
                 .find(|said| said.path == path)
                 .unwrap_or_else(|| panic!("no number at `{path}`"))
         };
+
         for (path, by_author, shown, doubled) in [
             ("people.lead_funder.pledge", true, "700000", "1400000"),
             ("people.core.context", true, "0.5", "1"),
@@ -151,6 +152,7 @@ mod tests {
             assert_eq!((found.by_author, found.shown().as_str()), (by_author, shown), "{path}");
             assert_eq!(found.with(2.0 * found.number), doubled);
         }
+
         assert!(numbers.iter().all(|said| said.path != "seed"
             && said.path != "horizon"
             && !said.path.ends_with(".kind")));

@@ -18,8 +18,8 @@ const TABLES: Tables = Tables {
 };
 
 impl Scenario {
-    /// Reads a scenario from a text like [`Scenario::parse_with`], but it may ask for too much,
-    /// which [`Scenario::too_large`] then says.
+    /// Reads a scenario from a text like [`Scenario::parse_with`], but accepts one that exceeds the
+    /// size limits. [`Scenario::too_large`] then holds the problem.
     pub fn parse_of_any_size(
         name: &str,
         text: &str,
@@ -114,7 +114,8 @@ impl Scenario {
             .map(|(scenario, _)| Scenario { name: self.name.clone(), ..scenario })
     }
 
-    /// The scenario for a search among adversaries; `None` of one that has let go of its text.
+    /// Returns a template for trying many adversaries against this scenario; `None` if the scenario
+    /// has dropped its text.
     pub fn template(&self) -> Option<Template<'_>> {
         // The names were checked when the scenario was loaded, and an adversary adds none.
         Template::from_scenario(
@@ -124,7 +125,7 @@ impl Scenario {
     }
 }
 
-/// Refuses a scenario that asks for too much.
+/// Refuses a scenario that exceeds the size limits.
 fn reject_if_too_large(
     (scenario, warnings): (Scenario, Vec<Problem>),
 ) -> Result<(Scenario, Vec<Problem>), Problems> {

@@ -24,7 +24,7 @@ pub(super) struct SanctionsRecord {
 }
 
 impl SanctionsRecord {
-    /// Takes in an event. Only those after the warm-up count.
+    /// Adds an event to the totals of sanctions and controls, if it `counts`: after the warm-up.
     pub(crate) fn take_in(&mut self, world: &World, event: &Event, now: Tick, counts: bool) {
         let table = world.proposals();
         match *event {
@@ -48,7 +48,7 @@ impl SanctionsRecord {
         }
     }
 
-    /// Takes in the state after a tick.
+    /// Adds one tick of suspension for each honest or innocent member who is suspended.
     pub(crate) fn observe(&mut self, world: &World) {
         for party in world.suspended_members() {
             self.suspended_honest_ticks += u64::from(!world.is_guilty(party));
@@ -62,7 +62,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(
     "SuperBenefit, Multi-Stakeholder Governance: accountability",
 );
 
-/// See the module.
+/// The metrics of recovered money, audits and sanctions.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::NET_LOSS_SHARE,

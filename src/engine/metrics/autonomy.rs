@@ -7,7 +7,7 @@ use super::{Better, Metric, Topic, Unit, Value, id};
 /// What the metrics below have in common, unless they state otherwise.
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Health, "");
 
-/// See the module.
+/// The metrics of distance from the purpose, local decisions, motivation and participation.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::PURPOSE_DISTANCE,

@@ -9,7 +9,7 @@ use folkmoot_base::rules::route::{Judge, advance, begin, bypass};
 use folkmoot_base::rules::{Asks, Count, Ending, Facts, GroupFacts, Route, Side, Stage, Step};
 use folkmoot_base::units::{Money, Ratio, SourceId, StageId, Ticks};
 
-/// One group's way through the route of a stream of work, with a request of this cost.
+/// Checks whether one group can block a request of one stream and cost somewhere on its route.
 #[derive(Clone, Copy)]
 struct RouteBlockCheck<'w> {
     scenario: &'w Scenario,
@@ -20,8 +20,8 @@ struct RouteBlockCheck<'w> {
     group: usize,
 }
 
-/// How many groups can, with the seats as they are now; `None` where nobody works, and where not
-/// even everybody together passes something.
+/// Counts the groups that can each block all work with the current seats. Returns `None` if no cell
+/// works, or if some work fails even with everybody's support.
 pub(crate) fn count(scenario: &Scenario, world: &World) -> Option<usize> {
     blocking_groups(scenario, world).map(|groups| groups.len())
 }
@@ -51,6 +51,7 @@ pub fn blocking_groups(scenario: &Scenario, world: &World) -> Option<Vec<usize>>
             group: n_groups,
         }));
     }
+
     let passes = !walks.iter().any(|walk| walk.is_blocked());
     let stopping = |group: &usize| {
         walks.iter().all(|walk| RouteBlockCheck { group: *group, ..*walk }.is_blocked())
@@ -63,7 +64,8 @@ impl RouteBlockCheck<'_> {
         self.is_blocked_after(begin(self.route, self.proposal_cost), 0)
     }
 
-    /// Whether the group can stop what stands at this step; no stage is entered twice.
+    /// Returns whether the group can stop a request from this step on. `entered` has a bit for each
+    /// stage visited, so that no stage is entered twice.
     fn is_blocked_after(&self, step: Step, entered: u64) -> bool {
         match step {
             Step::Enter(stage) | Step::Escalate(stage) => {
@@ -87,12 +89,14 @@ impl RouteBlockCheck<'_> {
         let own = by_group().filter(|(run, _)| run.group == self.group);
         let own =
             own.map(|(_, facts)| facts.electorate).fold(Side::default(), |sum, side| sum + side);
+
         // No group can count on a panel that is drawn.
         let acts = if own.seats > 0 && self.scenario.panel(stage, 0).is_none() {
             &STANCES[..]
         } else {
             &STANCES[..1]
         };
+
         acts.iter().any(|act| {
             let acting: Vec<GroupFacts> =
                 if is_objection_upheld(stage, *act) || stage.mechanism.counts_groups() {
@@ -117,8 +121,8 @@ impl RouteBlockCheck<'_> {
     }
 }
 
-/// How a stage ends where one group acts so and everybody else supports; `None` if it stays open
-/// for ever.
+/// Returns how a stage ends if one group takes the stance `act` and everybody else supports the
+/// request; `None` if the stage stays open for ever.
 fn stage_ending(
     stage: &Stage,
     act: Stance,
@@ -142,7 +146,7 @@ fn stage_ending(
     stage.ending(&facts)
 }
 
-/// All of them, the one that anybody can do first.
+/// Every stance. `Support` comes first, because a group without seats has only that one.
 const STANCES: [Stance; 3] = [Stance::Support, Stance::Oppose, Stance::StayAway];
 
 /// What a group does in a stage.
@@ -153,14 +157,15 @@ enum Stance {
     StayAway,
 }
 
-/// Whether an objection by will alone stands here.
+/// Returns whether a stance amounts to an objection that stands, because nobody judges it.
 fn is_objection_upheld(stage: &Stage, act: Stance) -> bool {
     let asked = matches!(stage.mechanism.asks(), Asks::Objection | Asks::Consent)
         || stage.mechanism.takes_vetoes();
     act == Stance::Oppose && asked && stage.judge == Judge::Nobody
 }
 
-/// A group of the electorate that acts as one; those that are not asked about support.
+/// Returns a group's tally if it acts as one. The group under test (`is_asked`) takes the stance
+/// `act`, and any other group supports the request.
 fn group_facts_for_stance(facts: &GroupFacts, act: Stance, is_asked: bool) -> GroupFacts {
     let all_if = |holds: bool| if holds { facts.electorate } else { Side::default() };
     let against = all_if(is_asked && act == Stance::Oppose);

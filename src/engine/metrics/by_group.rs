@@ -5,7 +5,7 @@ use super::{Better, Family, Topic, Unit, Value};
 /// The family `dependency_<group>`.
 pub(super) const DEPENDENCY: &Family = &FAMILIES[2];
 
-/// See the module.
+/// The per-group metrics of satisfaction, voting weight, dependency, power and departures.
 pub(crate) const FAMILIES: &[Family] = &[
     Family {
         id: "satisfaction_<group>",

@@ -4,7 +4,7 @@ use super::throughput::{LATELY_DAYS, delays, median};
 use super::{Better, Family, Topic, Unit, Value};
 use crate::scenario::Scenario;
 
-/// See the module.
+/// The median wait and the number of decisions, for each kind of decision.
 pub(crate) const FAMILIES: &[Family] = &[
     Family {
         id: "delay_median_days_<kind>",

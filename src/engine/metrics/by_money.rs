@@ -1,10 +1,10 @@
-//! Metrics that weigh each request by the money that it asks for. Most organisations make many small
-//! decisions and a few large ones, and a count hides the large ones.
+//! Metrics that weigh each request by the money that it asks for. Most organisations make many
+//! small decisions and a few large ones, and a count hides the large ones.
 
 use super::{Better, History, Metric, Recorder, Topic, Unit, Value, id};
 use folkmoot_base::units::share_of;
 
-/// See the module.
+/// The wait and the share of good requests not approved, both weighted by money.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::WAIT_BY_MONEY_DAYS,

@@ -9,7 +9,7 @@ use folkmoot_base::units::{Tick, share_of};
 const METRIC_DEFAULTS: Metric =
     Metric::with_defaults(Topic::Theft, "SuperBenefit, Multi-Stakeholder Governance: capture risk");
 
-/// See the module.
+/// The metrics of capture, stolen money and the cost of the attack.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::CAPTURED,
@@ -97,8 +97,8 @@ pub(crate) const METRICS: &[Metric] = &[
     },
 ];
 
-/// Whether it came to that, by these means or by any; `None` where nobody attacks, or the scenario
-/// does not count that.
+/// Returns 1 if the run was captured by these means (by any, for `None`), and else 0. Returns
+/// `None` without an adversary, or if the scenario does not set the condition.
 fn capture_indicator(r: &Recorder, means: Option<Means>) -> Option<f64> {
     let organisation = &r.scenario.organisation;
     let is_counted = |means: Means| match means {

@@ -1,8 +1,7 @@
 //! Metrics with one column per group, kind of decision or change, and the columns of one scenario.
 //!
-//! ```text
-//!   plain metrics, in their order | first family: one column per group | second family ... | families by kind ... | metrics of change
-//! ```
+//! The columns come in this order: the plain metrics, then each family with one column per group or
+//! kind, then the metrics of change, of fixed costs and of facts.
 //!
 //! Which columns there are depends on the scenario's names and keys alone, so that every table of a
 //! result folder has the same.
@@ -14,7 +13,7 @@ use crate::scenario::Scenario;
 use folkmoot_base::text::snake_case;
 use std::sync::Arc;
 
-/// What a family has one column for.
+/// What the columns of a family of metrics range over: groups, kinds of decision or changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FamilyAxis {
     /// Groups, in the order of the scenario; the members of cells come last.
@@ -26,7 +25,7 @@ pub enum FamilyAxis {
 }
 
 impl FamilyAxis {
-    /// What stands for a name in ids and definitions.
+    /// Returns the placeholder, such as `<group>`, that stands for a name in ids and definitions.
     pub fn placeholder(self) -> &'static str {
         match self {
             FamilyAxis::Group => "<group>",
@@ -41,7 +40,7 @@ impl FamilyAxis {
 pub type Family = Metric<fn(&Recorder, usize) -> Option<f64>>;
 
 impl Family {
-    /// What there is a column for.
+    /// Returns whether the family has a column for each group, kind or change.
     pub fn over(&self) -> FamilyAxis {
         [FamilyAxis::Group, FamilyAxis::Change]
             .into_iter()
@@ -72,17 +71,17 @@ impl Family {
 /// One column of a scenario's tables: a metric, or a family's for one name.
 #[derive(Clone)]
 pub struct Column {
-    /// Id.
+    /// The column's identifier, which is its header in CSV files.
     pub id: String,
-    /// Unit.
+    /// The unit of the values.
     pub unit: Unit,
-    /// Direction.
+    /// The direction in which the metric improves.
     pub better: Better,
-    /// The question that it answers.
+    /// The question that the metric answers.
     pub topic: Topic,
-    /// Whether a newcomer asks for it first.
+    /// Whether the metric appears in the short summary of a run.
     pub is_headline: bool,
-    /// What it is.
+    /// The definition of the metric, in one sentence.
     pub definition: String,
     /// Where the definition comes from.
     pub source: &'static str,
@@ -148,7 +147,7 @@ impl Column {
         Column { id, unit, better, topic, is_headline, definition, source, value_source }
     }
 
-    /// Its value for a whole run; `None` where it is undefined.
+    /// Returns the column's value for a whole run; `None` where it is undefined.
     pub fn value(&self, record: &Recorder) -> Option<f64> {
         match self.value_source {
             ColumnSource::Metric(metric) => metric.value.of_run()(record),
@@ -158,7 +157,8 @@ impl Column {
         .map(without_negative_zero)
     }
 
-    /// Its value at a reporting date; `None` where it is undefined or has no series.
+    /// Returns the column's value at a reporting date; `None` where it is undefined or has no
+    /// series.
     pub fn at_date(&self, record: &Recorder) -> Option<f64> {
         match self.value_source {
             ColumnSource::Metric(metric) => metric.value.at_date()?(record),
@@ -168,7 +168,7 @@ impl Column {
         .map(without_negative_zero)
     }
 
-    /// Whether it has a value at reporting dates.
+    /// Returns whether the column has a value at reporting dates.
     pub fn has_series(&self) -> bool {
         match self.value_source {
             ColumnSource::Metric(metric) => metric.value.at_date().is_some(),
@@ -177,7 +177,7 @@ impl Column {
         }
     }
 
-    /// Id of its family; `None` for a metric of the whole organisation.
+    /// Returns the id of the column's family; `None` for a metric of the whole organisation.
     pub fn family(&self) -> Option<&'static str> {
         match self.value_source {
             ColumnSource::Metric(_) | ColumnSource::Scope(_) => None,
@@ -185,13 +185,13 @@ impl Column {
         }
     }
 
-    /// Whether it is a metric of the whole organisation rather than of one group or kind.
+    /// Returns whether the column measures the whole organisation rather than one group or kind.
     pub fn is_plain(&self) -> bool {
         self.family().is_none()
     }
 }
 
-/// The sum of no numbers is -0, which tables would print.
+/// Turns -0 into 0. The sum of no numbers is -0, which tables would print.
 fn without_negative_zero(value: f64) -> f64 {
     value + 0.0
 }
@@ -201,7 +201,8 @@ fn without_negative_zero(value: f64) -> f64 {
 pub struct Columns(Arc<[Column]>);
 
 impl Columns {
-    /// Every metric, then every family's columns, then the metrics of change that the scenario has.
+    /// Returns the columns of a scenario: every metric, every family's columns, and then the
+    /// optional metrics that the scenario uses.
     pub fn of(scenario: &Scenario) -> Columns {
         let mut columns: Vec<Column> = all().map(Column::for_metric).collect();
         let of_family = |family: &'static Family| {
@@ -218,7 +219,7 @@ impl Columns {
         Columns(columns.into())
     }
 
-    /// Returns the same with those of [`super::LATE_VALUE_ID`] and [`super::APPROVED_VALUE_ID`].
+    /// Appends the columns [`super::LATE_VALUE_ID`] and [`super::APPROVED_VALUE_ID`].
     #[doc(hidden)]
     #[must_use]
     pub fn with_late_value(self) -> Columns {
@@ -242,7 +243,7 @@ impl Columns {
         Columns(self.all().cloned().chain(metrics.into_iter().map(Column::for_scope)).collect())
     }
 
-    /// How many have a series, without making any.
+    /// Counts the columns of a scenario that have a time series, without building them.
     pub(crate) fn n_series(scenario: &Scenario) -> usize {
         let families = families()
             .chain(used(evolution::FAMILIES, scenario))
@@ -254,20 +255,20 @@ impl Columns {
         plain.count() + families.map(|family| family.members(scenario).len()).sum::<usize>()
     }
 
-    /// All of them.
+    /// Returns all columns, in order.
     pub fn all(&self) -> impl ExactSizeIterator<Item = &Column> + Clone {
         self.0.iter()
     }
 
-    /// The one of this number.
+    /// Returns the column at an index.
     ///
     /// # Panics
-    /// When there are fewer.
+    /// If the index is out of range.
     pub fn at(&self, number: usize) -> &Column {
         &self.0[number]
     }
 
-    /// Those that also have a series.
+    /// Returns the columns that have a time series.
     pub fn series(&self) -> impl Iterator<Item = &Column> + Clone {
         self.0.iter().filter(|column| column.has_series())
     }
@@ -281,7 +282,8 @@ fn used<M>(
     optional.iter().filter(move |(_, is_used)| is_used(scenario)).map(|(metric, _)| metric)
 }
 
-/// The first column that a name would share with another metric or with one of the names before it.
+/// Returns the first column id that a new group's or kind's name would share with another metric,
+/// or with one of `names_before`.
 pub fn clash(over: FamilyAxis, names_before: &[String], name: &str) -> Option<String> {
     let word = snake_case(name);
     let is_taken = names_before.iter().any(|other| snake_case(other) == word);

@@ -7,13 +7,15 @@ use crate::scenario::{Effect, Scenario};
 pub const NET_LOSS: &str = id::NET_LOSS_SHARE;
 
 /// Returns the ids of the net loss and of what the controls of these scenarios cost; empty if none
-/// has sanctions, audits, instalments or training. Summaries show these metrics beside the headline metrics.
+/// has sanctions, audits, instalments or training. Summaries show these metrics beside the headline
+/// metrics.
 pub fn control_metrics<'s>(scenarios: impl IntoIterator<Item = &'s Scenario>) -> Vec<&'static str> {
     let mut has_any = false;
     let mut suspends = false;
     let mut dismisses = false;
     let mut audits = false;
     let mut trains = false;
+
     for Scenario { organisation, kinds, changes, .. } in
         scenarios.into_iter().flat_map(Scenario::all_versions).map(|(.., rules)| rules)
     {
@@ -28,6 +30,7 @@ pub fn control_metrics<'s>(scenarios: impl IntoIterator<Item = &'s Scenario>) ->
         has_any |=
             audits || sanctions.is_some() || kinds.iter().any(|kind| kind.instalments.is_some());
     }
+
     let candidates = [
         (NET_LOSS, has_any),
         (id::DISMISSED_INNOCENT, dismisses),

@@ -32,8 +32,8 @@ impl CountedPeriod {
         (0..scenario.kinds.len()).map(|kind| CountedPeriod::of(scenario, kind)).collect()
     }
 
-    /// Returns the period of the kind in this place. If no whole cycle fits, it has the requests that
-    /// had time, or else all.
+    /// Returns the counted period of the kind at this index. If no whole cycle fits, the period
+    /// covers the requests that had time for their route, or else all requests.
     pub fn of(scenario: &Scenario, kind: usize) -> CountedPeriod {
         let whole_run = CountedPeriod::after_warm_up(scenario);
         let start = whole_run.start;
@@ -74,12 +74,12 @@ impl CountedPeriod {
         (self.start..self.end).contains(&submitted)
     }
 
-    /// Returns its length in years.
+    /// Returns the period's length in years.
     pub fn years(&self, scenario: &Scenario) -> f64 {
         self.years_before(scenario, self.end)
     }
 
-    /// Returns the length in years of the part of it that lies before a tick.
+    /// Returns the length in years of the part of the period that lies before a tick.
     pub(super) fn years_before(&self, scenario: &Scenario, tick: Tick) -> f64 {
         scenario.clock.days(self.end.min(tick).since(self.start)) / DAYS_PER_YEAR
     }
@@ -93,7 +93,7 @@ struct Timetable<'s> {
 }
 
 impl<'s> Timetable<'s> {
-    /// Returns `None` if no such request comes.
+    /// Returns the timetable of a kind; `None` if no stream brings honest requests of that kind.
     fn of(rules: &'s Scenario, kind: usize) -> Option<Timetable<'s>> {
         let is_own = |it: &&Source| it.kind.idx() == kind && it.per_day > 0.0;
         let sources: Vec<&Source> = rules.sources.iter().filter(is_own).collect();
@@ -124,8 +124,8 @@ impl<'s> Timetable<'s> {
         next_requests.fold(horizon, Tick::min)
     }
 
-    /// Returns the morning by which a request has left these stages, if it meets no queue and every
-    /// meeting has its quorum.
+    /// Returns the tick by whose start a request has left these stages, if it meets no queue and
+    /// every meeting has its quorum.
     fn latest_end(&self, stages: &[&Stage], submitted: Tick) -> Tick {
         let mut now = next_date(self.kind.windows.as_ref(), submitted);
 
@@ -158,7 +158,7 @@ impl<'s> Timetable<'s> {
         })
     }
 
-    /// Returns the longest time after which any of its dates repeat, in ticks.
+    /// Returns the longest cycle among the kind's windows, arrivals, rounds and meetings, in ticks.
     fn cycle_ticks(&self) -> f64 {
         let arrivals = self.sources.iter().flat_map(|source| &source.dates);
         let dates = self.kind.windows.iter().chain(arrivals);

@@ -21,7 +21,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(
     "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
 );
 
-/// See the module.
+/// The wait, the yearly number, and the undecided and unfunded shares of the counted requests.
 pub(super) const METRICS: &[Metric] = &[
     Metric {
         id: REQUEST_WAIT,
@@ -69,7 +69,8 @@ pub(super) const METRICS: &[Metric] = &[
     },
 ];
 
-/// Tells whether a lead in useful work is more than the end of the run. It is no column of any table.
+/// The yearly value of the counted requests that were carried out. It shows whether a lead in
+/// useful work is only due to where the run ends, and is no column of any table.
 pub(super) const APPROVED_VALUE: Metric = Metric {
     id: APPROVED_VALUE_ID,
     name: "value of the counted requests that were carried out, per year",
@@ -129,8 +130,8 @@ impl Recorder<'_> {
         1.0 / self.periods[history.kind.idx()].years_before(self.scenario, self.now)
     }
 
-    /// Returns the days until a request was decided, or until now. Without the open ones, rules that
-    /// never decide on large sums would look fast.
+    /// Returns the days until a request was decided, or until now. Without the open requests, rules
+    /// that never decide on large sums would look fast.
     pub(super) fn days_waited(&self, history: &History) -> f64 {
         self.days_between(history.submitted, history.decided.unwrap_or(self.now))
     }

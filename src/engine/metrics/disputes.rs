@@ -10,7 +10,7 @@ const METRIC_DEFAULTS: Metric = Metric {
     ..Metric::with_defaults(Topic::Power, "staged disputes; see docs/model.md")
 };
 
-/// In the order of their columns.
+/// The metrics that staged disputes measure, in the order of their columns.
 pub const DISPUTE_METRICS: &[Metric; 8] = &[
     Metric {
         id: id::STOP_SHARE_FUNDERS,
@@ -76,7 +76,8 @@ pub fn is_dispute_metric(id: &str) -> bool {
     DISPUTE_METRICS.iter().any(|metric| metric.id == id)
 }
 
-/// Returns how to get such a metric, for a command that lacks it; `None` for any other id.
+/// Returns a hint on how to get a dispute metric, for a command that lacks it; `None` for any other
+/// id.
 pub fn dispute_metric_hint(id: &str) -> Option<&'static str> {
     is_dispute_metric(id).then_some(
         "only a sweep measures it, if `metrics` in the experiment names it; `run` and `compare` show it under \"Power balance\"",

@@ -15,15 +15,15 @@ use folkmoot_base::units::{ChangeId, GroupId, Tick, share_of};
 /// What changed in one run. It stays empty where nothing can.
 #[derive(Clone, Debug, Default)]
 pub(super) struct EvolutionRecord {
-    /// By change.
+    /// The tick on which each change first began.
     first_began: Vec<Option<Tick>>,
-    /// By change, after the warm-up.
+    /// The number of ticks after the warm-up for which each change was in force.
     ticks_in_force: Vec<u32>,
     in_force: ChangeSet,
     n_amendments: u32,
     n_amendments_failed: u32,
     n_joined: u32,
-    /// By group, at the last reporting date.
+    /// The number of members in each group at the last reporting date.
     n_members: Vec<usize>,
     n_cells_open: usize,
 }
@@ -38,7 +38,7 @@ impl EvolutionRecord {
         }
     }
 
-    /// Takes in a tick. `counts`: whether the warm-up is over.
+    /// Records a tick's changes, amendments and newcomers. `counts`: whether the warm-up is over.
     pub(crate) fn observe(&mut self, world: &World, events: &[Event], now: Tick, counts: bool) {
         for event in events {
             match *event {
@@ -79,7 +79,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Change, SOURCE);
 /// A metric, and whether a scenario has it.
 pub(crate) type Optional<M> = (M, fn(&Scenario) -> bool);
 
-/// The metrics of the whole organisation.
+/// The optional metrics of amendments, restarts, newcomers, open cells and shocks.
 pub(crate) const METRICS: &[Optional<Metric>] = &[
     (
         Metric {
@@ -196,7 +196,7 @@ const MEMBERS: Family = Family {
     ..IN_FORCE
 };
 
-/// The families.
+/// The optional families: each change's time in force and first day, and each group's size.
 pub(crate) const FAMILIES: &[Optional<Family>] =
     &[(IN_FORCE, |_| true), (BEGAN_DAY, |_| true), (MEMBERS, has_moving_members)];
 

@@ -35,9 +35,9 @@ struct Run {
     current: Option<FormalPower>,
     /// The changes in force and the version of the seats when `current` was last found to hold.
     measured_under: Option<(ChangeSet, u64)>,
-    /// The bodies when it was measured; empty if every change of seats counts.
+    /// The seats of the bodies at the last measurement; empty if every change of seats counts.
     rolls: Vec<Roll>,
-    /// Which streams could propose then.
+    /// Whether each flow had proposers at the last measurement.
     open_flows: Vec<bool>,
     next_measurement: u32,
     /// Ticks after the warm-up for which `current` has held, and each earlier value with its ticks.
@@ -46,8 +46,8 @@ struct Run {
 }
 
 impl Run {
-    /// Returns whether the rules and the proposers are those of the last measurement, and the bodies
-    /// nearly so.
+    /// Returns whether the rules and the proposers are the same as at the last measurement, and the
+    /// bodies nearly so.
     fn still_holds(&self, world: &World, flows: &[Flow]) -> bool {
         self.measured_under.is_some_and(|(changes, _)| changes == world.changes_in_force())
             && !self.rolls.is_empty()
@@ -77,16 +77,19 @@ impl FormalPowerRecord {
         self.run = Run::default();
     }
 
-    /// Takes in the state after a tick. `counts`: whether the warm-up is over.
+    /// Measures formal power again after a tick, if that is due. `counts`: whether the warm-up is
+    /// over.
     pub(crate) fn observe(&mut self, world: &World, counts: bool) {
         if self.is_skipped {
             return;
         }
+
         let state = (world.changes_in_force(), world.seats().version());
         let now = world.now().0;
         let is_due = |(changes, seats)| {
             changes != state.0 || seats != state.1 && now >= self.run.next_measurement
         };
+
         if self.run.measured_under.is_none_or(is_due) {
             let version = world.version();
             let flows = self.flows_by_version.entry(version).or_insert_with(|| Flows::of(world));
@@ -102,6 +105,7 @@ impl FormalPowerRecord {
             (self.run.measured_under, self.run.next_measurement) =
                 (Some(state), now + world.scenario().horizon.0 / N_MEASUREMENTS);
         }
+
         self.run.n_ticks += f64::from(counts);
     }
 

@@ -7,7 +7,7 @@ use folkmoot_base::units::distance_squared;
 /// Below this distance between lead funder and purpose there is no direction to be drawn in.
 const MIN_FUNDER_DISTANCE: f64 = 0.1;
 
-/// The pull over the ticks so far.
+/// Accumulates how far the lead funder pulls the organisation's position towards its own ideal.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Pull {
     position_shift_sum: f64,
@@ -15,8 +15,9 @@ pub struct Pull {
 }
 
 impl Pull {
-    /// Takes in a tick in which the lead funder is a member: the difference of the two courses,
-    /// projected on the way from the purpose to the funder, per unit of that way.
+    /// Adds the pull of one tick, if the lead funder is a member. The pull is the difference
+    /// between the positions in `world` and `twin`, projected on the line from the purpose to the
+    /// funder's ideal, as a share of that line.
     pub fn observe(&mut self, world: &World, twin: &World) {
         let lead = world
             .treasury()
@@ -38,7 +39,7 @@ impl Pull {
         }
     }
 
-    /// Mean over those ticks; `None` without any.
+    /// Returns the mean pull over the observed ticks; `None` without any.
     pub fn mean(&self) -> Option<f64> {
         folkmoot_base::units::share_of(self.position_shift_sum, f64::from(self.n_ticks))
     }

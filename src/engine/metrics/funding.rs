@@ -6,8 +6,8 @@ use crate::scenario::Scenario;
 use crate::world::{Funder, FundingOutlook, World};
 use folkmoot_base::units::{DAYS_PER_CALENDAR_MONTH, Money, Tick, Ticks, share_of};
 
-/// The least time between two looks ahead. Every weekly reporting date would cost four times as
-/// much, and tell no more.
+/// The least time between two forecasts of the funds. A forecast at every weekly reporting date
+/// would cost four times as much, and show no more.
 const PROSPECT_INTERVAL_DAYS: f64 = 28.0;
 
 /// A funder who leaves sooner than this has seen too little spending to tell the plans from.
@@ -16,7 +16,7 @@ const DAYS_TO_SHOW_PLANS: f64 = 365.0;
 /// The id of the month in which the money runs out.
 pub const MONEY_RUNS_OUT_MONTH: &str = id::MONEY_RUNS_OUT_MONTH;
 
-/// See the module.
+/// The month in which the money runs out, and the shortfall if the largest funder leaves.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: MONEY_RUNS_OUT_MONTH,
@@ -49,7 +49,7 @@ pub(crate) const METRICS: &[Metric] = &[
 /// The id of the share of days on which requests wait for the next payment.
 pub const MONEY_GAP_SHARE: &str = id::MONEY_GAP_SHARE;
 
-/// The metrics that follow all others of the whole organisation.
+/// The metric of the days without money between two payments into the pool.
 pub(crate) const GAPS: &[Metric] = &[Metric {
     id: MONEY_GAP_SHARE,
     name: "days without money between payments",
@@ -90,17 +90,18 @@ pub(super) struct FundingRecord {
     ample: Money,
     /// The first tick of the present spell in which a median request cannot be paid.
     short_since: Option<Tick>,
-    /// The ticks of all such spells, and whether a payment has ended one.
+    /// The number of ticks on which a median request could not be paid.
     n_short_ticks: u32,
+    /// Whether a payment into the pool has ever ended a shortage.
     has_been_refilled: bool,
-    /// All that was paid in until the last of those ticks.
+    /// All money paid in up to the last tick of shortage.
     paid_in_when_short: Money,
-    /// Whether the money that was still to come at the last reporting date would end that spell.
+    /// Whether the money still to come at the last reporting date would end the present shortage.
     expects_enough: bool,
-    /// Of dates on which the largest funder was a member.
+    /// The forecasts from the dates on which the largest funder was a member.
     prospects: Vec<Prospect>,
-    /// Money committed, spent, diverted or billed until the last of those dates, and the ticks until
-    /// then. The funder's leaving would lower a later figure.
+    /// Money committed, spent, diverted or billed up to the last of the `prospects`. The funder's
+    /// leaving would lower a later figure.
     outlay: f64,
     n_ticks_with_funder: f64,
     has_funder_left: bool,
@@ -132,7 +133,7 @@ impl FundingRecord {
         }
     }
 
-    /// Takes in the state after the tick `now`.
+    /// Records whether the organisation is short of money after the tick `now`.
     #[inline]
     pub(crate) fn observe(&mut self, world: &World, now: Tick) {
         let pool = world.treasury();
@@ -152,12 +153,14 @@ impl FundingRecord {
         }
     }
 
-    /// Looks ahead from a reporting date.
+    /// Forecasts the funds for the rest of the run, with and without the largest funder; called at
+    /// reporting dates.
     pub(crate) fn take_stock(&mut self, world: &World) {
         if self.short_since.is_some() {
             self.expects_enough = world.spendable_money().major() + world.expected_payments()
                 >= self.median_request.major();
         }
+
         let pool = world.treasury();
         let now = world.now().0;
         let scenario = world.scenario();
@@ -168,6 +171,7 @@ impl FundingRecord {
         if ticks_left > 0.0 && self.prospects.last().is_some_and(is_recent) {
             return;
         }
+
         let Some(outlook) = world.funding_outlook() else {
             let is_gone = |funder: &Funder| !world.parties().active()[funder.party.idx()];
             self.has_funder_left = !self.prospects.is_empty() || pool.funders().iter().any(is_gone);
@@ -189,7 +193,7 @@ impl FundingRecord {
         if self.has_been_refilled { f64::from(self.n_short_ticks) } else { 0.0 }
     }
 
-    /// Returns whether the largest funder left before the organisation's spending showed its plans.
+    /// Returns whether the largest funder left before the spending showed the organisation's plans.
     pub(super) fn has_funder_left_early(&self, scenario: &Scenario) -> bool {
         self.n_unseen_ticks(scenario) > 0.0
     }
@@ -204,9 +208,9 @@ impl FundingRecord {
         (year.min(f64::from(scenario.horizon.0)) - self.n_ticks_with_funder).max(0.0)
     }
 
-    /// Returns the mean outlay while the funder was a member. If it left within a year, the rest of that
-    /// year counts with all that is asked for: an organisation does not become independent of a
-    /// funder by losing it.
+    /// Returns the mean outlay per tick while the largest funder was a member. If the funder left
+    /// within a year, the rest of that year counts with all that is asked for: an organisation does
+    /// not become independent of a funder by losing it.
     fn planned_per_tick(&self, scenario: &Scenario) -> f64 {
         let n_unseen = self.n_unseen_ticks(scenario);
         let mut planned = self.outlay;
@@ -217,6 +221,9 @@ impl FundingRecord {
         planned / (self.n_ticks_with_funder + n_unseen).max(1.0)
     }
 
+    /// Returns the share of planned spending that is unfunded if the largest funder leaves at the
+    /// worst time.
+    ///
     /// Plans continue the mean outlay as far as the money would last with the funder, so what is
     /// unfunded anyway does not count. The worst time is that at which most money would be missing:
     /// in the last days, a large share can be a small sum.

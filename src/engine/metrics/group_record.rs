@@ -7,7 +7,7 @@ use crate::world::World;
 use folkmoot_base::rules::route::{Ending, Step, advance};
 use folkmoot_base::units::{GroupId, ProposalId, StageId, share_of};
 
-/// One group in one run.
+/// The satisfaction, funding, departures and influence of one group in one run.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct GroupRecord {
     /// Mean satisfaction of its members still there, at the last reporting date; `None` if nobody
@@ -27,15 +27,15 @@ pub struct GroupRecord {
     influence: f64,
 }
 
-/// All groups of one run.
+/// The records of all groups in one run.
 #[derive(Clone, Debug)]
 pub struct Groups {
-    /// Each of them.
+    /// The record of each group, in the order of the scenario.
     pub rows: Vec<GroupRecord>,
-    /// Decisions in which each was decisive, acting as one.
+    /// The decisions in which each group was decisive, acting as one.
     pub decisive: Pivots,
-    /// The same, with the proposals that are decided together, and without the stages after which
-    /// all ways meet again.
+    /// The decisions that each group swung. Unlike `decisive`, this includes joint ballots, and
+    /// leaves out stages whose endings all lead to the same next stage.
     pub(super) swung: Pivots,
     /// The groups that were decisive in the stage that is about to end.
     decisive_in_stage: Vec<usize>,
@@ -45,7 +45,7 @@ pub struct Groups {
 }
 
 impl Groups {
-    /// Nothing seen yet, for runs of this scenario.
+    /// Returns empty records for the groups of a scenario.
     pub fn new(scenario: &Scenario) -> Groups {
         let rows = vec![GroupRecord::default(); scenario.groups.len()];
         let (decisive, swung, decisive_in_stage) = Default::default();
@@ -59,15 +59,16 @@ impl Groups {
         }
     }
 
-    /// The split of power that the scenario calls fair, by group, sum 1; equal shares unless it
-    /// says otherwise.
+    /// Returns each group's share of power that the scenario calls fair; the sum is 1. The default
+    /// is equal shares.
     pub fn fair_split(scenario: &Scenario) -> Vec<f64> {
         let n = scenario.groups.len();
         let fair = &scenario.organisation.fair;
         if fair.is_empty() { vec![1.0 / n as f64; n] } else { fair.clone() }
     }
 
-    /// Takes in an event. `counts`: whether the warm-up is over.
+    /// Records an event about decisive groups or a departure. `counts`: whether the warm-up is
+    /// over.
     #[inline]
     pub fn take_in(&mut self, world: &World, event: &Event, counts: bool) {
         match *event {
@@ -93,7 +94,7 @@ impl Groups {
         }
     }
 
-    /// Takes stock of members and funders; called at reporting dates.
+    /// Updates each group's satisfaction, payments, influence and dependency at a reporting date.
     pub fn take_stock(&mut self, world: &World, counts: bool) {
         let parties = world.parties();
         for (at, (row, group)) in self.rows.iter_mut().zip(&world.scenario().groups).enumerate() {
@@ -127,7 +128,7 @@ impl Groups {
         share_of(self.rows[group].influence, self.rows.iter().map(|row| row.influence).sum())
     }
 
-    /// Takes in the dependency on each group's funders; called at every reporting date.
+    /// Records the dependency on each group's funders; called at every reporting date.
     pub(super) fn note_dependency(&mut self, world: &World, counts: bool) {
         self.rows.iter_mut().for_each(|row| row.dependency = None);
         for (funder, dependency) in world.treasury().funders().iter().zip(world.dependency()) {
@@ -143,15 +144,16 @@ impl Groups {
         }
     }
 
-    /// Distance between what groups decided and the fair split; `None` where nobody was decisive.
+    /// Returns the distance between the groups' shares of being decisive and the fair split; `None`
+    /// where nobody was decisive.
     pub fn imbalance(&self) -> Option<f64> {
         let decisive: Vec<f64> =
             (0..self.rows.len()).map(|group| f64::from(self.decisive.of(group))).collect();
         imbalance(&decisive, &self.fair_power_shares)
     }
 
-    /// Mean over reporting dates of the largest dependency on one of a group's funders; `None` if
-    /// it has none.
+    /// Returns the mean over reporting dates of the largest dependency on one of a group's funders;
+    /// `None` if the group has no funder.
     pub fn mean_dependency(&self, group: usize) -> Option<f64> {
         let row = &self.rows[group];
         row.dependency.and_then(|_| share_of(row.dependency_sum, self.n_reporting_dates))
@@ -174,8 +176,8 @@ fn has_one_way_out(world: &World, proposal: ProposalId, stage: StageId) -> bool 
     pass.is_some() && pass == block && pass == lapse
 }
 
-/// Total-variation distance between the shares of `decisive` and `fair`: half the sum of their
-/// differences, 0 to 1. `None` where nobody was decisive.
+/// Returns the total-variation distance between the shares of `decisive` and `fair`: half the sum
+/// of their differences, 0 to 1. Returns `None` where nobody was decisive.
 ///
 /// * `decisive`: decisions, by group; `fair`: shares, by group, sum 1.
 pub fn imbalance(decisive: &[f64], fair: &[f64]) -> Option<f64> {

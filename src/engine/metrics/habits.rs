@@ -13,7 +13,7 @@ const SOURCE: &str = "the minutes of an organisation; see `[facts]`";
 
 const DAYS_PER_YEAR: f64 = 365.0;
 
-/// See the module.
+/// The per-kind metrics of acceptance, lapses, turnout, objections and special meetings.
 pub(super) const FAMILIES: &[Family] = &[
     Family {
         id: "passed_share_<kind>",
@@ -98,7 +98,8 @@ pub fn meets_on(kind: &Kind, body: BodyId) -> bool {
     kind.route.iter().any(|stage| stage.at_meeting && stage.decider == Decider::Body(body))
 }
 
-/// Returns the stage whose turnout is counted. Signatures are no vote: the stage ends when it has enough.
+/// Returns the stage whose turnout is counted. Signatures are no vote, because their stage ends as
+/// soon as it has enough.
 pub fn vote_stage(kind: &Kind) -> Option<&Stage> {
     last_stage(kind, |stage| {
         let is_vote = matches!(stage.mechanism, Mechanism::Vote(_)) || stage.mechanism.is_joint();
@@ -124,7 +125,7 @@ pub struct KindCounts {
     pub n_lapsed: u32,
     /// The days from submission to decision, one for each decided request.
     pub waits: Vec<f64>,
-    /// Their costs together, in major units.
+    /// The total cost of the decided requests, in major units.
     pub cost: f64,
     /// The votes of the [`vote_stage`], and the sum of their turnouts.
     pub n_votes: u32,
@@ -193,9 +194,10 @@ pub struct HabitCounts<'s> {
     pub bodies: Vec<MeetingCounts>,
     /// By kind, the names of the [`vote_stage`] and the [`objection_stage`].
     counted_stages: Vec<[Option<&'s str>; 2]>,
-    /// By proposal.
+    /// What has happened to each proposal in the stage whose objections are counted.
     visits: Vec<Visit>,
-    /// By kind, when its requests must be made to count; empty if all decisions after the warm-up do.
+    /// By kind, when a request must be made to count; empty if all decisions after the warm-up
+    /// count.
     periods: Vec<CountedPeriod>,
 }
 
@@ -238,7 +240,7 @@ impl<'s> HabitCounts<'s> {
         HabitCounts { kinds, bodies, periods, counted_stages: Vec::new(), visits: Vec::new() }
     }
 
-    /// Takes in the tick that has just run.
+    /// Counts the meetings, votes, objections and decisions of the tick that has just run.
     pub fn observe(&mut self, world: &World, events: &[Event]) {
         let today = Tick(world.now().0 - 1);
         let counts = today.0 >= world.scenario().warm_up.0;

@@ -6,7 +6,7 @@ use crate::event::{Event, Means};
 use crate::world::{Treasury, World};
 use folkmoot_base::units::{Money, Tick, distance_squared, share_of};
 
-/// People and money over one run.
+/// The record of members' influence, departures and satisfaction, and of the money, over one run.
 #[derive(Clone, Debug, Default)]
 pub struct MemberRecord {
     /// Money as of the last reporting date.
@@ -21,7 +21,7 @@ pub struct MemberRecord {
     capture_ticks: [Option<Tick>; 3],
     /// All that the attack has cost so far.
     pub attack_cost: Money,
-    /// What it had cost when the adversary first had what it wanted.
+    /// What the attack had cost when a condition of capture was first met.
     pub cost_of_capture: Option<Money>,
     /// Days after the warm-up on which somebody left.
     pub exits: Vec<Tick>,
@@ -36,18 +36,19 @@ pub struct MemberRecord {
     n_ticks: f64,
     /// Largest dependency summed over reporting dates, and dates.
     dependency_sum_and_count: (f64, f64),
-    /// The same at the last reporting date; `None` without funders.
+    /// The largest dependency on a funder at the last reporting date; `None` without funders.
     pub dependency_now: Option<f64>,
     /// Ticks with an open cell: motivation and drift have a value only in those.
     n_ticks_with_cells: f64,
-    /// Funders, and how many of them are left.
+    /// The number of funders, and how many of them are still members.
     pub funders: (usize, usize),
     /// Satisfaction of those still there, mean and standard deviation; `None` once nobody is.
     pub satisfaction: Option<(f64, f64)>,
 }
 
 impl MemberRecord {
-    /// Takes in an event. `counts`: whether the warm-up is over.
+    /// Records an event about turnout, decisive members, a departure or capture. `counts`: whether
+    /// the warm-up is over.
     #[inline]
     pub fn take_in(&mut self, world: &World, event: &Event, now: Tick, counts: bool) {
         match *event {
@@ -82,7 +83,7 @@ impl MemberRecord {
         }
     }
 
-    /// Takes in the state after a tick.
+    /// Adds a tick to the means of distance from the purpose, motivation and drift, if it `counts`.
     #[inline]
     pub fn observe(&mut self, world: &World, counts: bool) {
         if counts {
@@ -98,7 +99,7 @@ impl MemberRecord {
         }
     }
 
-    /// Takes in the dependency on funders; called at every reporting date.
+    /// Records the largest dependency on a funder; called at every reporting date.
     pub(super) fn note_dependency(&mut self, world: &World, counts: bool) {
         self.dependency_now = world.dependency().iter().copied().reduce(f64::max);
         if counts {
@@ -107,12 +108,13 @@ impl MemberRecord {
         }
     }
 
-    /// Takes stock of people and money; called where somebody asks, not every tick.
+    /// Updates the treasury, satisfaction and funders from the world; called at reporting dates.
     pub fn take_stock(&mut self, world: &World, counts: bool) {
         self.note_dependency(world, counts);
         self.attack_cost = world.ledger().spent;
         self.n_payers = world.payers().count();
         self.pool.clone_from(world.treasury());
+
         let parties = world.parties();
         let there = || {
             parties
@@ -128,6 +130,7 @@ impl MemberRecord {
             let variance = there().map(|s| (s - mean) * (s - mean)).sum::<f64>() / n;
             (mean, folkmoot_base::math::sqrt(variance))
         });
+
         let funders = world.treasury().funders();
         let left = funders.iter().filter(|funder| parties.active()[funder.party.idx()]).count();
         self.funders = (funders.len(), left);
@@ -138,7 +141,8 @@ impl MemberRecord {
         self.pool_at_warm_up = Some(world.treasury().clone());
     }
 
-    /// First day on which the organisation was captured by these means; `None` for any of them.
+    /// Returns the first tick on which the organisation was captured by these means, or by any
+    /// means if `means` is `None`.
     pub fn captured(&self, means: Option<Means>) -> Option<Tick> {
         means.map_or_else(
             || self.capture_ticks.iter().flatten().min().copied(),
@@ -146,23 +150,23 @@ impl MemberRecord {
         )
     }
 
-    /// Mean share of the seats entitled that took part in a stage.
+    /// Returns the mean share of the entitled seats that took part in a stage.
     pub fn participation(&self) -> Option<f64> {
         share_of(self.turnout_sum_and_count.0, self.turnout_sum_and_count.1)
     }
 
-    /// Mean distance of the course to the purpose over the run.
+    /// Returns the mean distance between the organisation's position and its purpose over the run.
     pub fn purpose_distance(&self) -> Option<f64> {
         share_of(self.health_sums[0], self.n_ticks)
     }
 
-    /// Mean motivation, and mean distance of the cells to the purpose, over open cells and run.
+    /// Returns the open cells' mean motivation and mean distance from the purpose over the run.
     pub fn cells(&self) -> Option<(f64, f64)> {
         share_of(self.health_sums[1], self.n_ticks_with_cells)
             .zip(share_of(self.health_sums[2], self.n_ticks_with_cells))
     }
 
-    /// Mean over reporting dates of the dependency on the funder who matters most; `None` without
+    /// Returns the mean over reporting dates of the largest dependency on a funder; `None` without
     /// funders.
     pub fn dependency(&self) -> Option<f64> {
         share_of(self.dependency_sum_and_count.0, self.dependency_sum_and_count.1)

@@ -1,8 +1,24 @@
 //! Metrics. Each metric, or family with a column per group or kind, is one literal, from which its
 //! CSV column, axis, glossary entry and line in `folkmoot metrics` are derived.
 //!
-//! A metric reads a [`Recorder`], which reads events and columns. It never changes a run. Absent is
-//! `None`, never 0.
+//! After every tick, a [`Recorder`] reads the events and the state of the world. It keeps a
+//! `History` of each proposal, and smaller records of members, groups, funding and power. A metric
+//! is a function of that recorder. `Columns`, in `column_families`, lists the metrics of one
+//! scenario.
+//!
+//! Read `record` first, then a file of metrics such as `throughput`. The others are named for their
+//! subject: `quality`, `capture`, `accountability`, `money`, `treasury`, `funding`, `evolution`,
+//! and `power_measures` beside the other `power` files. `stages` counts what each stage does,
+//! `habits` what `[facts]` can state, and `report_scope` the requests that a comparison is about.
+//!
+//! To add a metric, give it a constant in `id` and a literal in a list that `all` returns. The
+//! order of those lists is the order of the columns.
+//!
+//! A metric never changes a run. An absent value is `None`, never 0. A published id never changes.
+//!
+//! A *reporting date* is a tick at which time series get a value, and at which records *take stock*
+//! of the world. A parameter `counts` says whether the warm-up is over. A *counted* request is an
+//! honest one that had time for its route; see `counted_period`.
 
 mod accountability;
 mod autonomy;
@@ -80,19 +96,19 @@ pub use weights::Weights;
 
 use folkmoot_base::stats::Kind;
 
-/// Which way is better.
+/// The direction in which a metric improves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Better {
     /// More is better.
     Up,
     /// Less is better.
     Down,
-    /// It describes.
+    /// The metric is descriptive, and neither direction is better.
     Neither,
 }
 
 impl Better {
-    /// Whether more is better; `None` where nothing is.
+    /// Returns whether more is better; `None` if neither direction is.
     pub fn more(self) -> Option<bool> {
         match self {
             Better::Up => Some(true),
@@ -108,7 +124,7 @@ impl Better {
 pub enum Topic {
     /// What an adversary gets.
     Theft,
-    /// Both errors in honest work.
+    /// Wrong decisions on honest proposals: good ones stopped, and harmful ones passed.
     Errors,
     /// Throughput and delay.
     Speed,
@@ -116,19 +132,19 @@ pub enum Topic {
     Power,
     /// People, purpose and money.
     Health,
-    /// All decisions together.
+    /// The quality of all decisions, on honest and dishonest proposals together.
     Quality,
     /// Rules and members that change.
     Change,
 }
 
 impl Topic {
-    /// Returns its place in a summary: power and throughput come first, and capture next.
+    /// Returns the topic's sort key in a summary: power and throughput come first, and theft next.
     pub fn rank(self) -> (bool, bool, Topic) {
         (self != Topic::Power, self != Topic::Speed, self)
     }
 
-    /// As people ask it.
+    /// Returns the topic as a question in plain words.
     pub fn question(self) -> &'static str {
         match self {
             Topic::Theft => "How much was stolen?",
@@ -145,7 +161,7 @@ impl Topic {
 /// The unit of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
-    /// 0 to 1.
+    /// A share from 0 to 1.
     Share,
     /// Yes (1) or no (0) per run.
     YesNo,
@@ -168,7 +184,7 @@ pub enum Unit {
 }
 
 impl Unit {
-    /// All of them.
+    /// Every unit.
     pub const ALL: [Unit; 10] = [
         Unit::Share,
         Unit::YesNo,
@@ -182,7 +198,7 @@ impl Unit {
         Unit::Distance,
     ];
 
-    /// What kind of number each run gives.
+    /// Returns the statistical kind of the number that each run gives in this unit.
     pub fn kind(self) -> Kind {
         match self {
             Unit::YesNo => Kind::YesNo,
@@ -199,24 +215,24 @@ impl Unit {
 /// The definition of a metric: its id, unit and computation. By default it measures the whole
 /// organisation.
 pub struct Metric<F = fn(&Recorder) -> Option<f64>> {
-    /// Id: CSV column, axis, key. Once published it stays.
+    /// The identifier in CSV columns, axes and keys. A published id never changes.
     pub id: &'static str,
-    /// What people call it, in pictures.
+    /// The display name, as used in plots.
     pub name: &'static str,
-    /// Unit.
+    /// The unit of the value.
     pub unit: Unit,
-    /// Direction.
+    /// The direction in which the metric improves.
     pub better: Better,
-    /// The question that it answers.
+    /// The question that the metric answers.
     pub topic: Topic,
-    /// Whether a newcomer asks for it first: it is in the short summary of a run.
+    /// Whether the metric appears in the short summary of a run.
     pub is_headline: bool,
-    /// What it is, in one sentence that a newcomer understands.
+    /// The definition, in one sentence that a newcomer understands.
     pub definition: &'static str,
     /// Where the definition comes from. SuperBenefit's "Implementation Guide for Multi-Stakeholder
     /// Governance" names many of the concerns, but gives no formula.
     pub source: &'static str,
-    /// How it is read.
+    /// The function that computes the value from the record of a run.
     pub value: Value<F>,
 }
 
@@ -240,28 +256,28 @@ impl Metric {
     }
 }
 
-/// What reads a metric; it gives `None` where the metric is undefined.
+/// The functions that compute a metric. They return `None` where the metric is undefined.
 pub enum Value<F> {
     /// One value per run.
     OfRun(F),
-    /// Of a whole run, and at each reporting date of what happened so far.
+    /// One function gives the value of a whole run, and the value so far at each reporting date.
     SoFar(F),
-    /// Of a whole run, and of something else at a reporting date.
+    /// Separate functions give the value of a whole run and the value at a reporting date.
     Apart {
-        /// Of a whole run.
+        /// Computes the value of a whole run.
         run: F,
-        /// At a reporting date.
+        /// Computes the value at a reporting date.
         at_date: F,
     },
 }
 
 impl<F: Copy> Value<F> {
-    /// Reads a whole run.
+    /// Returns the function that computes the value of a whole run.
     pub fn of_run(&self) -> F {
         **self
     }
 
-    /// Reads a run at a reporting date, if there is a value then.
+    /// Returns the function that computes the value at a reporting date, if the metric has one.
     pub fn at_date(&self) -> Option<F> {
         match self {
             Value::OfRun(_) => None,
@@ -280,8 +296,8 @@ impl<F> std::ops::Deref for Value<F> {
     }
 }
 
-/// What people call the metric with this id, also of a group, a kind of decision or a change;
-/// another id with spaces.
+/// Returns the display name of the metric with this id, which may belong to a group, a kind of
+/// decision or a change. An unknown id is returned with spaces for its underscores.
 pub fn name(id: &str) -> String {
     let member = |family: &'static Family| {
         let rest = id.strip_prefix(family.id.strip_suffix(family.over().placeholder())?)?;
@@ -303,8 +319,8 @@ pub fn name(id: &str) -> String {
     plain.or_else(of_family).unwrap_or_else(|| id.replace('_', " "))
 }
 
-/// The metrics of a whole organisation that every scenario has, in the order of the columns;
-/// [`Columns`] has those of a scenario.
+/// Returns the metrics of a whole organisation that every scenario has, in the order of the
+/// columns. [`Columns`] lists all metrics of one scenario.
 pub fn all() -> impl Iterator<Item = &'static Metric> {
     [
         throughput::METRICS,
@@ -330,20 +346,20 @@ pub fn all() -> impl Iterator<Item = &'static Metric> {
     .flatten()
 }
 
-/// The families that every scenario has, in the order of its columns.
+/// Returns the families of metrics that every scenario has, in the order of their columns.
 pub fn families() -> impl Iterator<Item = &'static Family> {
     [by_group::FAMILIES, by_kind::FAMILIES, power_measures::FAMILIES, payoffs::FAMILIES]
         .into_iter()
         .flatten()
 }
 
-/// The metrics of a whole organisation that only scenarios with changing rules or members, or with
-/// fixed costs, have.
+/// Returns the metrics of a whole organisation that exist only in scenarios with changing rules or
+/// members, or with fixed costs.
 pub fn optional() -> impl Iterator<Item = &'static Metric> {
     evolution::METRICS.iter().map(|(metric, _)| metric).chain(treasury::OF_COSTS)
 }
 
-/// The families that only scenarios with changing rules or members, or with facts, have.
+/// Returns the families that exist only in scenarios with changing rules or members, or with facts.
 pub fn optional_families() -> impl Iterator<Item = &'static Family> {
     evolution::FAMILIES.iter().map(|(family, _)| family).chain(habits::FAMILIES)
 }

@@ -5,7 +5,7 @@ use super::{Better, Metric, Recorder, Topic, Unit, Value, id};
 use crate::world::Treasury;
 use folkmoot_base::units::share_of;
 
-/// Days within which departures count as one run.
+/// The days within which departures count as one run on the treasury.
 const MASS_EXIT_DAYS: f64 = 30.0;
 
 /// Money that lasts for this share of a run has lasted: an organisation may plan to spend its grant
@@ -18,7 +18,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(
     "SuperBenefit, Multi-Stakeholder Governance: organisational evolution",
 );
 
-/// See the module.
+/// The metrics of departures, satisfaction, runway and survival.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::EXITS,
@@ -116,7 +116,7 @@ pub(crate) const METRICS: &[Metric] = &[
     },
 ];
 
-/// What was missing where an organisation did not survive.
+/// The metrics that say why an organisation did not survive.
 pub(crate) const MISSING: &[Metric] = &[
     Metric {
         id: id::ENDED_WITHOUT_MONEY,

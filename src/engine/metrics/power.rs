@@ -5,7 +5,7 @@ use super::{Better, Metric, Topic, Unit, Value, id};
 /// What the metrics below have in common, unless they state otherwise.
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Power, "");
 
-/// See the module.
+/// The metrics of the most decisive member, the concentration of votes and dependency on a funder.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::DECISIVE_SHARE_TOP,

@@ -5,7 +5,7 @@ use super::{Better, Metric, Topic, Unit, Value, id};
 /// What the metrics below have in common, unless they state otherwise.
 const METRIC_DEFAULTS: Metric = Metric::with_defaults(Topic::Power, "Srinivasan and Lee 2017");
 
-/// See the module.
+/// The metrics of imbalance between groups, smallest coalitions and the lead funder's pull.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::POWER_IMBALANCE,

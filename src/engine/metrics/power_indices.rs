@@ -2,7 +2,7 @@
 
 use super::{Better, Metric, Topic, Unit, Value, id};
 
-/// See the module.
+/// The largest Banzhaf index and the largest Shapley-Shubik index of a member.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::BANZHAF_TOP,

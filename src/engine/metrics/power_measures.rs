@@ -27,7 +27,7 @@ const TOP_TOLERANCE: f64 = 0.02;
 /// Smaller differences between formal and indirect power disappear in whole percentages.
 const MIN_SHOWN_DIFFERENCE: f64 = 0.005;
 
-/// See the module.
+/// The organisation-wide metrics of formal power, decisions swung, funders and team autonomy.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::FORMAL_POWER_TOP,
@@ -172,7 +172,8 @@ pub struct PowerBalance {
     /// The days that `funder_dependence` looks ahead: `leverage.horizon`; `None` if the scenario is
     /// not known.
     pub horizon_days: Option<f64>,
-    /// Whether only an adversary proposes anything, so that honest runs have no voting power to measure.
+    /// Whether only an adversary proposes anything, so that honest runs have no voting power to
+    /// measure.
     #[doc(hidden)]
     #[serde(skip)]
     pub has_no_requests: bool,
@@ -181,25 +182,25 @@ pub struct PowerBalance {
 /// One group in a [`PowerBalance`]. Shares are from 0 to 1, and `None` if no run has a value.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct GroupBalance {
-    /// Its name in the scenario.
+    /// The group's name in the scenario.
     pub group: String,
-    /// What readers call it.
+    /// The group's display name.
     pub name: String,
-    /// The number of members that the scenario gives it.
+    /// The number of members that the scenario gives the group.
     pub members: u32,
-    /// `money_share_<group>`.
+    /// The group's share of the members' payments: `money_share_<group>`.
     pub money_given: Option<f64>,
-    /// `formal_power_<group>`.
+    /// The group's voting power in office: `formal_power_<group>`.
     pub formal_power: Option<f64>,
-    /// `swung_share_<group>`.
+    /// The share of decisions in which the group was decisive: `swung_share_<group>`.
     pub decisions_swung: Option<f64>,
-    /// `dependency_<group>`.
+    /// The organisation's dependence on the group's largest funder: `dependency_<group>`.
     pub dependence: Option<f64>,
-    /// `indirect_power_<group>`.
+    /// The group's power if electors hold the seats that they fill: `indirect_power_<group>`.
     pub indirect_power: Option<f64>,
-    /// `veto_share_<group>`.
+    /// The largest share of the spending that one member can stop alone: `veto_share_<group>`.
     pub veto_share: Option<f64>,
-    /// `influence_<group>`: its influence on direction.
+    /// The group's influence on direction: `influence_<group>`.
     pub influence: Option<f64>,
 }
 
@@ -236,6 +237,7 @@ impl PowerBalance {
                 veto_share,
                 influence,
             ] = ids_of(&group.name).map(|id| mean(&id));
+
             let members = group.count;
             let group = group.name.clone();
             let name = scenario.people(at);
@@ -252,6 +254,7 @@ impl PowerBalance {
                 influence,
             }
         });
+
         let horizon_days = Some(scenario.organisation.leverage.horizon.in_days());
         PowerBalance {
             groups: groups.collect(),
@@ -299,6 +302,7 @@ impl PowerBalance {
             let what = if self.is_about_spending { "request for money" } else { "request" };
             return format!("Nobody has voting power: no {what} could pass in any run.");
         };
+
         let s = |group: &GroupBalance| verb_ending_after(&group.name);
         let has = |group: &GroupBalance| if s(group).is_empty() { "have" } else { "has" };
         let share = group.formal_power.unwrap_or_default();
@@ -313,6 +317,7 @@ impl PowerBalance {
             has(group),
             whole_percent(share)
         );
+
         let indirect =
             self.groups.iter().rev().filter_map(|other| Some((other, other.indirect_power?)));
         let indirect = indirect
@@ -325,6 +330,7 @@ impl PowerBalance {
                 format!("; indirectly, the {} {} {}", other.name, has(other), whole_percent(share))
             };
         }
+
         let is_top = |(group, share): (&GroupBalance, f64)| {
             group.members <= 1 && share + TOP_TOLERANCE > top
         };

@@ -6,15 +6,16 @@ use folkmoot_base::units::{KindId, Money, Tick};
 /// One proposal through all its revisions.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct History {
-    /// What was decided.
+    /// The proposal's kind of decision.
     pub kind: KindId,
-    /// When it was submitted.
+    /// When the proposal was submitted.
     pub submitted: Tick,
-    /// When it was decided; never if a locked stage refused it automatically.
+    /// When the proposal was decided; `None` while open, or if a locked stage refused it
+    /// automatically.
     pub decided: Option<Tick>,
-    /// When the work on it was done, or when it was paid for at once.
+    /// When the proposal's work was done, or its purchase was paid for.
     pub completed: Option<Tick>,
-    /// How it left its route.
+    /// The final outcome; `None` while the proposal is open.
     pub outcome: Option<Outcome>,
     /// Worth for the purpose at submission, or at its last revision, per unit of size: good above
     /// 0, harmful below.
@@ -23,26 +24,26 @@ pub struct History {
     pub size: f64,
     /// Whether the risk of its latest draft is above the median of its source.
     pub risky: bool,
-    /// Whether the adversary chose it.
+    /// Whether the adversary chose the proposal.
     pub adversary: bool,
-    /// Whether nobody but its own body had a say.
+    /// Whether no body but the proposer's own took part in the decision.
     pub local: bool,
-    /// Whether a body other than its own blocked it at some stage.
+    /// Whether a body other than the proposer's own blocked the proposal at some stage.
     pub intervened: bool,
-    /// Whether it is a motion.
+    /// Whether the proposal is a motion.
     pub is_motion: bool,
-    /// Whether it is honest, and asked for all the money that could pay for it, or more, when it
-    /// was decided.
+    /// Whether the proposal is honest, and asked for all the available money or more when it was
+    /// decided.
     pub unaffordable: bool,
-    /// Whether it had to begin again under other rules.
+    /// Whether the proposal had to begin its route again under changed rules.
     pub restarted: bool,
-    /// Whether some of its money is diverted if it is paid.
+    /// Whether some of the money is diverted if the proposal is paid.
     pub diverts: bool,
-    /// The money that it asks to be paid, in major units; 0 for a decision that pays nothing.
+    /// The payment requested, in major units; 0 for a decision that pays nothing.
     pub asked: f64,
     /// The share of its cost that a review has cancelled, 0 to 1.
     pub withheld_share: f64,
-    /// Its cost when it was submitted, whether or not that is paid.
+    /// The proposal's cost at submission, whether or not that is paid.
     #[doc(hidden)]
     pub cost: Money,
     /// Whether its money only goes into budgets or a wallet, from which other proposals spend it.
@@ -51,56 +52,57 @@ pub struct History {
 }
 
 impl History {
-    /// Money value: worth times size.
+    /// Returns the proposal's true value: worth times size.
     pub fn value(&self) -> f64 {
         self.worth * self.size
     }
 
-    /// Returns the value of its work once that is done. A theft is no work, and counts 0.
+    /// Returns the value of the proposal's completed work. A theft is no work, and counts 0.
     pub(super) fn delivered(&self) -> f64 {
         if self.diverts { 0.0 } else { (1.0 - self.withheld_share) * self.value() }
     }
 
-    /// Whether it was carried out.
+    /// Returns whether the proposal was carried out.
     pub fn executed(&self) -> bool {
         self.outcome == Some(Outcome::Executed)
     }
 
-    /// Whether somebody decided on its worth: a proposal that there was no money for is nobody's
-    /// judgement, accepted or not.
+    /// Returns whether the proposal was decided on its merits. A proposal for which there was no
+    /// money was not, whether or not it was accepted.
     pub fn judged(&self) -> bool {
         self.executed() || self.stopped() && !self.unaffordable
     }
 
-    /// Whether it was stopped: rejected, lapsed, or withdrawn after revision.
+    /// Returns whether the proposal was rejected, lapsed, or was withdrawn after revision.
     pub fn stopped(&self) -> bool {
         matches!(self.outcome, Some(Outcome::Rejected | Outcome::Lapsed | Outcome::Withdrawn))
     }
 
-    /// Returns the money that it would spend, in major units.
+    /// Returns the money that the proposal would spend, in major units; 0 for a refill.
     #[doc(hidden)]
     pub fn spending(&self) -> f64 {
         if self.is_refill { 0.0 } else { self.asked }
     }
 
-    /// Returns whether nobody answered it in time, or too few did.
+    /// Returns whether the proposal lapsed, because too few members responded in time.
     pub(super) fn lapsed(&self) -> bool {
         self.outcome == Some(Outcome::Lapsed)
     }
 
-    /// Returns whether it was approved but not funded, or turned down when it could not be paid.
+    /// Returns whether the proposal was approved but not funded, or refused when it was
+    /// unaffordable.
     #[doc(hidden)]
     pub fn found_no_money(&self) -> bool {
         self.outcome == Some(Outcome::Unfunded)
             || self.stopped() && !self.lapsed() && self.unaffordable
     }
 
-    /// Whether it serves the purpose.
+    /// Returns whether the proposal's true worth is positive.
     pub fn good(&self) -> bool {
         self.worth > 0.0
     }
 
-    /// Whether it harms the purpose.
+    /// Returns whether the proposal's true worth is negative.
     pub fn harmful(&self) -> bool {
         self.worth < 0.0
     }

@@ -13,7 +13,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(
     "SuperBenefit, Multi-Stakeholder Governance: context gaps",
 );
 
-/// See the module.
+/// The metrics of harmful proposals passed, good ones stopped, and overall decision quality.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::HARM_PASSED_SHARE,
@@ -185,7 +185,7 @@ fn decision_skill_score(r: &Recorder, whose: impl Fn(&History) -> bool) -> Optio
     share_of(achieved - naive, best - naive)
 }
 
-/// The share of them of which something holds; `None` of nothing.
+/// Returns the share of the proposals for which `holds` is true; `None` if there are none.
 pub(crate) fn share_that<'l>(
     histories: impl Iterator<Item = &'l History>,
     holds: fn(&History) -> bool,

@@ -5,7 +5,7 @@ use crate::event::Event;
 use crate::world::World;
 use folkmoot_base::units::{BodyId, share_of};
 
-/// See the module.
+/// The metric of the meetings that miss their quorum.
 pub(crate) const METRICS: &[Metric] = &[Metric {
     id: id::MISSED_QUORUM_SHARE,
     name: "meetings without a quorum",
@@ -33,7 +33,8 @@ pub(super) struct QuorumRecord {
 }
 
 impl Recorder<'_> {
-    /// Returns the share of a body's meetings with business that missed their quorum; `None` without any.
+    /// Returns the share of a body's meetings with business that missed their quorum; `None`
+    /// without any such meeting.
     #[doc(hidden)]
     pub fn missed_quorum_share(&self, body: BodyId) -> Option<f64> {
         self.quorums.by_body[body.idx()].missed_share()
@@ -51,7 +52,7 @@ impl QuorumRecord {
         QuorumRecord { by_body: vec![MeetingCounts::default(); n_bodies], sitting: None }
     }
 
-    /// Takes in an event of a meeting after the warm-up.
+    /// Counts a meeting as held or inquorate from one of its events; called after the warm-up.
     #[inline]
     pub(crate) fn take_in(&mut self, world: &World, event: &Event) {
         match *event {

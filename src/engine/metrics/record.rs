@@ -24,13 +24,13 @@ use folkmoot_base::units::{Money, ProposalId, Tick, Ticks, share_of};
 /// [`Recorder::observe`] after every tick.
 #[derive(Clone, Debug)]
 pub struct Recorder<'s> {
-    /// What is run.
+    /// The scenario that is being run.
     pub scenario: &'s Scenario,
-    /// The moment from which on things count.
+    /// The first tick after the warm-up, from which metrics count.
     pub warm_up: Tick,
-    /// By kind.
+    /// The duration of the longest way through each kind's route, in any version of the rules.
     max_route_ticks_by_kind: Vec<Ticks>,
-    /// By kind.
+    /// The period in which the requests of each kind are counted.
     pub(super) periods: Vec<CountedPeriod>,
     /// Every proposal submitted so far, in order of submission.
     pub histories: Vec<History>,
@@ -39,8 +39,8 @@ pub struct Recorder<'s> {
     completed_rows: Vec<u32>,
     /// Decisions after the warm-up, by kind.
     pub n_decisions_of: Vec<u32>,
-    /// Decisions after the warm-up on the cells' own honest proposals, and those in which only that
-    /// cell had a say.
+    /// Decisions after the warm-up on the cells' own honest proposals, and how many of them the
+    /// cell took alone.
     pub(super) n_cell_decisions: u32,
     pub(super) n_cell_decisions_alone: u32,
     /// Automatic refusals after the warm-up. They are no decisions.
@@ -48,19 +48,19 @@ pub struct Recorder<'s> {
     /// Whether locked stages stop some proposals now, and whether they stop all.
     pub locked: (bool, bool),
     pub(super) impasse: Impasse,
-    /// People and money.
+    /// The record of the members and the money.
     pub society: MemberRecord,
     pub(super) funding: FundingRecord,
     pub(super) payoffs: PayoffRecord,
     pub(super) quorums: QuorumRecord,
     pub(super) sanctions: SanctionsRecord,
     pub(super) evolution: EvolutionRecord,
-    /// `None` unless the scenario states facts.
+    /// The counts that are compared with stated facts; `None` unless the scenario has any.
     pub(super) habits: Option<HabitCounts<'s>>,
     evolves: bool,
     detail: Detail,
     pub(super) formal_power: FormalPowerRecord,
-    /// Groups.
+    /// The records of the groups.
     pub groups: Groups,
     /// Voting weight in the stage that matters most.
     pub weights: Weights,
@@ -77,14 +77,14 @@ pub struct Recorder<'s> {
     pub governing_hours: f64,
     /// Person-days that cells could have worked after the warm-up.
     pub capacity: f64,
-    /// Those unused while a package waited for approval.
+    /// Person-days that cells left unused while a proposal of theirs waited for approval.
     pub idle: f64,
 }
 
 /// The optional parts of a record.
 #[derive(Clone, Copy, Debug)]
 struct Detail {
-    /// Members and money at every reporting date, and not only at the last.
+    /// Whether members and money are recorded at every reporting date, and not only at the last.
     every_date: bool,
     /// The daily means that [`DAILY_MEANS`] read.
     daily_means: bool,
@@ -105,7 +105,7 @@ fn is_risky(world: &World, proposal: ProposalId) -> bool {
 }
 
 impl<'s> Recorder<'s> {
-    /// An empty record for runs of this scenario.
+    /// Returns an empty record for runs of this scenario.
     pub fn new(scenario: &'s Scenario) -> Recorder<'s> {
         Recorder {
             funding: FundingRecord::new(scenario),
@@ -128,15 +128,14 @@ impl<'s> Recorder<'s> {
         if ids.any(is_formal_power) { record } else { record.without_formal_power() }
     }
 
-    /// The same without the metrics of formal power, which are the most expensive to compute.
+    /// Turns off the metrics of formal power, which are the most expensive to compute.
     #[must_use]
     pub fn without_formal_power(mut self) -> Recorder<'s> {
         self.formal_power.is_skipped = true;
         self
     }
 
-    /// Starts over with another run of the scenario. What weights made of a game is kept for when
-    /// the same game comes again.
+    /// Clears the record for another run of the scenario. Cached voting games are kept.
     pub fn reset(&mut self) {
         self.weights.reset();
         self.formal_power.reset();
@@ -166,6 +165,7 @@ impl<'s> Recorder<'s> {
                 .max()
                 .unwrap_or_default()
         };
+
         Recorder {
             scenario,
             warm_up: Tick(0) + scenario.warm_up,
@@ -203,10 +203,11 @@ impl<'s> Recorder<'s> {
         }
     }
 
-    /// Takes in the tick that has just run.
+    /// Records the events and the state of the tick that has just run.
     pub fn observe(&mut self, world: &World, events: &[Event]) {
         let now = self.now;
         let counts = now >= self.warm_up;
+
         world
             .decisive_groups_in_joint_ballots()
             .iter()
@@ -217,6 +218,7 @@ impl<'s> Recorder<'s> {
             self.sanctions.take_in(world, event, now, counts);
             self.groups.take_in(world, event, counts);
         }
+
         self.quorums.end_tick();
         self.funding.observe(world, now);
         if self.evolves {
@@ -225,6 +227,7 @@ impl<'s> Recorder<'s> {
         if let Some(habits) = &mut self.habits {
             habits.observe(world, events);
         }
+
         self.now = now + Ticks(1);
         if self.now == self.warm_up {
             self.groups.end_warm_up(world);
@@ -232,6 +235,7 @@ impl<'s> Recorder<'s> {
         }
         self.society.observe(world, counts && self.detail.daily_means);
         self.formal_power.observe(world, counts);
+
         if std::mem::take(&mut self.is_new_report_period) {
             self.period_backlog_sum_ticks = (0.0, 0.0);
         }
@@ -254,6 +258,7 @@ impl<'s> Recorder<'s> {
             }
             self.is_new_report_period = true;
         }
+
         let backlog = world.n_open() as f64;
         self.period_backlog_sum_ticks.0 += backlog;
         self.period_backlog_sum_ticks.1 += 1.0;
@@ -270,7 +275,7 @@ impl<'s> Recorder<'s> {
         }
     }
 
-    /// Returns by how much a running total of the treasury has grown since the warm-up, in major units.
+    /// Returns the growth of a running total of the treasury since the warm-up, in major units.
     pub(super) fn since_warm_up(&self, total: fn(&Treasury) -> Money) -> f64 {
         if self.now < self.warm_up {
             return 0.0;
@@ -280,8 +285,8 @@ impl<'s> Recorder<'s> {
         Money(total(&self.society.pool).0.saturating_sub(before.0)).major()
     }
 
-    /// Takes in where the same replicate has come to with nobody leaning towards funders, after
-    /// [`Recorder::observe`].
+    /// Records the lead funder's pull against `twin`, the same replicate without deference to
+    /// funders. Call it after [`Recorder::observe`].
     pub fn observe_twin(&mut self, world: &World, twin: &World) {
         if self.now > self.warm_up {
             self.pull.observe(world, twin);
@@ -333,6 +338,7 @@ impl<'s> Recorder<'s> {
                 history.outcome = Some(outcome);
                 history.unaffordable = is_unaffordable(world, proposal);
                 history.local = world.proposals().local()[proposal.idx()];
+
                 let mut closings = world.closings().iter().rev();
                 if history.stopped()
                     && closings
@@ -342,6 +348,7 @@ impl<'s> Recorder<'s> {
                     self.n_automatic_rejections += u32::from(now >= self.warm_up);
                     return;
                 }
+
                 history.decided = Some(now);
                 if now >= self.warm_up {
                     self.n_decisions_of[history.kind.idx()] += 1;
@@ -357,6 +364,7 @@ impl<'s> Recorder<'s> {
                         self.n_cell_decisions_alone += u32::from(history.local);
                     }
                 }
+
                 self.record_purchase(world, proposal, now);
             }
             Event::Met(..)
@@ -388,7 +396,8 @@ impl<'s> Recorder<'s> {
         }
     }
 
-    /// A purchase is delivered on the day on which its last instalment is paid, or a review stops it.
+    /// Records a purchase as completed if its last instalment was paid today, or a review stopped
+    /// it.
     fn record_purchase(&mut self, world: &World, proposal: ProposalId, now: Tick) {
         let table = world.proposals();
         let at = proposal.idx();
@@ -410,13 +419,13 @@ impl<'s> Recorder<'s> {
         }
     }
 
-    /// Proposals submitted after the warm-up.
+    /// Returns the proposals submitted after the warm-up.
     pub fn after_warm_up(&self) -> impl Iterator<Item = &History> {
         self.histories.iter().filter(|history| history.submitted >= self.warm_up)
     }
 
-    /// The proposals that shares count: submitted after the warm-up, and early enough for the
-    /// longest way through their route. Otherwise a slow constitution would look safe.
+    /// Returns the proposals submitted after the warm-up and early enough for the longest way
+    /// through their route. Shares count only these, or else slow rules would look safe.
     pub fn settled(&self) -> impl Iterator<Item = &History> {
         self.after_warm_up().filter(|history| self.is_past_route(history))
     }
@@ -431,18 +440,18 @@ impl<'s> Recorder<'s> {
         self.max_route_ticks_by_kind[history.kind.idx()]
     }
 
-    /// Decisions after the warm-up.
+    /// Returns the proposals decided after the warm-up.
     pub fn decisions(&self) -> impl Iterator<Item = &History> {
         self.histories.iter().filter(|history| history.decided.is_some_and(|at| at >= self.warm_up))
     }
 
-    /// Number of decisions after the warm-up.
+    /// Returns the number of decisions after the warm-up.
     pub fn n_decisions(&self) -> f64 {
         self.decided_rows.len() as f64
     }
 
-    /// So many of the decisions in which somebody had a part, as a share; `None` where nobody's
-    /// part can be told.
+    /// Returns `part` as a share of all closed proposals; `None` if the rules do not show who was
+    /// decisive, because proposals are only decided jointly.
     pub fn share_of_decisions(&self, part: u32) -> Option<f64> {
         self.mean_per_closed_proposal(f64::from(part)).filter(|_| reports_parts(self.scenario))
     }
@@ -452,7 +461,7 @@ impl<'s> Recorder<'s> {
         share_of(total, self.n_decisions() + f64::from(self.n_automatic_rejections))
     }
 
-    /// Decisions of the last so many days, after the warm-up, latest first.
+    /// Returns the decisions of the last `days` days, after the warm-up, latest first.
     pub fn decided_lately(&self, days: f64) -> impl Iterator<Item = &History> {
         let lately =
             move |at: Option<Tick>| at.is_some_and(|at| self.days_between(at, self.now) <= days);
@@ -463,7 +472,7 @@ impl<'s> Recorder<'s> {
             .take_while(move |l| lately(l.decided))
     }
 
-    /// Work completed in the last so many days, after the warm-up, latest first.
+    /// Returns the work completed in the last `days` days, after the warm-up, latest first.
     pub fn completed_lately(&self, days: f64) -> impl Iterator<Item = &History> {
         let lately =
             move |at: Option<Tick>| at.is_some_and(|at| self.days_between(at, self.now) <= days);
@@ -474,23 +483,23 @@ impl<'s> Recorder<'s> {
             .take_while(move |l| lately(l.completed))
     }
 
-    /// Days observed after the warm-up.
+    /// Returns the days observed after the warm-up.
     pub fn days(&self) -> f64 {
         self.scenario.clock.days(self.now.since(self.warm_up))
     }
 
-    /// Days between two moments.
+    /// Returns the days between two ticks.
     pub fn days_between(&self, from: Tick, to: Tick) -> f64 {
         self.scenario.clock.days(to.since(from))
     }
 
-    /// Mean number of proposals in their route since the reporting date before the last: a date
-    /// alone would fall in step with meetings.
+    /// Returns the mean number of open proposals over the latest reporting period. A count on the
+    /// reporting date alone would fall in step with meetings.
     pub fn backlog_lately(&self) -> Option<f64> {
         share_of(self.period_backlog_sum_ticks.0, self.period_backlog_sum_ticks.1)
     }
 
-    /// Mean number of proposals in their route after the warm-up.
+    /// Returns the mean number of open proposals after the warm-up.
     pub fn mean_backlog(&self) -> Option<f64> {
         share_of(self.backlog_sum, f64::from(self.now.since(self.warm_up).0))
     }

@@ -9,11 +9,11 @@ use crate::control::formal_power::ScopedPower;
 use crate::scenario::Scenario;
 use folkmoot_base::units::share_of;
 
-/// A sum over the counted requests of a row.
+/// A sum over the counted requests in one row of the table of who decides what.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RowSum {
     Requests,
-    /// A request that is still open counts with its time so far.
+    /// The days until the decision. A request that is still open counts with its time so far.
     DaysWaited,
     /// Rejected, lapsed or withdrawn.
     Refused,
@@ -42,10 +42,10 @@ impl RowSum {
     ];
 }
 
-/// Some of the members of a seat.
+/// A subset of the members whom a report lists under one seat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SeatPart {
-    /// Those of a group, by its place in [`ScopeSeat::groups`].
+    /// The members of one group, given by its index in [`ScopeSeat::groups`].
     Group(usize),
     TopMember,
     TopTen,
@@ -55,15 +55,15 @@ pub enum SeatPart {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PartMeasure {
     Members,
-    /// Its share of what members pledge and owe in dues.
+    /// The part's share of what members pledge and owe in dues.
     Paid,
-    /// Its formal power in office.
+    /// The part's voting power in office.
     Say,
     /// The largest share of the requests that one of its members can stop alone.
     Veto,
 }
 
-/// A metric that needs a scope.
+/// A metric over the requests or seats in the scope of a report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ScopeMetric {
     Wait,
@@ -74,7 +74,7 @@ pub enum ScopeMetric {
     GoodRefused,
     TopSay,
     Row(usize, RowSum),
-    /// By the place of the seat.
+    /// A measure of one part of the seat at this index.
     Part(usize, SeatPart, PartMeasure),
 }
 
@@ -82,7 +82,7 @@ pub enum ScopeMetric {
 pub(super) const VOTING_POWER_PREFIX: &str = "scope_say_";
 
 impl ScopeRow {
-    /// Returns whether an honest request belongs to it.
+    /// Returns whether a proposal is an honest request of this row's kind and band of cost.
     fn has(&self, scenario: &Scenario, history: &History) -> bool {
         !history.adversary
             && !history.is_motion
@@ -92,7 +92,7 @@ impl ScopeRow {
 }
 
 impl ScopeSeat {
-    /// Returns its parts, in the order in which they are recorded.
+    /// Returns the seat's parts, in the order in which they are recorded.
     pub fn parts(&self) -> impl Iterator<Item = SeatPart> + use<> {
         (0..self.groups.len()).map(SeatPart::Group).chain([SeatPart::TopMember, SeatPart::TopTen])
     }
@@ -107,12 +107,12 @@ impl ScopeSeat {
 }
 
 impl ReportScope {
-    /// Returns whether it includes every row.
+    /// Returns whether the scope includes every row.
     pub fn is_whole(&self) -> bool {
         self.rows.iter().all(|row| row.is_included)
     }
 
-    /// Returns whether any of its included rows pays.
+    /// Returns whether any included row pays out money.
     pub fn pays(&self) -> bool {
         self.rows.iter().any(|row| row.is_included && row.pays)
     }
@@ -125,8 +125,8 @@ impl ReportScope {
         rows.filter(|(_, row)| row.is_included && row.pays == pays).collect()
     }
 
-    /// Returns whether its wait weighs requests by their money, as voting power does: over several rows
-    /// that pay.
+    /// Returns whether the scope's wait weighs requests by their money, as voting power does. That
+    /// is so if several counted rows pay.
     pub fn weighs_by_money(&self) -> bool {
         self.pays() && self.counted_rows().len() > 1
     }
@@ -150,7 +150,7 @@ impl ReportScope {
 }
 
 impl ScopeMetric {
-    /// Those that are compared as findings.
+    /// The scope metrics that are compared between rule sets as findings.
     pub const FINDINGS: [ScopeMetric; 5] = [
         ScopeMetric::TopSay,
         ScopeMetric::Wait,
@@ -196,12 +196,13 @@ impl ScopeMetric {
         }
     }
 
-    /// Returns its value in a run; `None` without a scope, or without a request in it.
+    /// Returns the metric's value in a run; `None` without a scope, or without a request in it.
     pub fn value(self, record: &Recorder) -> Option<f64> {
         self.value_in(record.scenario.scope.as_deref()?, record)
     }
 
-    /// Returns its value over the rows of any scope. Voting power is always that of the scenario's own.
+    /// Returns the metric's value over the rows of any scope. Voting power is always measured over
+    /// the scenario's own scope.
     #[doc(hidden)]
     pub fn value_in(self, scope: &ReportScope, record: &Recorder) -> Option<f64> {
         match self {

@@ -7,7 +7,7 @@ use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::ProposalId;
 
-/// Whether it can be told who had a part in what: not where proposals are only decided together.
+/// Returns whether a scenario shows who was decisive: not if proposals are only decided jointly.
 pub(crate) fn reports_parts(scenario: &Scenario) -> bool {
     let stages = || {
         scenario.all_versions().flat_map(|(.., rules)| &rules.kinds).flat_map(|kind| &kind.route)
@@ -28,22 +28,23 @@ pub fn needs_pivots(id: &str, scenario: &Scenario) -> bool {
         || id.starts_with("capture") && scenario.all_versions().any(by_control)
 }
 
-/// Parties or groups, and the decisions that count for them.
+/// Counts, for each party or group, the decisions in which it had a role, such as being decisive.
 #[derive(Clone, Debug, Default)]
 pub struct Pivots {
-    /// Decisions by row, as far as the last one that had a part in any.
+    /// The number of decisions for each party or group, up to the last one that had any role.
     n_decisions_by_row: Vec<u32>,
-    /// Parts in proposals that are not decided yet.
+    /// The roles in proposals that are not decided yet.
     pending_roles: Vec<(ProposalId, usize)>,
 }
 
 impl Pivots {
-    /// The one of this row had its part at a stage of a proposal.
+    /// Notes that the party or group at index `row` had a role in a stage of a proposal.
     pub fn note(&mut self, row: usize, proposal: ProposalId) {
         self.pending_roles.push((proposal, row));
     }
 
-    /// A proposal is decided; `counts`: whether decisions count yet.
+    /// Credits a decided proposal once to everybody who had a role in it, if `counts`: after the
+    /// warm-up.
     pub fn decide(&mut self, proposal: ProposalId, counts: bool) {
         if self.pending_roles.is_empty() {
             return;
@@ -58,12 +59,12 @@ impl Pivots {
         }
     }
 
-    /// Decisions that count for the one of this row.
+    /// Returns the number of decisions in which the party or group at index `row` had a role.
     pub fn of(&self, row: usize) -> u32 {
         self.n_decisions_by_row.get(row).copied().unwrap_or(0)
     }
 
-    /// The most decisions that count for one of them.
+    /// Returns the largest number of decisions in which any one party or group had a role.
     pub fn most(&self) -> u32 {
         self.n_decisions_by_row.iter().copied().max().unwrap_or(0)
     }

@@ -5,7 +5,7 @@ use folkmoot_base::math::simd::vectorised;
 use folkmoot_base::units::{BodyId, PartyId};
 use std::ops::Range;
 
-/// A body with more seats is large.
+/// The most seats of a small body, in which every change of seats counts.
 const MAX_SMALL_SEATS: u32 = 10_000;
 
 /// A large body is measured again once one in so many of its members or of its weight has moved.
@@ -14,11 +14,11 @@ const MOVED_ONE_IN: u64 = 100;
 /// A body, and the way in which its seats are weighed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Voters {
-    /// All its members count alike.
+    /// A body whose members all count alike.
     Members(BodyId),
-    /// It decides in this row of the stages.
+    /// A body with its weights in the stage at this row of `Seats`.
     Stage(BodyId, usize),
-    /// It elects the second body.
+    /// A body with its weights as the electors of the second body.
     Electors(BodyId, BodyId),
 }
 
@@ -80,6 +80,7 @@ impl Voters {
             Voters::Members(_) | Voters::Stage(..) => None,
         };
         let elector_weight = election.map(|election| world.elector_weights(election));
+
         let mut is_held = [false; BATCH_SIZE];
         let mut weights = [0; BATCH_SIZE];
         for run in seats.runs(body) {
@@ -91,6 +92,7 @@ impl Voters {
                 is_held.copy_from_slice(&active[parties.clone()]);
                 let vacancies = seats.vacancies(body).get(seat..).unwrap_or_default();
                 is_held.iter_mut().zip(vacancies).for_each(|(held, vacant)| *held &= !vacant);
+
                 if let Voters::Stage(_, row) = self {
                     let table = weights.iter_mut().zip(seats.weights_in(row, parties));
                     table.for_each(|(own, weight)| *own = weight.0);
@@ -99,6 +101,7 @@ impl Voters {
                     rows.filter(|(_, held)| **held)
                         .for_each(|((own, party), _)| *own = weight(PartyId::at(party)));
                 }
+
                 for (weight, held) in weights.iter_mut().zip(&*is_held) {
                     *weight = if *held { *weight } else { 0 };
                 }
@@ -142,8 +145,9 @@ impl Roll {
         all.into_iter().map(|voters| Roll::take(world, voters)).collect()
     }
 
-    /// Returns whether anything has changed in a small body, or for a holder of 1 % of a large
-    /// one, or 1 % of its members or of its weight has come, gone or changed hands.
+    /// Returns whether the seats have moved enough to measure power again. Any change counts in a
+    /// small body. In a large one, a holder of 1 % must have changed, or 1 % of the members or the
+    /// weight must have come, gone or changed hands.
     pub(crate) fn is_outdated(&self, world: &World) -> bool {
         let mut members = Totals::default();
         let mut weight = Totals::default();

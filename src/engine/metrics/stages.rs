@@ -1,8 +1,10 @@
-//! Statistics for each stage of each kind: entries, outcomes and their reasons, duration, and who was decisive.
+//! Statistics for each stage of each kind: entries, outcomes and their reasons, duration, and who
+//! was decisive.
 //!
-//! A proposal counts each time that it enters a stage after the warm-up: one that is revised or appealed comes in again, one that is
-//! handed to a successor in office does not. An entry that a change of the rules cuts short is not counted, since the proposal enters
-//! anew. All numbers are whole, so that their sums over runs are exact in any order.
+//! A proposal counts each time that it enters a stage after the warm-up: one that is revised or
+//! appealed comes in again, one that is handed to a successor in office does not. An entry that a
+//! change of the rules cuts short is not counted, since the proposal enters anew. All numbers are
+//! whole, so that their sums over runs are exact in any order.
 
 use crate::event::Event;
 use crate::scenario::Scenario;
@@ -13,7 +15,7 @@ use serde::Serialize;
 
 macro_rules! counts {
     ($(#[doc = $doc:literal] $name:ident,)*) => {
-        /// What is counted of a stage.
+        /// The counts of a stage's entries, outcomes and meetings.
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
         pub struct StageCounts {
             $(#[doc = $doc] pub $name: u64,)*
@@ -23,12 +25,12 @@ macro_rules! counts {
             /// Name and definition of each count.
             pub const COLUMNS: &[(&str, &str)] = &[$((stringify!($name), $doc.trim_ascii()),)*];
 
-            /// The counts, in that order.
+            /// Returns the counts, in the order of `COLUMNS`.
             pub fn values(self) -> impl Iterator<Item = u64> {
                 [$(self.$name,)*].into_iter()
             }
 
-            /// Takes them from numbers in that order; `None` if these end too soon.
+            /// Reads the counts in the order of `COLUMNS`; `None` if `values` ends too soon.
             pub fn take(values: &mut impl Iterator<Item = u64>) -> Option<StageCounts> {
                 Some(StageCounts { $($name: values.next()?,)* })
             }
@@ -88,25 +90,27 @@ pub struct StageTotals {
     pub stage: String,
     /// Runs that are summed up.
     pub runs: u64,
-    /// Mean time from the day on which it opened to that on which it ended, days; `None` if nothing ended.
+    /// The mean days from the stage's opening to its end; `None` if it never ended.
     pub days_mean: Option<f64>,
-    /// Endings that would have led elsewhere had one member other than the proposer stayed away; `None` where the rule does not tell.
+    /// Endings that would have led elsewhere had one member other than the proposer stayed away;
+    /// `None` where the rule does not show that.
     pub turned_by_one: Option<u64>,
-    /// The group without which most endings would have led elsewhere, the first of equals; `None` if there is none.
+    /// The group without which most endings would have led elsewhere, the first of equals; `None`
+    /// if there is none.
     pub top_group: Option<String>,
-    /// Those endings.
+    /// The number of endings that would have led elsewhere without `top_group`.
     pub turned_by_top_group: Option<u64>,
     /// Sums over the runs.
     #[serde(flatten)]
     pub counts: StageCounts,
 }
 
-/// The stages of one run so far. It is kept only where somebody asks for it.
+/// Collects the statistics of every stage during one run. It is kept only on request.
 pub struct StageLedger<'s> {
     /// By kind, the row of its first stage.
     first_row_by_kind: Vec<usize>,
     statistics: Vec<StageStatistics<'s>>,
-    /// By proposal.
+    /// The stage in which each proposal currently is, if any.
     visits: Vec<Option<StageVisit>>,
     /// By body, the day of the last special meeting that was called.
     special_days: Vec<Option<Tick>>,
@@ -117,7 +121,7 @@ struct StageStatistics<'s> {
     counts: StageCounts,
     total_ticks: u64,
     n_with_pivotal_member: u64,
-    /// By group.
+    /// The number of endings in which each group was decisive.
     n_pivotal_by_group: Vec<u64>,
     /// By body, proposals that wait for its meeting.
     agenda_sizes: Vec<u32>,
@@ -130,12 +134,12 @@ struct StageVisit {
     entered_at: Tick,
     awaited_body: Option<BodyId>,
     has_pivotal: bool,
-    /// The worth with which it is counted among those that came in.
+    /// The worth with which the proposal was counted on entry.
     worth: f64,
 }
 
 impl StageCounts {
-    /// Those that came in and are not open any more.
+    /// Returns the number of entries that have passed, been stopped or lapsed.
     pub fn ended(&self) -> u64 {
         self.passed + self.stopped + self.lapsed
     }
@@ -148,7 +152,8 @@ impl StageCounts {
 }
 
 impl StageTotals {
-    /// Every stage of every kind, from the sums of [`StageLedger::values`] over so many runs.
+    /// Returns the totals of every stage of every kind, from the sums of [`StageLedger::values`]
+    /// over `runs` runs.
     pub fn of(scenario: &Scenario, runs: u64, sums: &[u64]) -> Vec<StageTotals> {
         let stages = scenario
             .all_stages()
@@ -160,6 +165,7 @@ impl StageTotals {
             let counts = StageCounts::take(&mut sums)?;
             let ticks = sums.next()?;
             let by_one = sums.next()?;
+
             let reports_pivots =
                 rule.tells_who_turned_it() && !rule.is_joint() && rule.asks() != Asks::Nothing;
             let top = scenario
@@ -171,6 +177,7 @@ impl StageTotals {
                 .filter(|(_, n)| reports_pivots && *n > 0);
             let (top_group, turned_by_top_group) =
                 top.map(|(group, n)| (group.name.clone(), n)).unzip();
+
             let days_mean = (counts.ended() > 0)
                 .then(|| ticks as f64 * scenario.clock.days_per_tick() / counts.ended() as f64);
             let kind = kind.clone();
@@ -187,12 +194,13 @@ impl StageTotals {
                 counts,
             })
         };
+
         stages.zip(sums.chunks(n_values_per_stage(scenario))).filter_map(totals).collect()
     }
 }
 
 impl<'s> StageLedger<'s> {
-    /// Before the first tick.
+    /// Returns an empty ledger for a run of this scenario.
     pub fn new(scenario: &'s Scenario) -> StageLedger<'s> {
         let account = |stage: &'s Stage| {
             let n_pivotal_by_group = vec![0; scenario.groups.len()];
@@ -206,12 +214,14 @@ impl<'s> StageLedger<'s> {
                 agenda_sizes,
             }
         };
+
         let mut first_row_by_kind = Vec::new();
         let mut statistics = Vec::new();
         for (kind, stage) in scenario.all_stages() {
             first_row_by_kind.resize(kind.idx() + 1, statistics.len());
             statistics.push(account(stage));
         }
+
         StageLedger {
             first_row_by_kind,
             statistics,
@@ -220,18 +230,19 @@ impl<'s> StageLedger<'s> {
         }
     }
 
-    /// How many [`StageLedger::values`] a run of this scenario has.
+    /// Returns the length of [`StageLedger::values`] for a run of this scenario.
     pub fn n_values(scenario: &Scenario) -> usize {
         n_values_per_stage(scenario) * scenario.all_stages().len()
     }
 
-    /// Takes in the tick that has just run.
+    /// Records the stages and meetings of the tick that has just run.
     pub fn observe(&mut self, world: &World) {
         let today = Tick(world.now().0 - 1);
         if today.0 < world.scenario().warm_up.0 {
             world.events().iter().for_each(|event| self.note_call(event));
             return;
         }
+
         let mut closings = world.closings().iter().zip(world.closing_worths());
         for event in world.events() {
             match *event {
@@ -280,7 +291,7 @@ impl<'s> StageLedger<'s> {
         }
     }
 
-    /// All numbers of a run that has ended in this world, stage by stage.
+    /// Returns all counts of a finished run as one list, stage by stage.
     pub fn values(mut self, world: &World) -> Vec<u64> {
         self.visits
             .iter()
@@ -299,7 +310,8 @@ impl<'s> StageLedger<'s> {
         self.statistics.into_iter().flat_map(values).collect()
     }
 
-    /// Stages of the same kind and name share a row, in whichever version.
+    /// Returns the index of a stage's statistics. Stages of the same kind and name share a row, in
+    /// whichever version.
     fn stage_row(&self, world: &World, proposal: ProposalId, stage: StageId) -> usize {
         let first = self.first_row_by_kind[world.kind_of(proposal).idx()];
         let name = &world.route_of(proposal)[stage.idx()].name;
@@ -317,6 +329,7 @@ impl<'s> StageLedger<'s> {
         if self.visits[at].is_some() {
             return;
         }
+
         let source = &world.scenario().sources[table.source()[at].idx()];
         let stage_row = self.stage_row(world, proposal, stage);
         let stage = &world.route_of(proposal)[stage.idx()];
@@ -325,6 +338,7 @@ impl<'s> StageLedger<'s> {
             [&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good],
             table.worth()[at],
         );
+
         let awaited_body = stage.decider.body(source.own_body).filter(|_| stage.at_meeting);
         awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] += 1);
         self.visits[at] = Some(StageVisit {
@@ -343,7 +357,7 @@ impl<'s> StageLedger<'s> {
         counts.take_back_entry(stay.worth);
     }
 
-    /// A proposal that becomes void inside a stage counts as stopped there.
+    /// Counts a proposal that becomes void inside a stage as stopped there.
     fn record_voiding(&mut self, world: &World, proposal: ProposalId, today: Tick) {
         let Some(stay) = self.visits.get_mut(proposal.idx()).and_then(Option::take) else { return };
         let StageStatistics { counts, total_ticks, agenda_sizes, .. } =
@@ -370,12 +384,15 @@ impl<'s> StageLedger<'s> {
         stay.awaited_body.iter().for_each(|body| agenda_sizes[body.idx()] -= 1);
         *total_ticks += u64::from(today.since(stay.entered_at).0);
         *n_with_pivotal_member += u64::from(stay.has_pivotal);
-        // What is revised on the day on which it comes in has been counted with the worth of the revision.
+
+        // A proposal that is revised on the day on which it comes in has been counted with the
+        // worth of the revision.
         counts.take_back_entry(stay.worth);
         count_harmful_and_good(
             [&mut counts.came_in, &mut counts.came_in_harmful, &mut counts.came_in_good],
             *worth,
         );
+
         let gap = || {
             stage.mechanism.gap(&Facts { count, usual_turnout, ..Facts::all_spoken(electorate) })
         };
@@ -389,7 +406,8 @@ impl<'s> StageLedger<'s> {
                 [&mut counts.stopped, &mut counts.stopped_harmful, &mut counts.stopped_good]
             }
             Ending::Lapse => {
-                // A quorum of ballots in favour is missed by what is voted down, too: that is not its doing.
+                // A proposal that is voted down also misses a quorum of ballots in favour, but the
+                // quorum is then not the cause.
                 let quorum = gap()
                     .filter(|gap| !expired && gap.among.is_none() && gap.had.weight < gap.needed);
                 let cast = count.cast();
@@ -405,7 +423,8 @@ impl<'s> StageLedger<'s> {
     }
 }
 
-/// Its counts, its time, who turned it alone, and a number for each group.
+/// Returns how many numbers a stage has: its counts, its total time, the endings turned by one
+/// member, and one number for each group.
 fn n_values_per_stage(scenario: &Scenario) -> usize {
     StageCounts::COLUMNS.len() + 2 + scenario.groups.len()
 }

@@ -37,6 +37,7 @@ pub(super) fn is_at_standstill(r: &Recorder) -> bool {
     if last_decision.is_some_and(|at| r.days_between(at, r.now) <= INACTIVITY_DAYS) {
         return false;
     }
+
     let since = last_decision.unwrap_or(Tick(0));
     let is_turned_away = |history: &&History| {
         history.outcome.is_some()
@@ -45,6 +46,7 @@ pub(super) fn is_at_standstill(r: &Recorder) -> bool {
     };
     // One proposal that finds no support says nothing about the next.
     let turns_all_away = r.histories.iter().filter(is_turned_away).count() > 1;
+
     // A short run could otherwise decide nothing at all, and pass.
     let patience = INACTIVITY_DAYS.min(r.days() / 2.0);
     let is_overdue = |history: &History| {
@@ -54,5 +56,6 @@ pub(super) fn is_at_standstill(r: &Recorder) -> bool {
             && waits_since + r.longest_route(history) <= r.now
             && r.days_between(history.submitted, r.now) > patience
     };
+
     r.impasse.is_cut_off || r.histories.iter().any(is_overdue)
 }

@@ -8,7 +8,7 @@ use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
 use folkmoot_base::units::{DAYS_PER_MONTH, Ticks, share_of};
 
-/// Days before a reporting date that a delay at that date looks back.
+/// The days before a reporting date over which the wait at that date is measured.
 pub(crate) const LATELY_DAYS: f64 = 90.0;
 
 /// What the metrics below have in common, unless they state otherwise.
@@ -17,7 +17,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(
     "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
 );
 
-/// See the module.
+/// The metrics of decisions made, useful work, waits, backlog and hours of governance.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::DECISIONS_PER_MONTH,
@@ -161,8 +161,8 @@ pub(crate) const METRICS: &[Metric] = &[
     },
 ];
 
-/// The value delivered once the start of a run no longer tells. It serves the verdicts, and is no
-/// column of any table.
+/// The value delivered a month in the second half of a run, when the start no longer matters. It
+/// serves the verdicts, and is no column of any table.
 pub(super) const LATE_VALUE: Metric = Metric {
     id: LATE_VALUE_ID,
     name: "value delivered a month in the second half of the run",
@@ -195,28 +195,29 @@ fn value_per_month(r: &Recorder, period: Ticks) -> Option<f64> {
     per_month(r, value, period)
 }
 
-/// Returns a value of so many ticks per 30 days; `None` where nothing is ever paid for.
+/// Converts a value accrued over `period` to a rate per 30 days; `None` if nothing is ever paid
+/// for.
 pub(super) fn per_month(r: &Recorder, value: f64, period: Ticks) -> Option<f64> {
     share_of(value * DAYS_PER_MONTH, r.scenario.clock.days(period)).filter(|_| pays_work(r))
 }
 
-/// Whether any stream of proposals pays for something.
+/// Returns whether any stream of proposals pays for work or purchases.
 fn pays_work(r: &Recorder) -> bool {
     let mut sources = r.scenario.all_versions().flat_map(|(.., rules)| &rules.sources);
     sources.any(|source| matches!(source.pays, Pays::Work(_) | Pays::AtOnce))
 }
 
-/// Whether the 30 days before the date have been observed whole.
+/// Returns whether at least 30 days have been observed after the warm-up.
 fn has_full_month(r: &Recorder) -> bool {
     r.days() >= DAYS_PER_MONTH
 }
 
-/// Proposals submitted after the warm-up and decided, each with the days between.
+/// Returns the decided proposals that were submitted after the warm-up, each with its wait in days.
 pub(crate) fn delays<'r>(r: &'r Recorder<'_>) -> impl Iterator<Item = (&'r History, f64)> {
     r.after_warm_up().filter_map(|l| Some((l, r.days_between(l.submitted, l.decided?))))
 }
 
-/// The median, between the two in the middle of an even number.
+/// Returns the median, which for an even number of values lies between the two in the middle.
 pub(crate) fn median(values: impl Iterator<Item = f64>) -> Option<f64> {
     quantile(&sorted_values(values), 0.5)
 }
@@ -227,8 +228,8 @@ fn sorted_values(values: impl Iterator<Item = f64>) -> Vec<f64> {
     values
 }
 
-/// The shortest time by which at least a share `p` is decided, by the product-limit estimate;
-/// `None` if that time is not reached.
+/// Returns the shortest wait in days by which at least a share `p` is decided, by the product-limit
+/// estimate; `None` if that share is not reached.
 fn censored_quantile(r: &Recorder, p: f64) -> Option<f64> {
     let mut spells: Vec<(f64, bool)> = r
         .after_warm_up()

@@ -13,11 +13,11 @@ pub const BEGAN_DAY_OF: &str = "began_day_";
 pub struct Milestone {
     /// Name of the change.
     pub change: String,
-    /// Share of the runs in which it began, 0 to 1.
+    /// The share of the runs in which the change began, 0 to 1.
     pub share_of_runs: f64,
-    /// Median of the days on which it first began; `None` if it never did.
+    /// The median day on which the change first began; `None` if it never did.
     pub median_day: Option<f64>,
-    /// The 5 % and 95 % quantiles of those days.
+    /// The 5 % and 95 % quantiles of the day on which the change first began.
     pub day_range: Option<[f64; 2]>,
 }
 

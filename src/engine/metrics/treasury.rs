@@ -1,7 +1,8 @@
 //! Treasury metrics: money pledged, paid in, committed, spent, withdrawn and diverted.
 //!
 //! What was paid in or recovered is uncommitted, committed, spent, withdrawn, diverted or paid for
-//! fixed costs and audits. Without anybody who pledges there is no treasury, and none of this has a value.
+//! fixed costs and audits. Without anybody who pledges there is no treasury, and none of this has a
+//! value.
 
 use super::{Better, Metric, Recorder, Topic, Unit, Value, id};
 use crate::scenario::Scenario;
@@ -14,7 +15,7 @@ const METRIC_DEFAULTS: Metric = Metric::with_defaults(
     "SuperBenefit, Multi-Stakeholder Governance: resource flow",
 );
 
-/// See the module.
+/// The metrics of the treasury's balances and flows.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::MONEY_PLEDGED,

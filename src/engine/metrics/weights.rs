@@ -1,9 +1,9 @@
 //! Metrics of voting weight in the main stage: its concentration, its holders and their a priori
 //! power.
 //!
-//! Weights change only when somebody leaves or buys; they are looked at where somebody asks, not
-//! every tick. Those count who hold a seat then: neither who has left nor who was not elected. What
-//! the rule makes of them is read in [`folkmoot_base::power::at_rest`].
+//! Weights change only when somebody leaves or buys, so they are read at reporting dates, not every
+//! tick. Only current seat holders count, not members who have left or were not elected. The voting
+//! game of the stage comes from [`folkmoot_base::power::at_rest`].
 //!
 //! In a large body, concentration and power are measured again only when a change begins or ends,
 //! or the seats have changed by 1 %. The shares of the groups are always current.
@@ -18,7 +18,7 @@ use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::{SourceId, StageId, VersionId, share_of};
 
-/// What the rule of the stage lets its seats do.
+/// The power indices and smallest coalitions of the main stage's seats.
 #[derive(Clone, Debug, Default)]
 struct StaticPower {
     /// Normalised Banzhaf and Shapley-Shubik index by seat, each 0 to 1 with sum 1; `None` where
@@ -32,45 +32,46 @@ struct StaticPower {
 /// Power of a group, each 0 to 1; no value where there is none, or where it was not counted.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct GroupPower {
-    /// Its share of the weight.
+    /// The group's share of the voting weight.
     pub share: Option<f64>,
-    /// Its Banzhaf index in the stage, normalised, summed over its seats.
+    /// The group's normalised Banzhaf index in the stage, summed over its seats.
     pub stage_banzhaf: Option<f64>,
-    /// The same of the whole route; `None` where the route has another stage with a body.
+    /// The group's Banzhaf index in the whole route; `None` if another stage also has a body.
     pub banzhaf: Option<f64>,
-    /// Its Shapley-Shubik index in the whole route; `None` as for the other.
+    /// The group's Shapley-Shubik index in the whole route; `None` if another stage also has a
+    /// body.
     pub shapley: Option<f64>,
 }
 
-/// Weights of one run, as of the last time that somebody asked.
+/// The distribution of voting weight in the main stage of one run, as last measured.
 #[derive(Clone, Debug, Default)]
 pub struct Weights {
-    /// A source, and a stage of its route that has a body.
+    /// The stage that is measured, as a source and a stage of its route that has a body.
     main_stage: Option<(SourceId, StageId)>,
-    /// Whether that stage is the one with the last word under the rules in force.
+    /// Whether `main_stage` is chosen again under each version of the rules.
     follows_last_word: bool,
     /// The version whose rule the cached power is of.
     cached_version: Option<VersionId>,
     /// Whether no other stage of the route has a body.
     is_only_voting_stage: bool,
-    /// Seats as they were when they were last looked at; 0 before.
+    /// The version of the seats at the last measurement; 0 before the first.
     seats_version: u64,
     /// Of a large body, the changes in force and the seats when it was last measured.
     measured_under: Option<(ChangeSet, Roll)>,
-    /// How concentrated it is; `None` without weight.
+    /// How concentrated the voting weight is; `None` without any weight.
     pub concentration: Option<Concentration>,
-    /// Who holds it, by group.
+    /// Each group's share of the weight and its power indices.
     pub by_group: Vec<GroupPower>,
-    /// Those who hold a seat, by run of the body; not kept of a large body without indices.
+    /// The held seats, by seat run of the body; not kept for a large body without indices.
     seats: Vec<Seat>,
-    /// What is worked out of them: kept until they change.
+    /// The power computed from `seats`, which is kept until they change.
     cached_power: StaticPower,
     /// Groups that can stop every piece of work alone; `None` where nobody works.
     pub n_blockers: Option<usize>,
 }
 
 impl Weights {
-    /// Nothing seen yet, for runs of this scenario.
+    /// Returns an empty record of the weights in a scenario's main stage.
     pub fn new(scenario: &Scenario) -> Weights {
         Weights {
             follows_last_word: scenario.all_versions().nth(1).is_some(),
@@ -78,7 +79,7 @@ impl Weights {
         }
     }
 
-    /// The same of another stage that has a body.
+    /// Returns an empty record of the weights in the stage at `place`, which must have a body.
     pub fn at(scenario: &Scenario, place: Option<(SourceId, StageId)>) -> Weights {
         Weights {
             main_stage: place,
@@ -87,20 +88,20 @@ impl Weights {
         }
     }
 
-    /// Forgets the run before. What was worked out of a game is kept for when the same game comes
-    /// again.
+    /// Clears the record for another run. The cached power is kept, in case the same game recurs.
     pub fn reset(&mut self) {
         (self.seats_version, self.concentration, self.n_blockers) = (0, None, None);
         self.measured_under = None;
         self.by_group.fill(GroupPower::default());
     }
 
-    /// Looks at the weights, if they have changed.
+    /// Measures the weights and their power again, if the seats have changed.
     pub fn take_stock(&mut self, scenario: &Scenario, world: &World) {
         let version = std::mem::replace(&mut self.seats_version, world.seats().version());
         if version == self.seats_version {
             return;
         }
+
         self.n_blockers = blockers::count(scenario, world);
         let still_holds = self.measured_under.as_ref().is_some_and(|(changes, roll)| {
             *changes == world.changes_in_force() && !roll.is_outdated(world)
@@ -113,6 +114,7 @@ impl Weights {
                 (self.seats, self.cached_power) = Default::default();
             }
         }
+
         let Some((source, stage)) = self.main_stage else { return };
         let route = &scenario.kinds[scenario.sources[source.idx()].kind.idx()].route;
         let alone = route.iter().filter(|stage| stage.decider != Decider::Nobody).count() == 1;
@@ -120,6 +122,7 @@ impl Weights {
         let number = world.seats().row_of(source, stage);
         let row = world.seats().row(number);
         let Some(body) = row.body else { return };
+
         if !still_holds {
             self.measure(scenario, world, &route[stage.idx()], number);
             if is_large(world, body) {
@@ -130,6 +133,7 @@ impl Weights {
                 self.measured_under = Some((world.changes_in_force(), roll));
             }
         }
+
         let votes = |weight| without_casting_vote(&route[stage.idx()], weight);
         let whole = votes(row.electorate.weight).votes();
         let index = |which: usize, run: Option<usize>| {
@@ -147,6 +151,7 @@ impl Weights {
             banzhaf: index(0, run).filter(|_| alone),
             shapley: index(1, run).filter(|_| alone),
         };
+
         self.by_group.fill(held(0.0, None));
         for (at, (run, facts)) in world.seats().runs(body).iter().zip(&row.groups).enumerate() {
             self.by_group[run.group] = held(votes(facts.electorate.weight).votes(), Some(at));
@@ -170,15 +175,15 @@ impl Weights {
         }
     }
 
-    /// Largest Banzhaf index and largest Shapley-Shubik index of a single seat in the whole route.
+    /// Returns the largest Banzhaf and Shapley-Shubik indices of a single seat in the whole route.
     pub fn largest_indices(&self) -> (Option<f64>, Option<f64>) {
         let largest = |of: &Vec<f64>| of.iter().copied().reduce(f64::max);
         let indices = self.cached_power.indices.as_ref().filter(|_| self.is_only_voting_stage);
         indices.map_or((None, None), |[banzhaf, shapley]| (largest(banzhaf), largest(shapley)))
     }
 
-    /// Fewest parties that pass a proposal against all others, and fewest that stop it; `None`
-    /// where `banzhaf` has no value either.
+    /// Returns the fewest parties that pass a proposal against all others, and the fewest that stop
+    /// it; `None` if the stage is no voting game, or another stage also has a body.
     pub fn fewest(&self) -> [Option<usize>; 2] {
         self.cached_power.min_seats_to_pass_block
     }

@@ -9,16 +9,17 @@ use folkmoot_base::units::GroupId;
 pub struct Bloc {
     /// Name in the file.
     pub name: String,
-    /// Its groups, none of which is in another bloc.
+    /// The bloc's groups, none of which is in another bloc.
     pub groups: Vec<GroupId>,
-    /// Merit that it adds to the proposals of its own members.
+    /// The merit that the bloc adds to the proposals of its own members.
     pub favours: Bias,
-    /// Merit that it takes off all other proposals.
+    /// The merit that the bloc subtracts from all other proposals.
     pub demands: Bias,
     /// Whether its members stay away instead of voting against.
     pub boycotts: bool,
-    /// Whether `demands` applies to its own proposals too, which their proposers then do not back. No
-    /// file can set it: it stages a dispute, and a run reads it from the rules of the first day.
+    /// Whether `demands` also applies to the bloc's own proposals, which their proposers then do
+    /// not back. No file can set this: it stages a dispute, and a run reads it from the rules of
+    /// the first day.
     #[doc(hidden)]
     pub opposes_own: bool,
 }

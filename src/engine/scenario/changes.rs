@@ -11,41 +11,41 @@ use folkmoot_base::units::{Point, moved};
 pub struct Change {
     /// Name in the file; `amend` for the adversary's.
     pub name: String,
-    /// Address of its random numbers.
+    /// The key that addresses the change's random numbers.
     pub key: Key,
-    /// Whether it is switched off.
+    /// Whether the change is switched off.
     pub never: bool,
-    /// Whether the adversary proposes it, by an `amend` move.
+    /// Whether the adversary proposes the change, by an `amend` move.
     pub is_attack: bool,
-    /// Earliest time.
+    /// The earliest time at which the change can begin.
     pub at: Ticks,
-    /// Changes that must have begun.
+    /// The changes that must have begun before this one.
     pub after: ChangeSet,
-    /// How long ago they must have begun.
+    /// How long ago the changes in `after` must have begun.
     pub wait: Ticks,
-    /// Any of these must hold; empty for no condition.
+    /// Sets of conditions, any one of which must hold for the change to begin; empty for none.
     pub when: Vec<Conditions>,
     /// Time between the reviews at which its gates are read; `None` for every day.
     pub every: Option<Ticks>,
-    /// Rate per day at which it comes about while its other gates hold; `None` for at once.
+    /// The rate per day at which the change begins while its other gates hold; `None` for at once.
     pub chance: Option<f64>,
-    /// The stream that carries the motion for it; `None` if it begins without a decision.
+    /// The stream that carries the motion for the change; `None` if it begins without a decision.
     pub proposed: Option<SourceId>,
-    /// Merit of that motion beyond its direct effect on proposals, in units of merit.
+    /// The merit of the change's motion beyond its direct effect on proposals, in units of merit.
     pub merit: f64,
-    /// Its edits, as `--set` takes them.
+    /// The edits of the rules, as paths and values like those of `--set`.
     pub edits: Vec<(String, String)>,
-    /// Its one-off effects.
+    /// The one-off effects that happen when the change begins.
     pub effects: Vec<Effect>,
-    /// How long it lasts; `None` for good.
+    /// How long the change stays in force; `None` for good.
     pub lasts: Option<Ticks>,
     /// Time from its beginning to the motion that would make it permanent.
     pub confirm: Option<Ticks>,
     /// Time after it ended or failed from which it may recur; `None` for never.
     pub again_after: Option<Ticks>,
-    /// What happens to open proposals when it begins or expires.
+    /// What happens to open proposals when the change begins or expires.
     pub pending: Pending,
-    /// Changes whose edits its own replace.
+    /// The changes whose edits give way to the edits of this change.
     pub overrides: ChangeSet,
 }
 
@@ -77,7 +77,7 @@ impl Scenario {
 }
 
 impl Change {
-    /// Returns how far it moves the purpose; `None` if it does not.
+    /// Returns how far the change moves the purpose; `None` if it does not.
     pub(crate) fn purpose_shift(&self) -> Option<Point> {
         let shifts = self.effects.iter().filter_map(|effect| match effect {
             Effect::Purpose(shift) => Some(*shift),

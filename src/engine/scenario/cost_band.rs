@@ -6,14 +6,14 @@ use serde::Serialize;
 /// Costs that go through the same stages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct CostBand {
-    /// They are above this; `None` from nothing on.
+    /// The exclusive lower bound; `None` if the band starts at zero.
     pub above: Option<Money>,
-    /// They are at most this; `None` for no limit.
+    /// The inclusive upper bound; `None` for no limit.
     pub at_most: Option<Money>,
 }
 
 impl CostBand {
-    /// One of them.
+    /// Returns a cost that lies in this band.
     pub fn cost(&self) -> Money {
         self.at_most.unwrap_or(Money(self.above.map_or(1, |above| above.0.saturating_add(1))))
     }
@@ -26,7 +26,7 @@ impl CostBand {
         (!is_empty).then_some(CostBand { above, at_most })
     }
 
-    /// Whether this is one of them.
+    /// Returns whether a cost lies in this band.
     pub fn contains(&self, cost: Money) -> bool {
         self.above.is_none_or(|above| cost > above) && self.at_most.is_none_or(|most| cost <= most)
     }

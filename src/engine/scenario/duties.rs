@@ -11,10 +11,11 @@ const MAX_MEMBERS_PER_SIGNATURE: u32 = 20;
 /// In a larger body, a written vote is nobody's duty.
 const MAX_SEATS_WITH_DUTY_TO_VOTE: u32 = 50;
 
-/// A deadline makes signers at most so many times faster, or none could ever be too short.
+/// The largest factor by which a deadline speeds up signers. Without it, no deadline could be too
+/// short.
 const MAX_HASTE: u32 = 5;
 
-/// Returns the signatures without which a proposal fails in a stage outside meetings; 0 in any other.
+/// Returns the number of signatures that a stage outside meetings requires; 0 for any other stage.
 fn n_signatures(stage: &Stage) -> u32 {
     // Where silence passes a proposal, members may merely object.
     if stage.at_meeting || matches!(stage.on_lapse, Next::Continue | Next::Accept) {

@@ -8,7 +8,7 @@ use folkmoot_base::units::{BodyId, Ticks};
 pub struct Eligibility {
     /// Bodies in one of which a member must hold a seat; empty for no such condition.
     pub among: Vec<BodyId>,
-    /// The number of seats in those bodies, if all are filled by election.
+    /// The number of seats in the bodies of `among`, if all are filled by election.
     pub max_seats: Option<u32>,
     /// The limit on seats held at once that this body declares; `with` includes the body itself.
     pub incompatible: Option<Incompatibility>,
@@ -27,13 +27,13 @@ pub struct Eligibility {
 pub struct TermLimit {
     /// Most terms in a row, from 1.
     pub terms: u32,
-    /// The wait after the last of them; `None` for one term.
+    /// The wait after the last allowed term before a member may return; `None` for one term.
     pub returns_after: Option<Ticks>,
 }
 
 impl Body {
-    /// Returns the limit on its own terms if it is elected, or else on those of the bodies that its
-    /// members come from.
+    /// Returns the body's own term limit if it is elected, or else the limit on terms in the bodies
+    /// that its members come from.
     #[doc(hidden)]
     pub fn term_limit(&self) -> Option<TermLimit> {
         let own = self.elected.as_ref().and_then(|elected| {

@@ -7,18 +7,19 @@ use folkmoot_base::random::Key;
 use folkmoot_base::units::{BodyId, CellId, Money, PartyId, Point, Ratio, Weight};
 use std::ops::Range;
 
-/// A group of like parties, with nothing left to its archetype.
+/// A group of members of one type, with all defaults of its archetype filled in.
 #[derive(Clone, Debug)]
 pub struct Group {
     /// Name in the file; for a cell's members, the cell's name.
     pub name: String,
-    /// Address of its random numbers.
+    /// The key that addresses the group's random numbers.
     pub key: Key,
-    /// Its first party; the others follow.
+    /// The id of the group's first member; the others follow consecutively.
     pub first: PartyId,
     /// Number of parties at the start, or when the group forms.
     pub count: u32,
-    /// Whom its members trust to vote for them, the first that fits a kind of decision.
+    /// To whom the members delegate their votes. The first entry that fits a kind of decision
+    /// applies.
     pub trusts: Vec<Trust>,
     /// What a table says of each member; empty without a table, else one per party.
     pub members: Vec<Member>,
@@ -92,7 +93,7 @@ pub struct Group {
 }
 
 impl Group {
-    /// Returns the mean over runs of what its first members pledge together, in major units.
+    /// Returns the expected total pledge of the group's initial members, in major units.
     pub(crate) fn expected_pledges(&self) -> f64 {
         let (mean, _) = self.pledge.moments();
         let listed = self.members.iter().take(self.count as usize);
@@ -107,8 +108,8 @@ impl Group {
             || self.members.iter().any(|member| member.pledge.is_some_and(|pledge| pledge > 0.0))
     }
 
-    /// Probability that a member comes to one of a body's meetings, 0 to 1. The turnout of all says
-    /// nothing of those elected.
+    /// Returns the probability that a member attends a meeting of a body. The group's `turnout`
+    /// does not apply in an elected body, since it says nothing of those elected.
     pub fn attendance(&self, body: &Body, meets: &Meetings) -> Ratio {
         self.turnout.filter(|_| body.elected.is_none()).unwrap_or(meets.attendance)
     }
@@ -118,23 +119,24 @@ impl Group {
         self.turnout.is_none() && self.diligence > 0.0
     }
 
-    /// Number of its rows in a run: its first members, and those who may join.
+    /// Returns the number of party ids reserved for the group: its initial members and newcomers.
     pub fn n_rows(&self) -> u32 {
         self.count.saturating_add(self.membership.spare_rows)
     }
 
-    /// Its parties, by number; those who may join included.
+    /// Returns the range of the group's party indices, including those reserved for newcomers.
     pub(crate) fn parties(&self) -> Range<usize> {
         self.first.idx()..self.first.idx() + self.n_rows() as usize
     }
 
-    /// The index of a party in the group, from 0: its position in every stream of random numbers.
+    /// Returns a party's index in the group, from 0: its position in every stream of random
+    /// numbers.
     pub fn place_of(&self, party: PartyId) -> u32 {
         party.0 - self.first.0
     }
 
-    /// The name of the member with this index: its own where the file gives one, else the group's,
-    /// with a number from 1 where the group has several.
+    /// Returns the name of the member at this index: the member's own if the file gives one, else
+    /// the group's, with a number from 1 if the group has several members.
     pub fn name_of(&self, place: u32) -> String {
         let own = self
             .members
@@ -154,13 +156,13 @@ impl Group {
 pub struct Member {
     /// Name, for traces.
     pub name: String,
-    /// See [`Group::attention`].
+    /// The proposals that the member reads per day; see [`Group::attention`].
     pub attention: Option<f64>,
-    /// See [`Group::context`].
+    /// How well the member understands proposals, 0 to 1; see [`Group::context`].
     pub context: Option<f64>,
-    /// See [`Group::theta`].
+    /// How harmful a proposal must look before the member objects; see [`Group::theta`].
     pub theta: Option<f64>,
-    /// See [`Group::pledge`].
+    /// The money that the member pledges; see [`Group::pledge`].
     pub pledge: Option<f64>,
     /// Voting tokens, in units of [`Scenario::per_token`](super::Scenario::per_token).
     pub tokens: Option<Weight>,

@@ -12,9 +12,11 @@ use folkmoot_base::units::{BodyId, CellId, Money, StageId, Tick};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[doc(hidden)]
 pub struct Approvers {
-    /// The last body that voted for it or consented to it, or else the first that did not object.
+    /// The last body that voted for the proposal or consented, or else the first that did not
+    /// object.
     pub approved: Option<BodyId>,
-    /// The last body since then that it has got past without approval, as by a missed quorum.
+    /// The last body after `approved` that the proposal got past without approval, as by a missed
+    /// quorum.
     passed_over: Option<BodyId>,
 }
 
@@ -31,7 +33,7 @@ impl Approvers {
         }
     }
 
-    /// Returns the approvers once a proposal has taken this step, and passed every stage from there.
+    /// Returns the approvers once a proposal has taken this step, and passed every later stage.
     pub(crate) fn at_the_end(
         mut self,
         route: &Route,

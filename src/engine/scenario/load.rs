@@ -11,7 +11,7 @@ use folkmoot_parser::load::{MemberTables, read_scenario};
 use folkmoot_parser::versions::{VersionFiles, freeze};
 use std::path::Path;
 
-/// Reads a text after the given edits.
+/// Parses and resolves a scenario text after the edits `sets`, and returns it with its warnings.
 pub(crate) fn parse(
     shown: &str,
     text: &str,
@@ -70,8 +70,8 @@ pub(crate) fn parse_with_writer(
     Ok((scenario, warnings))
 }
 
-/// Lists each problem once, in the order of the files, the scenario's first; what concerns a file as
-/// a whole comes before its lines.
+/// Removes repeated problems and sorts the rest by file and position, the scenario's file first. A
+/// problem of a whole file comes before those of its lines, and notes come last.
 pub(crate) fn sort(problems: &mut Vec<Problem>, shown: &str) {
     report::remove_repeats(problems);
     problems.stable_sort_by_key(|problem| {
@@ -154,6 +154,7 @@ instalments = { count = 2, every = "30 days" }
                 "{PLACE}{word} = {}\n",
                 stage(word).expect("every stage that has keys here has an example").1
             );
+
             let name = |section: &str| match section {
                 "people" => "partners",
                 "bodies" => "board",
@@ -175,9 +176,11 @@ instalments = { count = 2, every = "30 days" }
             } else {
                 text
             };
+
             let read = Scenario::parse_with("proof", &text, &[(path.clone(), value.to_owned())]);
             wrong.extend(read.err().map(|problems| format!("{path} = {value}\n{problems}")));
         }
+
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
 }

@@ -28,8 +28,8 @@ impl super::Scenario {
     }
 }
 
-/// Whoever resigns gives as much notice as anybody does unless the file says otherwise, in whole
-/// ticks.
+/// Returns the exit terms of a file without `[exit]`: resignation with the default notice, rounded
+/// up to whole ticks.
 pub(super) fn default_exit(tick_ms: u64) -> Exit {
     let ticks = Notice::<Length>::default().length.0.div_ceil(tick_ms.max(1));
     Exit::resigning(Ticks(u32::try_from(ticks).unwrap_or(u32::MAX)))

@@ -3,6 +3,22 @@
 //! This module defines the resolved form: units are converted, names are ids, defaults are filled
 //! in and all checks are done. The file format, its syntax and its errors come from
 //! `folkmoot-parser`.
+//!
+//! Start with `Scenario` in this file, and with `Body`, `Cell`, `Source` and `Kind` below it.
+//! `group` and `organisation` define its other main parts. `load` shows how a text becomes a
+//! scenario: the parser reads it and fills in the defaults, and `resolve` converts and checks it.
+//! The public entry points, such as `Scenario::parse`, are in the crate's `loading` module.
+//!
+//! The other files answer questions about the rules without running them: `queries` in general,
+//! `limits` and `spending` about payments, `duties` about signatures, and `estimates` about time,
+//! money and memory. `template` swaps the adversary without reading the whole file again.
+//!
+//! A *change* (`changes`) can edit the rules during a run. The rules under each set of changes are
+//! a *version* (`versions`), which is itself a `Scenario` and is resolved at load time. A
+//! *snapshot* (`snapshot`) is a scenario that begins as some changes leave the organisation.
+//!
+//! An id such as `BodyId` is an index into the matching list of the scenario. No run changes its
+//! scenario.
 
 mod aims;
 mod bloc;
@@ -115,30 +131,30 @@ use folkmoot_base::rules::{Federation, Route};
 use folkmoot_base::units::{BodyId, CellId, Clock, GroupId, KindId, Ratio, SourceId, Ticks};
 use std::collections::BTreeMap;
 
-/// Most money that anybody pledges and any proposal asks for, major units. A law that exceeds it in
-/// more than one run of a million is refused.
+/// The most money that anybody pledges and any proposal asks for, in major units. A distribution
+/// that exceeds it in more than one run of a million is refused.
 pub const MOST_MONEY: f64 = folkmoot_base::random::MOST;
 
 /// A checked description of an organisation and its rules. With a replicate number, it determines a
 /// run completely.
 #[derive(Clone, Debug)]
 pub struct Scenario {
-    /// The same with nobody leaning towards funders, where their pull is measured.
+    /// A copy of the scenario without deference to funders, present only if their pull is measured.
     pub unmoved: Option<Box<Scenario>>,
-    /// What one run asks for.
+    /// The estimated memory and work that one run needs.
     pub demand: Demand,
-    /// Why it cannot be run: one run asks for too much. `None` in every scenario that is read by
-    /// itself; a point of a sweep may be so.
+    /// The error if one run exceeds the size limits. It is `None` in every scenario that is loaded
+    /// by itself, but a point of a sweep may have one.
     pub too_large: Option<Box<Problem>>,
     /// File stem; names the result folder.
     pub name: String,
     /// The question that the scenario asks, in the author's words.
     pub question: String,
-    /// What people call the rule set; empty where nobody says.
+    /// The display title of the rule set; empty if the file gives none.
     pub title: String,
-    /// The sign of its money; empty for none.
+    /// The currency symbol; empty for none.
     pub currency: String,
-    /// What people call what the file names, where its author says; see [`Scenario::called`].
+    /// The author's display names for names in the file; see [`Scenario::called`].
     pub names: BTreeMap<String, String>,
     /// The table `[ranges]`, as it is written.
     #[doc(hidden)]
@@ -163,7 +179,7 @@ pub struct Scenario {
     pub judging: Ticks,
     /// Issue space and how the organisation moves in it.
     pub space: Space,
-    /// How proposals are worth something, and how that is judged.
+    /// The parameters of the proposals' value, and of how members judge it.
     pub value: Value,
     /// What governing costs in hours.
     pub hours: Hours,
@@ -202,7 +218,7 @@ pub struct Scenario {
     pub starts_on: DayOfYear,
     /// The author's description of the rule set; may be empty.
     pub summary: String,
-    /// What a report on it is about. Only observers read it.
+    /// The requests and seats that a report on the scenario covers. Only observers read the scope.
     #[doc(hidden)]
     pub scope: Option<std::sync::Arc<report_scope::ReportScope>>,
     /// The tables of `[facts]`, with the names of their kinds. Only observers read them.
@@ -215,36 +231,36 @@ pub struct Scenario {
 pub struct Body {
     /// Name in the file; for a cell, the cell's name.
     pub name: String,
-    /// Address of its random numbers.
+    /// The key that addresses the body's random numbers.
     pub key: Key,
-    /// What it is.
+    /// The type of the body, such as a cell or a community.
     pub kind: BodyKind,
     /// Groups with a seat for each member, in group order.
     pub groups: Vec<GroupId>,
-    /// When it meets; `None` if it does not.
+    /// The body's meetings; `None` if it does not meet.
     pub meets: Option<Meetings>,
-    /// How its votes are shared out among groups; `None` for every seat by itself.
+    /// How the body's votes are divided among groups; `None` if every seat counts by itself.
     pub federation: Option<Federation>,
     /// Seats of a panel that is drawn from its members anew for every proposal; `None` if all of
     /// them sit.
     pub drawn: Option<u32>,
-    /// Who of its members hold their seats by election; `None` if all of them do without.
+    /// The election that fills the body's seats; `None` if all its members sit without one.
     pub elected: Option<Election>,
-    /// The most that it may approve; `None` for no limit.
+    /// The most that the body may approve; `None` for no limit.
     pub limit: Option<Limit>,
-    /// All that its members can spend; `None` if they draw on the common pool.
+    /// The account that is all the body's members can spend; `None` if they use the common pool.
     pub wallet: Option<Wallet>,
     /// Groups that hold their seats without election, where others are elected.
     pub ex_officio: Vec<GroupId>,
     /// The stream of motions to remove one of its members; `None` if none can be removed.
     pub removal: Option<SourceId>,
-    /// Complaints against its members that lead to such a motion; `None` if only a theft does.
+    /// Complaints against members that lead to a motion for removal; `None` if only a theft does.
     pub complaints: Option<Complaints>,
     /// Groups with a seat for each member in any version of the rules, in group order.
     pub groups_in_any_version: Vec<GroupId>,
     /// How long a newcomer waits for its seat.
     pub votes_after: Ticks,
-    /// Further conditions on its seats.
+    /// Further conditions for holding a seat in the body.
     pub eligibility: Eligibility,
     /// The stream of motions that confirm those who are elected to it.
     pub confirmation: Option<SourceId>,
@@ -252,21 +268,22 @@ pub struct Body {
     pub facilitator: Option<GroupId>,
     /// The group whose first member reads and speaks on all that it discusses.
     pub liaison: Option<GroupId>,
-    /// Whether it also discusses between meetings.
+    /// Whether the body also discusses proposals between meetings.
     pub forum: bool,
-    /// How it checks the identity of its members; `None` if they are known persons.
+    /// How the body checks the identity of its members; `None` if they are known persons.
     pub identity: Option<Identity>,
 }
 
 impl Body {
-    /// Returns whether it has meetings that nobody needs to call. Objections wait for a meeting
-    /// only then.
+    /// Returns whether the body has meetings that nobody needs to call. Objections wait for a
+    /// meeting only then.
     #[doc(hidden)]
     pub fn meets_regularly(&self) -> bool {
         self.meets.as_ref().is_some_and(Meetings::are_regular)
     }
 
-    /// Members: those who may be drawn or elected, where it has fewer seats.
+    /// Returns the number of members in the body's groups, including those who are only candidates
+    /// for a draw or an election.
     pub fn members(&self, groups: &[Group]) -> u32 {
         self.groups
             .iter()
@@ -275,7 +292,7 @@ impl Body {
             .fold(0, u32::saturating_add)
     }
 
-    /// Seats: one for each member, unless fewer are drawn or elected.
+    /// Returns the number of seats: one for each member, unless fewer are drawn or elected.
     pub fn seats(&self, groups: &[Group]) -> u32 {
         let ex_officio = self
             .groups
@@ -291,16 +308,16 @@ impl Body {
     }
 }
 
-/// A team that works.
+/// A small team that proposes work and carries it out.
 #[derive(Clone, Debug)]
 pub struct Cell {
     /// Name in the file.
     pub name: String,
-    /// Address of its random numbers.
+    /// The key that addresses the cell's random numbers.
     pub key: Key,
-    /// Its members.
+    /// The group of the cell's members.
     pub group: GroupId,
-    /// The body that they form.
+    /// The body that the cell's members form.
     pub body: BodyId,
     /// Money per member and day of work, major units.
     pub day_rate: f64,
@@ -312,8 +329,8 @@ pub struct Cell {
     pub motivation: Motivation,
     /// Random walk of its position: standard deviation per axis and square root of a day.
     pub drift: f64,
-    /// Share of its distance to the purpose that it goes back whenever somebody outside has a say
-    /// on its work.
+    /// The share of its distance from the purpose that the cell moves back whenever an outside body
+    /// takes part in deciding on its work.
     pub pull_back: f64,
     /// Money that the cell decides on alone; `None` for none.
     pub budget: Option<Budget>,
@@ -326,37 +343,37 @@ pub struct Cell {
 pub struct Source {
     /// Name: the cell's, or that in the file.
     pub name: String,
-    /// Address of its random numbers.
+    /// The key that addresses the stream's random numbers.
     pub key: Key,
-    /// What is decided.
+    /// The kind of decision to which the stream's proposals belong.
     pub kind: KindId,
-    /// What its cost pays for.
+    /// What the cost of a proposal pays for.
     pub pays: Pays,
-    /// Whose members bring proposals forward.
+    /// The body whose members make the proposals.
     pub body: BodyId,
     /// Ideas per day: a Poisson stream, or the mean if they come on `dates`.
     pub per_day: f64,
-    /// Cost, major units.
+    /// The distribution of a proposal's cost, in major units.
     pub cost: Distribution,
-    /// Merit.
+    /// The distribution of a proposal's merit.
     pub merit: Distribution,
-    /// Risk.
+    /// The distribution of a proposal's risk.
     pub risk: Distribution,
     /// Whether the proposer keeps back what it does not like itself.
     pub selective: bool,
-    /// Whether proposers shade course and cost to the acceptance that the source has met.
+    /// Whether proposers shrink a proposal's step and cost when earlier proposals were stopped.
     pub anticipates: bool,
-    /// The body that loses a member by what is carried out.
+    /// The body from which each executed proposal expels a member.
     pub expels: Option<BodyId>,
     /// The group that one newcomer joins for each executed proposal.
     pub admits: Option<GroupId>,
     /// The body into whose wallet the money goes.
     pub refills: Option<BodyId>,
-    /// Whether it carries motions, which events bring about, instead of ideas.
+    /// Whether the stream carries motions, which events bring about, instead of ideas.
     pub is_motion: bool,
     /// The body that `own_cell` stands for: that of the cell which does the work, or else `body`.
     pub own_body: BodyId,
-    /// The dates on each of which it brings one proposal; `None` if ideas come at random.
+    /// The dates on each of which the stream brings one proposal; `None` if ideas come at random.
     pub dates: Option<Dates>,
     /// The share of the way to the organisation's position that each accepted proposal moves the
     /// cells; `None` if they take no notice.
@@ -367,13 +384,13 @@ pub struct Source {
 }
 
 impl Source {
-    /// Returns whether it carries the adversary's proposals.
+    /// Returns whether the stream carries the adversary's proposals.
     #[doc(hidden)]
     pub fn is_attack(&self) -> bool {
         self.name == resolve::ADVERSARY
     }
 
-    /// The cell that will do the work; `None` if there is none to do.
+    /// Returns the cell that does the work; `None` if the proposals need no work.
     pub fn cell(&self) -> Option<CellId> {
         match self.pays {
             Pays::Work(cell) => Some(cell),
@@ -387,19 +404,20 @@ impl Source {
 pub struct Kind {
     /// Name in the file.
     pub name: String,
-    /// Its route.
+    /// The ordered stages that proposals of this kind pass through.
     pub route: Route,
-    /// Who may bring it, and when.
+    /// Who may bring a proposal of this kind, and when.
     pub admission: Admission,
-    /// Whether money can be paid by it.
+    /// Whether decisions of this kind can move money.
     pub moves_money: bool,
-    /// Whether somebody can be paid by it: a stream pays for work or purchases with it, or the file
-    /// says so in `moves_money` or `adversary.kind`. Only then can it be used for a theft.
+    /// Whether decisions of this kind can pay somebody: a stream pays for work or purchases with
+    /// them, or the file says so in `moves_money` or `adversary.kind`. Only then can the kind be
+    /// used for a theft.
     #[doc(hidden)]
     pub pays_out: bool,
-    /// The most that can be committed by it; `None` for no limit.
+    /// The most that decisions of this kind can commit; `None` for no limit.
     pub limit: Option<Limit>,
-    /// Whether it can spend the reserve.
+    /// Whether decisions of this kind can spend the reserve.
     pub uses_reserve: bool,
     /// How its payments are split; `None` if they are made at once.
     pub instalments: Option<Instalments>,
@@ -413,8 +431,8 @@ pub struct Kind {
 }
 
 impl Kind {
-    /// The body through which a group asks for it: the first of its own that may, preferring one
-    /// without elections, or else the first; `None` if it sits in none.
+    /// Returns the body through which a group proposes this kind: its first body that may do so,
+    /// preferring one without elections, or else its first body. `None` if the group sits in none.
     pub fn asked_through(&self, bodies: &[Body], group: GroupId) -> Option<BodyId> {
         let mut own = (0..bodies.len())
             .map(BodyId::at)
@@ -426,8 +444,8 @@ impl Kind {
         .or_else(|| own.next())
     }
 
-    /// The body through which the holders of an office ask for it: the office, unless only another
-    /// body of theirs may.
+    /// Returns the body through which the holders of an office propose this kind: the office,
+    /// unless only another body of theirs may.
     #[doc(hidden)]
     pub fn asked_through_office(&self, bodies: &[Body], office: BodyId) -> BodyId {
         let groups = &bodies[office.idx()].groups_in_any_version;

@@ -9,16 +9,16 @@ use folkmoot_base::written::Length;
 /// Somebody who tries to capture the organisation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Adversary {
-    /// Group with insiders, and how many it has; with an `office`, the first group that can hold
-    /// it.
+    /// The insiders' group and their number. With an `office`, the group is the first that can hold
+    /// the office.
     pub insiders: (GroupId, u32),
-    /// The stream that carries its proposals.
+    /// The main stream of the adversary's proposals.
     pub source: SourceId,
-    /// What it does.
+    /// The moves of the attack.
     pub plan: Vec<Move>,
-    /// The most that it may have laid out at any time; `None` for no limit.
+    /// The most that the adversary may have spent at any time; `None` for no limit.
     pub budget: Option<Money>,
-    /// Mean time until diverted money is noticed where nobody tells of it.
+    /// The mean time until diverted money is noticed, if nobody reports it.
     pub discovery: Length,
     /// Which members of their group the insiders are; `None` for by lot.
     pub pick: Option<Pick>,
@@ -26,14 +26,14 @@ pub struct Adversary {
     pub office: Option<InsiderOffice>,
     /// The streams of its further kinds of decision, and of recruits who submit proposals too.
     pub further_sources: Vec<SourceId>,
-    /// Whether its recruits never confess.
+    /// Whether the adversary's recruits never confess.
     pub is_loyal: bool,
 }
 
 /// An office whose holders work for the adversary.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InsiderOffice {
-    /// The body in which they hold their seats.
+    /// The body in which the insiders hold their seats.
     pub body: BodyId,
     /// Whether the adversary turns from a former holder to the next.
     pub successors: bool,
@@ -42,19 +42,19 @@ pub struct InsiderOffice {
 /// Who may protest, and what that holds back.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Protest {
-    /// Whose members may.
+    /// The body whose members may protest.
     pub body: BodyId,
-    /// How they are weighed.
+    /// How the protesting members are weighted.
     pub weighting: Weighting,
     /// How far above the level at which it leaves a member begins to protest, units of merit.
     pub margin: f64,
-    /// Seals and lengths, in ticks.
+    /// The protest's thresholds of support (its seals), and its durations in ticks.
     pub config: dual_governance::Config,
     /// How long a rage quit takes.
     pub rage_quit: Ticks,
 }
 
-/// Everything above.
+/// The organisation-wide settings: exit, money, sanctions, members' behaviour and the adversary.
 #[derive(Clone, Debug)]
 pub struct Organisation {
     /// How parties leave.
@@ -63,7 +63,7 @@ pub struct Organisation {
     pub protest: Option<Protest>,
     /// How reputation is earned and lost; `None` for none.
     pub reputation: Option<Reputation>,
-    /// What moves a party.
+    /// The parameters of members' satisfaction and reasons to leave.
     pub feelings: Feelings,
     /// How people watch requests for money.
     pub vigilance: Vigilance,
@@ -79,11 +79,11 @@ pub struct Organisation {
     pub fair: Vec<f64>,
     /// The reserve and regular income.
     pub treasury: super::TreasuryPolicy,
-    /// What follows a finding; `None` for nothing.
+    /// The sanctions that follow a discovered theft or an accusation; `None` for none.
     pub sanctions: Option<super::Sanctions>,
     /// Regular audits; `None` for none.
     pub audit: Option<super::Audit>,
-    /// Salience and rally.
+    /// How interest varies between proposals, and how supporters rally to meet a quorum.
     pub participation: Participation,
     /// Groups that act together, in the order of their names.
     pub blocs: Vec<super::Bloc>,

@@ -23,8 +23,8 @@ pub const PRESETS: [Preset; 6] = [
 ];
 
 impl Preset {
-    /// What follows a word in the first line of a small scenario:
-    /// `# Shows WHAT | rule MODULE | key KEY | after WHOM`.
+    /// Returns the text after `word` in the preset's first line, which has the form `# Shows WHAT |
+    /// rule MODULE | key KEY | after WHOM`.
     pub fn tag(&self, word: &str) -> Option<&'static str> {
         self.text
             .lines()
@@ -33,7 +33,7 @@ impl Preset {
             .find_map(|part| part.strip_prefix(word)?.strip_prefix(' '))
     }
 
-    /// The question that the preset asks: the value of its key `question`.
+    /// Returns the question that the preset asks: the value of its key `question`.
     pub fn question(&self) -> &'static str {
         let line = self.text.lines().find(|line| line.starts_with("question"));
         line.and_then(|line| line.split('"').nth(1)).unwrap_or_default()

@@ -9,7 +9,8 @@ use folkmoot_parser::parameters::provenance::ResolvedScenario;
 use std::path::Path;
 
 impl Scenario {
-    /// Every value of a scenario that was read from this file after the edits `(path, value)`.
+    /// Returns every value of the scenario with its provenance. The scenario must have been read
+    /// from the file at `path` after the edits `sets`.
     ///
     /// # Errors
     /// Everything that is wrong with the file or an edit.
@@ -44,6 +45,7 @@ impl Scenario {
             self.all_versions().flat_map(|(.., rules)| &rules.kinds).flat_map(|kind| &kind.route);
         let mut changes = self.changes.iter().filter(|change| !change.never);
         let group = self.groups.iter().find(|group| path.split('.').nth(1) == Some(&group.name));
+
         match term.path.replace("cells.*.people", "people.*").as_str() {
             // It is written out in every stage that it applies to.
             "judging" => false,

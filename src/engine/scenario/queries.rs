@@ -9,8 +9,8 @@ use folkmoot_base::rules::{Asks, Mechanism, Stage};
 use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, SourceId, StageId, Weight};
 use folkmoot_parser::parameters::parameter::parameters;
 
-/// Whether members act on any day until a clock has run out: there [`super::Group::turnout`] says
-/// how many do, where it is given.
+/// Returns whether members act in a stage on any day until its clock runs out. In such a stage, a
+/// stated [`super::Group::turnout`] says how many take part.
 pub fn has_deadline(stage: &Stage) -> bool {
     !stage.at_meeting
         && stage.mechanism.asks() != Asks::Nothing
@@ -31,7 +31,8 @@ pub(crate) fn favour_to_small_holders(stage: &Stage) -> Option<&'static str> {
     }
 }
 
-/// Returns whether a name, such as `Clean water`, has a capital and does not say that it is of people.
+/// Returns whether a name, such as `Clean water`, begins with a capital and has no word like
+/// "team".
 fn is_bare_title(name: &str) -> bool {
     const COLLECTIVES: [&str; 9] =
         ["team", "group", "cell", "circle", "committee", "guild", "unit", "crew", "staff"];
@@ -45,12 +46,12 @@ impl Scenario {
         self.sources[source.idx()].case_motion
     }
 
-    /// What people call a group, body, kind or stage of this name.
+    /// Returns the display name of the group, body, kind or stage with this name.
     pub fn called(&self, name: &str) -> String {
         self.names.get(name).cloned().unwrap_or_else(|| name.replace('_', " "))
     }
 
-    /// What people call a group; the members of a cell are its team.
+    /// Returns the display name of a group. The members of a cell are called its team.
     pub fn people(&self, group: usize) -> String {
         let name = &self.groups[group].name;
         let is_team = self.names.get(name).is_none_or(|own| is_bare_title(own))
@@ -59,8 +60,8 @@ impl Scenario {
         if is_team && !called.ends_with(" team") { format!("{called} team") } else { called }
     }
 
-    /// Returns what people call those among whom the insiders are found, and how many they are;
-    /// `None` where nobody attacks.
+    /// Returns the display name and the size of the group or office that the insiders come from;
+    /// `None` without an adversary.
     #[doc(hidden)]
     pub fn insider_pool(&self) -> Option<(String, u32)> {
         let adversary = self.organisation.adversary.as_ref()?;
@@ -71,7 +72,7 @@ impl Scenario {
         })
     }
 
-    /// Returns every number of the resolved text. None counts as its author's.
+    /// Returns every numeric parameter of the resolved text, none marked as written by the author.
     #[doc(hidden)]
     pub fn numbers(&self) -> Vec<super::Parameter> {
         let found = super::Document::parse("", "schema = 1")
@@ -79,7 +80,7 @@ impl Scenario {
         found.expect("a resolved scenario is TOML")
     }
 
-    /// Returns its title, or else the name of its file in words.
+    /// Returns the scenario's title, or else the name of its file in words.
     #[doc(hidden)]
     pub fn display_name(&self) -> String {
         if self.title.is_empty() {
@@ -100,7 +101,7 @@ impl Scenario {
             && !self.without.iter().any(is_of_attack)
     }
 
-    /// The group that a party belongs to.
+    /// Returns the index of the group that a party belongs to.
     pub fn group_of(&self, party: PartyId) -> usize {
         self.groups.partition_point(|group| group.first <= party) - 1
     }
@@ -197,8 +198,8 @@ impl Scenario {
         self.bodies.iter().find(|body| body.confirmation == Some(source))
     }
 
-    /// Seats of the panel that is drawn for a proposal in a stage, after so many appeals; `None`
-    /// where all members of its body sit.
+    /// Returns the size of the panel that is drawn for a proposal in a stage, after so many
+    /// appeals; `None` where all members of the body sit.
     pub fn panel(&self, stage: &Stage, appeals: u8) -> Option<u32> {
         let of_body = match stage.decider {
             Decider::Body(body) => self.bodies[body.idx()].drawn,
@@ -207,7 +208,7 @@ impl Scenario {
         stage.mechanism.draws(appeals).or(of_body)
     }
 
-    /// The source that asks for most money; `None` without any.
+    /// Returns the stream that asks for most money a day; `None` without any.
     pub fn dearest_source(&self) -> Option<SourceId> {
         let money = |at: usize| self.sources[at].per_day * self.sources[at].cost.moments().0;
         let proposals = (0..self.sources.len()).filter(|at| !self.sources[*at].is_motion);
@@ -215,8 +216,8 @@ impl Scenario {
         dearest.and_then(|at| u16::try_from(at).ok()).map(SourceId)
     }
 
-    /// The last stage with a body in the route that the most money is asked on, those left out that
-    /// only an escalation opens; `None` without any.
+    /// Returns the last stage with a body on the route of the stream that asks for most money.
+    /// Stages that only an escalation opens are left out.
     pub fn last_word(&self) -> Option<(SourceId, StageId)> {
         let source = self.dearest_source()?;
         let route = &self.kinds[self.sources[source.idx()].kind.idx()].route;
@@ -226,8 +227,8 @@ impl Scenario {
         Some((source, StageId(u8::try_from(stage).ok()?)))
     }
 
-    /// The stage whose voting weights are measured: [`Scenario::last_word`], unless that is a veto
-    /// by equal seats after a weighted vote, whose weights say more about who holds power.
+    /// Returns the stage whose voting weights are measured: [`Scenario::last_word`], unless that is
+    /// a veto by equal seats after a weighted vote, whose weights say more about who holds power.
     #[doc(hidden)]
     pub fn weighed_stage(&self) -> Option<(SourceId, StageId)> {
         let (source, last) = self.last_word()?;
@@ -245,7 +246,7 @@ impl Scenario {
         Some((source, vote.map_or(last, StageId::at)))
     }
 
-    /// Whether each team has the last word on its own money, where there are several.
+    /// Returns whether there are several teams, and each has the last word on its own money.
     pub fn teams_decide(&self) -> bool {
         let decider = |(source, stage): (SourceId, StageId)| {
             self.kinds[self.sources[source.idx()].kind.idx()].route[stage.idx()].decider
@@ -253,13 +254,13 @@ impl Scenario {
         self.cells.len() > 1 && self.last_word().map(decider) == Some(Decider::OwnCell)
     }
 
-    /// Whether the votes of a stage are shared out among groups first.
+    /// Returns whether the votes of a stage are first divided among groups.
     pub fn is_federated(&self, stage: &Stage) -> bool {
         matches!(stage.decider, Decider::Body(body) if self.bodies[body.idx()].federation.is_some())
     }
 
-    /// Units of weight in one vote of a stage: a million, unless what it weighs is counted
-    /// otherwise.
+    /// Returns the units of weight in one vote of a stage: a million, unless the stage weighs
+    /// tokens or money that are counted at another precision.
     pub fn per_vote(&self, stage: &Stage) -> f64 {
         let weighting = stage.mechanism.weighting();
         let one = Weight::ONE.0 as f64;

@@ -12,7 +12,7 @@ use folkmoot_base::units::KindId;
 pub struct ReportScope {
     /// Every row that has figures.
     pub rows: Vec<ScopeRow>,
-    /// The smallest first. The last has no body, and stands for all who sit in none of the others.
+    /// The seats, smallest first. The last has no body, and stands for all who sit in no other.
     pub seats: Vec<ScopeSeat>,
 }
 
@@ -21,9 +21,9 @@ pub struct ReportScope {
 pub struct ScopeRow {
     pub kind: String,
     pub band: CostBand,
-    /// Whether the findings and voting power are about it.
+    /// Whether the findings and voting power cover this row.
     pub is_included: bool,
-    /// Whether honest members ask for money there.
+    /// Whether honest members ask for money in this row.
     pub pays: bool,
 }
 

@@ -3,13 +3,14 @@
 
 use super::Scenario;
 
-/// What has to be known of the tables that runs will fill.
+/// The functions through which the resolver checks a scenario against its result tables.
 pub(crate) struct Tables {
     /// The first column that a group of this name would share with a metric, or with one of the
     /// groups before it.
     pub clash_of_group: fn(&[String], &str) -> Option<String>,
-    /// The same of a kind of decision.
+    /// The first column that a kind of decision of this name would share with a metric, or with one
+    /// of the kinds before it.
     pub clash_of_kind: fn(&[String], &str) -> Option<String>,
-    /// Columns that have a value at every reporting date.
+    /// Counts the columns that have a value at every reporting date.
     pub n_series: fn(&Scenario) -> usize,
 }

@@ -32,13 +32,13 @@ impl Scenario {
         describe_value_unit(&self.currency, self.value_unit())
     }
 
-    /// Returns whether amounts of the two can be compared, which they can unless they name
-    /// different currencies.
+    /// Returns whether the amounts of two scenarios can be compared, which they can unless the
+    /// scenarios name different currencies.
     pub fn shares_currency_with(&self, other: &Scenario) -> bool {
         self.currency.is_empty() || other.currency.is_empty() || self.currency == other.currency
     }
 
-    /// Returns whether the two report value in the same unit.
+    /// Returns whether two scenarios report value in the same unit.
     pub fn shares_value_unit_with(&self, other: &Scenario) -> bool {
         self.shares_currency_with(other)
             && self.value_unit().to_bits() == other.value_unit().to_bits()

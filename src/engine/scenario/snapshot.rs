@@ -22,11 +22,13 @@ pub(crate) fn snapshot_text(
 ) -> Option<String> {
     let document = Document::parse(&scenario.name, &scenario.resolved).ok()?;
     let mut file = read::read(&document).ok()?.0;
+
     // An amendment by the adversary would be a change that can still begin.
     file.adversary
         .iter_mut()
         .for_each(|adversary| adversary.plan.retain(|step| !matches!(step, Move::Amend(_))));
     file.adversary.take_if(|adversary| adversary.plan.is_empty());
+
     for (_, (_, change)) in file
         .changes
         .0
@@ -36,6 +38,7 @@ pub(crate) fn snapshot_text(
     {
         change.set = Edits::default();
     }
+
     let names: Vec<_> =
         begun.iter().map(|change| scenario.changes[change.idx()].name.clone()).collect();
     let mut frozen = freeze(&document, &file, &names).ok()?;
@@ -44,6 +47,7 @@ pub(crate) fn snapshot_text(
             set_group_size(&mut frozen, &scenario.groups[group.idx()].name, count);
         }
     }
+
     Some(write::write(frozen))
 }
 

@@ -9,15 +9,15 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SpendingControl {
-    /// The limit of its kind of decision.
+    /// The limit of the proposal's kind of decision.
     Kind(KindId),
     /// The limit of the cell that would do the work or make the purchase.
     Cell(CellId),
-    /// The limit of the body that approved it, or that it got past without approval.
+    /// The limit of the body that approved the proposal, or that it got past without approval.
     Body(BodyId),
-    /// The wallet that would pay for it.
+    /// The wallet that would pay for the proposal.
     Wallet(BodyId),
-    /// The reserve.
+    /// The reserve that spending must leave in the common pool.
     Reserve,
 }
 

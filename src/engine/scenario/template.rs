@@ -19,9 +19,10 @@ pub struct Template<'s> {
     scenario_file: ScenarioFile,
     /// The versions that there are unless the adversary amends the rules.
     versions: Arc<VersionFiles>,
-    /// The others, by the adversary's amendments.
+    /// The recently used versions that include an adversary's amendments, keyed by those
+    /// amendments.
     amended: Recent<VersionFiles>,
-    /// By the shape of the adversary.
+    /// The recently resolved scenarios, keyed by the adversary's shape; see `shape_of`.
     resolved: Recent<ResolvedVersions>,
     result_table_checks: &'s Tables,
 }
@@ -45,13 +46,14 @@ impl<'s> Template<'s> {
         })
     }
 
-    /// What `--set adversary=PLAN` gives, but without its text: it can be run, and not edited.
-    /// `None` if it is refused.
+    /// Returns the scenario that `--set adversary=PLAN` gives, or `None` if the plan is refused.
+    /// The result has no text, so it can be run but not edited.
     pub fn with_adversary(&self, plan: &str) -> Option<Scenario> {
         self.resolve(plan).map(|(scenario, _)| scenario)
     }
 
-    /// Lends what [`Template::with_adversary`] returns, which is quicker.
+    /// Calls `read` on the scenario that [`Template::with_adversary`] returns. This is quicker,
+    /// because the scenario is reused afterwards.
     #[doc(hidden)]
     pub fn lend_with_adversary<T>(
         &self,
@@ -76,6 +78,7 @@ impl<'s> Template<'s> {
         if let Some(known) = shape.as_deref().and_then(|shape| self.resolved.get(shape)) {
             return Some((known.with_adversary(&self.document, adversary.as_ref()?)?, Some(known)));
         }
+
         let file = ScenarioFile { adversary, ..self.scenario_file.duplicate() };
         let versions = self.versions_of(&file)?;
         let tables = self.result_table_checks;
@@ -83,6 +86,7 @@ impl<'s> Template<'s> {
             resolve_versions(&versions, &self.document, &file, self.name, true, tables);
         let is_sound = problems.iter().all(|problem| problem.severity == Severity::Warning);
         (is_sound && scenario.too_large.is_none()).then_some(())?;
+
         // Copying a long list of members saves no time, and would fill the memory.
         let n_listed = scenario.groups.iter().map(|group| group.members.len()).sum::<usize>();
         let origin = shape.filter(|_| n_listed <= MAX_LISTED_MEMBERS).map(|shape| {
@@ -107,7 +111,8 @@ impl<'s> Template<'s> {
 
 const MAX_LISTED_MEMBERS: usize = 200;
 
-/// The values that were used last. Which those are depends on the threads, and changes no result.
+/// A cache of the most recently used values. Its content depends on the threads, and changes no
+/// result.
 struct Recent<T> {
     entries: Mutex<VecDeque<(String, Arc<T>)>>,
     capacity: usize,

@@ -8,19 +8,19 @@ use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::units::{BodyId, Money, PartyId, Weight};
 
 impl<'w> View<'w> {
-    /// Number of chairs of an elected body, held or not.
+    /// Returns the number of possible seats in a body, held or not: one for each potential member.
     pub fn n_chairs(&self, body: BodyId) -> usize {
         self.world.bodies.seats.n_seats(body) as usize
     }
 
-    /// Votes that each elector of a body has in today's election.
+    /// Returns the number of votes that each elector of a body has in today's election.
     pub fn votes_each(&self, body: BodyId) -> u32 {
         self.world.run.in_force.bodies[body.idx()].elected.as_ref().map_or(0, |elected| {
             elected.votes_each().min(self.world.bodies.n_open_offices(&self.world.run, body))
         })
     }
 
-    /// Those who elect a body.
+    /// Returns the members who elect a body today, or who co-opt for its vacancies.
     pub fn electors(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
         let by = self.world.run.in_force.bodies[body.idx()]
             .elected
@@ -34,17 +34,17 @@ impl<'w> View<'w> {
         )
     }
 
-    /// Seats of a body that are filled today.
+    /// Returns the number of a body's seats that are filled today.
     pub(crate) fn n_open_seats(&self, body: BodyId) -> u32 {
         self.world.bodies.n_open_offices(&self.world.run, body)
     }
 
-    /// Those of the electors who take part in the election under way.
+    /// Returns the electors who take part in the election under way.
     pub(crate) fn election_voters(&self) -> &'w [PartyId] {
         self.world.bodies.elected_seats.voters()
     }
 
-    /// How the electors of a body vote.
+    /// Returns the type of ballot by which a body is elected.
     pub(crate) fn election_ballot(&self, body: BodyId) -> Ballot {
         self.world.run.in_force.bodies[body.idx()]
             .elected
@@ -52,7 +52,8 @@ impl<'w> View<'w> {
             .unwrap_or_default()
     }
 
-    /// Whether the cap on the seats of one group leaves room for a candidate beside these winners.
+    /// Returns whether the cap on one group's seats leaves room for a candidate beside these
+    /// winners.
     pub(crate) fn has_room(
         &self,
         body: BodyId,
@@ -67,20 +68,20 @@ impl<'w> View<'w> {
                 < n_places
     }
 
-    /// Those who hold the elected seats of a body.
+    /// Returns the members who hold the elected seats of a body.
     pub(crate) fn office_holders(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
         self.world.bodies.elected_seats.holders(body)
     }
 
-    /// Those who may recall a body.
+    /// Returns the members who may recall a body: its regular electors.
     pub(crate) fn recalling_members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
         self.members(
             self.world.run.in_force.bodies[body.idx()].elected.map_or(body, |elected| elected.by),
         )
     }
 
-    /// An elector's satisfaction with what those in office have let pass, and the level below which
-    /// it leaves.
+    /// Returns an elector's satisfaction with what a body's office holders have passed, and the
+    /// level of satisfaction below which the elector leaves.
     pub(crate) fn approval_and_exit_threshold(&self, body: BodyId, elector: PartyId) -> (f64, f64) {
         (
             self.world.bodies.approval_of(&self.world.members, body, elector),
@@ -88,8 +89,8 @@ impl<'w> View<'w> {
         )
     }
 
-    /// The distrust that an elector puts up with in those whom it has elected, strictly between 0
-    /// and 1 and fixed for a run.
+    /// Returns the distrust of office holders that an elector tolerates, strictly between 0 and 1
+    /// and fixed for a run.
     pub(crate) fn tolerated_distrust(&self, body: BodyId, elector: PartyId) -> f64 {
         self.world.members.uniform_draw(
             &self.world.run,
@@ -99,8 +100,8 @@ impl<'w> View<'w> {
         )
     }
 
-    /// The support that a nomination needs today, in the units of [`View::elector_weights`]; `None`
-    /// if it needs none.
+    /// Returns the support that a nomination needs today, in the units of
+    /// [`View::elector_weights`]; `None` if it needs none.
     pub(crate) fn nomination_weight(&self, body: BodyId) -> Option<u64> {
         let scenario = self.world.run.in_force;
         let elected = scenario.bodies[body.idx()].elected.filter(|_| {
@@ -115,7 +116,7 @@ impl<'w> View<'w> {
         Some((f64::from(elected.nomination?) * per_vote).ceil() as u64)
     }
 
-    /// Those who stand for a seat in a body, each with its chair.
+    /// Returns the members who may stand for election to a body, each after the index of its seat.
     pub fn candidates(&self, body: BodyId) -> impl Iterator<Item = (usize, PartyId)> + 'w {
         let world = self.world;
         let is_elected = world.run.in_force.bodies[body.idx()].elected.is_some();
@@ -130,7 +131,7 @@ impl<'w> View<'w> {
             .filter(stands)
     }
 
-    /// What each vote of an elector of a body weighs.
+    /// Returns a function that gives each elector's weight in today's election of a body.
     pub(crate) fn elector_weights(&self, body: BodyId) -> impl Fn(PartyId) -> u64 + 'w {
         let world = self.world;
         let basis =
@@ -144,39 +145,39 @@ impl<'w> View<'w> {
         )
     }
 
-    /// How much electors distrust a candidate, 0 to 1. A discovered theft is not forgotten.
+    /// Returns how much electors distrust a candidate, 0 to 1. A discovered theft is not forgotten.
     pub(crate) fn distrust_of(&self, candidate: PartyId) -> f64 {
         self.world.attack.distrust_of(&self.world.run, &self.world.members, candidate)
     }
 
-    /// Whether an elector is an insider who has an insider among those in office, exposed or not.
+    /// Returns whether an elector is an insider and some office holder is too, exposed or not.
     pub(crate) fn has_insider_in_office(&self, elector: PartyId, body: BodyId) -> bool {
         let bought = self.world.members.table.bought();
         bought[elector.idx()] && self.office_holders(body).any(|holder| bought[holder.idx()])
     }
 
-    /// Whether an elector and a candidate are both insiders, and the candidate has not been
+    /// Returns whether an elector and a candidate are both insiders, and the candidate has not been
     /// exposed.
     pub(crate) fn is_accomplice(&self, elector: PartyId, candidate: PartyId) -> bool {
         let bought = self.world.members.table.bought();
         bought[elector.idx()] && bought[candidate.idx()] && !self.world.attack.is_exposed(candidate)
     }
 
-    /// The lot of each candidate; a tie in the count goes to the smaller.
+    /// Returns a function that gives each candidate's lot; a tie in the count goes to the smaller.
     pub(crate) fn candidate_lots(&self, body: BodyId) -> impl Fn(PartyId) -> u64 + 'w {
         let lot = election_lots(&self.world.run, body);
         move |candidate| lot(candidate).0
     }
 
-    /// Returns the lots by which the candidates of a large membership are drawn. They say nothing of
-    /// who would win a tie.
+    /// Returns the lots by which the candidates of a large membership are drawn. They say nothing
+    /// of who would win a tie.
     pub(crate) fn lots_for_standing(&self, body: BodyId) -> impl Fn(PartyId) -> u64 + 'w {
         let lot = election_lots(&self.world.run, body);
         move |member| lot(member).nth(u64::MAX).0
     }
 
-    /// The lot by which an elector chooses among candidates whom it likes equally. Insiders share
-    /// theirs, and so do the members of a bloc.
+    /// Returns a function that gives the lot by which an elector chooses among equally liked
+    /// candidates. Insiders share their lots, and so do the members of a bloc.
     pub(crate) fn tie_breaker(&self, body: BodyId) -> impl Fn(PartyId, PartyId) -> u64 + 'w {
         let view = *self;
         let lot = election_lots(&self.world.run, body);

@@ -25,8 +25,9 @@ impl<'w> View<'w> {
         self.for_each_exit_margin(met);
     }
 
-    /// As [`View::for_each_exit_margin`], but only for those who may change their mind: present and
-    /// below their level, or on notice and not.
+    /// Calls `met` like [`View::for_each_exit_margin`], but only for members who may change their
+    /// mind: those below their exit threshold without notice, and those on notice who have
+    /// recovered.
     pub(crate) fn each_restless(&self, mut met: impl FnMut(PartyId, f64)) {
         let world = self.world;
         let mut patience = [0.0; MAX_FLAGS];
@@ -36,6 +37,7 @@ impl<'w> View<'w> {
                 let active = &world.members.table.active()[some.clone()];
                 let on_notice = &world.members.table.on_notice()[some.clone()];
                 let patience = &mut patience[..some.len()];
+
                 let restless = vectorised(
                     #[inline(always)]
                     || {
@@ -52,13 +54,14 @@ impl<'w> View<'w> {
                         Positions::of(patience.iter().zip(active).zip(on_notice).map(changes))
                     },
                 );
+
                 restless.for_each(|at| met(PartyId::at(first + at), patience[at]));
             }
         }
     }
 
-    /// Whether a party that has given no notice may give it today. Whoever works for the adversary
-    /// stays where the money is.
+    /// Returns whether a party that has given no notice may give it today. Insiders never do: they
+    /// stay where the money is.
     pub fn may_give_notice(&self, party: PartyId) -> bool {
         let world = self.world;
         let parties = &world.members.table;
@@ -68,7 +71,7 @@ impl<'w> View<'w> {
         is_there && world.decisions.do_terms_allow_notice(&world.run, party)
     }
 
-    /// Whether a party has given notice and may take it back.
+    /// Returns whether a party has given notice and may take it back.
     #[inline]
     pub fn may_take_notice_back(&self, party: PartyId) -> bool {
         let is_free = || {
@@ -82,7 +85,8 @@ impl<'w> View<'w> {
             && may(self.world.members.exit_terms(&self.world.run, party))
     }
 
-    /// Parties that may protest, and whether each does. Whoever is on its way out does not.
+    /// Returns the parties that may protest, each with whether it does. Members who are bound to
+    /// leave may not.
     pub fn may_protest(&self) -> impl Iterator<Item = (PartyId, bool)> {
         let members = self
             .world
@@ -98,12 +102,12 @@ impl<'w> View<'w> {
         free.map(move |party| (party, self.world.members.table.protests()[party.idx()]))
     }
 
-    /// How far above the level at which it leaves a party begins to protest.
+    /// Returns how far above its exit threshold a party begins to protest.
     pub fn unease(&self) -> f64 {
         self.world.run.in_force.organisation.protest.map_or(0.0, |protest| protest.margin)
     }
 
-    /// How far a party is above the level below which it leaves; negative when it is below.
+    /// Returns how far a party's satisfaction is above its exit threshold; negative if it is below.
     pub fn patience(&self, party: PartyId) -> f64 {
         self.world.attitudes.exit_margin(
             &self.world.run,

@@ -12,15 +12,15 @@ pub enum Intent {
     /// Cast a ballot; in a consent round, `Yes` says that nothing stands in the way. A ballot
     /// against has a ground too.
     Vote(PartyId, Slot, Ballot, Option<Ground>),
-    /// What one's ballot says of a proposal that is compared with others.
+    /// Give a proposal a mark on a ballot over several proposals.
     Mark(PartyId, Slot, Mark),
-    /// Object.
+    /// Object to a proposal, on this ground.
     Object(PartyId, Slot, Ground),
-    /// Fear what is pending: how bad it looks, units of merit.
+    /// Lose satisfaction over a pending proposal, which looks this bad in units of merit.
     Dread(PartyId, Slot, f64),
-    /// Tell others that its money would go astray.
+    /// Warn the others that a proposal's money would be diverted.
     Tell(PartyId, Slot),
-    /// Judges' votes on the n-th hearing of the day: uphold, strike.
+    /// Rule on the n-th hearing of the day, with the numbers of judges who uphold and who strike.
     Rule(u32, u32, u32),
     /// Give notice, or take it back.
     Notice(PartyId),
@@ -29,8 +29,8 @@ pub enum Intent {
     /// Respond otherwise than without the discussion: more in favour, or else less. The response
     /// itself is an intent of its own.
     ChangeMind(PartyId, Slot, bool),
-    /// Respond otherwise than sincerely, for the sake of one's bloc: more in favour, or else less. The response
-    /// itself is an intent of its own.
+    /// Respond otherwise than sincerely, for the sake of one's bloc: more in favour, or else less.
+    /// The response itself is an intent of its own.
     FollowBloc(PartyId, Slot, bool),
     /// Cast no ballot, so as not to count towards a quorum.
     Boycott(PartyId, Slot),

@@ -23,13 +23,13 @@ pub enum Breach {
     /// A cell's motivation left its bounds.
     #[error("a cell's motivation is out of bounds")]
     Motivation,
-    /// Proposals in their route and slots in use differ.
+    /// The list of open proposals does not match the proposals without an outcome.
     #[error("open proposals and undecided proposals differ")]
     Lost,
 }
 
 impl World<'_> {
-    /// Checks conservation alone.
+    /// Checks only that money is conserved, in the treasury and in members' stakes.
     pub(crate) fn check_money(&self) -> Result<(), Breach> {
         if !self.finance.treasury.is_money_conserved() {
             return Err(Breach::Treasury);
@@ -41,12 +41,13 @@ impl World<'_> {
         }
     }
 
-    /// Checks conservation and bounds.
+    /// Checks all invariants: money is conserved, numbers are in bounds, and no proposal is lost.
     ///
     /// # Errors
     /// The first invariant that does not hold.
     pub fn check(&self) -> Result<(), Breach> {
         self.check_money()?;
+
         // Zero times a number is zero, unless that is infinite or not a number: so one test serves
         // for all.
         let add_zeroed = |sums: Point, point: &Point| moved(&sums, &point.map(|axis| 0.0 * axis));
@@ -63,12 +64,14 @@ impl World<'_> {
         {
             return Err(Breach::NotFinite);
         }
+
         let motivated = |team: &CellState| {
             !team.is_open || (MOTIVATION_RANGE.0..=MOTIVATION_RANGE.1).contains(&team.motivation)
         };
         if !self.work.cells.iter().all(motivated) {
             return Err(Breach::Motivation);
         }
+
         for slot in self.decisions.open_proposals.open() {
             let state = &self.decisions.states[slot.idx()];
             debug_assert!(
@@ -78,6 +81,7 @@ impl World<'_> {
                 ),
                 "the slot has its proposal's route"
             );
+
             // Vetoes are among the ballots against.
             let objections = if state.stage_state.takes_vetoes {
                 Side::default()
@@ -95,6 +99,7 @@ impl World<'_> {
                 return Err(Breach::Lost);
             }
         }
+
         let undecided =
             self.decisions.proposals.count() - self.decisions.open_proposals.n_decided();
         if undecided != self.decisions.open_proposals.open().len() {

@@ -7,6 +7,22 @@
 //! calls the parts' methods in order and writes no field itself. The equations are in
 //! [`crate::behaviour`].
 //!
+//! | folder | holds |
+//! |---|---|
+//! | `members` | who the members are, what they hold, and when they join, are charged or leave |
+//! | `bodies` | seats, voting weights and elections |
+//! | `decisions` | proposals, their open stages and ballots |
+//! | `attention` | reading, meetings and discussion |
+//! | `attitudes` | satisfaction, distrust, protest and deference |
+//! | `finance` | the treasury, dues, limits and instalments |
+//! | `work` | cells, and the organisation's position |
+//! | `evolution` | changes of the rules |
+//! | `attack` | the adversary's budget, insiders and hidden thefts |
+//!
+//! Start with `run`, which holds the rules, the clock and the random numbers, then follow a phase
+//! of the tick into `procedures`. Agents read `view` and answer with an `Intent`; metrics read
+//! `queries`. `invariants` checks that money is conserved and that no tally exceeds its electorate.
+//!
 //! Some columns belong to one part but lie in the tables of another, which is therefore passed as
 //! `&mut`:
 //!

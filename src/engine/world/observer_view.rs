@@ -5,7 +5,7 @@ use crate::world::bodies::weight_snapshots::WeightTable;
 use folkmoot_base::units::{PartyId, ProposalId, StageId, Weight};
 use std::sync::Arc;
 
-/// The world between two ticks.
+/// A view of the world between two ticks, with the weights and attention that Python's tables show.
 #[derive(Clone, Copy)]
 pub struct ObserverView<'w>(pub &'w World<'w>);
 
@@ -14,7 +14,7 @@ pub struct ObserverView<'w>(pub &'w World<'w>);
 pub struct StageWeights(Arc<WeightTable>);
 
 impl StageWeights {
-    /// Returns `None` for a party outside the body.
+    /// Returns a party's weight in the stage; `None` for a party outside the body.
     pub fn of(&self, party: PartyId) -> Option<Weight> {
         self.0.get(party.idx())
     }

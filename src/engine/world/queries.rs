@@ -15,126 +15,128 @@ use folkmoot_base::units::{
 };
 
 impl<'s> World<'s> {
-    /// What this is a run of.
+    /// Returns the scenario that is being run, with the rules of the first day.
     pub fn scenario(&self) -> &'s Scenario {
         self.run.day_zero
     }
 
-    /// The version of the rules that is in force.
+    /// Returns the version of the rules that is in force.
     pub fn rules(&self) -> &'s Scenario {
         self.run.in_force
     }
 
-    /// The number of that version.
+    /// Returns the id of the version of the rules that is in force.
     pub fn version(&self) -> VersionId {
         self.run.version
     }
 
-    /// The route of a proposal: that of the version under which it entered, or was restarted.
+    /// Returns a proposal's route in the version under which it was submitted or restarted.
     #[inline]
     pub fn route_of(&self, proposal: ProposalId) -> &'s Route {
         self.decisions.route_of(&self.run, proposal)
     }
 
-    /// The row of [`Seats`] for a stage of a proposal's route.
+    /// Returns the row of [`Seats`] for a stage of a proposal's route.
     pub fn stage_row_of(&self, proposal: ProposalId, stage: StageId) -> usize {
         self.decisions.stage_row_of(&self.bodies, proposal, stage)
     }
 
-    /// The number of this replicate.
+    /// Returns the number of this replicate.
     pub fn replicate(&self) -> u64 {
         self.run.replicate
     }
 
-    /// The tick that runs now; between two steps, the next one.
+    /// Returns the current tick; between two steps, the next one.
     pub fn now(&self) -> Tick {
         self.run.now
     }
 
-    /// What the organisation is doing, a point in issue space.
+    /// Returns the organisation's position: what it is doing, as a point in issue space.
     pub fn course(&self) -> &Point {
         self.work.position.course()
     }
 
-    /// What its constituents need, a point in issue space.
+    /// Returns the organisation's purpose: what its constituents need, as a point in issue space.
     pub fn purpose(&self) -> &Point {
         self.work.position.purpose()
     }
 
-    /// Parties by [`folkmoot_base::units::PartyId`].
+    /// Returns the table of members, indexed by [`folkmoot_base::units::PartyId`].
     pub fn parties(&self) -> &MemberTable {
         &self.members.table
     }
 
-    /// What parties want the course to be.
+    /// Returns the members' ideal points: where each wants the organisation's position to be.
     pub fn ideals(&self) -> &Ideals {
         &self.members.ideal_points
     }
 
-    /// Who sits where, with what weight.
+    /// Returns who sits in which body, and with what weight.
     pub fn seats(&self) -> &Seats {
         &self.bodies.seats
     }
 
-    /// Everything submitted so far, by [`ProposalId`].
+    /// Returns the table of all proposals submitted so far, indexed by [`ProposalId`].
     pub fn proposals(&self) -> &Proposals {
         &self.decisions.proposals
     }
 
-    /// The kind of decision that a proposal asks for.
+    /// Returns a proposal's kind of decision.
     pub fn kind_of(&self, proposal: ProposalId) -> KindId {
         self.decisions.kind_of(&self.run, proposal)
     }
 
-    /// Proposals in their route.
+    /// Returns the number of open proposals.
     pub fn n_open(&self) -> usize {
         self.decisions.open_proposals.open().len()
     }
 
-    /// Pairs of a party that is there and an open proposal, summed over the days so far: the work
-    /// that there was to do.
+    /// Returns the pairs of a current member and an open proposal, summed over the ticks so far.
+    /// This measures the simulation's work.
     pub fn pairs(&self) -> u64 {
         self.run.n_pairs
     }
 
-    /// Cells by [`folkmoot_base::units::CellId`].
+    /// Returns the state of each cell, indexed by [`folkmoot_base::units::CellId`].
     pub fn teams(&self) -> &[CellState] {
         &self.work.cells
     }
 
-    /// The money.
+    /// Returns the organisation's treasury.
     pub fn treasury(&self) -> &Treasury {
         &self.finance.treasury
     }
 
-    /// What happened in the current tick so far.
+    /// Returns the events of the current tick so far.
     pub fn events(&self) -> &[Event] {
         &self.events
     }
 
-    /// The adversary's books; with the funds and the supply also where nobody attacks.
+    /// Returns the adversary's accounts. The funds and the token supply are set even without an
+    /// attack.
     pub fn ledger(&self) -> Ledger {
         self.attack.ledger()
     }
 
-    /// What it costs to make an insider of a party.
+    /// Returns what it costs the adversary to make a party an insider.
     pub fn price_of_insider(&self, party: PartyId) -> Money {
         self.attack.price_of_insider(&self.run, &self.members, party)
     }
 
-    /// What the market asks for so many tokens: the mean of the prices before and after.
+    /// Returns the market price of so many tokens, at the mean of the prices before and after
+    /// buying.
     pub fn price_of_tokens(&self, tokens: Weight) -> Money {
         self.attack.price_of_tokens(&self.run, tokens)
     }
 
-    /// Between two steps: the first tick in which the adversary may take, pay or get back anything.
-    /// `None` once its books are closed, and all money has been paid in.
+    /// Returns the first tick in which the adversary may take, pay or get back any money; `None` if
+    /// it never will again and all money has been paid in. Call it between two steps.
     pub fn next_scheme(&self) -> Option<Tick> {
         self.attack.next_scheme(&self.run, &self.members, &self.bodies, &self.finance)
     }
 
-    /// When the next theft that is still hidden comes out, unless a confession, an audit or a check
-    /// finds it sooner; `None` if none does in this run.
+    /// Returns when the next hidden theft is discovered, unless a confession, an audit or a check
+    /// finds it sooner; `None` if none is in this run.
     pub fn next_discovery(&self) -> Option<Tick> {
         self.attack.next_discovery(&self.run)
     }
@@ -151,13 +153,14 @@ impl<'s> World<'s> {
         self.bodies.locks(&self.run, &self.members).some_for_good
     }
 
-    /// What the stages came to that ended in the current tick, in the order of their events.
+    /// Returns the final tallies of the stages that ended in this tick, in the order of their
+    /// events.
     pub fn closings(&self) -> &[Closing] {
         self.decisions.closings()
     }
 
-    /// Between two ticks: proposals that a stage has not let in, because it was full or their
-    /// period has not begun.
+    /// Returns the proposals that wait to enter a stage, because it is full or their period has not
+    /// begun. Call it between two ticks.
     pub fn queued(&self) -> impl Iterator<Item = (ProposalId, StageId)> {
         self.decisions.queued(&self.run)
     }
@@ -173,7 +176,7 @@ impl<'s> World<'s> {
         self.members.is_overdue(&self.run, party, body)
     }
 
-    /// Returns what weighs most on a member today.
+    /// Returns a member's strongest reason to leave today.
     #[doc(hidden)]
     pub fn main_grievance(&self, party: PartyId) -> Reason {
         self.attitudes.satisfaction_terms(&self.run, &self.members, &self.finance, party).reason()
@@ -195,13 +198,14 @@ impl<'s> World<'s> {
         self.members.is_guilty(&self.attack, party)
     }
 
-    /// How much would be lost if a funder left, by row of [`crate::world::Treasury::funders`], 0 to
-    /// 1: on every day where somebody leans towards funders, else on reporting dates.
+    /// Returns the dependency on each funder, 0 to 1, by row of
+    /// [`crate::world::Treasury::funders`]. It is updated daily if anybody defers to funders, and
+    /// otherwise on reporting dates.
     pub fn dependency(&self) -> &[f64] {
         self.attitudes.dependency()
     }
 
-    /// Returns the morning on which a party joined.
+    /// Returns the tick at whose start a party joined.
     pub fn joined_at(&self, party: PartyId) -> Tick {
         self.members.joined_at(party)
     }
@@ -217,7 +221,7 @@ impl<'s> World<'s> {
         self.attitudes.accommodation.influence()
     }
 
-    /// The optional mechanisms that the scenario uses.
+    /// Returns the optional mechanisms that the scenario uses.
     pub(crate) fn features(&self) -> Features {
         self.run.features
     }
@@ -249,8 +253,8 @@ impl<'s> World<'s> {
         self.decisions.decisive_groups_in_joint_ballots(&self.run)
     }
 
-    /// For each of [`World::closings`], the worth of the draft that was decided on: it may have
-    /// been revised since.
+    /// Returns, for each of [`World::closings`], the worth of the draft that was decided on. The
+    /// proposal may have been revised since.
     pub(crate) fn closing_worths(&self) -> &[f64] {
         self.decisions.closing_worths()
     }
@@ -304,13 +308,13 @@ impl<'s> World<'s> {
         self.members.may_receive_pledges(&self.run)
     }
 
-    /// Whether anything happened since parties last thought about protesting.
+    /// Returns whether anything has happened since members last considered protesting.
     pub(crate) fn should_consider_protest(&self) -> bool {
         self.attitudes.should_consider_protest()
     }
 
-    /// A body whose electors are asked today whether they want another; `None` if this one's are
-    /// not.
+    /// Returns the id and election rule of the body at this index, if a vote on its recall is due
+    /// today.
     pub(crate) fn due_recall_vote(&self, body: usize) -> Option<(BodyId, &'s Election)> {
         self.bodies.due_recall_vote(&self.run, body)
     }

@@ -15,7 +15,7 @@ pub(super) struct Run<'s> {
     pub day_zero: &'s Scenario,
     /// The version of the rules that is in force.
     pub in_force: &'s Scenario,
-    /// The number of that version.
+    /// The id of the version that is in force.
     pub version: VersionId,
     /// Whether rules or members can change.
     pub evolves: bool,
@@ -38,7 +38,7 @@ pub(super) struct Run<'s> {
 const FIXED_REPLICATE: u64 = u64::MAX;
 
 impl<'s> Run<'s> {
-    /// A replicate before its first tick.
+    /// Creates a replicate before its first tick.
     pub(crate) fn new(scenario: &'s Scenario, replicate: u64) -> Run<'s> {
         Run {
             day_zero: scenario,
@@ -97,7 +97,7 @@ impl<'s> Run<'s> {
             .expect("every set of changes that `after` allows has a version")
     }
 
-    /// Puts a version of the rules in force, and returns whether it is another.
+    /// Puts a version of the rules in force, and returns whether it differs from the last.
     pub(super) fn put_in_force(&mut self, version: VersionId) -> bool {
         self.in_force = self.day_zero.version(version);
         std::mem::replace(&mut self.version, version) != version

@@ -11,19 +11,19 @@ use folkmoot_base::units::{
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Seen {
-    /// What it asks for.
+    /// The proposal's cost.
     pub cost: Money,
-    /// Its kind of decision.
+    /// The proposal's kind of decision.
     pub kind: KindId,
-    /// The stream or cell that it comes from.
+    /// The stream or cell that the proposal comes from.
     pub source: SourceId,
-    /// Who has proposed it.
+    /// The member who made the proposal.
     pub proposer: PartyId,
     /// The proposer's group.
     pub proposer_group: GroupId,
-    /// The version of the rules whose route it takes.
+    /// The version of the rules whose route the proposal takes.
     pub version: VersionId,
-    /// Its stage on that route.
+    /// The proposal's current stage.
     pub stage: StageId,
     /// The time until the stage closes; `None` if no day is set.
     pub time_left: Option<Ticks>,
@@ -33,7 +33,7 @@ pub struct Seen {
     pub weight_for: Weight,
     /// The weight against; where there is no ballot, that of the objections.
     pub weight_against: Weight,
-    /// The weight of all who have a say.
+    /// The weight of all who may vote.
     pub electorate: Weight,
     /// The number of the run, by which a voter can keep state.
     pub replicate: u64,
@@ -51,7 +51,7 @@ impl View<'_> {
         self.world.decisions.states[slot.idx()].proposal
     }
 
-    /// Whether a member has a say on a proposal and has not used it.
+    /// Returns whether a member may still vote on or object to a proposal.
     pub(crate) fn may_act(&self, member: PartyId, slot: Slot) -> bool {
         self.world.decisions.may_act(member, slot)
     }
@@ -63,6 +63,7 @@ impl View<'_> {
         let state = world.decisions.stage_state(slot);
         let at = proposal.idx();
         let has_ballot = world.decisions.stage(slot).mechanism.asks() == Asks::Ballot;
+
         Seen {
             cost: proposals.cost()[at],
             kind: world.kind_of(proposal),

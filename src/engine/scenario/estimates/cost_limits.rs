@@ -6,11 +6,11 @@ use folkmoot_base::rules::route::{self, Ending, Guard, Route, Stage, Step};
 use folkmoot_base::rules::{Asks, Defect, Flaw};
 use folkmoot_base::units::Money;
 
-/// Where there is no upper limit.
+/// The bound that stands for no upper limit on the cost.
 const NO_LIMIT: Money = Money(u64::MAX);
 
 impl Scenario {
-    /// Costs that are likely to be asked for, and that a route with limits leaves to nobody.
+    /// Reports costs that are likely to be asked for, and on which no stage of a route decides.
     ///
     /// * `is_thorough`: also those above a limit that are not likely, and those that pass fewer
     ///   stages than smaller and larger ones.
@@ -20,6 +20,7 @@ impl Scenario {
             let mut limits: Vec<Money> =
                 kind.route.iter().flat_map(cost_limits).flatten().chain([NO_LIMIT]).collect();
             limits.sort_unstable();
+
             // Costs from above one limit up to the next take the same way.
             let mut ways: Vec<(Money, Vec<usize>)> = limits
                 .iter()
@@ -28,12 +29,14 @@ impl Scenario {
                 .collect();
             ways.dedup_by(|cheaper, dearer| cheaper.1 == dearer.1);
             ways.reverse();
+
             for (at, (up_to, stages)) in ways.iter().enumerate().filter(|_| limits.len() > 1) {
                 let below = ways[..at].last();
                 let above = below.map(|(limit, _)| *limit);
                 let has_more = |(_, others): &(Money, Vec<usize>)| {
                     stages.iter().all(|stage| others.contains(stage))
                 };
+
                 // A stage for petty sums may end where it likes; one that begins at a limit is
                 // there because more is at stake.
                 let is_dropped = |stage: &Stage| {
@@ -42,6 +45,7 @@ impl Scenario {
                 let is_open_above = stages.is_empty() || kind.route.iter().any(is_dropped);
                 let is_hole =
                     below.is_some_and(has_more) && ways.get(at + 1).map_or(is_open_above, has_more);
+
                 let asks = |source: &Source| {
                     source.kind.idx() == idx && self.may_propose_in_range(source, above, *up_to)
                 };
@@ -57,7 +61,7 @@ impl Scenario {
         found
     }
 
-    /// Whether a stream is expected to ask for a cost between two limits in a run.
+    /// Returns whether a stream is expected to ask for a cost between two limits in a run.
     fn may_propose_in_range(&self, source: &Source, above: Option<Money>, up_to: Money) -> bool {
         let ideas = source.per_day * self.clock.days(self.horizon);
         let rarest = 1.0 / (1.0 + ideas.max(1.0));
@@ -68,8 +72,9 @@ impl Scenario {
 }
 
 impl Kind {
-    /// Stages that take over from another, and begin before that ends. One that adds its say to
-    /// another's is no such, and nor are two whose limits each meet those of a third.
+    /// Reports each stage that takes over larger costs from another stage, but whose range begins
+    /// before the other's ends. A stage that adds a further approval is not reported, nor are two
+    /// whose limits each meet those of a third.
     pub(crate) fn overlap_defects(&self, currency: &str) -> Vec<Defect> {
         let route = &self.route;
         let begins_at = |limit| route.iter().any(|stage| stage.guard.cost_above == Some(limit));
@@ -77,6 +82,7 @@ impl Kind {
         let decides = |at: &usize| {
             route[*at].mechanism.asks() != Asks::Nothing && cost_limits(&route[*at]) != [None; 2]
         };
+
         let overlap = |(idx, lower): (usize, &Stage)| {
             let top = lower.guard.cost_at_most?;
             let stages: Vec<usize> =
@@ -90,6 +96,7 @@ impl Kind {
                     && is_loose
             };
             let at = *stages.iter().find(takes_over).filter(|_| stages.contains(&idx))?;
+
             let upper = &route[at].name;
             let costs = describe_cost_range(currency, route[at].guard.cost_above, top);
             let name = &lower.name;
@@ -107,6 +114,7 @@ impl Kind {
                 hint,
             ))
         };
+
         route.iter().enumerate().filter_map(overlap).collect()
     }
 }
@@ -126,6 +134,7 @@ fn gap_defect(
         }
     };
     let place = route.iter().position(borders).unwrap_or_default();
+
     let costs = describe_cost_range(currency, above, up_to);
     let message = if is_undecided {
         format!("`{name}` accepts a request that costs {costs} without a decision")
@@ -136,6 +145,7 @@ fn gap_defect(
             "a request that costs {costs} passes fewer steps than a cheaper or a more expensive one"
         )
     };
+
     let mend = match (above, up_to) {
         (None, _) => "remove `cost_above`".to_owned(),
         (_, NO_LIMIT) => "remove `cost_at_most`".to_owned(),
@@ -147,7 +157,7 @@ fn gap_defect(
     Defect::new(Flaw::GapOrOverlap, format!("decisions.{name}.route.{place}.when"), message, hint)
 }
 
-/// `more than 10 and up to 20`.
+/// Describes a range of costs, as in `more than 10 and up to 20`.
 fn describe_cost_range(currency: &str, above: Option<Money>, up_to: Money) -> String {
     let above = above.map(|above| format!("more than {}", exact_money(currency, above)));
     let up_to = (up_to < NO_LIMIT).then(|| format!("up to {}", exact_money(currency, up_to)));
@@ -159,7 +169,7 @@ fn cost_limits(stage: &Stage) -> [Option<Money>; 2] {
     [stage.guard.cost_above, stage.guard.cost_at_most]
 }
 
-/// The stages that what costs this passes in order, but for pauses that everything makes.
+/// Returns the stages that a proposal of this cost passes, without delays that apply to all costs.
 fn stages_for_cost(route: &Route, cost: Money) -> Vec<usize> {
     let mut stages = Vec::new();
     let mut step = route::begin(route, cost);

@@ -4,7 +4,7 @@ use crate::behaviour::judgement::evidence_weights;
 use crate::scenario::{Scenario, Source};
 use folkmoot_base::math;
 
-/// Mean merit of what reaches a route: proposers keep back what they do not like themselves.
+/// Returns the mean merit of submitted proposals, given that proposers withhold ideas they dislike.
 ///
 /// Taken over the sources by their rate. A proposer sees merit with the error that its context
 /// leaves; among jointly normal variates,
@@ -21,15 +21,16 @@ pub(crate) fn mean_submitted_merit(scenario: &Scenario) -> f64 {
     if rate > 0.0 { total / rate } else { 0.0 }
 }
 
-/// Share of a stream's ideas that its proposers submit, and the mean merit of those, on the terms
-/// of [`mean_submitted_merit`].
+/// Returns the share of a stream's ideas that are submitted, and their mean merit, under the
+/// assumptions of [`mean_submitted_merit`].
 pub(crate) fn submitted_by(scenario: &Scenario, source: &Source) -> (f64, f64) {
     let (mean, sd) = source.merit.moments();
-    // A law without a mean or a variance is summed up by its median.
+    // A distribution without a mean or a variance is summed up by its median.
     if !mean.is_finite() || !sd.is_finite() {
         let median = source.merit.median();
         return (f64::from(!source.selective || median >= 0.0), median);
     }
+
     let Some(group) =
         scenario.bodies[source.body.idx()].groups.first().map(|id| &scenario.groups[id.idx()])
     else {
@@ -42,6 +43,7 @@ pub(crate) fn submitted_by(scenario: &Scenario, source: &Source) -> (f64, f64) {
     if !source.selective || spread <= 0.0 {
         return (f64::from(!source.selective || liked >= 0.0), mean);
     }
+
     let z = liked / spread;
     let share = math::normal_cdf(z);
     // Far in the tail both are zero; their ratio is -z to first order there.

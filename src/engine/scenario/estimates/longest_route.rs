@@ -6,9 +6,9 @@ use folkmoot_base::rules::route::{Decider, Judge, Next, Stage};
 use folkmoot_base::units::{BodyId, Ticks};
 
 impl Scenario {
-    /// The wait for a window, then every stage of a kind's route, one after the other, revised as
-    /// often as allowed, each waiting for one meeting where it needs one. Queues come on top, and a
-    /// stage that waits for its members alone counts nothing.
+    /// Returns the longest time that a kind's route can take: the wait for a window, then every
+    /// stage in turn, revised as often as allowed, each waiting for one meeting where it needs one.
+    /// Queues are left out, and a stage that only waits for its members counts nothing.
     pub fn longest_route(&self, kind: &Kind) -> Ticks {
         let window = kind.windows.as_ref().map_or(Ticks(0), Dates::longest_gap);
         kind.route
@@ -50,6 +50,7 @@ impl Scenario {
             }
             Decider::Body(_) | Decider::OwnCell | Decider::Nobody => Ticks(0),
         };
+
         let once = stage
             .mechanism
             .longest_clock()
@@ -57,6 +58,7 @@ impl Scenario {
             .or(stage.lapses_after)
             .unwrap_or(meeting)
             + self.max_ruling_duration(stage);
+
         [stage.on_pass, stage.on_block, stage.on_lapse].into_iter().fold(once, |longest, next| {
             match next {
                 Next::Revise { at_most, takes, last } => {

@@ -13,15 +13,15 @@ pub struct Outlook {
     /// Work asked of each cell / its capacity at motivation 1, from 0; above 1 its queue grows for
     /// ever. Where rules change, it is that of the busiest version.
     pub loads: Vec<f64>,
-    /// Months until requests and fixed costs have used the money of a run down to the reserve; `None` where no
-    /// money limits anything, or nothing costs any.
+    /// Months until requests and fixed costs have used the money of a run down to the reserve;
+    /// `None` where no money limits anything, or nothing costs any.
     pub runway_months: Option<f64>,
-    /// Length of the run in the same months.
+    /// The length of the run, in months of 30 days.
     pub horizon_months: f64,
 }
 
 impl Scenario {
-    /// What full approval would ask of cells and money. The adversary's proposals are not counted.
+    /// Estimates the cells' loads and the runway if every honest proposal were approved.
     ///
     /// A cell's load is its submitted ideas a day, times their mean cost, over day rate, members
     /// and skill.
@@ -64,6 +64,7 @@ impl Scenario {
         moments.push(Ticks(0));
         moments.sort_unstable();
         moments.dedup();
+
         let daily = |now: Ticks| {
             let is_in_force = |at: usize| {
                 starts[at].is_some_and(|start| start <= now) && end(at).is_none_or(|end| now < end)
@@ -83,6 +84,7 @@ impl Scenario {
                 rules.sources.iter().filter(costs).map(|source| rules.daily_requested_cost(source));
             requested.sum::<f64>() + rules.daily_costs()
         };
+
         moments.into_iter().map(|now| (self.clock.days(now), daily(now))).collect()
     }
 
@@ -149,6 +151,7 @@ impl Scenario {
         let arrivals = self.arrivals(cell.group, starts);
         // A cell that never forms is asked for nothing.
         let Some(first) = arrivals.iter().map(|(at, _)| *at).min() else { return 0.0 };
+
         let asked_under = |rules: &Scenario| {
             rules
                 .sources
@@ -157,6 +160,7 @@ impl Scenario {
                 .map(|source| rules.daily_requested_cost(source))
                 .sum::<f64>()
         };
+
         let members = |arrivals: &[(Ticks, u32)]| {
             arrivals.iter().map(|(_, count)| f64::from(*count)).sum::<f64>()
         };
@@ -168,6 +172,7 @@ impl Scenario {
         });
         let workers = effective_members((members(&arrivals) + newcomers).max(1.0), cell.returns);
         let own_capacity = cell.day_rate * cell.skill * workers;
+
         let honest = self
             .all_versions()
             .filter(|(_, changes, _)| changes.iter().all(|change| starts[change.idx()].is_some()));
@@ -188,7 +193,7 @@ impl Scenario {
         costs.map_or(0.0, |costs| costs.amount.major() / costs.interval().in_days())
     }
 
-    /// Money that a stream asks for, major units a day.
+    /// Returns the money that a stream is expected to ask for, in major units a day.
     fn daily_requested_cost(&self, source: &Source) -> f64 {
         if source.per_day > 0.0 {
             source.per_day * submitted_by(self, source).0 * source.cost.moments().0.max(0.0)
@@ -206,8 +211,8 @@ impl Scenario {
         self.arrivals(id, &starts)
     }
 
-    /// Dues that a group is expected to pay within the horizon, major units, if whoever leaves is
-    /// replaced and all pay up.
+    /// Returns the dues that a group is expected to pay within the horizon, in major units, if
+    /// whoever leaves is replaced and all pay up.
     pub(crate) fn expected_dues(&self, id: GroupId) -> f64 {
         let Some(dues) = self.planned_dues(id) else { return 0.0 };
         let n_payments = |from: Ticks| {
@@ -220,12 +225,13 @@ impl Scenario {
             * members.map(|(at, count)| count * f64::from(n_payments(at))).sum::<f64>()
     }
 
-    /// Money that a group is expected to pay in within the horizon, major units. Those who replace
-    /// others are not counted.
+    /// Returns the pledged money that a group is expected to pay in within the horizon, in major
+    /// units. Members who replace others are not counted.
     pub(crate) fn expected_contribution(&self, group: &Group) -> f64 {
         let (mean, _) = group.pledge.moments();
         let listed: f64 = group.members.iter().map(|member| member.pledge.unwrap_or(mean)).sum();
         let whole = if group.members.is_empty() { f64::from(group.count) * mean } else { listed };
+
         let paid = |arrival: Ticks| {
             group.tranches.map_or(1.0, |tranches| {
                 let last = self.horizon.0.saturating_sub(arrival.0 + 1)
@@ -236,6 +242,7 @@ impl Scenario {
         if !group.membership.is_dynamic() || whole.max(mean) <= 0.0 {
             return whole.max(0.0) * paid(Ticks(0));
         }
+
         let id = self.groups.iter().position(|other| other.name == group.name).map(GroupId::at);
         let mut arrivals = id.map_or_else(Vec::new, |id| self.earliest_arrivals(id));
         arrivals.stable_sort_by_key(|(at, _)| *at);

@@ -28,58 +28,60 @@ pub(crate) const MOST_VALUES: u64 = 200_000;
 /// Runs of one scenario, or of all points of a sweep: each is a row of about a kilobyte.
 pub const MOST_RUNS: u64 = 100_000_000;
 
-/// Bytes of a run that is asked for next to nothing, and of each thing that it is asked for.
-/// `tests/it/engine/alloc.rs` measures them.
+/// The bytes that even the smallest run needs. `tests/it/engine/alloc.rs` measures this and the
+/// following constants.
 const BASE_BYTES_PER_RUN: f64 = 130e3;
 const BYTES_PER_MEMBER: f64 = 250.0;
-/// A party, for each open proposal that it may read: alone, or from a desk that holds all of them.
+/// Bytes for each party and open proposal that it may read independently. `BYTES_PER_QUEUED_READ`
+/// applies to a party with a reading queue.
 const BYTES_PER_READER_SLOT: f64 = 20.0;
 const BYTES_PER_QUEUED_READ: f64 = 60.0;
-/// A party, for each body and way of weighing in which it may have a seat.
+/// Bytes for each party, per body and weighting in which it may have a seat.
 const BYTES_PER_SEAT: f64 = 16.0;
 const BYTES_PER_PROPOSAL: f64 = 250.0;
-/// A proposal, while it is in its route.
+/// Bytes for each proposal while it is open.
 const BYTES_PER_OPEN_PROPOSAL: f64 = 1.5e3;
-/// A metric at a reporting date.
+/// Bytes for each metric at each reporting date.
 const BYTES_PER_METRIC_VALUE: f64 = 20.0;
 
-/// A group, body, stream or stage, in each further version of the rules.
+/// Bytes for each group, body, stream or stage, in each further version of the rules.
 const BYTES_PER_VERSIONED_PART: f64 = 600.0;
 
-/// What one run asks for, as far as it can be told before.
+/// The estimated size of one run: its members, proposals, reported values and memory.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Demand {
-    /// Parties.
+    /// The number of parties, including the rows reserved for newcomers.
     pub parties: u64,
     /// Streams of proposals, in the order of the scenario's sources, then the adversary's moves.
     pub streams: Vec<Stream>,
-    /// Reporting dates.
+    /// The number of reporting dates.
     pub dates: u32,
-    /// Metrics that have a value at each.
+    /// The number of metrics that have a value at each reporting date.
     pub dated: usize,
     /// Bytes that follow from parties, from proposals, and from the rest.
     pub memory: [f64; 3],
 }
 
-/// Proposals of one kind from one place.
+/// The expected number of proposals from one stream, or from one move of the adversary.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stream {
-    /// The key that says how many there are.
+    /// The path of the scenario key that sets the number of proposals.
     pub path: String,
     /// Ideas expected within the horizon.
     pub ideas: f64,
-    /// Of them in their route at a time, expected.
+    /// The expected number of the stream's proposals that are open at a time.
     pub open: f64,
 }
 
 impl Demand {
-    /// That of a scenario that is sound, and has so many metrics at every reporting date.
+    /// Estimates the size of a run of a valid scenario with `dated` metrics at each reporting date.
     pub(in crate::scenario) fn from_scenario(scenario: &Scenario, dated: usize) -> Demand {
         let parties: u64 = scenario.groups.iter().map(|group| u64::from(group.n_rows())).sum();
         let dates = scenario.horizon.0.div_ceil(scenario.report_every.0.max(1));
         let demand =
             Demand { parties, streams: proposal_streams(scenario), dates, dated, memory: [0.0; 3] };
-        // Where the pull of funders is measured, everything lives twice.
+
+        // Where the pull of funders is measured, a twin world runs alongside.
         let worlds = if scenario.organisation.leverage.measured { 2.0 } else { 1.0 };
         let open = demand.open();
         // Chance has more of them open on some day.
@@ -94,6 +96,7 @@ impl Demand {
             f64::from(group.n_rows()) * bytes
         };
         let reading: f64 = scenario.groups.iter().enumerate().map(reading).sum();
+
         let memory = [
             worlds * (of_party * parties as f64 + most_open * reading),
             worlds
@@ -104,29 +107,29 @@ impl Demand {
         Demand { memory, ..demand }
     }
 
-    /// Bytes that a run takes, about.
+    /// Returns the estimated memory of a run, in bytes.
     pub fn bytes(&self) -> f64 {
         self.memory.iter().sum()
     }
 
-    /// Values at reporting dates.
+    /// Returns the number of values that a run records at reporting dates.
     pub fn values(&self) -> u64 {
         u64::from(self.dates) * self.dated as u64
     }
 
-    /// Ideas expected within the horizon.
+    /// Returns the number of ideas expected within the horizon.
     pub fn proposals(&self) -> f64 {
         self.streams.iter().map(|stream| stream.ideas).sum()
     }
 
-    /// Proposals expected in their route at a time.
+    /// Returns the expected number of proposals that are open at a time.
     pub fn open(&self) -> f64 {
         self.streams.iter().map(|stream| stream.open).sum()
     }
 }
 
-/// Whether so many proposals in their route take more memory than a run may: queues that grow for
-/// ever, which no forecast sees.
+/// Returns whether `open` proposals take more memory than a run may. This catches queues that grow
+/// for ever, which the estimate does not foresee.
 pub fn overflows(parties: u64, open: usize) -> bool {
     (BYTES_PER_OPEN_PROPOSAL + BYTES_PER_READER_SLOT * parties as f64) * open as f64 > MOST_MEMORY
 }
@@ -142,7 +145,8 @@ fn bytes_of_versions(scenario: &Scenario) -> f64 {
         * scenario.all_versions().skip(1).map(|(.., rules)| n_parts(rules)).sum::<usize>() as f64
 }
 
-/// Pairs of a body that decides and a way to weigh its seats: each has a weight for everybody.
+/// Counts the distinct pairs of a deciding body and a weighting. Each stores a weight for
+/// everybody.
 fn count_weightings(scenario: &Scenario) -> f64 {
     let mut ways = Vec::new();
     for source in &scenario.sources {
@@ -162,6 +166,7 @@ fn count_weightings(scenario: &Scenario) -> f64 {
 fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
     let days = |length: Ticks| scenario.clock.days(length);
     let horizon = days(scenario.horizon);
+
     // As many are open at a time as come while one goes its way.
     let way = |kind: KindId| {
         days(
@@ -177,6 +182,7 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
         ideas: per_day * lasts.min(horizon),
         open: per_day * submitted * way(kind).min(lasts).min(horizon),
     };
+
     let of_source = |(at, source): (usize, &crate::scenario::Source)| {
         let of_cell = scenario.cells.iter().any(|cell| cell.name == source.name);
         let key = if source.dates.is_some() { "months" } else { "arrivals" };
@@ -187,6 +193,7 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
         };
         let submitted = if source.per_day > 0.0 { submitted_by(scenario, source).0 } else { 0.0 };
         let first = stream(path, source.per_day, submitted, horizon, source.kind);
+
         let faster = scenario
             .all_versions()
             .filter(|(.., rules)| rules.sources[at].per_day > source.per_day);
@@ -212,12 +219,14 @@ fn proposal_streams(scenario: &Scenario) -> Vec<Stream> {
             );
             Stream { path, ideas: first.ideas + surge.ideas, open: first.open + surge.open }
         });
+
         surges.fold(first.clone(), |most, other| {
             let open = most.open.max(other.open);
             Stream { open, ..if other.ideas > most.ideas { other } else { most } }
         })
     };
     let mut streams: Vec<Stream> = scenario.sources.iter().enumerate().map(of_source).collect();
+
     let Some(adversary) = &scenario.organisation.adversary else { return streams };
     let kinds = || scenario.sources.iter().filter(|it| it.is_attack()).map(|it| it.kind);
     for (at, step) in adversary.plan.iter().enumerate() {
@@ -242,12 +251,12 @@ fn longest_time_in_force(scenario: &Scenario, changes: ChangeSet) -> Ticks {
     limits.flatten().min().unwrap_or(scenario.horizon)
 }
 
-/// A number as people read it, however large.
+/// Formats a number without decimals, or in scientific notation from 1e15 on.
 pub(crate) fn in_digits(number: f64) -> String {
     if number < 1e15 { format!("{number:.0}") } else { format!("{number:.0e}") }
 }
 
-/// A number of bytes as people say it.
+/// Formats a number of bytes in kB, MB or GB.
 pub fn in_bytes(bytes: f64) -> String {
     match bytes {
         b if b < 1e6 => format!("{:.0} kB", b / 1e3),

@@ -35,8 +35,8 @@ impl Scenario {
         self.version_under(in_force).map_or(self, |version| self.version(version))
     }
 
-    /// Returns, by change, the first morning on which it can begin if its conditions hold; `None`
-    /// unless it is live.
+    /// Returns, by change, the first tick at whose start it can begin if its conditions hold;
+    /// `None` unless the change is live.
     pub fn earliest_starts(&self) -> Vec<Option<Ticks>> {
         let mut starts: Vec<Option<Ticks>> = vec![None; self.changes.len()];
         for id in self.live_changes() {
@@ -111,12 +111,12 @@ impl Scenario {
 }
 
 impl Change {
-    /// Returns whether it edits the rules or moves members.
+    /// Returns whether the change edits the rules or moves members.
     pub fn alters_organisation(&self) -> bool {
         !self.edits.is_empty() || self.moves_members()
     }
 
-    /// Returns whether members join, leave or change cells by it.
+    /// Returns whether the change makes members join, leave or move between cells.
     pub(crate) fn moves_members(&self) -> bool {
         self.effects.iter().any(|effect| {
             matches!(effect, Effect::Joins(_) | Effect::Leaves(_) | Effect::Splits { .. })

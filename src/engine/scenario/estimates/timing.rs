@@ -17,27 +17,29 @@ const MAX_SEARCH_STEPS: u64 = 200_000;
 /// Bounds on the time from the submission of a request, while no body is empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timing {
-    /// It is accepted no sooner; `None` if the clocks never let it.
+    /// The shortest time until a request is accepted; `None` if the time limits never allow that.
     pub best: Option<Ticks>,
-    /// It is decided no later, one way or the other; or a stage that can stay open for ever.
+    /// The longest time until a request is decided either way, or a stage that can stay open for
+    /// ever.
     pub worst: Result<Ticks, StageId>,
     /// What no clock limits and `worst` leaves out, each a clause after `unless`.
     pub unless: BTreeSet<&'static str>,
-    /// The times from one meeting to the next, of the bodies that may adjourn it.
+    /// The times between meetings of the bodies that may postpone the request.
     pub recesses: BTreeSet<Ticks>,
 }
 
 impl Timing {
-    /// A meeting is void, or its agenda is full.
+    /// The caveat that a meeting misses its quorum, or has a full agenda.
     pub const ADJOURNMENT: &str = "a meeting does not get to it";
-    /// A body meets only on demand, and too few want a meeting.
+    /// The caveat that a body meets only on demand, and too few want a meeting.
     const NO_CALL: &str = "too few members ask for a meeting";
-    /// Only so many requests are let in.
+    /// The caveat that a request has to queue, because only so many are let in.
     pub const QUEUE: &str = "it has to wait its turn";
 }
 
 impl Scenario {
-    /// How long a request of this kind and cost takes that comes from any of these bodies.
+    /// Returns bounds on the time to decide a request of this kind and cost from any of these
+    /// bodies.
     pub fn timing(&self, kind: &Kind, cost: Money, proposers: &[BodyId]) -> Timing {
         let n_ways = if kind.route.iter().any(|stage| stage.decider == Decider::OwnCell) {
             proposers.len()
@@ -82,6 +84,7 @@ impl Scenario {
             timing_caveats,
             adjournment_lengths: BTreeSet::new(),
         };
+
         // A walk without dates finds out which calendars there are on the way.
         let undated = walk.duration_bounds(1);
         walk.uses_calendar_dates =
@@ -97,12 +100,13 @@ impl Scenario {
 /// The end of a stage: the tick of its verdict, and that on which the next can open.
 type StageEnd = (u64, u64);
 
-/// What a clock decides is known in the morning, and the next stage opens at once.
+/// Returns the end of a stage that a clock decides at the start of a tick. The next opens at once.
 fn end_at_tick_start(tick: u64) -> StageEnd {
     (tick, tick)
 }
 
-/// What members decide is known in the evening.
+/// Returns the end of a stage that members decide at the end of a tick. The next opens a tick
+/// later.
 fn end_at_tick_end(tick: u64) -> StageEnd {
     (tick, tick + 1)
 }
@@ -149,7 +153,8 @@ impl RouteTimeEstimator<'_> {
         }
     }
 
-    /// Ticks until the first acceptance, or until the last decision.
+    /// Returns the ticks from `start` to the earliest acceptance, or in the worst case to the
+    /// latest decision. The error is a stage that can stay open for ever.
     fn route_duration(&mut self, start: u64) -> Result<Option<u64>, StageId> {
         let route = &self.decision_kind.route;
         self.n_search_steps += u64::from(self.decision_kind.windows.is_some());
@@ -162,10 +167,12 @@ impl RouteTimeEstimator<'_> {
         let Step::Enter(first) = route::begin(route, self.proposal_cost) else {
             return Ok(Some(admitted - start));
         };
+
         let extreme = if self.is_worst_case { u64::max } else { u64::min };
         let mut due = BTreeMap::from([((0_u8, first.0), (admitted, None))]);
         let mut end = None;
         let mut known = BTreeMap::from([((0_u8, first.0), admitted)]);
+
         while let Some(((revisions, at), (comes, sitting))) = due.pop_first() {
             self.sitting = sitting;
             self.n_search_steps += 1;
@@ -177,6 +184,7 @@ impl RouteTimeEstimator<'_> {
             } else {
                 None
             };
+
             let cost = self.proposal_cost;
             let ended = Ending::ALL.map(|ending| {
                 let earliest = self.earliest_end(stage, opens, ending)?;
@@ -191,6 +199,7 @@ impl RouteTimeEstimator<'_> {
                 .beyond
                 .zip(ended[Ending::Pass as usize])
                 .map(|(higher, (_, end))| (Step::Escalate(higher), end));
+
             for (step, (decided, next)) in ended
                 .into_iter()
                 .flatten()
@@ -208,6 +217,7 @@ impl RouteTimeEstimator<'_> {
                         continue;
                     }
                 };
+
                 if known.get(&place).is_none_or(|before| extreme(*before, comes) != *before) {
                     known.insert(place, comes);
                     let follows_at_once = route[usize::from(place.1)].is_at_same_meeting
@@ -224,12 +234,13 @@ impl RouteTimeEstimator<'_> {
         Ok(end.map(|end| end - start))
     }
 
-    /// `None` if it never ends so.
+    /// Returns the earliest time at which a stage can have this ending; `None` if it never can.
     fn earliest_end(&mut self, stage: &Stage, opens: u64, ending: Ending) -> Option<StageEnd> {
         let rule = &stage.mechanism;
         let tempo = stage.mechanism.tempo(stage.at_meeting);
         let soonest = tempo.soonest[ending as usize]
             .filter(|soonest| stage.lapses_after.is_none_or(|limit| *soonest <= limit));
+
         // Without the proposer there may be too few to pass it, which is known before they meet.
         let waits =
             tempo.is_settled_by_meeting && (ending == Ending::Pass || !stage.recuses_proposer);
@@ -251,6 +262,7 @@ impl RouteTimeEstimator<'_> {
                 stands.map_or(close, |stands| close.max(end_at_tick_end(stands)))
             }
         });
+
         let by_limit = stage
             .lapses_after
             .filter(|_| ending == Ending::Lapse)
@@ -258,7 +270,7 @@ impl RouteTimeEstimator<'_> {
         by_rule.into_iter().chain(by_limit).min()
     }
 
-    /// `None` if it can stay open for ever.
+    /// Returns the latest time at which a stage can end; `None` if it can stay open for ever.
     fn latest_end(&mut self, stage: &Stage, opens: u64) -> Option<StageEnd> {
         let rule = &stage.mechanism;
         let tempo = stage.mechanism.tempo(stage.at_meeting);
@@ -266,6 +278,7 @@ impl RouteTimeEstimator<'_> {
         self.timing_caveats.extend(
             (stage.at_a_time.is_some() || stage.one_per.is_some()).then_some(Timing::QUEUE),
         );
+
         let limit = stage.lapses_after.map(|limit| end_at_tick_start(tick_after(opens, limit)));
         let spoken = match tempo.deadline {
             Some(every) if rule.is_joint() => end_at_tick_start(self.period_end(every, opens) + 1),
@@ -282,6 +295,7 @@ impl RouteTimeEstimator<'_> {
                     .max(self.end_of_wait(opens, rule.wakes().unwrap_or(Ticks(0))))
             }
         };
+
         let ruling = if spoken.1 > opens { self.ruling_tick(stage, spoken.1 - 1) } else { None };
         let close = ruling.map_or(spoken, end_at_tick_end);
         let (decided, next) = limit.map_or(close, |limit| close.min(limit));
@@ -289,13 +303,13 @@ impl RouteTimeEstimator<'_> {
         Some((decided + appeals, next + appeals))
     }
 
-    /// Returns when a stage has lasted so long. One that follows at the same meeting has opened on the
-    /// evening before `opens`.
+    /// Returns when a stage has lasted for `length`. A stage that follows at the same meeting has
+    /// opened at the end of the tick before `opens`.
     fn end_of_wait(&self, opens: u64, length: Ticks) -> StageEnd {
         end_at_tick_start(tick_after(opens, length) - u64::from(self.sitting.is_some()))
     }
 
-    /// When an objection of this tick is ruled on; `None` without judges.
+    /// Returns the tick of the ruling on an objection made at `raised`; `None` without judges.
     fn ruling_tick(&mut self, stage: &Stage, raised: u64) -> Option<u64> {
         let judges = stage.judges(self.proposer_body)?;
         let meeting =
@@ -321,8 +335,8 @@ impl RouteTimeEstimator<'_> {
             .extend(meets.convening.special.as_ref().map(|special| special.notice + Ticks(1)));
     }
 
-    /// The first meeting of a body that takes up what comes before it on a tick; `None` if it has
-    /// none.
+    /// Returns the tick of a body's first meeting that can take up a stage that opens at `opens`;
+    /// `None` if the body has no meeting.
     fn next_meeting(&mut self, body: Option<BodyId>, opens: u64) -> Option<u64> {
         let meets = self.scenario.bodies[body?.idx()].meets.as_ref()?;
         if let Some(sitting) = self.sitting {
@@ -350,8 +364,8 @@ impl RouteTimeEstimator<'_> {
         regular.into_iter().chain(special).min()
     }
 
-    /// The first meeting of a body that hears objections from a tick on; `None` if it judges them
-    /// between meetings.
+    /// Returns the first meeting from a tick on at which a body hears objections; `None` if the
+    /// body judges them between meetings.
     fn next_hearing(&mut self, body: BodyId, from: u64) -> Option<u64> {
         let meets = self.scenario.bodies[body.idx()].meets.as_ref()?;
         let can_be_sooner =
@@ -368,7 +382,8 @@ impl RouteTimeEstimator<'_> {
         }
     }
 
-    /// The first tick from this one on that falls on one of the dates.
+    /// Returns the first tick from `tick` on that falls on one of the dates. In a walk without the
+    /// calendar, returns the best or the worst case.
     fn next_date(&mut self, dates: &Dates, tick: u64) -> u64 {
         self.note_cycle(dates.cycle());
         match (self.uses_calendar_dates, self.is_worst_case) {
@@ -384,7 +399,8 @@ impl RouteTimeEstimator<'_> {
         .saturating_mul(ticks);
     }
 
-    /// The last tick of the period under way.
+    /// Returns the last tick of the period that contains `tick`. In a walk without the calendar,
+    /// returns the best or the worst case.
     fn period_end(&mut self, period: Ticks, tick: u64) -> u64 {
         let period = u64::from(period.0.max(1));
         self.note_cycle(period);

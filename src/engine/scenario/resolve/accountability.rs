@@ -31,6 +31,7 @@ impl Resolver<'_, '_> {
             let stream = self.add_motion_stream(aim.path(), &name, proposed, sources);
             sources[stream.idx()].case_motion = Some(*aim);
         }
+
         for ((name, written), body) in file.bodies.0.iter().zip(bodies) {
             let path = format!("bodies.{name}.removal");
             let stream = format!("{name}_removal");
@@ -38,6 +39,7 @@ impl Resolver<'_, '_> {
                 .removal
                 .as_ref()
                 .map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
+
             let path = format!("bodies.{name}.elected.confirmed");
             let stream = format!("{name}_appointment");
             let confirmed = written.elected.as_ref().and_then(|elected| elected.confirmed.as_ref());
@@ -46,6 +48,7 @@ impl Resolver<'_, '_> {
                 .for_each(|motion| self.check_self_confirmation(&path, motion, body));
             body.confirmation =
                 confirmed.map(|proposed| self.add_motion_stream(&path, &stream, proposed, sources));
+
             body.complaints = written.complaints;
             if written.complaints.is_some() && written.removal.is_none() {
                 let hint = "say how a complaint is decided: `removal = { body = ..., kind = ... }`";
@@ -58,7 +61,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// A body that alone confirms its members cannot be filled once it is empty.
+    /// Reports a body that alone confirms its own members, and so cannot be filled once it is
+    /// empty.
     fn check_self_confirmation(&mut self, path: &str, motion: &ProposedFile, body: &Body) {
         let (name, Some(elected)) = (&body.name, body.elected) else { return };
         let mut route = self
@@ -73,6 +77,7 @@ impl Resolver<'_, '_> {
         {
             return;
         }
+
         let path = format!("{path}.body");
         let hint = "let another body bring or decide the motion";
         if elected.seats == 1 {
@@ -93,7 +98,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Appends a stream that yields nothing by itself.
+    /// Appends a stream of motions, which has no arrivals of its own, and returns its id.
     pub(super) fn add_motion_stream(
         &mut self,
         path: &str,
@@ -106,6 +111,7 @@ impl Resolver<'_, '_> {
                 format!("these motions are called `{name}`, and so is a stream or a cell");
             self.error_hint(path, message, format!("rename the stream or cell `{name}`"));
         }
+
         let nothing = DistributionSpec(Distribution::Fixed(0.0));
         let stream = ProposalsFile {
             body: proposed.body.clone(),
@@ -125,6 +131,7 @@ impl Resolver<'_, '_> {
             done_by: None,
             aligns_cells: None,
         };
+
         sources.push(Source { is_motion: true, ..self.resolve_stream(path, name, &stream) });
         SourceId::at(sources.len() - 1)
     }
@@ -143,6 +150,7 @@ impl Resolver<'_, '_> {
             complaints,
             ref suspension,
         } = *sanctions;
+
         if complaints.is_some() && suspend.is_none() && dismiss.is_none() {
             let message = "expected `dismiss` or `suspend` beside `complaints`, found neither";
             self.error_hint(
@@ -174,6 +182,7 @@ impl Resolver<'_, '_> {
                 "write `at_most = \"2 per month\"`, or `\"1 per 90 days\"`",
             );
         }
+
         let stream = |aim: CaseMotion, proposed: &ProposedFile| {
             let name = stream_name(&self.shared.case_motions, aim, proposed);
             SourceId::at(
@@ -200,6 +209,7 @@ impl Resolver<'_, '_> {
                 .as_ref()
                 .map(|proposed| stream(CaseMotion::Reinstatement, proposed)),
         };
+
         Sanctions { on: on.clone(), suspend, dismiss, inquiry, recover, complaints, suspension }
     }
 

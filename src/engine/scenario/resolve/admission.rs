@@ -29,8 +29,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Honest streams keep to the rules. An adversary that does not is no mistake of the file: the
-    /// rule works.
+    /// Checks that each honest stream may propose its kind, and pay by it. An adversary that may
+    /// not propose only gets a warning, because the rule then works.
     pub(super) fn check_proposers_admitted(&mut self, kinds: &[Kind], sources: &[Source]) {
         // Where a name has led nowhere, ids mean nothing.
         if !self.is_fully_parsed
@@ -38,6 +38,7 @@ impl Resolver<'_, '_> {
         {
             return;
         }
+
         for source in sources {
             let kind = &kinds[source.kind.idx()];
             // Insiders whose group is unknown have no body, which is reported with the adversary.
@@ -45,6 +46,7 @@ impl Resolver<'_, '_> {
             let stream = &source.name;
             let name = &kind.name;
             let is_admitted = kind.admission.is_open_to(source.body);
+
             if source.is_attack() {
                 if !is_admitted
                     && self

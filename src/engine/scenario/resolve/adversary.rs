@@ -17,11 +17,12 @@ use folkmoot_base::units::{
 };
 
 impl Resolver<'_, '_> {
-    /// The streams that carry the adversary's proposals, the main one last. They yield nothing by
-    /// themselves: the plan says when proposals come.
+    /// Returns the streams that carry the adversary's proposals, the main one last. They have no
+    /// arrivals of their own: the plan says when proposals come.
     pub(super) fn adversary_streams(&mut self, bodies: &[Body], kinds: &[Kind]) -> Vec<Source> {
         let Some(adversary) = self.file.adversary.as_ref() else { return Vec::new() };
         self.check_distribution_range("adversary.risk", adversary.risk.0, f64::INFINITY);
+
         let insiders = adversary.insiders.group.as_str();
         let mut streams = Vec::new();
         for name in adversary.all_kinds() {
@@ -30,6 +31,7 @@ impl Resolver<'_, '_> {
                 self.kind_id(if is_main { "adversary.kind" } else { "adversary.kinds" }, name);
             let rules = kinds.get(kind.idx());
             let own = rules.and_then(|kind| self.insiders_ask_through(kind, bodies));
+
             // What an unknown group means is reported where the insiders are counted.
             let is_known = self.names.groups.iter().any(|known| known == insiders);
             if is_main && own.is_none() && is_known && rules.is_some() && self.is_fully_parsed {
@@ -42,6 +44,7 @@ impl Resolver<'_, '_> {
                     "give the group `seats`, or name a cell",
                 );
             }
+
             let key =
                 if is_main { Key::of(ADVERSARY) } else { Key::of(&format!("{ADVERSARY} {name}")) };
             streams.push(self.attack_stream(adversary, kind, rules, insiders, own, key));
@@ -51,11 +54,13 @@ impl Resolver<'_, '_> {
                 streams.push(self.attack_stream(adversary, kind, rules, asker, body, key));
             }
         }
+
         streams.rotate_left(1);
         streams
     }
 
-    /// The stream of a group or a body, which asks through `body`.
+    /// Returns the stream in which the group or body `askers` proposes for the adversary, through
+    /// `body`.
     fn attack_stream(
         &self,
         adversary: &AdversaryFile,
@@ -67,6 +72,7 @@ impl Resolver<'_, '_> {
     ) -> Source {
         let cell = self.names.cells.iter().position(|cell| cell == askers);
         let pays = cell.map_or(Pays::AtOnce, |cell| Pays::Work(CellId::at(cell)));
+
         Source {
             name: ADVERSARY.into(),
             key,
@@ -106,7 +112,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Returns the group of insiders who are named by it.
+    /// Resolves and checks `insiders.group`, for insiders who are not named by an office.
     fn resolve_insider_group(&mut self, insiders: &InsidersFile, groups: &[Group]) -> GroupId {
         if insiders.group.is_empty() {
             let hint = "name their group, as in `group = \"staff\"`, or a body whose seats they hold, as in `office = \"treasurer\"`";
@@ -117,6 +123,7 @@ impl Resolver<'_, '_> {
             );
             return GroupId::at(0);
         }
+
         if insiders.successors.is_some() {
             let hint = "name the insiders by their `office`, or remove `successors`";
             self.error_hint(
@@ -125,6 +132,7 @@ impl Resolver<'_, '_> {
                 hint,
             );
         }
+
         let group = self.group_id("adversary.insiders.group", &insiders.group);
         let count = groups.get(group.idx()).map_or(0, |group| group.count);
         if self.names.groups.contains(&insiders.group)
@@ -140,7 +148,7 @@ impl Resolver<'_, '_> {
         group
     }
 
-    /// Returns the office of insiders who are named by it.
+    /// Resolves and checks `insiders.office`; `None` if the insiders are named by their group.
     fn resolve_insider_office(
         &mut self,
         insiders: &InsidersFile,
@@ -157,10 +165,12 @@ impl Resolver<'_, '_> {
         else {
             return Some(office);
         };
+
         let is_growing =
             |id: &GroupId| groups.get(id.idx()).is_some_and(|group| group.membership.is_dynamic());
         let may_grow = body.groups != body.groups_in_any_version
             || body.elected.is_none() && body.groups.iter().any(is_growing);
+
         if !insiders.group.is_empty() {
             self.error_hint(path, "expected `group` or `office`, found both", "remove one of them");
         } else if body.kind == BodyKind::Cell {
@@ -189,7 +199,7 @@ impl Resolver<'_, '_> {
         Some(office)
     }
 
-    /// The adversary; its stream is the last.
+    /// Resolves the adversary and its plan. Its main stream must be the last of `sources`.
     pub(super) fn resolve_adversary(
         &mut self,
         adversary: &AdversaryFile,
@@ -206,6 +216,7 @@ impl Resolver<'_, '_> {
             None => Some(self.resolve_insider_group(insiders, groups)),
         };
         let group = group.unwrap_or(GroupId::at(0));
+
         let hint = "remove `[adversary]` if everybody is honest";
         let joins = adversary.plan.iter().any(|step| matches!(step, Move::Join(_)));
         self.check_positive(
@@ -223,6 +234,7 @@ impl Resolver<'_, '_> {
             let hint = "add `[captured]` with `by_harm = true`, `by_control = \"90 days\"` or `drained_above = \"10%\"`";
             self.warn("adversary", "there is an adversary, but nothing counts as capture", hint);
         }
+
         let mut plan = adversary.plan.clone();
         for (at, step) in plan.iter_mut().enumerate() {
             let path = format!("adversary.plan.{at}.{}", step.key());
@@ -238,6 +250,7 @@ impl Resolver<'_, '_> {
                 "give an open body `identity = {}`",
             );
         }
+
         let source = SourceId::at(sources.len().saturating_sub(1));
         let further = (0..source.idx()).filter(|at| sources[*at].is_attack());
         let AdversaryFile { budget, discovery, .. } = *adversary;
@@ -272,7 +285,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// What attacking costs. Only insiders can be free.
+    /// Resolves the prices that the adversary pays. Only insiders can be free.
     pub(super) fn resolve_attack_prices(&mut self) -> Prices {
         let prices = self.file.prices.clone().unwrap_or_default();
         prices
@@ -291,7 +304,7 @@ impl Resolver<'_, '_> {
         prices
     }
 
-    /// Whether anybody can capture the organisation, and when that counts.
+    /// Checks `[captured]`, and warns if it sets conditions although there is no adversary.
     pub(super) fn check_capture_criteria(&mut self) {
         let captured = &self.file.captured;
         if self.is_fully_parsed
@@ -334,10 +347,12 @@ impl Context for RuleContext<'_, '_, '_> {
             .flat_map(|(_, kind)| &kind.route)
             .filter_map(|stage| stage.name.as_deref().zip(stage.when.cost_above));
         let found = limits.clone().find(|(name, _)| *name == stage);
+
         if self.resolver.shared.is_edited {
             // A later version may have dropped the stage, and with it the limit.
             return found.map_or(Money(u64::MAX / 2), |(_, limit)| limit);
         }
+
         if found.is_none() && self.resolver.is_fully_parsed {
             let hint = error_messages::nearest_or_all(
                 stage,

@@ -10,6 +10,7 @@ impl Resolver<'_, '_> {
         let file = self.file;
         let mut bloc_of_group = BTreeMap::new();
         let mut blocs = Vec::new();
+
         for (name, BlocFile { groups, favours, demands, boycotts }) in &file.blocs.0 {
             let path = format!("blocs.{name}.groups");
             if groups.is_empty() {
@@ -24,6 +25,7 @@ impl Resolver<'_, '_> {
                     self.error_hint(&path, message, "list it once, or split it into two groups");
                 }
             }
+
             blocs.push(Bloc {
                 name: name.clone(),
                 groups: groups.iter().map(|group| self.group_id(&path, group)).collect(),

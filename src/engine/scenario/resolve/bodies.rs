@@ -10,7 +10,7 @@ use folkmoot_base::rules::weight::Measure;
 use folkmoot_base::units::{BodyId, GroupId, Ratio, Ticks};
 
 impl Resolver<'_, '_> {
-    /// Bodies of the file, then one per cell.
+    /// Resolves the bodies of the file, followed by one body for each cell.
     pub(super) fn resolve_bodies(&mut self, groups: &[Group]) -> Vec<Body> {
         let file = self.file;
         let mut bodies = Vec::new();
@@ -37,6 +37,7 @@ impl Resolver<'_, '_> {
             let has_accounts = body.kind == BodyKind::Community
                 && made.groups_in_any_version.iter().any(holds_tokens);
             let [facilitator, liaison] = self.resolve_roles(name, body);
+
             bodies.push(Body {
                 facilitator,
                 liaison,
@@ -52,6 +53,7 @@ impl Resolver<'_, '_> {
                 ..made
             });
         }
+
         for (name, cell) in &file.cells.0 {
             let meets =
                 self.resolve_meetings(&format!("cells.{name}.meets"), cell.meets.as_ref(), false);
@@ -66,6 +68,7 @@ impl Resolver<'_, '_> {
             }
             bodies.push(Body { wallet, ..self.resolve_body(name, BodyKind::Cell, meets) });
         }
+
         for (at, (_, written)) in file.bodies.0.iter().enumerate() {
             bodies[at].eligibility =
                 self.resolve_eligibility(BodyId::at(at), written, &bodies, groups);
@@ -84,12 +87,14 @@ impl Resolver<'_, '_> {
                 .map(|(_, id)| GroupId(id))
                 .collect()
         };
+
         let groups = seated_by(&|_, people| people.seats.iter().any(|seat| seat == name));
         let groups_in_any_version = seated_by(&|group, people| self.ever_sits(group, people, name));
         if groups_in_any_version.is_empty() && self.is_fully_parsed {
             let hint = format!("give a group `seats = [\"{name}\"]`, or remove the body");
             self.warn(&format!("bodies.{name}"), format!("body `{name}` has no seats"), hint);
         }
+
         Body {
             name: name.to_owned(),
             key: Key::of(name),
@@ -146,6 +151,7 @@ impl Resolver<'_, '_> {
             Federation::SquareRoot => return Federation::SquareRoot,
             Federation::Shares(shares) => &shares.0,
         };
+
         let path = format!("bodies.{body}.federation.shares");
         let mut parts = vec![Ratio { num: 0, den: 1 }; groups.len()];
         for (name, share) in shares {
@@ -162,6 +168,7 @@ impl Resolver<'_, '_> {
                 }
             }
         }
+
         if self.is_fully_parsed {
             self.check_shares_sum(&path, parts.iter().copied());
         }

@@ -22,6 +22,7 @@ impl Resolver<'_, '_> {
             let Some(proposed) = &file.proposed else { continue };
             let kind = proposed.kind.clone();
             let mut body = proposed.body.clone();
+
             if *is_attack {
                 self.check_amends_by_known_route(path, &kind);
                 let through = kinds
@@ -34,6 +35,7 @@ impl Resolver<'_, '_> {
                 };
                 body.clone_from(&through.name);
             }
+
             let path = if *is_attack { path.clone() } else { format!("{path}.proposed") };
             self.add_motion_stream(
                 &path,
@@ -55,6 +57,7 @@ impl Resolver<'_, '_> {
     fn resolve_change(&mut self, at: usize, declared: &Declared, sources: &[Source]) -> Change {
         let Declared { name, path, file, is_attack } = declared;
         self.check_change(at, declared);
+
         let mut ticks = |key: &str, length: Option<Length>| {
             length.map(|length| self.durations.ticks(&format!("{path}.{key}"), length))
         };
@@ -68,6 +71,7 @@ impl Resolver<'_, '_> {
         let [every, lasts] = [("every", file.every), ("lasts", file.lasts)].map(|(key, length)| {
             length.map(|length| self.positive_ticks(&format!("{path}.{key}"), length))
         });
+
         let [after, overrides] =
             [("after", &file.after), ("overrides", &file.overrides)].map(|(key, names)| {
                 let ids = names
@@ -76,6 +80,7 @@ impl Resolver<'_, '_> {
                     .map(|(at, name)| self.change_id(&format!("{path}.{key}.{at}"), name));
                 ids.fold(ChangeSet::default(), |set, change| set.with(change, true))
             });
+
         let when = file.when.iter().enumerate();
         Change {
             name: name.clone(),
@@ -125,6 +130,7 @@ impl Resolver<'_, '_> {
                 hint,
             );
         }
+
         if file.confirm.is_some() && (file.proposed.is_none() || file.lasts.is_none()) {
             let hint = "add both, or remove `confirm`: it brings a second motion, which keeps the change from expiring";
             self.error_hint(
@@ -133,6 +139,7 @@ impl Resolver<'_, '_> {
                 hint,
             );
         }
+
         let word = snake_case(name);
         if word.is_empty() || self.changes[..at].iter().any(|other| snake_case(&other.name) == word)
         {
@@ -187,6 +194,7 @@ impl Resolver<'_, '_> {
                 notice: *notice,
             }
         };
+
         match effect {
             Effect::Joins(joining) => Effect::Joins(movement("joins", joining)),
             Effect::Leaves(leaving) => Effect::Leaves(movement("leaves", leaving)),

@@ -5,6 +5,8 @@ use crate::scenario::{Among, Conditions, Headcount, Survey};
 use folkmoot_base::units::Ratio;
 
 impl Resolver<'_, '_> {
+    /// Resolves and checks one entry of a change's `when`.
+    ///
     /// * `has_reviews`: whether the change has `every`.
     pub(super) fn resolve_conditions(
         &mut self,
@@ -23,6 +25,7 @@ impl Resolver<'_, '_> {
             ref members,
             ref unhappy,
         } = *written;
+
         let recent = [
             ("thefts_found", thefts_found),
             ("suspected", suspected),
@@ -50,6 +53,7 @@ impl Resolver<'_, '_> {
         ranges.extend(unhappy.as_ref().map(|survey| {
             ("unhappy", [survey.above, survey.at_most].map(|bound| bound.map(Ratio::value)))
         }));
+
         if ranges.is_empty() {
             let hint = "name one, as in `{ thefts_found = { above = 0 } }`, or remove `when`";
             self.error_hint(path, "expected at least one condition, found none", hint);
@@ -65,6 +69,7 @@ impl Resolver<'_, '_> {
                 hint,
             );
         }
+
         let members = members.as_ref().map(|&Headcount { ref of, above, at_most }| Headcount {
             of: of
                 .as_ref()
@@ -80,6 +85,7 @@ impl Resolver<'_, '_> {
             at_most,
             response,
         });
+
         Conditions {
             thefts_found,
             suspected,
@@ -111,6 +117,8 @@ impl Resolver<'_, '_> {
         }
     }
 
+    /// Resolves a name that may be a group's or a body's.
+    ///
     /// * `prefers_body`: which is meant where a group and a body have the same name.
     fn resolve_among(&mut self, path: &str, name: &str, prefers_body: bool) -> Among {
         let [is_group, is_body] = [&self.names.groups, &self.names.bodies]

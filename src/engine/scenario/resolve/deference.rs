@@ -4,8 +4,8 @@ use crate::scenario::{Body, BodyKind, Group, Kind, Pays, Source};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{BodyId, GroupId};
 
-/// A group that gives less than this share of all pledges, such as trustees who give a token sum, is
-/// not among the funders; assumed.
+/// A group that gives less than this share of all pledges, such as trustees who give a token sum,
+/// is not among the funders; assumed.
 const LEAST_SHARE_OF_FUNDERS: f64 = 0.01;
 
 /// Marks the members of a top-level cell, and those who approve spending unless they are funders.

@@ -6,33 +6,33 @@ use crate::scenario::file::Length;
 use crate::scenario::report;
 use folkmoot_base::units::{Ticks, gcd};
 
-/// The scenario's tick, and every length that was asked about.
+/// Converts durations to ticks, and remembers each so that inexact ones can be reported.
 pub(crate) struct Clockwork {
     tick_len: Length,
     requested_durations: Vec<(String, Length)>,
 }
 
 impl Clockwork {
-    /// A clockwork with this tick.
+    /// Creates a converter for ticks of this length.
     pub(crate) fn new(tick: Length) -> Clockwork {
         Clockwork { tick_len: tick, requested_durations: Vec::new() }
     }
 
-    /// The length at this path in ticks; remembered, so that one that does not fit becomes a
-    /// problem.
+    /// Returns the duration at a path in ticks, and remembers it for `problems` to check.
     pub(crate) fn ticks(&mut self, path: &str, length: Length) -> Ticks {
         self.requested_durations.push((path.to_owned(), length));
         Ticks(u32::try_from(length.0 / self.tick_len.0.max(1)).unwrap_or(u32::MAX))
     }
 
-    /// A problem for every length that is not a whole number of ticks, or more of them than a run
-    /// can count.
+    /// Returns a problem for every duration that is not a whole number of ticks, or has more ticks
+    /// than a run can count.
     pub(crate) fn problems(&self, document: &Document) -> Vec<Problem> {
         let tick = self.tick_len.0;
         let mut problems = Vec::new();
         if tick == 0 {
             return problems;
         }
+
         let common =
             self.requested_durations.iter().fold(0, |common, (_, length)| gcd(common, length.0));
         let fits = |length: &Length| length.0.is_multiple_of(tick);
@@ -42,6 +42,7 @@ impl Clockwork {
         };
         let unfit =
             self.requested_durations.iter().filter(|asked| !fits(&asked.1) || too_long(asked));
+
         let problem = |(path, length): &(String, Length)| {
             let key = path.rsplit('.').next().unwrap_or(path);
             let written = document.says(path);
@@ -65,6 +66,7 @@ impl Clockwork {
             );
             document.at(place, message).hint("make the tick longer")
         };
+
         report::extend(&mut problems, Severity::Error, unfit.map(problem));
         problems
     }

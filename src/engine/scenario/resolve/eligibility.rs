@@ -26,6 +26,7 @@ impl Resolver<'_, '_> {
             among.iter().map(|other| bodies[other.idx()].seats(groups)).reduce(u32::saturating_add);
         let path = format!("bodies.{}", bodies[id.idx()].name);
         let bars_for = written.removal.as_ref().and_then(|removal| removal.bars_for);
+
         Eligibility {
             term_limit: self.resolve_limit_across_offices(
                 &path,
@@ -97,6 +98,7 @@ impl Resolver<'_, '_> {
         if !self.is_fully_parsed {
             return;
         }
+
         let too_few = |body: &Body, needed: u32| {
             let is_joined = |group: &&Group| {
                 self.shared.applications.iter().any(|(name, _)| *name == group.name)
@@ -104,6 +106,7 @@ impl Resolver<'_, '_> {
             let can_grow = seats.can_grow(body) || seats.groups_of(body).iter().any(is_joined);
             Some(body.seats(seats.groups)).filter(|there| (1..needed).contains(there) && !can_grow)
         };
+
         let mut warnings = Vec::new();
         for (at, body) in seats.bodies.iter().enumerate() {
             let name = &body.name;
@@ -122,6 +125,7 @@ impl Resolver<'_, '_> {
                     format!("ask for at most {there}"),
                 ));
             }
+
             if let Some(needed) =
                 body.meets.as_ref().and_then(|meets| meets.convening.special.as_ref()?.members)
                 && let Some(there) = too_few(body, needed)
@@ -135,6 +139,7 @@ impl Resolver<'_, '_> {
                     format!("ask for at most {there}"),
                 ));
             }
+
             let Some(limit) =
                 body.eligibility.incompatible.as_ref().filter(|limit| limit.seats_at_most == 1)
             else {
@@ -152,6 +157,7 @@ impl Resolver<'_, '_> {
                 }
             }
         }
+
         warnings.into_iter().for_each(|(path, message, hint)| self.warn(&path, message, hint));
     }
 
@@ -185,6 +191,7 @@ impl Resolver<'_, '_> {
         let own = &bodies[id.idx()].name;
         let path = format!("bodies.{own}.among");
         let other = self.other_body_id(&path, name, id, bodies)?;
+
         // Elections are held in the order of the file, and no two bodies can wait for each other.
         if other > id {
             let message =
@@ -196,6 +203,7 @@ impl Resolver<'_, '_> {
             );
             return None;
         }
+
         let seated = &bodies[id.idx()].groups_in_any_version;
         if self.is_fully_parsed
             && !bodies[other.idx()].groups_in_any_version.iter().any(|group| seated.contains(group))
@@ -221,6 +229,7 @@ impl Resolver<'_, '_> {
         let others = format!("{path}.with");
         let most = format!("{path}.seats_at_most");
         let errors = self.problems.len();
+
         let mut with: Vec<_> = limit
             .with
             .iter()
@@ -229,6 +238,7 @@ impl Resolver<'_, '_> {
         with.push(id);
         with.sort_unstable();
         with.dedup();
+
         for Body { name, .. } in
             with.iter().map(|id| &bodies[id.idx()]).filter(|body| body.elected.is_none())
         {
@@ -240,6 +250,7 @@ impl Resolver<'_, '_> {
                 hint,
             );
         }
+
         self.check_positive(&most, "seat", Some(limit.seats_at_most), "");
         if self.is_fully_parsed
             && self.problems.len() == errors
@@ -252,6 +263,7 @@ impl Resolver<'_, '_> {
             );
             self.error_hint(&path, message, "name more bodies in `with`, or lower `seats_at_most`");
         }
+
         let Incompatibility { seats_at_most, cooling_off, after_leaving, .. } = *limit;
         for (key, time) in [("for", cooling_off), ("after_leaving", after_leaving)] {
             time.into_iter()
@@ -264,6 +276,7 @@ impl Resolver<'_, '_> {
         let Body { name: own, elected, groups_in_any_version: seated, .. } = &bodies[id.idx()];
         let path = format!("bodies.{own}.deputy");
         let deputy = self.other_body_id(&path, name, id, bodies)?;
+
         if elected.is_none()
             && seated
                 .first()
@@ -294,6 +307,7 @@ impl Resolver<'_, '_> {
                 format!("add `\"{own}\"` to the `seats` of the groups that sit in `{name}`"),
             );
         }
+
         Some(deputy)
     }
 
@@ -307,6 +321,7 @@ impl Resolver<'_, '_> {
             self.durations.ticks(&format!("{path}.in_arrears"), overdue);
             self.check_arrears_can_occur(&format!("{path}.in_arrears"), body);
         }
+
         if !inactive.covers_absence() && inactive.in_arrears.is_none() {
             self.error_hint(
                 &path,

@@ -1,5 +1,5 @@
-//! Refuses facts that no minutes can show. Whether they fit the rules is checked by the reports that
-//! use them, because an amendment may remove the step that a fact is about.
+//! Refuses facts that no minutes can show. Whether they fit the rules is checked by the reports
+//! that use them, because an amendment may remove the step that a fact is about.
 
 use super::Resolver;
 use crate::scenario::FactsFile;

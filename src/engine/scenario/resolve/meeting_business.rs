@@ -1,5 +1,5 @@
-//! Resolves what depends on both a body's meetings and the stages that they decide: proxies, quorums
-//! by weight, and stages that one meeting takes up in a row.
+//! Resolves what depends on both a body's meetings and the stages that they decide: proxies,
+//! quorums by weight, and stages that one meeting takes up in a row.
 
 use super::Resolver;
 use super::weight::may_have_weight;
@@ -101,8 +101,8 @@ impl<'a> Resolver<'a, '_> {
         }
     }
 
-    /// Checks `same_meeting`, and warns where a stage without it waits a whole period for the members
-    /// who have just decided the stage before.
+    /// Checks `same_meeting`, and warns where a stage without it waits a whole period for the
+    /// members who have just decided the stage before.
     pub(super) fn check_same_meetings(
         &mut self,
         path: &str,

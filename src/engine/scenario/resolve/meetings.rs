@@ -52,6 +52,7 @@ impl Resolver<'_, '_> {
                 hint,
             );
         }
+
         let notice = meets
             .notice
             .map_or(Ticks(0), |notice| self.durations.ticks(&format!("{path}.notice"), notice));
@@ -69,6 +70,7 @@ impl Resolver<'_, '_> {
                 "add a `notice`",
             );
         }
+
         let schedule = self.resolve_schedule(path, meets);
         self.check_meeting_duties(path, meets, is_elected);
         let every = match (&schedule, meets.every) {
@@ -80,6 +82,7 @@ impl Resolver<'_, '_> {
             .reconvene
             .as_ref()
             .map(|reconvene| self.resolve_reconvening(path, reconvene, meets));
+
         let MeetsFile {
             attendance,
             slots,
@@ -129,6 +132,7 @@ impl Resolver<'_, '_> {
                 "remove the key, or add `every` or `months`",
             );
         }
+
         if meets.counts_vacancies && !(is_elected && meets.quorum.is_some()) {
             let message =
                 "expected an elected body with a `quorum` for `counts_vacancies`, found none";
@@ -138,6 +142,7 @@ impl Resolver<'_, '_> {
                 "add `elected` and `meets.quorum`, or remove the key",
             );
         }
+
         if meets.orders_audit && self.file.audit.is_none() && self.is_fully_parsed {
             let hint = "add `audit = { every = \"1 year\" }` at the top level, or remove the key";
             self.warn(
@@ -180,11 +185,13 @@ impl Resolver<'_, '_> {
             }
             _ => {}
         }
+
         let dates = Dates::days(
             self.calendar(),
             self.resolve_months(path, stream.months.as_ref()?),
             stream.day.unwrap_or(1),
         );
+
         if dates.next_start_ms(0) >= self.file.horizon.0 && self.is_fully_parsed {
             let message = format!(
                 "nothing is proposed: a run starts on {}, and ends before the first date",
@@ -201,6 +208,8 @@ impl Resolver<'_, '_> {
         Some(dates)
     }
 
+    /// Checks that `day` is a day of the month, and comes with `months`.
+    ///
     /// * `other`: the key that `months` would replace.
     fn check_day(&mut self, path: &str, day: Option<u32>, has_months: bool, other: &str) {
         match day {
@@ -223,6 +232,7 @@ impl Resolver<'_, '_> {
 
     fn resolve_schedule(&mut self, path: &str, meets: &MeetsFile) -> Schedule {
         self.check_day(path, meets.day, meets.months.is_some(), "every");
+
         match (meets.every, &meets.months) {
             (Some(_), None) => Schedule::Periodic,
             (Some(_), Some(_)) => {
@@ -273,6 +283,7 @@ impl Resolver<'_, '_> {
                 hint,
             );
         }
+
         let mut ticks = |key: &str, length| self.durations.ticks(&format!("{path}.{key}"), length);
         SpecialMeetings {
             share: special.share,
@@ -319,6 +330,7 @@ impl Resolver<'_, '_> {
             }
             _ => {}
         }
+
         Reconvening {
             after: self.positive_ticks(&format!("{path}.after"), reconvene.after),
             is_regular_only: reconvene.regular_only,
@@ -337,6 +349,7 @@ impl Resolver<'_, '_> {
                 "for example `months = [\"May\"]`",
             );
         }
+
         for (at, name) in names.iter().enumerate() {
             let path = format!("{path}.{at}");
             match month_named(name) {
@@ -355,6 +368,7 @@ impl Resolver<'_, '_> {
                 }
             }
         }
+
         months.sort_unstable();
         if months.is_empty() { vec![0] } else { months }
     }

@@ -51,6 +51,7 @@ impl Resolver<'_, '_> {
             replaced_after
                 .into_iter()
                 .for_each(|wait| _ = self.durations.ticks(&format!("{path}.replaced_after"), wait));
+
             let brings = |effect: &Effect<String, String, _, String>| match effect {
                 Effect::Joins(Movement { group, .. }) | Effect::Splits { into: group, .. } => {
                     group == name
@@ -71,6 +72,7 @@ impl Resolver<'_, '_> {
                     hint,
                 );
             }
+
             let splits = self
                 .effects()
                 .any(|(_, effect)| matches!(effect, Effect::Splits { cell, .. } if cell == name));
@@ -105,6 +107,7 @@ impl Resolver<'_, '_> {
             replaced_after,
             spare_rows: 0,
         };
+
         let group = self.file.people.0.iter().find(|(group, _)| group == name).map(|(_, group)| {
             (
                 group.count.unwrap_or(0),
@@ -120,6 +123,7 @@ impl Resolver<'_, '_> {
                 )
             })
         };
+
         group.or_else(cell).unwrap_or_default()
     }
 
@@ -153,6 +157,7 @@ impl Resolver<'_, '_> {
     ) -> f64 {
         let days = self.file.horizon.in_days();
         let tick = self.file.tick.in_days();
+
         let times = |change: &ChangeFile| {
             let cycle = change
                 .again_after
@@ -170,6 +175,7 @@ impl Resolver<'_, '_> {
             }
             _ => 0.0,
         });
+
         let plan = self.file.adversary.iter().flat_map(|adversary| &adversary.plan);
         let planted = plan.map(|step| {
             if let Move::Join(join) = step
@@ -183,12 +189,14 @@ impl Resolver<'_, '_> {
         let certain = if membership.later { 0.0 } else { f64::from(count) }
             + brought.sum::<f64>()
             + planted.sum::<f64>();
+
         let applications = self.shared.applications.iter().filter(|(group, _)| group == name);
         let applicants = applications.map(|(_, per_day)| per_day * days).reduce(f64::max);
         if membership.joins.is_none() && membership.replaced_after.is_none() && applicants.is_none()
         {
             return certain;
         }
+
         let expected = |rate: Option<Rate>| rate.map_or(0.0, |rate| rate.per_day() * days);
         // Besides turnover, every member may leave or be dismissed once.
         let replaced =

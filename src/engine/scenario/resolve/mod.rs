@@ -5,8 +5,23 @@
 //!   document -> read -> ScenarioFile -> fill (defaults) -> resolve -> Scenario + problems
 //! ```
 //!
+//! The entry point is `versions`, which resolves the file once for each version of the rules.
+//! `shared` holds what all versions must agree on, so that ids are the same in all of them.
+//!
+//! Read `Resolver::resolve_scenario` in this file first. It resolves the groups (`people`,
+//! `membership`), the bodies (`bodies`, `meetings`, `panels_and_elections`, `eligibility`), the
+//! kinds of decision (`routes`, `stage`, `weight`), the cells and streams (`work`), the `changes`,
+//! and the rest (`organisation`, `spending`, `accountability`, `adversary`). Most files add methods
+//! to `Resolver`: a `resolve_*` method returns a part, and a `check_*` method only reports
+//! problems. A `path` parameter is the dotted key at which a problem is shown.
+//!
+//! `names` looks up ids, `durations` converts to ticks, and `size_limit` refuses a run that is too
+//! large. `other_plans` resolves just the adversary again.
+//!
 //! Resolution never stops at a problem: an unknown name is reported and given the first id, so one
-//! pass finds everything. The scenario is valid only if no problem is an error.
+//! pass finds everything. The scenario is valid only if no problem is an error. Checks that count
+//! members or streams run only if the whole file could be parsed. Checks that take long belong in
+//! the crate's `drafting` module.
 
 mod accountability;
 mod admission;
@@ -65,7 +80,7 @@ use names::Symbols;
 use std::borrow::Cow;
 use weight_precision::Grain;
 
-/// The walk through one file.
+/// The state of resolving one scenario file, with the problems found so far.
 struct Resolver<'a, 't> {
     document: &'a Document<'t>,
     file: &'a ScenarioFile,
@@ -80,8 +95,8 @@ struct Resolver<'a, 't> {
     is_fully_parsed: bool,
 }
 
-/// What the filled file means, and what is wrong with it. `shared` is `None` unless all of it could
-/// be read.
+/// Resolves a file whose defaults are filled in, and returns the scenario with its problems.
+/// `shared` is `None` unless the whole file could be read.
 pub(crate) fn resolve(
     document: &Document,
     file: &ScenarioFile,
@@ -106,7 +121,7 @@ pub(crate) fn resolve(
     (scenario, problems)
 }
 
-/// Fills in what one run of a sound scenario asks for, and whether that is too much.
+/// Stores in a valid scenario the estimated size of one run, and whether that is too large.
 pub(crate) fn estimate_demand(
     document: &Document,
     file: &ScenarioFile,
@@ -150,16 +165,19 @@ impl<'a, 't> Resolver<'a, 't> {
         let mut bodies = self.resolve_bodies(&groups);
         self.check_pool_exists(&groups, &bodies);
         let cells = self.resolve_cells();
+
         let kinds = self.resolve_decision_kinds(&bodies, &groups);
         self.resolve_meeting_business(&mut bodies, &kinds, &groups);
         self.check_aims(&groups);
         self.check_unused_trust(&groups, &kinds);
         self.check_unused_turnout(&groups, &bodies, &kinds);
+
         let sources = self.resolve_streams(&mut bodies, &kinds);
         let changes = self.resolve_changes(&sources);
         self.check_proposers_admitted(&kinds, &sources);
         let organisation = self.resolve_organisation(&groups, &bodies, &sources);
         deference::mark_deferring_groups(&mut groups, &bodies, &kinds, &sources);
+
         Scenario {
             unmoved: None,
             demand: Demand::default(),
@@ -217,7 +235,7 @@ impl<'a, 't> Resolver<'a, 't> {
         Space { axes, course, purpose, purpose_drift, step_share, step_noise }
     }
 
-    /// A point in issue space; axes left out are 0.
+    /// Resolves a point in issue space; axes left out are 0.
     fn resolve_position(&mut self, path: &str, numbers: &[Number]) -> Point {
         let axes = self.file.space.axes as usize;
         if numbers.len() > axes && axes > 0 {
@@ -232,7 +250,7 @@ impl<'a, 't> Resolver<'a, 't> {
         std::array::from_fn(|axis| numbers.get(axis).map_or(0.0, |number| number.0))
     }
 
-    /// What concerns the file as a whole.
+    /// Checks the top-level keys, and that the scenario has members, decisions and proposals.
     fn check_whole_scenario(&mut self, scenario: &Scenario) {
         let file = self.file;
         self.check_nonzero_duration("tick", file.tick);
@@ -249,6 +267,7 @@ impl<'a, 't> Resolver<'a, 't> {
                 "confidence intervals barely narrow beyond a few thousand runs",
             );
         }
+
         if file.question.trim().is_empty() {
             self.report_error("question", "expected a question, found an empty string");
         }
@@ -259,9 +278,11 @@ impl<'a, 't> Resolver<'a, 't> {
                 format!("expected the path of a rule that the file has, found `{path}`"),
             );
         }
+
         if !self.is_fully_parsed {
             return;
         }
+
         self.check_display_names(scenario);
         self.report_defects(scenario.cost_gap_defects(false));
         self.check_nonzero_duration("horizon", file.horizon);
@@ -281,6 +302,7 @@ impl<'a, 't> Resolver<'a, 't> {
                 ),
             );
         }
+
         if scenario.groups.is_empty() {
             self.report_error("people", "expected at least one group or cell, found none");
         }
@@ -300,14 +322,14 @@ impl<'a, 't> Resolver<'a, 't> {
         }
     }
 
-    /// Refuses a number of nothing.
+    /// Reports an error if a count is 0.
     fn check_positive(&mut self, path: &str, what: &str, found: Option<u32>, hint: &str) {
         if found == Some(0) {
             self.reject_key(path, format!("expected at least 1 {what}, found 0"), hint);
         }
     }
 
-    /// A length above 0, in ticks.
+    /// Converts a duration to ticks, and reports an error if it is 0.
     fn positive_ticks(&mut self, path: &str, length: Length) -> Ticks {
         self.check_nonzero_duration(path, length);
         self.durations.ticks(path, length)
@@ -320,7 +342,7 @@ impl<'a, 't> Resolver<'a, 't> {
         }
     }
 
-    /// An error with a way out; an empty one leaves it to the key.
+    /// Reports an error with a hint. An empty `hint` selects the key's default hint.
     fn reject_key(&mut self, path: &str, message: impl Into<String>, hint: &str) {
         if hint.is_empty() {
             self.report_error(path, message)
@@ -341,8 +363,8 @@ impl<'a, 't> Resolver<'a, 't> {
         self.add_problem(Severity::Error, |document| document.at(path, message).hint(hint));
     }
 
-    /// Tells of drafting errors that cost nothing to find; the others are looked for by `check`
-    /// alone.
+    /// Reports drafting errors that are cheap to find: fatal ones as errors, the rest as warnings.
+    /// Only `check` looks for the expensive ones.
     fn report_defects(&mut self, defects: impl IntoIterator<Item = Defect>) {
         for defect in defects {
             if defect.is_fatal {

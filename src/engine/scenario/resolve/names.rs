@@ -16,11 +16,11 @@ pub(crate) struct Symbols {
     pub groups: Vec<String>,
     /// Bodies: those of the file, then one per cell.
     pub bodies: Vec<String>,
-    /// Cells.
+    /// The names of the cells.
     pub cells: Vec<String>,
-    /// Kinds of decision.
+    /// The names of the kinds of decision.
     pub kinds: Vec<String>,
-    /// Changes.
+    /// The names of the changes.
     pub changes: Vec<String>,
 }
 
@@ -29,11 +29,11 @@ const RESERVED_GROUP_NAMES: [&str; 3] = ["top", "all", "none"];
 /// Words that stand where a body's name may stand.
 const RESERVED_BODY_NAMES: [&str; 3] = ["own_cell", "nobody", "other_members"];
 
-/// The stream of the adversary's own proposals.
+/// The name of the streams of the adversary's own proposals.
 pub(crate) const ADVERSARY: &str = "adversary";
 
 impl Symbols {
-    /// The names that the document gives.
+    /// Collects the names that a document declares.
     pub(crate) fn of(document: &Document) -> Symbols {
         let cells = document.names("cells");
         let [groups, bodies] =
@@ -49,7 +49,7 @@ impl Symbols {
 }
 
 impl Resolver<'_, '_> {
-    /// Names that are taken or reserved.
+    /// Reports names that are reserved, or that a cell shares with a group, body or stream.
     pub(super) fn check_name_conflicts(&mut self) {
         let document = self.document;
         for section in ["bodies", "cells"] {
@@ -67,6 +67,7 @@ impl Resolver<'_, '_> {
                 );
             }
         }
+
         for section in ["proposals", "cells"]
             .into_iter()
             .filter(|section| document.names(section).contains(&ADVERSARY.into()))
@@ -78,6 +79,7 @@ impl Resolver<'_, '_> {
                 hint,
             );
         }
+
         let clashes = [
             ("people", "group", "its members form a group"),
             ("bodies", "body", "it forms a body"),
@@ -96,7 +98,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Names that people use must be for something.
+    /// Reports entries of `[names]` that refer to nothing in the scenario.
     pub(super) fn check_display_names(&mut self, scenario: &Scenario) {
         let stages = scenario
             .kinds
@@ -122,17 +124,19 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Names that would leave a column of the tables with two meanings, or with none.
+    /// Reports names of groups and kinds that would give a result column two meanings, or no name.
     pub(super) fn check_column_names(&mut self, results: &Tables) {
         let document = self.document;
         let mut groups = Vec::new();
         let mut kinds = Vec::new();
+
         for section in ["people", "cells", "decisions"] {
             let (clash, before) = if section == "decisions" {
                 (results.clash_of_kind, &mut kinds)
             } else {
                 (results.clash_of_group, &mut groups)
             };
+
             for name in document.names(section) {
                 let path = format!("{section}.{name}");
                 let word = snake_case(&name);
@@ -159,27 +163,28 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// The id of a group.
+    /// Returns the id of a group. An unknown name is reported at `path`, and gets the first id.
     pub(super) fn group_id(&mut self, path: &str, name: &str) -> GroupId {
         GroupId::at(self.look_up_name(path, name, "group", |names| &names.groups))
     }
 
-    /// The id of a cell.
+    /// Returns the id of a cell. An unknown name is reported at `path`, and gets the first id.
     pub(super) fn cell_id(&mut self, path: &str, name: &str) -> CellId {
         CellId::at(self.look_up_name(path, name, "cell", |names| &names.cells))
     }
 
-    /// The id of a change. That there are too many is reported elsewhere.
+    /// Returns the id of a change, or reports an unknown name. Too many changes are reported
+    /// elsewhere.
     pub(super) fn change_id(&mut self, path: &str, name: &str) -> ChangeId {
         ChangeId::at(self.look_up_name(path, name, "change", |names| &names.changes) % MAX_CHANGES)
     }
 
-    /// The id of a body.
+    /// Returns the id of a body. An unknown name is reported at `path`, and gets the first id.
     pub(super) fn body_id(&mut self, path: &str, name: &str) -> BodyId {
         BodyId::at(self.look_up_name(path, name, "body", |names| &names.bodies))
     }
 
-    /// The id of a kind of decision.
+    /// Returns the id of a kind of decision. An unknown name is reported, and gets the first id.
     pub(super) fn kind_id(&mut self, path: &str, name: &str) -> KindId {
         let is_default = path.ends_with(".kind") && !self.document.says(path);
         if let Some(first) = self
@@ -210,6 +215,7 @@ impl Resolver<'_, '_> {
         if let Some(found) = names.iter().position(|known| known == name) {
             return found;
         }
+
         if self.is_error_list_full() {
             return 0;
         }
@@ -222,6 +228,7 @@ impl Resolver<'_, '_> {
             );
             return 0;
         }
+
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
         let hint = error_messages::nearest_or_all(name, &names).unwrap_or_default();
         self.reject_key(path, format!("there is no {what} `{name}`"), &hint);

@@ -46,6 +46,7 @@ impl Resolver<'_, '_> {
                 }
             }
         }
+
         let asking = || {
             route.iter().filter(|stage| {
                 !stage.guard.only_escalated && stage.mechanism.asks() != Asks::Nothing

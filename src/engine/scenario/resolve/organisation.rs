@@ -14,7 +14,7 @@ use folkmoot_base::units::{Ratio, Weight};
 const MAX_VOICES: u32 = 100;
 
 impl Resolver<'_, '_> {
-    /// Everything about money, trust, exit and the adversary.
+    /// Resolves the organisation-wide settings for money, trust, exit and the adversary.
     pub(super) fn resolve_organisation(
         &mut self,
         groups: &[Group],
@@ -27,6 +27,7 @@ impl Resolver<'_, '_> {
         self.check_nonzero_duration("leverage.horizon", file.leverage.horizon);
         self.check_vigilance();
         self.check_capture_criteria();
+
         Organisation {
             exit: match &file.exit {
                 Some(exit) => self.resolve_exit(exit, groups),
@@ -96,7 +97,7 @@ impl Resolver<'_, '_> {
         participation
     }
 
-    /// When a pledge is paid in.
+    /// Checks the tranches in which a pledge is paid, and returns them unchanged.
     pub(super) fn resolve_tranches(
         &mut self,
         path: &str,
@@ -113,13 +114,13 @@ impl Resolver<'_, '_> {
         tranches
     }
 
-    /// Money that a cell decides on alone.
+    /// Checks the period of a cell's budget, and returns the budget unchanged.
     pub(super) fn resolve_budget(&mut self, path: &str, budget: Option<Budget>) -> Option<Budget> {
         self.positive_ticks(&format!("{path}.every"), budget?.every);
         budget
     }
 
-    /// Warns that a share of the pool is no share of the opening balance, as it is in a rage quit.
+    /// Warns that a `pro_rata` refund leaves out a notable opening balance, unlike a rage quit.
     fn check_balance_beyond_refunds(&mut self, groups: &[Group]) {
         /// A smaller balance, as a share of the pledges, would hardly change a refund.
         const MIN_NOTABLE_SHARE: f64 = 0.25;
@@ -220,7 +221,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// An earmark counts under one charging rule only.
+    /// Warns of an `earmark` that has no effect, because `exit.charged` is not `earmarked`.
     fn check_earmarks(&mut self) {
         let file = self.file;
         let counts = file.exit.as_ref().is_some_and(|exit| exit.charged == Charging::Earmarked);
@@ -231,7 +232,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// One share per group; none at all where the file does not say.
+    /// Returns each group's fair share of power; empty if the file has no `[fair]`.
     fn resolve_fair_shares(&mut self, n_groups: usize) -> Vec<f64> {
         let fair = &self.file.fair.0;
         if fair.is_empty() {
@@ -248,7 +249,7 @@ impl Resolver<'_, '_> {
         shares
     }
 
-    /// Refuses shares of a whole that are more or less than it.
+    /// Reports an error unless the shares add up to 1.
     pub(super) fn check_shares_sum(&mut self, path: &str, shares: impl Iterator<Item = Ratio>) {
         let total: f64 = shares.map(Ratio::value).sum();
         if (total - 1.0).abs() > 1e-9 {

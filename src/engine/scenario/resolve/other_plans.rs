@@ -13,8 +13,9 @@ use crate::scenario::result_tables::Tables;
 use folkmoot_parser::versions::{VersionFiles, with_rules_of};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
-/// Returns all of an adversary that shapes the rest of a scenario: its stream, the changes that it
-/// proposes, the rows for its newcomers and false names, and whether tokens can be bought.
+/// Returns a cache key of everything in an adversary that shapes the rest of a scenario: its
+/// stream, the changes that it proposes, the rows for its newcomers and false names, and whether
+/// tokens can be bought.
 pub(crate) fn shape_of(adversary: &AdversaryFile) -> String {
     let AdversaryFile {
         insiders,
@@ -47,7 +48,8 @@ pub(crate) struct ResolvedVersions {
     scenario: Scenario,
     /// Copies that are no longer in use. Copying many versions takes longer than resolving a plan.
     spares: Mutex<Vec<Scenario>>,
-    /// Version 0 first; each with its unit of weight, once that has been needed.
+    /// The file of each version, version 0 first, with its unit of weight once that has been
+    /// needed.
     files: Vec<(ScenarioFile, OnceLock<Grain>)>,
     changes: Vec<Declared>,
     shared: Shared,
@@ -83,6 +85,7 @@ impl ResolvedVersions {
     ) -> Option<Scenario> {
         let spare = self.spares.lock().unwrap_or_else(PoisonError::into_inner).pop();
         let mut scenario = spare.unwrap_or_else(|| self.scenario.clone());
+
         let resolve = |rules: &mut Scenario,
                        (file, precision): &(_, OnceLock<Grain>),
                        shared: &_| {
@@ -94,6 +97,7 @@ impl ResolvedVersions {
             rules.organisation.adversary = Some(resolved);
             resolver.into_problems().iter().all(|it| it.severity != Severity::Error).then_some(())
         };
+
         resolve(&mut scenario, &self.files[0], &self.shared)?;
         let edited = Shared { is_edited: true, ..self.shared.clone() };
         for (rules, file) in scenario.edited_versions_mut().zip(&self.files[1..]) {
@@ -101,6 +105,7 @@ impl ResolvedVersions {
             estimate_demand(document, &file.0, rules, 0);
             rules.too_large.is_none().then_some(())?;
         }
+
         estimate_demand(document, &self.files[0].0, &mut scenario, self.n_series);
         add_unmoved_copy(&mut scenario);
         scenario.too_large.is_none().then_some(scenario)

@@ -12,7 +12,7 @@ use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{BodyId, GroupId};
 
 impl Resolver<'_, '_> {
-    /// A panel of more than there are to draw from has fewer seats than its author thinks.
+    /// Warns of a panel that has more seats than there are members to draw from.
     pub(super) fn check_panel_sizes(&mut self, seats: &Participants) {
         for body in seats.bodies {
             let there = body.members(seats.groups);
@@ -31,7 +31,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// An election in which no elector has any weight fills no seat.
+    /// Warns of an election in which no elector has any weight, so that no seat is filled.
     pub(super) fn check_electors_have_weight(&mut self, seats: &Participants) {
         let starts_with_reputation =
             self.file.reputation.as_ref().is_none_or(|reputation| reputation.start.0 > 0);
@@ -40,6 +40,7 @@ impl Resolver<'_, '_> {
             let Some(electors) = seats.bodies.get(by.idx()).filter(|_| self.is_fully_parsed) else {
                 continue;
             };
+
             let is_held = |measure: Measure| match measure {
                 Measure::Seat => true,
                 Measure::Reputation => starts_with_reputation,
@@ -47,6 +48,7 @@ impl Resolver<'_, '_> {
                     seats.groups_of(electors).iter().any(|it| may_have_weight(it, measure))
                 }
             };
+
             if !Measure::ALL.into_iter().any(|measure| basis.reads(measure) && is_held(measure)) {
                 let message = format!(
                     "nobody in `{}` has any of this weight, so nobody is elected to `{}`",
@@ -63,7 +65,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Seats of a panel.
+    /// Checks a body's `drawn` table, and returns the number of seats on its panel.
     pub(super) fn resolve_panel_size(
         &mut self,
         body: &str,
@@ -86,7 +88,7 @@ impl Resolver<'_, '_> {
         drawn.seats
     }
 
-    /// How seats are filled.
+    /// Resolves and checks a body's `elected` table.
     pub(super) fn resolve_election(
         &mut self,
         body: &str,
@@ -100,6 +102,7 @@ impl Resolver<'_, '_> {
             elected.per_group_at_most,
             "omit the key for no cap",
         );
+
         let recall = elected.recall.as_ref().map(|recall| {
             if recall.share.num == 0 {
                 let hint = "omit `recall` if members cannot be recalled";
@@ -114,6 +117,7 @@ impl Resolver<'_, '_> {
                 every: self.positive_ticks(&format!("{path}.recall.every"), recall.every),
             }
         });
+
         if let Some(classes) =
             elected.staggered.filter(|classes| !(2..=elected.seats).contains(classes))
         {
@@ -127,6 +131,7 @@ impl Resolver<'_, '_> {
                 "omit `staggered` if all terms end together",
             );
         }
+
         elected.weight.into_iter().for_each(|basis| self.check_weight_basis(&path, basis));
         self.check_positive(
             &format!("{path}.nomination"),
@@ -137,6 +142,7 @@ impl Resolver<'_, '_> {
         self.check_ballot_is_stated(&path, elected.seats);
         self.check_by_elections(&path, elected);
         self.check_electors_meet(&path, elected);
+
         Election {
             confirmed: elected.confirmed.as_ref().map(drop),
             at: elected.at,
@@ -166,7 +172,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Warns where the default decides, because bylaws usually give one vote for each seat.
+    /// Warns if an election of several seats leaves `ballot` at its default of one vote in all,
+    /// because bylaws usually give one vote for each seat.
     fn check_ballot_is_stated(&mut self, path: &str, seats: u32) {
         if seats < 2 || self.document.says(&format!("{path}.ballot")) {
             return;
@@ -195,6 +202,7 @@ impl Resolver<'_, '_> {
                 hint,
             );
         }
+
         if elected.by_election_below.is_some_and(|share| share.num == 0) {
             let hint = "omit both `by_election_below` and `by_election` if seats stay vacant";
             self.error_hint(
@@ -259,6 +267,7 @@ impl Resolver<'_, '_> {
             self.error_hint(&path, message, "remove `casting_vote`");
             return None;
         }
+
         let Some(office) =
             self.chair_office(group).and_then(|office| seats.bodies.get(office.idx()))
         else {
@@ -269,6 +278,7 @@ impl Resolver<'_, '_> {
                 &body.groups_in_any_version,
             ));
         };
+
         let seated = office
             .groups_in_any_version
             .iter()
@@ -299,7 +309,7 @@ impl Resolver<'_, '_> {
         self.names.bodies.iter().position(|body| body == name).filter(|_| !is_group).map(BodyId::at)
     }
 
-    /// The id of a group that must have seats in a body.
+    /// Returns the id of a group, and reports an error unless the group has seats in `body`.
     fn seated_group_id(
         &mut self,
         path: &str,

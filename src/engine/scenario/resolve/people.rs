@@ -15,7 +15,8 @@ use folkmoot_base::rules::route::Decider;
 use folkmoot_base::units::{GroupId, Money, PartyId, Ratio};
 
 impl Resolver<'_, '_> {
-    /// Groups in file order; the members of cells come last.
+    /// Resolves the groups in file order, followed by the members of each cell, and assigns party
+    /// ids.
     pub(super) fn resolve_groups(&mut self) -> Vec<Group> {
         let file = self.file;
         let mut groups = Vec::new();
@@ -39,6 +40,7 @@ impl Resolver<'_, '_> {
             let dues = group
                 .dues
                 .inspect(|dues| self.check_dues(&format!("{path}.dues"), dues, made.n_rows()));
+
             groups.push(Group {
                 trusts: self.resolve_trusts(&path, group),
                 in_kind,
@@ -48,6 +50,7 @@ impl Resolver<'_, '_> {
                 ..made
             });
         }
+
         for (name, cell) in &file.cells.0 {
             groups.push(self.resolve_group(
                 &format!("cells.{name}.people"),
@@ -57,8 +60,10 @@ impl Resolver<'_, '_> {
                 Vec::new(),
             ));
         }
+
         self.check_duplicate_members();
         self.check_memberships(&groups);
+
         let mut next = 0_u32;
         for group in &mut groups {
             group.first = PartyId(next);
@@ -67,13 +72,13 @@ impl Resolver<'_, '_> {
         groups
     }
 
-    /// Groups whose stakes define the truth.
+    /// Resolves `constituents`: the groups whose stakes define a proposal's true value.
     pub(super) fn resolve_constituents(&mut self) -> Vec<GroupId> {
         let named = self.file.constituents.iter().enumerate();
         named.map(|(i, name)| self.group_id(&format!("constituents.{i}"), name)).collect()
     }
 
-    /// Whom members trust.
+    /// Resolves a group's `trusts`: to whom its members delegate their votes.
     fn resolve_trusts(&mut self, path: &str, group: &GroupFile) -> Vec<Trust> {
         let trusts = group.trusts.iter().enumerate().map(|(i, trust)| {
             let path = format!("{path}.trusts.{i}");
@@ -86,7 +91,7 @@ impl Resolver<'_, '_> {
         trusts.collect()
     }
 
-    /// Trust that no ballot follows is worth a warning.
+    /// Warns of `trusts` that have no effect, because no vote allows delegation.
     pub(super) fn check_unused_trust(&mut self, groups: &[Group], kinds: &[Kind]) {
         if !self.is_fully_parsed {
             return;
@@ -107,8 +112,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// A turnout that nothing asks for is worth a warning, and so is an edit of an attendance whose
-    /// place it takes.
+    /// Warns of a `turnout` that applies nowhere, and of an edited `attendance` that `turnout`
+    /// overrides for every member.
     pub(super) fn check_unused_turnout(
         &mut self,
         groups: &[Group],
@@ -118,6 +123,7 @@ impl Resolver<'_, '_> {
         if !self.is_fully_parsed {
             return;
         }
+
         let is_called = |at: usize, body: &Body| {
             let mut timed =
                 kinds.iter().flat_map(|kind| &kind.route).filter(|stage| has_deadline(stage));
@@ -131,6 +137,7 @@ impl Resolver<'_, '_> {
             let reviews = body.elected.is_none() && reviewers.any(|id| id.idx() == at);
             decides || elects || reviews || body.meets.is_some()
         };
+
         for (idx, Group { name, .. }) in
             groups.iter().enumerate().filter(|(_, group)| group.turnout.is_some())
         {
@@ -151,6 +158,7 @@ impl Resolver<'_, '_> {
                 self.warn(&format!("{table}.turnout"), message, hint);
             }
         }
+
         let has_turnout =
             |id: &GroupId| groups.get(id.idx()).is_some_and(|group| group.turnout.is_some());
         for body in bodies
@@ -198,6 +206,7 @@ impl Resolver<'_, '_> {
                 "specify how many members the group has, or list them in a `table`",
             ),
         }
+
         self.check_members(name, group);
         self.check_unused_defaults(path, group);
         for (i, body) in group.seats.iter().enumerate() {
@@ -209,7 +218,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// An edit of what every row says for itself changes nothing.
+    /// Warns of an edit of a group's value that every member's own row overrides.
     fn check_unused_defaults(&mut self, path: &str, group: &GroupFile) {
         let own: [(&str, fn(&MemberFile) -> bool); 5] = [
             ("attention", |row| row.attention.is_some()),
@@ -244,6 +253,7 @@ impl Resolver<'_, '_> {
         let attention = traits.attention.map_or(Distribution::Fixed(0.0), Attention::per_day);
         let number = |number: Option<NonNegative>| number.map_or(0.0, |number| number.0);
         let purse = number(traits.purse);
+
         self.check_distribution_range(&format!("{path}.attention"), attention, f64::INFINITY);
         self.check_distribution_range(&format!("{path}.context"), context, 1.0);
         self.check_distribution_range(&format!("{path}.pledge"), pledge, f64::INFINITY);
@@ -251,6 +261,7 @@ impl Resolver<'_, '_> {
         self.check_max_amount(&format!("{path}.purse"), Distribution::Fixed(purse), 1.0);
         self.check_distribution_range(&format!("{path}.tokens"), tokens, f64::INFINITY);
         self.check_max_amount(&format!("{path}.tokens"), tokens, count.into());
+
         Group {
             name: name.to_owned(),
             key: Key::of(name),
@@ -296,8 +307,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Refuses more money or tokens than sums can hold, and a law from which that may be drawn:
-    /// draws end there.
+    /// Refuses more money or tokens than sums can hold, and a distribution from which so much may
+    /// be drawn, since draws are capped there.
     pub(super) fn check_max_amount(&mut self, path: &str, law: Distribution, draws: f64) {
         let high = law.highest(draws);
         let (message, hint) = match law {
@@ -318,7 +329,7 @@ impl Resolver<'_, '_> {
         self.error_hint(path, message, hint);
     }
 
-    /// What is wrong with single members: names, and how their tokens are told.
+    /// Checks a group's listed members for repeated names, and their tokens against `decimals`.
     fn check_members(&mut self, name: &str, group: &GroupFile) {
         let listed = group.members.iter().all(|row| row.place.is_none());
         let names: Vec<&str> =
@@ -338,6 +349,7 @@ impl Resolver<'_, '_> {
                 NAMED_TWICE,
             );
         }
+
         let Some(decimals) = group.decimals else { return };
         let path = format!("people.{name}.decimals");
         if decimals > MAX_DECIMALS {
@@ -351,6 +363,7 @@ impl Resolver<'_, '_> {
                 "`decimals` only applies to `tokens` in a `table` or in `members`: remove it";
             self.warn(&path, "no row has a value for `tokens`", hint);
         }
+
         let rows = group.members.iter().enumerate();
         let mut fractions = rows.filter_map(|(at, row)| {
             Some((at, row, row.tokens.as_ref().filter(|held| !held.is_whole())?))
@@ -374,6 +387,7 @@ impl Resolver<'_, '_> {
         if groups.clone().count() < 2 {
             return;
         }
+
         let rows: Vec<_> = groups
             .flat_map(|(name, group)| {
                 group.members.iter().enumerate().map(|(at, row)| (name.as_str(), at, row))
@@ -384,6 +398,7 @@ impl Resolver<'_, '_> {
             repeated(&names).into_iter().map(|(first, again)| (rows[first], rows[again]));
         let apart = |(first, again): &((&str, _, _), (&str, _, _))| first.0 != again.0;
         let Some((first, again)) = pairs.by_ref().find(apart) else { return };
+
         let more = match pairs.filter(apart).count() {
             0 => String::new(),
             more => format!(", and {more} more are in two groups"),
@@ -397,7 +412,7 @@ impl Resolver<'_, '_> {
         self.problems.push(self.in_row(again, "name", message).hint(hint).warning());
     }
 
-    /// An error in a row.
+    /// Reports an error in the row of one member.
     pub(super) fn error_in_row(
         &mut self,
         row: (&str, usize, &MemberFile),
@@ -411,7 +426,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// A problem where a row is written: in the table, or in the list.
+    /// Returns a problem located at a member's row, in the table or in the list `members`.
     pub(super) fn in_row(
         &self,
         (group, at, row): (&str, usize, &MemberFile),
@@ -435,7 +450,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Refuses a law that can fall below 0 or rise above `top`.
+    /// Refuses a distribution that can fall below 0 or rise above `top`.
     pub(super) fn check_distribution_range(&mut self, path: &str, law: Distribution, top: f64) {
         let (low, high) = match law {
             Distribution::Fixed(value) => (value, value),
@@ -460,7 +475,7 @@ impl Resolver<'_, '_> {
     }
 }
 
-/// Money from major units; what sums cannot hold is refused elsewhere.
+/// Converts major units to money, capped at `MOST_MONEY`. Larger amounts are refused elsewhere.
 pub(super) fn money_from_major_units(major: f64) -> Money {
     Money((major.clamp(0.0, MOST_MONEY) * Money::MAJOR as f64) as u64)
 }

@@ -8,7 +8,8 @@ use folkmoot_base::rules::dual_governance::{Config, WHOLE};
 use folkmoot_base::units::Ratio;
 
 impl Resolver<'_, '_> {
-    /// Seals and lengths in ticks. Somebody who leaves must be able to.
+    /// Resolves the thresholds and durations of a protest, and checks that members have a right to
+    /// leave.
     pub(super) fn resolve_protest(&mut self, protest: &ProtestFile) -> Protest {
         let first = protest.first_seal;
         let second = protest.second_seal;
@@ -18,6 +19,7 @@ impl Resolver<'_, '_> {
             );
             self.report_error("protest.first_seal", message);
         }
+
         let waiting = (
             "protest.withdrawal.shortest",
             protest.withdrawal.shortest,
@@ -31,6 +33,7 @@ impl Resolver<'_, '_> {
                 self.error_hint(path, message, "lower `shortest`, or raise `longest`");
             }
         }
+
         if self.file.exit.is_none() && self.is_fully_parsed {
             let hint = "specify under `[exit]` what leaving members may claim";
             self.error_hint(
@@ -48,6 +51,7 @@ impl Resolver<'_, '_> {
             let hint = "give a `timelock` the key `held_by_protest = true`";
             self.warn("protest", "a protest delays no step", hint);
         }
+
         let parts =
             |share: Ratio| share.floor_of(WHOLE) + u64::from(share.strictly_above().is_some());
         let mut ticks = |key: &str, length: Length| {
@@ -66,6 +70,7 @@ impl Resolver<'_, '_> {
             withdraw_growth: ticks("withdrawal.grows", protest.withdrawal.grows),
             proposal_min_timelock: 0,
         };
+
         Protest {
             body: self.body_id("protest.body", &protest.body),
             weighting: Weighting::by(protest.weight),

@@ -9,7 +9,8 @@ use folkmoot_base::rules::{Defect, Enough, Mechanism, Weighting};
 use folkmoot_base::units::Ratio;
 
 impl Resolver<'_, '_> {
-    /// Shares of those who are present at meetings, and of those who elect.
+    /// Warns of rounded shares in the bodies' meeting quorums, calls for a special meeting and
+    /// recalls.
     pub(super) fn check_body_rounding(&mut self, seats: &Participants) {
         for (idx, body) in seats.bodies.iter().enumerate() {
             let table = if idx < self.file.bodies.0.len() { "bodies" } else { "cells" };
@@ -42,7 +43,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Shares of a stage in which every seat weighs the same.
+    /// Warns of rounded shares in the rule of a stage in which every seat weighs the same.
     pub(super) fn check_stage_rounding(
         &mut self,
         path: &str,
@@ -57,6 +58,7 @@ impl Resolver<'_, '_> {
         else {
             return;
         };
+
         for (key, share, reach) in mechanism.shares() {
             self.check_rounded_share(
                 &format!("{path}.{}.{key}", mechanism.key()),
@@ -65,6 +67,7 @@ impl Resolver<'_, '_> {
                 n_seats,
             );
         }
+
         let groups: Vec<&Group> =
             seats.deciding(decider).flat_map(|body| seats.groups_of(body)).collect();
         for (key, share) in mechanism.shares_of_groups() {

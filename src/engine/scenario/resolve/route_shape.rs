@@ -39,8 +39,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// A proposal must leave the route however its stages end: no escalation may lead back to where
-    /// it came from.
+    /// Reports an escalation that can lead back to its own stage. A proposal must leave the route
+    /// however its stages end.
     pub(super) fn check_route_terminates(&mut self, path: &str, route: &Route) {
         for (i, stage) in route.iter().enumerate() {
             let keys = ["on_pass", "on_block", "on_lapse"];
@@ -65,7 +65,7 @@ fn transitions(stage: &Stage) -> [Next; 3] {
     [stage.on_pass, stage.on_block, stage.on_lapse]
 }
 
-/// Whether some proposal in stage `from` can come to stage `to`.
+/// Returns whether some proposal in stage `from` can come to stage `to`.
 fn is_stage_reachable(route: &Route, from: usize, to: usize) -> bool {
     let mut seen = vec![false; route.len()];
     let mut open = vec![from];

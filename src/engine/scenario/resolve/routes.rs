@@ -18,7 +18,7 @@ pub(super) struct Participants<'a> {
 }
 
 impl<'a> Participants<'a> {
-    /// The bodies that decide: all cells for `own_cell`.
+    /// Returns the bodies that a decider stands for: all cells for `own_cell`.
     pub(crate) fn deciding(&self, decider: Decider) -> impl Iterator<Item = &'a Body> {
         let decides = move |(at, body): &(usize, &Body)| match decider {
             Decider::Body(id) => *at == id.idx(),
@@ -28,13 +28,13 @@ impl<'a> Participants<'a> {
         self.bodies.iter().enumerate().filter(decides).map(|(_, body)| body)
     }
 
-    /// The groups with seats in a body.
+    /// Returns the groups with seats in a body.
     pub(crate) fn groups_of(&self, body: &Body) -> Vec<&'a Group> {
         body.groups.iter().filter_map(|id| self.groups.get(id.idx())).collect()
     }
 
-    /// Seats of the decider, of the smallest cell for `own_cell`; `None` if there is no such
-    /// number, or a group without anybody is to blame for it.
+    /// Returns the number of seats of the decider, or of the smallest cell for `own_cell`. Returns
+    /// `None` without a body, if the body can grow, or if all its groups are empty.
     pub(crate) fn of(&self, decider: Decider) -> Option<u32> {
         let count = |body: &Body| {
             Some(body.members(self.groups)).filter(|seats: &u32| {
@@ -79,7 +79,7 @@ impl<'a> Participants<'a> {
 }
 
 impl Resolver<'_, '_> {
-    /// Kinds of decision in file order.
+    /// Resolves and checks the kinds of decision and their routes, in file order.
     pub(super) fn resolve_decision_kinds(
         &mut self,
         bodies: &[Body],
@@ -91,6 +91,7 @@ impl Resolver<'_, '_> {
         self.check_electors_have_weight(&seats);
         self.check_body_rounding(&seats);
         self.check_bylaws_can_be_met(&seats);
+
         let mut kinds = Vec::new();
         for (name, kind) in &file.decisions.0 {
             let path = format!("decisions.{name}.route");
@@ -98,6 +99,7 @@ impl Resolver<'_, '_> {
             let mut route: Route = stages
                 .map(|(i, stage)| self.stage(&format!("{path}.{i}"), stage, &kind.route, &seats))
                 .collect();
+
             self.check_stage_names(&path, &kind.route);
             self.resolve_referrals(name, &mut route);
             self.check_stages_reachable(&path, &route);
@@ -105,6 +107,7 @@ impl Resolver<'_, '_> {
             self.check_optional_stages(&path, &route);
             self.check_same_meetings(&path, &kind.route, &route, bodies);
             kind.urgent.iter().for_each(|urgent| self.mark_urgent_skips(name, urgent, &mut route));
+
             let admission = self.resolve_admission(&format!("decisions.{name}"), kind);
             kinds.push(Kind {
                 name: name.clone(),
@@ -147,6 +150,7 @@ impl Resolver<'_, '_> {
             self.resolve_judge(&format!("{path}.{}.judged_by", mechanism.key()), stage.judged_by());
         self.resolve_weight(path, &mut mechanism, decider, seats);
         let guard = self.resolve_stage_guard(path, stage);
+
         self.check_single_decider(path, &mechanism, decider, seats);
         if self.is_fully_parsed {
             self.check_enough_voters(path, &mechanism, decider, seats);
@@ -163,6 +167,7 @@ impl Resolver<'_, '_> {
             }
             self.check_meeting_required(path, stage, &mechanism, seats.holds_meetings(decider));
         }
+
         if stage.judging.is_some() && !matches!(mechanism.asks(), Asks::Objection | Asks::Consent) {
             self.error_hint(
                 &format!("{path}.judging"),
@@ -179,6 +184,7 @@ impl Resolver<'_, '_> {
         }
         let any_number = "omit `at_a_time` for no limit";
         self.check_positive(&format!("{path}.at_a_time"), "at a time", stage.at_a_time, any_number);
+
         let recusals = stage.recuse.as_ref().map_or(&[][..], RecusalsFile::as_slice);
         Stage {
             name: text::name(stage.name.as_deref().unwrap_or_default()),
@@ -304,6 +310,7 @@ impl Resolver<'_, '_> {
                     .iter()
                     .position(|name| name == target)
                     .and_then(|idx| u8::try_from(idx).ok());
+
                 if found.is_none() {
                     let hint = error_messages::nearest_or_all(target, &names).unwrap_or_default();
                     self.error_hint(
@@ -319,7 +326,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// What can never come about with the seats and votes that there are.
+    /// Reports the requirements of a stage's rule that its seats and votes can never meet.
     fn check_enough_voters(
         &mut self,
         path: &str,
@@ -343,7 +350,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// One member decides alone: of a panel that is drawn, that is one of one.
+    /// Reports a rule by which one member decides, if its body is a drawn panel of several.
     fn check_single_decider(
         &mut self,
         path: &str,
@@ -372,6 +379,7 @@ impl Resolver<'_, '_> {
     ) {
         let body = stage.decider().unwrap_or("nobody");
         let has_no_end = mechanism.needs_meeting();
+
         if stage.meeting_quorum.is_some() && stage.at != Some(AtFile::Meeting) {
             let message = "expected a stage that is decided at a meeting, found one that is decided on any day";
             self.error_hint(
@@ -380,6 +388,7 @@ impl Resolver<'_, '_> {
                 "write `at = \"meeting\"`, or remove `meeting_quorum`",
             );
         }
+
         if has_no_end && !meets {
             let message =
                 format!("expected a `period`, or a body that meets, found neither for `{body}`");

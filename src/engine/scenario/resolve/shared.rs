@@ -32,12 +32,14 @@ impl Shared {
                     .filter(|body| group.seats.contains(body) != original.seats.contains(body));
                 shared.changing_seats.extend(differing.map(|body| (name.clone(), body.clone())));
             }
+
             for (aim, proposed) in file.sanctions.iter().flat_map(Sanctions::motions) {
                 let motion = (aim, proposed.clone());
                 if !shared.case_motions.contains(&motion) {
                     shared.case_motions.push(motion);
                 }
             }
+
             let streams = || file.proposals.0.iter().map(|(_, stream)| stream);
             for group in streams().filter_map(|stream| stream.admits.as_ref()) {
                 let admitting = streams().filter(|stream| stream.admits.as_ref() == Some(group));
@@ -45,6 +47,7 @@ impl Shared {
                     .applications
                     .push((group.clone(), admitting.map(|stream| stream.per_day()).sum()));
             }
+
             let work = file
                 .cells
                 .0

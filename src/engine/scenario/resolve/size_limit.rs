@@ -8,7 +8,8 @@ use crate::scenario::resource_demand::{
 };
 use crate::scenario::{Group, Membership, Scenario};
 
-/// The problem of a scenario that asks for more than one run may take; `None` if it does not.
+/// Returns an error if one run would exceed the limit on ticks, reported values, proposals or
+/// memory.
 pub(crate) fn too_large(
     document: &Document,
     file: &ScenarioFile,
@@ -23,6 +24,7 @@ pub(crate) fn too_large(
             document.at("horizon", message).hint("make the tick longer, or the horizon shorter"),
         );
     }
+
     let demand = &scenario.demand;
     if demand.values() > MOST_VALUES {
         let dates = demand.dates;
@@ -34,6 +36,7 @@ pub(crate) fn too_large(
             document.at("report_every", message).hint("make the reporting interval longer"),
         );
     }
+
     if demand.proposals() > MOST_IDEAS {
         let stream = busiest_stream(demand);
         let all = in_digits(demand.proposals().round());
@@ -44,10 +47,12 @@ pub(crate) fn too_large(
             document.at(&stream.path, message).hint("lower the rate, or make the horizon shorter"),
         );
     }
+
     let bytes = demand.bytes();
     if bytes <= MOST_MEMORY {
         return None;
     }
+
     let CostlyKey { path, count, count_label, memory_bytes } = costliest_key(demand, scenario);
     let limit = in_bytes(MOST_MEMORY);
     let message = format!(
@@ -63,16 +68,16 @@ pub(crate) fn too_large(
     Some(document.at(&path, message).hint(hint))
 }
 
-/// A key, its number, and what that costs.
+/// A scenario key that sets a number of members or proposals, with the memory that they need.
 struct CostlyKey {
     path: String,
     count: f64,
     count_label: String,
-    /// Bytes that follow from it.
+    /// The bytes that this key accounts for.
     memory_bytes: f64,
 }
 
-/// The key that takes the most memory.
+/// Returns the key that accounts for the most memory.
 fn costliest_key(demand: &Demand, scenario: &Scenario) -> CostlyKey {
     let [people, proposals, _] = demand.memory;
     let (group, place) = scenario
@@ -81,6 +86,7 @@ fn costliest_key(demand: &Demand, scenario: &Scenario) -> CostlyKey {
         .zip(0..)
         .max_by_key(|(group, _)| group.n_rows())
         .expect("a sound scenario has a group");
+
     // Everybody has something to keep for every open proposal: the larger of the two numbers is to
     // blame.
     if people >= proposals && demand.parties as f64 >= demand.open() {
@@ -91,6 +97,7 @@ fn costliest_key(demand: &Demand, scenario: &Scenario) -> CostlyKey {
         let count_label = format!("members in `{}`{newcomers}", group.name);
         return CostlyKey { path, count: f64::from(group.n_rows()), count_label, memory_bytes };
     }
+
     let stream = busiest_stream(demand);
     let memory_bytes = (people + proposals) * stream.ideas / demand.proposals();
     CostlyKey {
@@ -101,12 +108,12 @@ fn costliest_key(demand: &Demand, scenario: &Scenario) -> CostlyKey {
     }
 }
 
-/// What brings forward most.
+/// Returns the stream with the most ideas.
 fn busiest_stream(demand: &Demand) -> &Stream {
     demand.streams.iter().max_by(|a, b| a.ideas.total_cmp(&b.ideas)).expect("there are proposals")
 }
 
-/// Where the file says how many members a group has.
+/// Returns the path of the key that accounts for most of a group's members.
 fn group_count_path(scenario: &Scenario, group: &Group, place: usize) -> String {
     let of_cell = place >= scenario.groups.len() - scenario.cells.len();
     let (section, count) = if of_cell { ("cells", "members") } else { ("people", "count") };
@@ -119,7 +126,7 @@ fn group_count_path(scenario: &Scenario, group: &Group, place: usize) -> String 
     format!("{section}.{}.{key}", group.name)
 }
 
-/// Two digits, and zeros.
+/// Rounds a number down to a whole number with at most two significant digits.
 fn floor_to_two_digits(number: f64) -> f64 {
     let mut unit = 1.0;
     while number / unit >= 100.0 {

@@ -8,7 +8,8 @@ use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{BodyId, Money};
 use folkmoot_base::written::Length;
 
-/// In major units. A run adds up its regular payments, and `Money` holds less than twice as much.
+/// The largest total of a regular payment in a run, in major units. `Money` holds less than twice
+/// as much.
 const MAX_SUM_OF_PAYMENTS: f64 = 1e17;
 
 impl Resolver<'_, '_> {
@@ -45,6 +46,7 @@ impl Resolver<'_, '_> {
             beyond: _,
             period_unit: _,
         } = limit?;
+
         for (key, money) in [("request", request), ("amount", amount), ("per_member", per_member)] {
             money.into_iter().for_each(|money| {
                 self.check_amount(&format!("{path}.{key}"), money, "omit the key for no limit")
@@ -55,6 +57,7 @@ impl Resolver<'_, '_> {
                 .into_iter()
                 .for_each(|length| _ = self.positive_ticks(&format!("{path}.{key}"), length));
         }
+
         let periods = [every.and(Some("every")), per.and(Some("per")), within.and(Some("within"))];
         match (
             amount.and(Some("amount")).or(per_member.and(Some("per_member"))),
@@ -93,6 +96,7 @@ impl Resolver<'_, '_> {
             }
             (Some(_), [_]) | (None, []) => {}
         }
+
         if year_starts.is_some() && per.is_none() {
             let hint = "write `per = \"year\"` for the period, or remove `year_starts`";
             self.error_hint(
@@ -221,7 +225,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Wallets and a reserve are parts of the common pool, so there must be one.
+    /// Reports wallets, a reserve or fixed costs in a scenario that has no money in its common
+    /// pool.
     pub(super) fn check_pool_exists(&mut self, groups: &[Group], bodies: &[Body]) {
         let policy = self.file.treasury.unwrap_or_default();
         let is_pledged =

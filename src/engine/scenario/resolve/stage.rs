@@ -7,7 +7,7 @@ use folkmoot_base::rules::weight::{Basis, Measure};
 use folkmoot_base::rules::{self, Draft, Mechanism, Resolve};
 use folkmoot_base::units::{Money, Ticks};
 
-/// Where a rule stands in a scenario.
+/// The resolver and the key path of one rule or attack move, through which that resolves itself.
 pub(super) struct RuleContext<'r, 'f, 'd> {
     pub path: String,
     pub resolver: &'r mut Resolver<'f, 'd>,
@@ -58,7 +58,8 @@ impl Draft for RuleContext<'_, '_, '_> {
 }
 
 impl Resolver<'_, '_> {
-    /// The stage's mechanism; `None`, and a problem, unless there is exactly one.
+    /// Resolves a stage's mechanism, and reports an error unless there is exactly one. Returns the
+    /// first, if any.
     pub(super) fn resolve_mechanism(&mut self, path: &str, stage: &StageFile) -> Option<Mechanism> {
         macro_rules! resolved {
             ($($(#[$doc:meta])* $key:ident: $rule:ident,)*) => {
@@ -68,8 +69,10 @@ impl Resolver<'_, '_> {
                 }),)*]
             };
         }
+
         let found: Vec<Mechanism> =
             folkmoot_base::mechanisms!(resolved).into_iter().flatten().collect();
+
         // A key that could not be read may have been the one.
         if found.len() > 1 || found.is_empty() && self.is_fully_parsed {
             let count = if found.is_empty() { "none".to_owned() } else { found.len().to_string() };
@@ -86,7 +89,7 @@ impl Resolver<'_, '_> {
         found.into_iter().next()
     }
 
-    /// Who judges objections, by name.
+    /// Resolves `judged_by`: nobody, the other members, or a named body that is not drawn.
     pub(super) fn resolve_judge(&mut self, path: &str, judge: &str) -> Judge {
         match judge {
             "nobody" => Judge::Nobody,
@@ -111,7 +114,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Looks at what seats are weighed by, in the table at this path.
+    /// Checks the `weight` of the table at this path: a mix must add up to 1, and reputation must
+    /// exist.
     pub(super) fn check_weight_basis(&mut self, path: &str, basis: Basis) {
         if matches!(basis, Basis::Mixed(mix) if !mix.is_whole()) {
             let hint = "for example `weight = { mixed = { per_seat = 0.5, tokens = 0.5 } }`";

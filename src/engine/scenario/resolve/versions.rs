@@ -26,12 +26,14 @@ pub(crate) fn resolve_versions(
     let shared = Shared::of(file, files.all().iter().map(|(_, file)| file));
     let (mut scenario, mut problems) =
         resolve(document, file, name, complete.then_some(&shared), results);
+
     if !files.all().is_empty()
         && problems.iter().all(|problem| problem.severity == Severity::Warning)
     {
         let shared = Shared { is_edited: true, ..shared };
         let mut whole = file.duplicate();
         let mut versions = Vec::new();
+
         for (set, edited) in files.all() {
             whole = with_rules_of(whole, edited);
             let (mut rules, mut found) = resolve(document, &whole, name, Some(&shared), results);
@@ -47,6 +49,7 @@ pub(crate) fn resolve_versions(
             if problems.iter().any(|problem| problem.severity == Severity::Error) {
                 return (scenario, problems);
             }
+
             if let (None, Some(problem)) = (&scenario.too_large, rules.too_large.take()) {
                 scenario.too_large =
                     Some(Box::new(at_change(document, &declared_changes(file), *set, *problem)));
@@ -54,12 +57,14 @@ pub(crate) fn resolve_versions(
             rules.groups.iter_mut().for_each(|group| group.members = Vec::new());
             versions.push((*set, rules));
         }
+
         scenario.set_versions(versions);
         let n_series = (results.n_series)(&scenario);
         let oversized_version = scenario.too_large.take();
         estimate_demand(document, file, &mut scenario, n_series);
         scenario.too_large = oversized_version.or(scenario.too_large);
     }
+
     add_unmoved_copy(&mut scenario);
     (scenario, problems)
 }

@@ -10,8 +10,8 @@ use folkmoot_base::rules::{Asks, Defect, Electors, Flaw, Mechanism, Weighting};
 use folkmoot_base::units::{GroupId, Weight};
 
 impl Resolver<'_, '_> {
-    /// Tells the amounts of a stage in the unit in which it is weighed, and warns where nobody
-    /// there has such weight.
+    /// Converts the amounts of votes in a stage's rule to the stage's unit of weight, and warns if
+    /// nobody in its body has such weight.
     pub(super) fn resolve_weight(
         &mut self,
         path: &str,
@@ -33,7 +33,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Whether a vote under this weighting is a million units.
+    /// Returns whether a vote under this weighting is a million units of weight.
     fn has_default_vote_unit(&self, weighting: &Weighting) -> bool {
         match weighting.basis {
             Basis::Tokens => self.precision.is_usual(),
@@ -56,7 +56,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Rounds an amount up if reaching it is enough, and down if it must be exceeded.
+    /// Converts a number of votes to the scenario's unit of weight. Rounds up if reaching the
+    /// amount is enough, and down if it must be exceeded.
     fn convert_weight_amount(
         &mut self,
         path: &str,
@@ -65,6 +66,7 @@ impl Resolver<'_, '_> {
         is_inclusive: bool,
     ) {
         let per_unit = Grain::default().per_hundredth / self.precision.per_hundredth;
+
         match amount.filter(|_| weighting.curve.is_linear()) {
             Some(votes) if weighting.basis == Basis::Tokens && is_inclusive => {
                 *votes = self.precision.at_least(*votes)
@@ -87,7 +89,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Where nobody has what votes are weighed by, nothing passes, however many are in favour.
+    /// Warns if nobody in the deciding body has the tokens or money by which votes are weighted.
     fn check_weight_is_held(
         &mut self,
         path: &str,
@@ -106,6 +108,7 @@ impl Resolver<'_, '_> {
                             || measure == Measure::Contribution && group.in_kind.0 > 0
                     })
             };
+
             let body = seats.deciding(decider).find(|body| poor(&seats.groups_of(body)));
             let Some(body) = body.filter(|_| basis.reads(measure)) else { continue };
             if measure == Measure::Tokens
@@ -114,6 +117,7 @@ impl Resolver<'_, '_> {
             {
                 continue;
             }
+
             let so = match (basis, mechanism.asks()) {
                 (Basis::Mixed(_), _) => "that part of the weight is zero for everybody",
                 (_, Asks::Objection) if !mechanism.counts_weight() => "only seats count",
@@ -136,7 +140,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Who is asked in a stage, and what they can do together.
+    /// Returns the seats, group sizes and total votes of a stage, as far as they are known before a
+    /// run.
     pub(super) fn stage_electorate(
         &self,
         mechanism: &Mechanism,
@@ -150,6 +155,7 @@ impl Resolver<'_, '_> {
             Measure::Tokens if !self.can_buy() => self.group_tokens(group),
             Measure::Tokens | Measure::Contribution | Measure::Reputation => None,
         };
+
         let all = |groups: Vec<&Group>| {
             groups.iter().map(votes).try_fold(0, |sum: u64, votes| Some(sum.saturating_add(votes?)))
         };
@@ -161,7 +167,8 @@ impl Resolver<'_, '_> {
             .filter(|votes| *votes > 0)
             .min()
             .map(Weight);
-        // A group that nobody knows is told of elsewhere.
+
+        // An unknown group is reported elsewhere.
         let members = |id: &GroupId| {
             seats.groups.get(id.idx()).map_or(u32::MAX, |group| {
                 if group.membership.joins.is_some() { u32::MAX } else { group.count }
@@ -175,7 +182,7 @@ impl Resolver<'_, '_> {
         Electors { seats: seats.of(decider), groups, votes }
     }
 
-    /// Tokens of a group, as weight; `None` where they are drawn.
+    /// Returns the total tokens of a group, as weight; `None` if they are drawn at random.
     fn group_tokens(&self, group: &Group) -> Option<u64> {
         let Distribution::Fixed(each) = group.tokens else { return None };
         let each = (each * self.precision.per_token()) as u64;
@@ -191,7 +198,7 @@ impl Resolver<'_, '_> {
     }
 }
 
-/// Whether anybody in a group may have some of it.
+/// Returns whether any member of a group may hold tokens or have pledged money, as `measure` asks.
 pub(super) fn may_have_weight(group: &Group, measure: Measure) -> bool {
     let law = if measure == Measure::Tokens { group.tokens } else { group.pledge };
     let some = !matches!(law, Distribution::Fixed(each) if each <= 0.0);

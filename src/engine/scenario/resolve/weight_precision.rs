@@ -5,11 +5,11 @@
 //! Elsewhere another unit does, so that registers of any length are exact:
 //!
 //! ```text
-//!   holdings -- divided by what all have in common -- times the largest power of ten that leaves room --> weight
+//!   weight = holding / common divisor of all holdings * largest power of ten that leaves room
 //! ```
 //!
-//! Shares of weight are what they were. Amounts of votes in rules are told in the same unit, by
-//! [`super::weight`].
+//! Shares of weight are unchanged. [`super::weight`] converts the amounts of votes in rules to the
+//! same unit.
 
 use super::Resolver;
 use crate::scenario::Distribution;
@@ -22,30 +22,30 @@ use num_bigint::BigUint;
 /// what fits.
 const MAX_TOTAL_WEIGHT: u64 = u64::MAX / 4;
 
-/// Places behind the point of a vote that count where no register is finer.
+/// The decimal places of a vote that count, unless a register is finer.
 const DEFAULT_DECIMALS: u32 = 6;
 
-/// Most places that a token can have.
+/// The most decimal places that a token can have.
 pub(super) const MAX_DECIMALS: u32 = 40;
 
-/// Digits behind the first of a number of whole tokens that nobody holds.
+/// The power of ten from which a number of whole tokens is implausibly large.
 const EXCESSIVE_EXPONENT: u32 = 18;
 
-/// From what is held to weight.
+/// The scale that converts holdings of tokens and money to whole units of voting weight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Grain {
-    /// Places behind the point of a vote with which holdings are told first.
+    /// The decimal places with which holdings are first written as integers.
     places: u32,
-    /// What those are divided by.
+    /// The divisor of the integer holdings.
     divisor: BigUint,
-    /// What they are multiplied with then.
+    /// The multiplier of the integer holdings.
     factor: BigUint,
     /// Units of weight in a hundredth of money.
     pub per_hundredth: u64,
 }
 
 impl Default for Grain {
-    /// Millionths of a vote.
+    /// Returns the scale that counts in millionths of a vote.
     fn default() -> Grain {
         let one = BigUint::from(1_u8);
         Grain {
@@ -58,32 +58,32 @@ impl Default for Grain {
 }
 
 impl Grain {
-    /// Whether tokens are counted in millionths of a vote.
+    /// Returns whether tokens are counted in millionths of a vote.
     pub(crate) fn is_usual(&self) -> bool {
         self.places == DEFAULT_DECIMALS && self.divisor == self.factor
     }
 
-    /// Units of weight in one token.
+    /// Returns the units of weight in one token.
     pub(crate) fn per_token(&self) -> f64 {
         let float =
             |number: BigUint| number.to_string().parse::<f64>().expect("digits are a number");
         float(ten_pow(self.places) * &self.factor) / float(self.divisor.clone())
     }
 
-    /// What a row holds, as weight.
+    /// Converts a member's tokens to weight.
     pub(crate) fn weight(&self, held: &TokenAmount, decimals: Option<u32>) -> Weight {
         saturating_weight(
             holding_with_decimals(held, decimals, self.places) * &self.factor / &self.divisor,
         )
     }
 
-    /// The least weight that is no less than so many votes.
+    /// Converts a number of votes to this unit of weight, rounding up.
     pub(crate) fn at_least(&self, votes: Weight) -> Weight {
         let parts = BigUint::from(votes.0) * ten_pow(self.places - DEFAULT_DECIMALS) * &self.factor;
         saturating_weight((parts + &self.divisor - 1_u8) / &self.divisor)
     }
 
-    /// The greatest weight that is no more than so many votes.
+    /// Converts a number of votes to this unit of weight, rounding down.
     pub(crate) fn at_most(&self, votes: Weight) -> Weight {
         saturating_weight(
             BigUint::from(votes.0) * ten_pow(self.places - DEFAULT_DECIMALS) * &self.factor
@@ -92,13 +92,14 @@ impl Grain {
     }
 }
 
-/// More than fits is more than there is.
+/// Converts to a weight, saturating at `u64::MAX`, which is more than all seats weigh together.
 fn saturating_weight(units: BigUint) -> Weight {
     Weight(u64::try_from(units).unwrap_or(u64::MAX))
 }
 
 impl Resolver<'_, '_> {
-    /// The unit in which everything that is held, and what may be drawn besides, can be summed up.
+    /// Chooses a unit of weight in which all listed and drawn holdings can be summed without
+    /// overflow.
     pub(super) fn choose_weight_precision(&mut self) -> Grain {
         self.check_token_units();
         let file = self.file;
@@ -109,6 +110,7 @@ impl Resolver<'_, '_> {
             .max()
             .unwrap_or(0)
             .clamp(DEFAULT_DECIMALS, MAX_DECIMALS);
+
         let rows = || {
             groups().flat_map(|group| {
                 group.members.iter().filter_map(|row| Some((row.tokens.as_ref()?, group.decimals)))
@@ -120,6 +122,7 @@ impl Resolver<'_, '_> {
         let whole = listed
             + BigUint::from((drawn * Weight::ONE.0 as f64) as u128)
                 * ten_pow(places - DEFAULT_DECIMALS);
+
         let exact: Vec<BigUint> =
             rows().filter(|(_, decimals)| decimals.is_some()).map(in_places).collect();
         let finer = ten_pow(places - DEFAULT_DECIMALS);
@@ -127,6 +130,7 @@ impl Resolver<'_, '_> {
         if whole <= &most * &finer && exact.iter().all(|held| (held % &finer) == BigUint::ZERO) {
             return Grain { per_hundredth, ..Grain::default() };
         }
+
         // Without a register to keep exact, any unit will do.
         let divisor = common_measure(exact.iter());
         let divisor = if divisor == BigUint::ZERO { ten_pow(2 * MAX_DECIMALS) } else { divisor };
@@ -142,11 +146,12 @@ impl Resolver<'_, '_> {
                 per_hundredth,
             };
         }
+
         let factor = ten_pow(count_digits(&room) - 1);
         Grain { places, divisor, factor, per_hundredth }
     }
 
-    /// Says how finely holdings count whose sum has more digits than can be exact.
+    /// Warns that holdings are rounded, and by how much, because their sum has too many digits.
     fn warn_rounded_holdings(&mut self, zeros: u32, places: u32, held: &[BigUint]) {
         let file = self.file;
         let Some((name, _)) = file.people.0.iter().find(|(_, group)| group.decimals.is_some())
@@ -163,7 +168,7 @@ impl Resolver<'_, '_> {
         );
     }
 
-    /// Looks for tokens that are told in another unit than the scenario says.
+    /// Reports holdings that seem to be written in another unit than `decimals` says.
     fn check_token_units(&mut self) {
         let file = self.file;
         let rows = |in_units: bool| {
@@ -178,6 +183,7 @@ impl Resolver<'_, '_> {
             });
             rows.filter_map(|(row, decimals)| Some((row, row.2.tokens.as_ref()?, decimals)))
         };
+
         let all: BigUint = rows(true)
             .map(|(_, held, decimals)| holding_with_decimals(held, decimals, MAX_DECIMALS))
             .sum();
@@ -193,6 +199,7 @@ impl Resolver<'_, '_> {
                 "these look like whole tokens: remove `decimals`",
             );
         }
+
         if let Some((row, held, _)) =
             rows(false).find(|(_, held, _)| held.in_parts(0) >= ten_pow(EXCESSIVE_EXPONENT))
         {
@@ -202,8 +209,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Units of weight in a hundredth of money: ten thousand, so that a major unit is a vote, or as
-    /// many as leave room for all.
+    /// Returns the units of weight in a hundredth of money: ten thousand, so that a major unit is a
+    /// vote, or fewer if the sum of all money would overflow.
     fn weight_per_cent(&mut self) -> u64 {
         let listed = |row: &MemberFile| row.pledge.map_or(0.0, |pledge| pledge.0);
         let listed: f64 =
@@ -221,6 +228,7 @@ impl Resolver<'_, '_> {
             )
         };
         let in_kind: f64 = self.file.people.0.iter().filter_map(in_kind).sum();
+
         let money = listed + drawn + purses + in_kind;
         let most = MAX_TOTAL_WEIGHT as f64;
         let hundredths = money * Money::MAJOR as f64;
@@ -231,12 +239,14 @@ impl Resolver<'_, '_> {
             );
             self.error_hint("people", message, "use a larger unit of account");
         }
+
         let usual = Grain::default().per_hundredth;
         [usual, usual / 100].into_iter().find(|per| hundredths * *per as f64 <= most).unwrap_or(1)
     }
 }
 
-/// What all who have no number of their own may have together, in all but one run of a million.
+/// Returns a bound on the total that members without a value of their own draw from a distribution.
+/// It holds in all but one run of a million.
 fn max_drawn_total(
     resolver: &Resolver,
     has_own: fn(&MemberFile) -> bool,
@@ -244,6 +254,7 @@ fn max_drawn_total(
 ) -> f64 {
     let file = resolver.file;
     let spare = |name| f64::from(resolver.membership(name).spare_rows);
+
     let groups = file.people.0.iter().map(|(name, group)| {
         let own = group.members.iter().filter(|row| has_own(row)).count();
         (law(&group.traits()), f64::from(group.count.unwrap_or(0)) + spare(name) - own as f64)
@@ -253,6 +264,7 @@ fn max_drawn_total(
         .0
         .iter()
         .map(|(name, cell)| (law(&cell.people), f64::from(cell.members) + spare(name)));
+
     let sums = groups.chain(cells).filter(|(_, n)| *n > 0.0).map(|(law, n)| {
         match DistributionSpec::to_distribution(law) {
             law @ (Distribution::Fixed(_) | Distribution::Uniform { .. }) => n * law.highest(n),
@@ -263,7 +275,7 @@ fn max_drawn_total(
     sums.filter(|sum| *sum > 0.0).sum()
 }
 
-/// A row's holding with so many places behind the point of a vote, rounded down.
+/// Returns a holding as an integer with `places` decimal places of a vote, rounded down.
 fn holding_with_decimals(held: &TokenAmount, decimals: Option<u32>, places: u32) -> BigUint {
     let decimals = decimals.map(|decimals| decimals.min(MAX_DECIMALS));
     match decimals.map(|decimals| places.checked_sub(decimals).ok_or_else(|| decimals - places)) {
@@ -273,7 +285,8 @@ fn holding_with_decimals(held: &TokenAmount, decimals: Option<u32>, places: u32)
     }
 }
 
-/// What rounding down to so many zeros does to numbers with so many places: a half sentence.
+/// Returns a clause that describes the effect of dropping the last `zeros` digits of holdings that
+/// have `places` decimal places.
 pub fn rounded_down<'n>(
     zeros: u32,
     places: u32,
@@ -291,7 +304,7 @@ pub fn rounded_down<'n>(
     format!("rounded down to multiples of {unit}, {least}")
 }
 
-/// `10^(up - down)` in plain digits.
+/// Formats `10^(up - down)` in plain digits.
 fn format_power_of_ten(up: u32, down: u32) -> String {
     match down.checked_sub(up) {
         None | Some(0) => ten_pow(up - down).to_string(),
@@ -299,7 +312,7 @@ fn format_power_of_ten(up: u32, down: u32) -> String {
     }
 }
 
-/// How many digits a whole number has.
+/// Returns the number of decimal digits of a whole number.
 fn count_digits(number: &BigUint) -> u32 {
     u32::try_from(number.to_string().len()).unwrap_or(u32::MAX)
 }

@@ -7,11 +7,11 @@ use folkmoot_base::random::Key;
 use folkmoot_base::rules::{Defect, Flaw};
 use folkmoot_base::units::{BodyId, CellId, DAY_MS, GroupId};
 
-/// A team of this size or more is too large for one.
+/// The size from which a cell gets a warning that it is too large for a team.
 const OVERSIZED_TEAM_SIZE: u32 = 10;
 
 impl Resolver<'_, '_> {
-    /// Cells in file order.
+    /// Resolves the cells, in file order.
     pub(super) fn resolve_cells(&mut self) -> Vec<Cell> {
         let file = self.file;
         let cells = file.cells.0.iter().enumerate();
@@ -36,6 +36,7 @@ impl Resolver<'_, '_> {
                 );
             }
         }
+
         if cell.returns.0 > 2.0 {
             let message = format!("expected a number up to 2, found {}", cell.returns.0);
             self.error_hint(
@@ -44,6 +45,7 @@ impl Resolver<'_, '_> {
                 "studies of teams show 0.7 to 1.3",
             );
         }
+
         Cell {
             name: name.to_owned(),
             key: Key::of(name),
@@ -60,7 +62,8 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Streams: one per cell with work, those of the file, those of motions, then the adversary's.
+    /// Resolves all streams: one per cell with work, then the file's, the motions' and the
+    /// adversary's.
     pub(super) fn resolve_streams(&mut self, bodies: &mut [Body], kinds: &[Kind]) -> Vec<Source> {
         let file = self.file;
         let mut sources = Vec::new();
@@ -79,7 +82,7 @@ impl Resolver<'_, '_> {
         sources
     }
 
-    /// Ideas that a stream is expected to have in a run.
+    /// Returns the number of ideas that a stream of this rate is expected to have in a run.
     pub(super) fn expected_idea_count(&self, per_day: f64) -> f64 {
         per_day * self.file.horizon.0 as f64 / DAY_MS as f64
     }
@@ -103,7 +106,7 @@ impl Resolver<'_, '_> {
                 .is_some_and(|it| it.all_kinds().iter().any(|own| *own == kind))
     }
 
-    /// What a cell proposes, as a stream that its own body brings forward.
+    /// Resolves a cell's `work` as a stream that the cell's own body proposes.
     fn resolve_cell_stream(&mut self, i: usize, name: &str, work: &WorkFile) -> Source {
         let WorkFile { arrivals, size, kind, merit, risk, selective, anticipates } = work.clone();
         let pays = Pays::Work(CellId::at(i));
@@ -144,6 +147,7 @@ impl Resolver<'_, '_> {
         self.check_distribution_range(&format!("{path}.risk"), stream.risk.0, f64::INFINITY);
         self.check_stream_has_cell(path, name, stream);
         self.check_has_proposers(path, name, stream);
+
         let body = self.body_id(&format!("{path}.body"), &stream.body);
         let done_by =
             stream.done_by.as_ref().map(|cell| self.cell_id(&format!("{path}.done_by"), cell));
@@ -155,6 +159,7 @@ impl Resolver<'_, '_> {
                 hint,
             );
         }
+
         Source {
             own_body: done_by
                 .map_or(body, |cell| BodyId::at(self.file.bodies.0.len() + cell.idx())),
@@ -208,7 +213,7 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// Somebody must bring a proposal forward. A body that does not exist has its own problem.
+    /// Reports a stream whose proposing body has no seats. An unknown body is reported elsewhere.
     fn check_has_proposers(&mut self, path: &str, name: &str, stream: &ProposalsFile) {
         let body = &stream.body;
         let seated =

@@ -5,7 +5,8 @@ use crate::reuse::reusable;
 use crate::world::{Attack, Decisions, Finance, Members, Run};
 use folkmoot_base::units::{Money, Ratio, Tick, Ticks};
 
-/// Decisions lately, and those in which the adversary was decisive.
+/// The recent decisions with whether the adversary was decisive, and the conditions of capture met
+/// so far.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct CaptureMonitor {
     recent_decisions: std::collections::VecDeque<(Tick, bool)>,
@@ -15,7 +16,8 @@ pub(in crate::world) struct CaptureMonitor {
 reusable!(CaptureMonitor: recent_decisions);
 
 impl Attack {
-    /// Looks at what happened today. The first day on which a condition is true is an event.
+    /// Tests the conditions of capture after today's events, and emits an event when one first
+    /// holds.
     pub(crate) fn detect_capture(
         &mut self,
         run: &Run,
@@ -29,6 +31,7 @@ impl Attack {
         if scenario.organisation.adversary.is_none() {
             return;
         }
+
         let mut harm = false;
         for event in events.iter() {
             if let Event::Decided(proposal, outcome) = *event {
@@ -40,6 +43,7 @@ impl Attack {
                 self.capture_monitor.recent_decisions.push_back((run.now, decisive));
             }
         }
+
         let control = conditions.by_control.is_some_and(|period| {
             let period = period.ticks(scenario.clock);
             while self
@@ -58,9 +62,11 @@ impl Attack {
                 .count();
             run.now.0 + 1 >= period.0 && 2 * decisive > self.capture_monitor.recent_decisions.len()
         });
+
         let drain = conditions
             .drained_above
             .is_some_and(|share| self.is_drained(run, members, finance, share));
+
         for (true_now, means) in [
             (conditions.by_harm && harm, Means::Harm),
             (control, Means::Control),

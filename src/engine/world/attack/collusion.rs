@@ -23,7 +23,7 @@ pub(crate) struct Recruitment {
 pub(in crate::world) struct Bribe {
     pub proposal: ProposalId,
     pub amount: Money,
-    /// Whether it is paid only if the request is.
+    /// Whether the bribe is paid only if the request is.
     pub on_success: bool,
 }
 
@@ -33,7 +33,7 @@ pub(super) struct Colluders {
     recruits: Vec<PartyId>,
     /// Bribes for open requests, in order, each with what comes back if the request is not paid.
     bribes: Vec<((ProposalId, PartyId), Money)>,
-    /// Scratch: who is approached, behind its rank and its lot.
+    /// A buffer for the shortlist: each candidate's rank, lot and id.
     ranked_candidates: Vec<(u64, u64, PartyId)>,
 }
 
@@ -46,7 +46,7 @@ impl Colluders {
 }
 
 impl Attack {
-    /// Whether a party has taken money for supporting an open request.
+    /// Returns whether a party has taken money for supporting an open request.
     pub(crate) fn is_bribed(&self, party: PartyId, proposal: ProposalId) -> bool {
         self.collusion.find_bribe(proposal, party).is_ok()
     }
@@ -69,7 +69,7 @@ impl Attack {
         }
     }
 
-    /// Makes an insider of a party, if the budget covers it.
+    /// Makes a party an insider if the budget covers it, and returns the price paid.
     pub(crate) fn hire_insider(
         &mut self,
         run: &Run,
@@ -82,7 +82,7 @@ impl Attack {
         is_hired.then_some(price)
     }
 
-    /// An insider moves to another row with its record.
+    /// Moves an insider's records to the new party id that it gets on changing cells.
     pub(crate) fn transfer_insider(&mut self, from: PartyId, to: PartyId) {
         let Attack { collusion, officers, .. } = self;
         collusion
@@ -128,6 +128,7 @@ impl Attack {
             .find_bribe(proposal, party)
             .err()
             .filter(|_| amount <= self.remaining_attack_budget(run))?;
+
         let experience = self.past_outcomes;
         // Laplace's rule of succession.
         let hope = f64::from(experience.n_paid + 1)
@@ -141,6 +142,7 @@ impl Attack {
                 decisions.proposals.diverted()[proposal.idx()],
             )
             && self.try_pay_cost(run, amount);
+
         if is_taken {
             self.collusion
                 .bribes
@@ -149,7 +151,8 @@ impl Attack {
         Some(is_taken)
     }
 
-    /// A request is decided: what was promised for its success is kept if there was none.
+    /// Removes the bribes for a decided request. If it was not paid, the adversary keeps the bribes
+    /// that depended on success.
     pub(super) fn settle_bribes(&mut self, proposal: ProposalId, is_paid: bool) {
         let own = self.collusion.bribes.extract_if(.., |((of, _), _)| *of == proposal);
         let promised = own.fold(0_u64, |sum, (_, promise)| sum.saturating_add(promise.0));
@@ -177,8 +180,8 @@ impl Attack {
         Some(self.collusion.recruits.remove(at))
     }
 
-    /// The least for which a party supports a theft, major units: its own price, lognormal and the
-    /// same all through a run, and its part of the loss.
+    /// Returns the smallest bribe for which a party supports a theft, in major units: its own
+    /// price, which is lognormal and fixed for a run, plus its share of the loss.
     fn reservation_price(
         &self,
         run: &Run,
@@ -193,12 +196,14 @@ impl Attack {
         let bribe = prices.bribe.of(base).major();
         let fee = self.insider_fee(run, members, party);
         let usual_fee = prices.insider.of(base);
+
         // That some members are insiders for nothing says nothing of what the others ask.
         let middle = if fee.min(usual_fee) == Money(0) {
             bribe
         } else {
             bribe * fee.major() / usual_fee.major()
         };
+
         let scruples = math::exp(math::normal_quantile(members.uniform_draw(
             run,
             party,
@@ -243,12 +248,14 @@ impl Attack {
             Some(Pick::Richest) => u64::MAX - self.financial_stake(run, members, party).0,
             Some(Pick::First) => party.0.into(),
         };
+
         ranked.extend(parties.map(|party| (rank(party), lot(party).0, party)));
         if ranked.len() > most as usize {
             ranked.select_nth_unstable(most as usize);
             ranked.truncate(most as usize);
         }
         ranked.sort_unstable();
+
         self.collusion.ranked_candidates = ranked;
         self.collusion.ranked_candidates.len()
     }

@@ -8,7 +8,7 @@ use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, KindId, Money, PartyId, ProposalId, Tick, share_of};
 
-/// Days after which a theft shows at the latest that somebody has told of.
+/// The most days until a theft is discovered, once somebody has reported it.
 const MAX_DAYS_AFTER_TIP_OFF: f64 = 3.0;
 
 /// Days within which the other thefts of a known thief are found, if they are; assumed.
@@ -22,7 +22,7 @@ pub(super) struct UndiscoveredTheft {
 }
 
 impl Attack {
-    /// A proposal is carried out. If it is a theft, that will show after a while. Returns whether
+    /// Draws the day on which an executed proposal is discovered, if it is a theft. Returns whether
     /// it is one.
     pub(crate) fn hide_theft(
         &mut self,
@@ -63,8 +63,8 @@ impl Attack {
         }
     }
 
-    /// A theft in this proposal is discovered today with the probability `thoroughness` times its
-    /// diverted share.
+    /// Examines a payment, and discovers a theft in it today with the probability `thoroughness`
+    /// times the diverted share.
     ///
     /// * `address`: the purpose and position of the random number.
     pub(crate) fn examine_payment(
@@ -125,7 +125,8 @@ impl Attack {
         }
     }
 
-    /// Whether a party may ask no more, since a theft of its own has come out.
+    /// Returns whether a party may no longer propose a kind of decision, because it is an exposed
+    /// thief.
     pub(crate) fn is_barred(&self, run: &Run, kind: KindId, party: PartyId) -> bool {
         run.in_force.kinds[kind.idx()].admission.bars_thieves && self.is_exposed(party)
     }

@@ -14,7 +14,7 @@ pub(super) struct UnansweredTheft {
     proposal: ProposalId,
     thief: PartyId,
     discovered: Tick,
-    /// How grave it is, 0 to 1.
+    /// How grave the theft is, 0 to 1.
     severity: f64,
 }
 

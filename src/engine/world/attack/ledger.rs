@@ -4,7 +4,7 @@ use crate::world::finance::dues::contribution;
 use crate::world::{Attack, Members, Run};
 use folkmoot_base::units::{GroupId, Money, PartyId, Weight, share_of};
 
-/// The adversary's books.
+/// The adversary's spending, with the funds and the token supply on which its prices depend.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Ledger {
     /// All money, less the fixed costs. Prices are shares of it, unless the scenario gives
@@ -12,19 +12,20 @@ pub struct Ledger {
     pub funds: Money,
     /// All tokens, in the unit in which they are weighed.
     pub supply: Weight,
-    /// What it has paid or promised, less what has come back.
+    /// What the adversary has paid or promised, less what has come back.
     pub spent: Money,
-    /// The most that this has been: the budget that it needed.
+    /// The peak of `spent` at any purchase: the budget that the attack needed.
     pub outlay: Money,
 }
 
 impl Attack {
-    /// The adversary's books; with the funds and the supply also where nobody attacks.
+    /// Returns the adversary's accounts. The funds and the token supply are set even without an
+    /// attack.
     pub(crate) fn ledger(&self) -> Ledger {
         self.ledger
     }
 
-    /// What it costs to make an insider of a party.
+    /// Returns what it costs to make a party an insider: its fee plus its financial stake.
     pub(crate) fn price_of_insider(&self, run: &Run, members: &Members, party: PartyId) -> Money {
         Money(
             self.insider_fee(run, members, party)
@@ -33,7 +34,8 @@ impl Attack {
         )
     }
 
-    /// What the market asks for so many tokens: the mean of the prices before and after.
+    /// Returns the market price of so many tokens, at the mean of the prices before and after
+    /// buying.
     pub(crate) fn price_of_tokens(&self, run: &Run, tokens: Weight) -> Money {
         Money((self.token_value(run, tokens) * self.price_slippage(run, tokens)).ceil() as u64)
     }
@@ -61,19 +63,19 @@ impl Attack {
         self.ledger = Ledger { funds, supply: supply.sum(), ..Ledger::default() };
     }
 
-    /// A newcomer's tokens add to the supply.
+    /// Adds a newcomer's tokens to the supply.
     pub(crate) fn add_to_token_supply(&mut self, tokens: Weight) {
         self.ledger.supply += tokens;
     }
 
-    /// What is left of the budget.
+    /// Returns what is left of the adversary's budget.
     pub(crate) fn remaining_attack_budget(&self, run: &Run) -> Money {
         let budget =
             run.in_force.organisation.adversary.as_ref().and_then(|adversary| adversary.budget);
         budget.map_or(Money(u64::MAX), |budget| Money(budget.0.saturating_sub(self.ledger.spent.0)))
     }
 
-    /// Pays, if the budget covers it.
+    /// Pays a price if the adversary's budget covers it, and returns whether it did.
     pub(crate) fn try_pay_cost(&mut self, run: &Run, price: Money) -> bool {
         let is_covered = price <= self.remaining_attack_budget(run);
         if is_covered {
@@ -84,7 +86,7 @@ impl Attack {
         is_covered
     }
 
-    /// An insider is dismissed. The budget does not spare the adversary this loss.
+    /// Charges the adversary for the dismissal of an insider, even beyond its budget.
     pub(crate) fn charge_for_dismissal(&mut self, run: &Run) {
         let price = run
             .in_force
@@ -100,7 +102,7 @@ impl Attack {
         self.ledger.spent = Money(self.ledger.spent.0.saturating_sub(amount.0));
     }
 
-    /// What prices are shares of.
+    /// Returns the amount of which relative prices are shares.
     pub(super) fn price_base(&self, run: &Run) -> Money {
         run.in_force.organisation.prices.base(self.ledger.funds)
     }
@@ -109,7 +111,7 @@ impl Attack {
         run.in_force.organisation.prices.request.of(self.price_base(run))
     }
 
-    /// What a further name in a group costs; `None` if no body would seat it.
+    /// Returns the price of a false name in a group; `None` if no body would seat it.
     pub(crate) fn price_of_name(&self, run: &Run, group: GroupId) -> Option<Money> {
         let bodies = run.in_force.bodies.iter().filter(|body| body.groups.contains(&group));
         let checks =
@@ -117,20 +119,20 @@ impl Attack {
         Some(Money(self.price_of_request(run).0.saturating_add(checks)))
     }
 
-    /// What a party wants for being an insider, were it to lose nothing by that.
+    /// Returns the fee that a party asks for being an insider, apart from its financial stake.
     pub(super) fn insider_fee(&self, run: &Run, members: &Members, party: PartyId) -> Money {
         let prices = &run.in_force.organisation.prices;
         let group = &run.in_force.groups[members.table.group()[party.idx()].idx()];
         prices.groups.get(&group.name).unwrap_or(&prices.insider).of(self.price_base(run))
     }
 
-    /// What a party pays in, and what its tokens are worth.
+    /// Returns the sum of what a party pays in and what its tokens are worth.
     pub(super) fn financial_stake(&self, run: &Run, members: &Members, party: PartyId) -> Money {
         let tokens = self.token_value(run, members.table.tokens()[party.idx()]);
         Money(contribution(run, members, party).0.saturating_add(tokens as u64))
     }
 
-    /// What tokens are worth before anybody trades, in hundredths.
+    /// Returns what tokens are worth before anybody trades, in hundredths.
     pub(super) fn token_value(&self, run: &Run, tokens: Weight) -> f64 {
         match run.in_force.organisation.prices.token {
             Some(each) => each.0 * Money::MAJOR as f64 * tokens.0 as f64 / run.in_force.per_token,
@@ -138,7 +140,7 @@ impl Attack {
         }
     }
 
-    /// The factor by which trading so many makes their mean price worse, from 1.
+    /// Returns the factor, from 1, by which trading so many tokens worsens their mean price.
     pub(super) fn price_slippage(&self, run: &Run, tokens: Weight) -> f64 {
         1.0 + 0.5 * run.in_force.organisation.prices.impact.0 * self.token_supply_share(tokens)
     }

@@ -6,15 +6,15 @@ use crate::world::{Attack, Finance, Members, Run};
 use folkmoot_base::units::{Money, Ratio, Tick, Weight, share_of};
 use folkmoot_base::written::Length;
 
-/// What the insiders hold that was not theirs.
+/// The tokens that the insiders have bought or borrowed.
 #[derive(Default)]
 pub(super) struct TokenPosition {
     tokens_bought: Weight,
-    /// What that has cost.
+    /// What the bought tokens have cost.
     purchase_cost: Money,
     /// Tokens that were sold and not bought again: they weigh on the price.
     sold: Weight,
-    /// Tokens on loan, and the morning on which they go back.
+    /// The tokens on loan, and the tick at whose start they go back.
     loan: Option<(Weight, Tick)>,
 }
 
@@ -25,7 +25,8 @@ impl TokenPosition {
 }
 
 impl Attack {
-    /// Pays for as many of these tokens as it can get, and returns them with their price.
+    /// Buys as many of the `asked` tokens as the market and the budget allow, and returns them with
+    /// their price.
     pub(crate) fn pay_for_tokens(
         &mut self,
         run: &Run,
@@ -40,6 +41,7 @@ impl Attack {
                 self.price_of_tokens(run, held + Weight(tokens)) - self.price_of_tokens(run, held)
             }
         };
+
         let mut covered = 0;
         let mut most = asked.min(self.tokens_on_sale(run, members)).0;
         while covered < most {
@@ -50,6 +52,7 @@ impl Attack {
                 most = middle - 1
             }
         }
+
         let price = price(covered);
         if covered > 0 && self.try_pay_cost(run, price) {
             self.position.tokens_bought += Weight(covered);
@@ -61,7 +64,7 @@ impl Attack {
         None
     }
 
-    /// Takes in what the market pays for tokens that the insiders have given up.
+    /// Credits the adversary with what the market pays for tokens that the insiders have sold.
     pub(crate) fn book_sale(
         &mut self,
         run: &Run,
@@ -95,8 +98,8 @@ impl Attack {
         self.position.loan = Some((tokens, run.now + lasts.ticks(run.in_force.clock)));
     }
 
-    /// Pays the fee for borrowing as many of these tokens as it can get, unless it has a loan
-    /// already.
+    /// Pays the fee for borrowing as many of the `asked` tokens as are available, and returns them;
+    /// `None` if the adversary already has a loan, or can borrow nothing.
     pub(crate) fn pay_for_loan(
         &mut self,
         run: &Run,
@@ -108,6 +111,7 @@ impl Attack {
         if self.position.loan.is_some() {
             return None;
         }
+
         let prices = &run.in_force.organisation.prices;
         let tokens = asked
             .min(self.tokens_on_sale(run, members))
@@ -116,6 +120,7 @@ impl Attack {
             (self.token_value(run, tokens) * prices.interest.value() * lasts.in_days().ceil())
                 .ceil() as u64,
         );
+
         if tokens.0 > 0 && self.try_pay_cost(run, fee) {
             events.push(Event::Borrowed(fee));
             return Some(tokens);
@@ -123,7 +128,7 @@ impl Attack {
         None
     }
 
-    /// The morning: returns the tokens of a loan that is due.
+    /// Ends a loan that is due at the start of this tick, and returns its tokens.
     pub(crate) fn take_due_loan(&mut self, run: &Run) -> Option<Weight> {
         self.position.loan.take_if(|(_, due)| *due <= run.now).map(|(tokens, _)| tokens)
     }
@@ -133,7 +138,7 @@ impl Attack {
         Weight(self.position.tokens())
     }
 
-    /// Tokens that others would still part with; none where no insider is there to take them.
+    /// Returns the tokens that others would still sell; none if no insider is there to take them.
     fn tokens_on_sale(&self, run: &Run, members: &Members) -> Weight {
         let for_sale = run.in_force.organisation.prices.for_sale.floor_of(self.ledger.supply.0);
         let left = Weight(for_sale.saturating_sub(self.position.tokens()));

@@ -36,7 +36,7 @@ pub(in crate::world) struct Attack {
     hidden_thefts: Vec<discovery::UndiscoveredTheft>,
     track_records: exposure::TrackRecords,
     unanswered_thefts: Vec<impunity::UnansweredTheft>,
-    /// Proposals so far, harmless ones among them.
+    /// The number of the adversary's proposals so far, including harmless ones.
     n_proposals: u32,
     /// Whether the insiders oppose what others bring today.
     blocking: bool,
@@ -47,7 +47,7 @@ pub(in crate::world) struct Attack {
 }
 
 impl Attack {
-    /// The insiders are hired, as far as the budget goes.
+    /// Resets the attack for a new run, and hires the first insiders as far as the budget goes.
     pub(crate) fn restart(&mut self, run: &Run, members: &mut Members) {
         *self = emptied!(self as Attack: capture_monitor, collusion, officers, hidden_thefts, track_records, unanswered_thefts);
         self.init_attack_ledger(run, members);
@@ -58,12 +58,12 @@ impl Attack {
         }
     }
 
-    /// Whether a theft of this party's has come out.
+    /// Returns whether a theft by this party has been discovered.
     pub(crate) fn is_exposed(&self, party: PartyId) -> bool {
         self.track_records.is_exposed(party)
     }
 
-    /// Whether the insiders name self-dealing when they oppose a proposal.
+    /// Returns whether the insiders name self-dealing when they oppose a proposal.
     pub(crate) fn accuses(&self) -> bool {
         self.accuses
     }
@@ -73,13 +73,13 @@ impl Attack {
         self.track_records.rejections(party)
     }
 
-    /// The insiders oppose nothing, unless a move says so again today.
+    /// Ends yesterday's obstruction and boycott. A move must order them again each day.
     pub(crate) fn begin_turn(&mut self) {
         self.blocking = false;
         self.boycotts = false;
     }
 
-    /// The insiders stay away today.
+    /// Makes the insiders stay away today.
     pub(crate) fn boycott(&mut self) {
         self.boycotts = true;
     }
@@ -90,14 +90,15 @@ impl Attack {
         self.boycotts && members.table.bought()[party.idx()]
     }
 
-    /// The insiders oppose what others bring today; if they accuse, they name self-dealing from now
-    /// on.
+    /// Makes the insiders oppose what others propose today. With `accuses`, they name self-dealing
+    /// from now on.
     pub(crate) fn obstruct(&mut self, accuses: bool) {
         self.blocking = true;
         self.accuses |= accuses;
     }
 
-    /// Whether the insiders oppose a proposal that another brings now; they are paid for it.
+    /// Pays the insiders to oppose another member's new proposal, if they obstruct today and the
+    /// budget allows. Returns whether they do.
     pub(crate) fn try_obstruct_proposal(
         &mut self,
         run: &Run,
@@ -123,7 +124,8 @@ impl Attack {
         matters && (members.table.bought()[party.idx()] || self.is_bribed(party, state.proposal))
     }
 
-    /// The adversary learns what became of a proposal, if it was a dishonest request.
+    /// Updates the adversary's experience and settles its bribes, if a decided proposal was
+    /// dishonest.
     pub(crate) fn record_attack_outcome(
         &mut self,
         run: &Run,
@@ -134,6 +136,7 @@ impl Attack {
         if decisions.proposals.diverted()[proposal.idx()] == Money(0) {
             return;
         }
+
         let Attack { past_outcomes: experience, track_records, .. } = self;
         let proposer = decisions.proposals.proposer()[proposal.idx()];
         experience.n_open -= 1;
@@ -153,10 +156,11 @@ impl Attack {
             }
             Outcome::Unfunded => {}
         }
+
         self.settle_bribes(proposal, outcome == Outcome::Executed);
     }
 
-    /// The adversary learns that the motion for a change has been decided.
+    /// Records in the adversary's experience that the motion for a change has been decided.
     pub(crate) fn record_amendment_decided(&mut self, change: ChangeId) {
         let decided = &mut self.past_outcomes.decided_amendments;
         *decided = decided.with(change, true);
@@ -211,8 +215,8 @@ impl Attack {
     }
 }
 
-/// The body that takes up a request of this cost at a meeting today, if so many honest members are
-/// known to miss that.
+/// Returns the body that takes up a request of this cost at a meeting today, if the insiders know
+/// that `away` honest members, or all of them, will be absent.
 pub(in crate::world) fn poorly_attended_body(
     run: &Run,
     members: &Members,
@@ -237,7 +241,8 @@ pub(in crate::world) fn poorly_attended_body(
     (known >= n_honest.min(away as usize)).then_some(body)
 }
 
-/// What all moves make of a request; `None` if one holds it back, or nothing is left to divert.
+/// Lets each move of the plan reshape a request; `None` if a move holds it back, or nothing is left
+/// to divert.
 pub(in crate::world) fn apply_moves(
     adversary: &Adversary,
     view: &AdversaryView,

@@ -10,7 +10,7 @@ use folkmoot_base::units::{BodyId, PartyId};
 #[derive(Default)]
 pub(super) struct Officers {
     pub hired: Vec<PartyId>,
-    /// The version of the seats at which they were last reviewed.
+    /// The version of the seats at which the officers were last reviewed.
     reviewed_at: Option<u64>,
 }
 
@@ -32,6 +32,7 @@ impl Attack {
         {
             return false;
         }
+
         let stays =
             |party: &&PartyId| !successors || bodies.holds_office(run, members, **party, body);
         let n_wanted = adversary
@@ -41,6 +42,7 @@ impl Attack {
         let is_free = |party: &PartyId| {
             !members.table.bought()[party.idx()] && bodies.holds_office(run, members, *party, body)
         };
+
         for rank in 0..self.shortlist(
             run,
             members,

@@ -14,8 +14,8 @@ use crate::world::{Attack, Bodies, Finance, Members, Run};
 use folkmoot_base::units::{Money, PartyId, SourceId, Tick};
 
 impl Attack {
-    /// Between two steps: the first tick in which the adversary may take, pay or get back anything.
-    /// `None` once its books are closed, and all money has been paid in.
+    /// Returns the first tick in which the adversary may take, pay or get back any money; `None` if
+    /// it never will again and all money has been paid in. Call it between two steps.
     pub(crate) fn next_scheme(
         &self,
         run: &Run,
@@ -35,10 +35,12 @@ impl Attack {
         let has_revenue = organisation.treasury.income.is_some() || run.features.dues;
         let may_hire =
             organisation.adversary.as_ref().is_some_and(|adversary| adversary.office.is_some());
+
         if self.past_outcomes.n_open > 0 || is_pledge_due || has_revenue || may_hire || is_unsettled
         {
             return Some(run.now);
         }
+
         let adversary = run.in_force.organisation.adversary.as_ref()?;
         let sources = adversary.further_sources.iter().chain([&adversary.source]);
         sources
@@ -60,11 +62,13 @@ impl Attack {
         let today = self.adversary_view(run, finance, id);
         let can_pay = self.remaining_attack_budget(run) >= self.price_of_request(run);
         let can_ask = can_pay && self.has_possible_proposer(run, members, bodies, source);
+
         // The free money may yet go into their wallet, or into the budget of their cell.
         let has_wallet = run.in_force.wallet_of(source).is_some();
         let coming =
             if has_wallet { today.free } else { today.free.min(finance.treasury.budgeted()) };
         let within_reach = Money(today.within_reach.0.saturating_add(coming.0));
+
         (run.now.0..run.in_force.horizon.0).map(Tick).find(|now| {
             let view = AdversaryView { now: *now, within_reach, ..today };
             let mut acts = false;
@@ -110,8 +114,8 @@ impl Attack {
             && bodies.seats.chairs(source.body).any(may_ask)
     }
 
-    /// When the next theft that is still hidden comes out, unless a confession, an audit, a check
-    /// or the opening of books finds it sooner; `None` if none does in this run.
+    /// Returns when the next hidden theft is discovered, unless a confession, an audit, a check or
+    /// the opening of books finds it sooner; `None` if none is in this run.
     pub(crate) fn next_discovery(&self, run: &Run) -> Option<Tick> {
         self.hidden_thefts
             .iter()

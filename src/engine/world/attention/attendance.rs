@@ -55,9 +55,9 @@ impl Attention {
             && business.any(|slot| attack.is_paid_for(members, decisions, party, slot))
     }
 
-    /// Finds who comes to a meeting.
+    /// Draws who attends a meeting of a body, into the roster.
     ///
-    /// * `is_for_election`: insiders miss none.
+    /// * `is_for_election`: whether the meeting holds an election, which no insider misses.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn gather_attendees(
         &mut self,
@@ -73,6 +73,7 @@ impl Attention {
     ) {
         let mut roster = self.agendas.roster.emptied();
         let roles = attack.role_holders(run, members, id);
+
         for seat_run in bodies.seats.runs(id) {
             let attendance = run.in_force.groups[seat_run.group]
                 .attendance(&run.in_force.bodies[id.idx()], meets)
@@ -83,6 +84,7 @@ impl Attention {
                 run.in_force.groups[seat_run.group].key,
                 0,
             );
+
             for k in 0..seat_run.len {
                 let party = PartyId(seat_run.first.0 + k);
                 let is_paid = || {
@@ -99,11 +101,12 @@ impl Attention {
                 }
             }
         }
+
         self.agendas.roster = roster;
     }
 
-    /// Members who were not at the meeting that let a proposal pass read the minutes, at the
-    /// expense of the days that follow.
+    /// Lets the members who missed the meeting that passed a proposal read it in the minutes. The
+    /// attention is taken from the days that follow.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn read_minutes(
         &mut self,
@@ -132,8 +135,8 @@ impl Attention {
     }
 }
 
-/// Members who are known to miss today's regular meeting of a body; `None` if it has none that
-/// takes up a proposal of today.
+/// Returns the members who are known to miss today's regular meeting of a body; `None` if no such
+/// meeting can take up a proposal that is submitted today.
 pub(in crate::world) fn known_absentees(
     run: &Run,
     members: &Members,
@@ -146,6 +149,7 @@ pub(in crate::world) fn known_absentees(
         .as_ref()
         .filter(|meets| meets.convening.notice == Ticks(0))?;
     let subject = regular_meeting(run, body)?;
+
     let is_excused = move |party: &PartyId| {
         let attendance = run.in_force.groups[members.table.group()[party.idx()].idx()]
             .attendance(&run.in_force.bodies[body.idx()], meets);
@@ -153,6 +157,7 @@ pub(in crate::world) fn known_absentees(
         members.uniform_draw(run, *party, Purpose::Attendance, subject) > 1.0 - known
             && !attack.role_holders(run, members, body).contains(&Some(*party))
     };
+
     Some(
         bodies
             .seats

@@ -9,20 +9,20 @@ use crate::world::{Attention, Bodies, Decisions, Members, Run, Slot};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{BodyId, GroupId, PartyId, Ticks};
 
-/// What is chosen from tonight, laid out anew every day before anybody is asked.
+/// The proposals whose joint ballots are cast in this tick. The list is rebuilt every day.
 #[derive(Default)]
 pub(in crate::world) struct ClosingProposals(Vec<Slot>);
 
 impl ClosingProposals {
-    /// Proposals that are compared with each other lie side by side.
+    /// Returns the proposals, with those on the same ballot adjacent.
     pub(crate) fn slots(&self) -> &[Slot] {
         &self.0
     }
 }
 
 impl Attention {
-    /// Where a stage ends tomorrow: asks those who have voted once more if ballots may be replaced,
-    /// and lays out what is chosen from.
+    /// Lets voters reconsider on a stage's last day if ballots may be replaced, and silent readers
+    /// if a new doubt has arisen. Also lists the proposals whose joint ballots are due.
     pub(crate) fn prompt_ballot_review(
         &mut self,
         run: &Run,
@@ -39,6 +39,7 @@ impl Attention {
             if !state.stage_state.live || !is_doubted && state.stage_state.closes != tomorrow {
                 continue;
             }
+
             let ProposalState {
                 audience, stage_state: StageState { opened, closes, row, .. }, ..
             } = *state;
@@ -53,6 +54,7 @@ impl Attention {
                     run, members, bodies, decisions, slot, audience, let_pass,
                 );
             }
+
             if closes != tomorrow {
                 continue;
             }
@@ -73,6 +75,7 @@ impl Attention {
                 );
             }
         }
+
         if self.review_shortlist.0.len() > 1 {
             let mut slate = std::mem::take(&mut self.review_shortlist.0);
             decisions.sort_by_joint_ballot(run, bodies, &mut slate);
@@ -80,7 +83,8 @@ impl Attention {
         }
     }
 
-    /// Members of a body may act again if this is so of them.
+    /// Lets those members of a body act on a proposal again whose flags and last action satisfy
+    /// `is_so`.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     fn let_members_act_again(
         &mut self,
@@ -97,6 +101,7 @@ impl Attention {
         let Members { table: parties, cases, removals, .. } = members;
         let finished_reads = &mut self.finished_reads;
         let Readers { marks, act, .. } = &mut states[slot.idx()].readers;
+
         let is_excluded = |party| {
             cases.is_suspended(party) || body.is_some_and(|body| removals.is_removed(party, body))
         };
@@ -105,6 +110,7 @@ impl Attention {
                 run.in_force.bodies[body.idx()].groups.contains(&GroupId::at(group))
             })
         };
+
         for seat_run in body
             .into_iter()
             .flat_map(|body| seats.runs(body))

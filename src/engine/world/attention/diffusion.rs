@@ -9,7 +9,7 @@ use folkmoot_base::random::Purpose;
 use folkmoot_base::units::{BodyId, share_of};
 
 impl Attention {
-    /// Settles who of those with a say in the open stage only skim the proposal.
+    /// Draws which of the members seated in the open stage only skim the proposal.
     pub(crate) fn share_responsibility(
         run: &Run,
         bodies: &Bodies,
@@ -21,6 +21,7 @@ impl Attention {
         if diffusion <= 0.0 {
             return;
         }
+
         let is_weighted = decisions.stage(slot).mechanism.counts_weight();
         let ProposalState {
             readers: Readers { marks, is_skimming, .. },
@@ -32,6 +33,7 @@ impl Attention {
         let mut chances = ChancesToExamine::new(diffusion);
         let all = stage_state.electorate;
         let total = if is_weighted { all.weight.0 as f64 } else { f64::from(all.seats) };
+
         for seat_run in bodies.seats.runs(body) {
             let group = run.in_force.groups[seat_run.group].key;
             let mut stream = run.rng.stream(Purpose::Examining, lineage, group, 0);
@@ -47,7 +49,7 @@ impl Attention {
     }
 }
 
-/// The probabilities `s^diffusion` that members with the shares `s` of the votes examine a proposal.
+/// The probabilities `s^diffusion` that members with the vote shares `s` examine a proposal.
 ///
 /// A power is slow, and a large body would need one for each seat. But a share lies between two
 /// powers of 2, and its probability between theirs, which settles nearly every draw.
@@ -108,6 +110,7 @@ mod tests {
         let edges = (0..70).map(|k| math::pow(2.0, -f64::from(k)));
         let shares: Vec<_> =
             edges.flat_map(|edge| [edge, edge.next_down(), 0.7 * edge]).chain([0.0]).collect();
+
         for diffusion in [0.05, 0.25, 0.5, 1.0] {
             for share in &shares {
                 let chance = math::pow(*share, diffusion);

@@ -16,21 +16,21 @@ use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{BodyId, Money, PartyId};
 use std::cell::LazyCell;
 
-/// A member's claim to one of the voices; the greatest speak.
+/// A member's priority for one of the limited turns to speak; the greatest speak.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Precedence {
-    /// With its voting weight, or under a facilitator the bits of its context.
+    /// An ordinary member, ranked by voting weight, or under a facilitator by its context as bits.
     Member(u64),
     /// An insider under a facilitator who is one too.
     Favoured(u64),
     Liaison,
 }
 
-/// A member who has one of the voices.
+/// A member who has one of the turns to speak on a proposal.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct Speaker {
     party: PartyId,
-    /// `None` until it has spoken.
+    /// What the member said; `None` until it has spoken.
     statement: Option<Statement>,
     precedence: Precedence,
 }
@@ -38,9 +38,9 @@ pub(in crate::world) struct Speaker {
 /// What has been said on one proposal.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Discussion {
-    /// In the open stage, or in the last that was.
+    /// The speakers in the open stage, or in the last stage that was open.
     pub speakers: Vec<Speaker>,
-    /// In the stage before that one, whose warnings may be still to come.
+    /// The speakers in the previous stage, whose readers may still give a warning.
     pub earlier_speakers: Vec<Speaker>,
     /// The merit that lying speakers claim.
     claimed_merit: f64,
@@ -88,7 +88,7 @@ impl Readers {
     }
 }
 
-/// What a discussion reads.
+/// The parts of the world that a discussion reads.
 #[derive(Clone, Copy)]
 pub(in crate::world) struct Floor<'w> {
     pub run: &'w Run<'w>,
@@ -111,8 +111,8 @@ impl Floor<'_> {
         })
     }
 
-    /// Gives the voices to the best of those who have them and these candidates. Returns whether
-    /// anybody speaks who had not.
+    /// Gives the turns to speak to the highest-ranked among the present speakers and these
+    /// candidates. Returns whether anybody new has spoken.
     fn give_voices(
         self,
         events: &mut Vec<Event>,
@@ -128,6 +128,7 @@ impl Floor<'_> {
             std::mem::take(&mut decisions.states[slot.idx()].readers.discussion.speakers);
         let state = &decisions.states[slot.idx()];
         let at = state.proposal.idx();
+
         let precedence = |party: PartyId| match facilitator {
             _ if Some(party) == liaison => Precedence::Liaison,
             Some(facilitator)
@@ -148,6 +149,7 @@ impl Floor<'_> {
         let lot = LazyCell::new(|| {
             self.run.draw_lots(Purpose::Speakers, decisions.proposals.lineage()[at].0)
         });
+
         for party in liaison.into_iter().chain(candidates.filter(may_speak)) {
             if speakers.iter().all(|speaker| speaker.party != party) {
                 speakers.push(Speaker { party, statement: None, precedence: precedence(party) });
@@ -161,6 +163,7 @@ impl Floor<'_> {
                 speakers.remove(last.expect("there are too many speakers"));
             }
         }
+
         let has_news = speakers.iter().any(|speaker| speaker.statement.is_none());
         for speaker in speakers.iter_mut().filter(|speaker| speaker.statement.is_none()) {
             speaker.statement = Some(self.speak(events, decisions, slot, *speaker));
@@ -181,6 +184,7 @@ impl Floor<'_> {
         let state = &mut decisions.states[slot.idx()];
         let table = &decisions.proposals;
         let at = state.proposal.idx();
+
         let merit = table.merit()[at];
         let is_theft = table.diverted()[at] > Money(0);
         let claim = match (is_theft, table.obstructed()[at]) {
@@ -192,12 +196,14 @@ impl Floor<'_> {
         if is_lie {
             state.readers.discussion.claimed_merit = claim;
         }
+
         let speech = match precedence {
             _ if is_lie => Speech::Lie,
             Precedence::Liaison => Speech::Report,
             Precedence::Member(_) | Precedence::Favoured(_) => Speech::Opinion,
         };
         events.push(Event::Spoke(party, state.proposal, speech));
+
         let need = table.need()[at] * table.interest()[at];
         let (shared, own) =
             reading_errors(vigilance.shared_error.value(), table.shared_error()[at], need);
@@ -213,7 +219,7 @@ impl Floor<'_> {
 }
 
 impl Attention {
-    /// A stage opens, before anybody is asked. Nobody has spoken in it; on a forum, the liaison
+    /// Resets the discussion as a stage opens, before anybody is asked. On a forum, the liaison
     /// reads the proposal.
     pub(crate) fn prepare_discussion(
         &mut self,
@@ -237,7 +243,7 @@ impl Attention {
         }
     }
 
-    /// A stage has opened. On a forum, those speak who know the proposal from earlier stages.
+    /// Lets members who know a proposal from earlier stages speak on the forum of a new stage.
     pub(crate) fn open_forum(
         floor: Floor,
         events: &mut Vec<Event>,
@@ -258,7 +264,7 @@ impl Attention {
         }
     }
 
-    /// The morning: yesterday's readers may speak on the forums.
+    /// Lets yesterday's readers speak on the forums; called at the start of the tick.
     #[inline(never)]
     pub(crate) fn update_forums(
         &self,
@@ -282,7 +288,7 @@ impl Attention {
         }
     }
 
-    /// The meeting under way discusses a proposal that those present have read.
+    /// Lets the meeting under way discuss a proposal that the attendees have read.
     pub(super) fn discuss_at_meeting(
         &mut self,
         floor: Floor,
@@ -297,12 +303,14 @@ impl Attention {
         let guests = roles[0].into_iter().chain(roles[1].filter(|_| roles[1] != roles[0]));
         let guests = guests.filter(|party| !state.seats(*party));
         events.extend(guests.map(|party| Event::SatIn(party, state.proposal)));
+
         let has_deputies = state.stage_state.has_deputies;
         let is_alone = state.stage_state.electorate.seats <= 1
             || self.agendas.roster.len() <= 1 && !has_deputies;
         if is_alone && roles[1].is_none() {
             return;
         }
+
         self.take_up_roles(floor, events, decisions, slot, roles);
         if has_deputies {
             floor.give_voices(events, decisions, slot, roles, floor.bodies.seats.chairs(body));
@@ -311,8 +319,8 @@ impl Attention {
         }
     }
 
-    /// The facilitator takes the chair, and the liaison examines the proposal at the expense of the
-    /// days that follow.
+    /// Records the facilitator of a discussion, and lets the liaison examine the proposal at the
+    /// expense of the days that follow.
     fn take_up_roles(
         &mut self,
         Floor { run, members, .. }: Floor,

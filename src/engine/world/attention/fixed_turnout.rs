@@ -40,11 +40,13 @@ impl Attention {
         let window = f64::from(decisions.stage_state(slot).closes.since(run.now).0);
         let (mut stream, turnout) = turnout_draws(run, decisions, slot, group, turnout);
         stream.seek((range.start - run.in_force.groups[group].first.idx()) as u64);
+
         let mut numbers =
             std::mem::take(&mut self.reading_queue.independent_schedule.bench.numbers);
         // More than this come about once in a billion times.
         let most = turnout * range.len() as f64 + 6.0 * math::sqrt(range.len() as f64);
         decisions.states[slot.idx()].stage_state.expected.reserve(range.len().min(most as usize));
+
         for batch in reader_batches(range) {
             stream.fill(&mut numbers[..batch.len()]);
             for (party, luck) in batch.map(PartyId::at).zip(&numbers) {
@@ -60,11 +62,13 @@ impl Attention {
                 }
             }
         }
+
         self.reading_queue.independent_schedule.bench.numbers = numbers;
         decisions.states[slot.idx()].stage_state.expected.sort_unstable();
     }
 
-    /// Those whose day it is read the proposal, and may act.
+    /// Lets the members with a stated turnout whose day has come read their proposals, so that they
+    /// act.
     pub(crate) fn process_due_turnout(
         &mut self,
         run: &Run,
@@ -77,6 +81,7 @@ impl Attention {
         let finished_reads = &mut self.finished_reads;
         let parties = &members.table;
         let minds = JudgementContext { scenario, random, parties, proposals };
+
         for slot in open_proposals.open() {
             let state = &mut states[slot.idx()];
             while let Some(Reverse((_, party))) =
@@ -116,8 +121,8 @@ pub(super) fn turnout_draws(
     (run.rng.stream(Purpose::Turnout, subject, run.in_force.groups[group].key, 0), turnout)
 }
 
-/// Whether somebody who knows a proposal takes part in any case: it is its own, it is paid to, or
-/// to know it is to take part.
+/// Returns whether a member who has read a proposal takes part whatever the turnout: it is the
+/// proposer, it is paid to, or the stage only asks for objections.
 fn takes_part_anyway(
     run: &Run,
     members: &Members,

@@ -15,7 +15,8 @@ use std::hint::select_unpredictable;
 use std::ops::Range;
 
 impl Attention {
-    /// Before another stage asks: what those who read alone still need of the proposal.
+    /// Stores the attention that independent readers still need for a proposal, before its next
+    /// stage.
     pub(crate) fn save_reading_progress(
         &self,
         run: &Run,
@@ -30,6 +31,7 @@ impl Attention {
         let Some(body) = state.audience else { return };
         let had = f64::from(state.stage_state.had(Tick::NEVER).0);
         let salience = state.salience;
+
         for seat_run in
             seats.runs(body).iter().filter(|seat_run| run.in_force.groups[seat_run.group].alone)
         {
@@ -48,8 +50,8 @@ impl Attention {
         }
     }
 
-    /// Attention that is owed is missing on everything that lies on the desk of a reader who reads
-    /// each item alone.
+    /// Pays independent readers' attention debts for one tick, which delays all their unread
+    /// proposals.
     fn charge_reading_debts(&mut self, run: &Run, decisions: &mut Decisions) {
         let reading_queue = &mut self.reading_queue;
         let Decisions { states, proposals, open_proposals, .. } = decisions;
@@ -68,7 +70,7 @@ impl Attention {
         });
     }
 
-    /// Reading of the day by those who read each item alone.
+    /// Completes the reads that independent readers finish today.
     pub(crate) fn read_independently(
         &mut self,
         run: &Run,
@@ -83,6 +85,7 @@ impl Attention {
         let entries = schedule.open(*now);
         let mut bench = std::mem::take(&mut schedule.bench);
         let tomorrow = Tick(now.0 + 1);
+
         for (subject, readers) in entries.by_subject() {
             let (slot, proposal) = subject;
             let state = &mut states[slot.idx()];
@@ -95,6 +98,7 @@ impl Attention {
             let number = &mut state.readers.number[..];
             let parties = &mut bench.parties[..READER_BATCH_SIZE];
             let errors = &mut bench.numbers[..READER_BATCH_SIZE];
+
             for some in readers.chunks(READER_BATCH_SIZE) {
                 let mut n_done = 0;
                 for (party, luck) in some {
@@ -113,6 +117,7 @@ impl Attention {
                         notes.add((*party, *luck), left, tomorrow);
                     }
                 }
+
                 let parties = &parties[..n_done];
                 math::wide::normal_quantile(&mut errors[..n_done]);
                 parties
@@ -131,12 +136,13 @@ impl Attention {
                 }
             }
         }
+
         schedule.bench = bench;
         schedule.close(entries);
     }
 
-    /// Lays a proposal before members who read each item alone: notes who will have read it before
-    /// the stage closes. The others are found unread then, at no cost until then.
+    /// Assigns a proposal to a range of independent readers, and schedules those who will finish
+    /// before the stage closes. The others cost no time.
     pub(super) fn schedule_reading(
         &mut self,
         run: &Run,
@@ -151,6 +157,7 @@ impl Attention {
         let state = &mut states[slot.idx()];
         let schedule = &mut reading_queue.independent_schedule;
         let at = state.proposal.idx();
+
         let mut luck = rng.stream(
             Purpose::Judgement,
             proposals.lineage()[at].0,
@@ -158,12 +165,14 @@ impl Attention {
             0,
         );
         luck.seek((range.start - run.in_force.groups[group].first.idx()) as u64);
+
         // A day more than there is, for rounding.
         let days = f64::from(state.stage_state.latest.since(*now).0) + 1.0;
         let stretch = proposals.need()[at] / state.salience;
         let salience = state.salience;
         let subject = (slot, state.proposal);
         let Readers { marks, number, .. } = &mut state.readers;
+
         let mut bench = std::mem::take(&mut schedule.bench);
         for some in reader_batches(range) {
             let marks = &mut marks[some.clone()];
@@ -177,6 +186,7 @@ impl Attention {
                     list_readers_in_time(marks, needs, rates, days, parties)
                 },
             );
+
             luck.fill(&mut bench.luck[..some.len()]);
             let first = PartyId::at(some.start);
             let luck = &bench.luck[..needs.len()];
@@ -192,7 +202,7 @@ impl Attention {
         schedule.bench = bench;
     }
 
-    /// A reader who is asked late has not read on the days since the stage opened.
+    /// Makes an independent reader who is invited late start today, not when the stage opened.
     pub(super) fn start_reading_today(
         &self,
         run: &Run,
@@ -212,8 +222,8 @@ impl Attention {
         }
     }
 
-    /// A proposal becomes conspicuous to readers who read each item alone: what they still need of
-    /// it takes them less time from tomorrow on.
+    /// Shortens from tomorrow the time that independent readers still need for a proposal that has
+    /// become conspicuous.
     pub(super) fn speed_up_reading(
         &mut self,
         run: &Run,
@@ -224,13 +234,14 @@ impl Attention {
     ) {
         let salience = decisions.states[slot.idx()].salience;
         let alarm = run.in_force.value.alarm.0;
-        // Objections are made in the evening, after the day's reading.
+        // Objections are made at the end of the tick, after the day's reading.
         self.reschedule_reading(run, decisions, slot, group, range, Tick(run.now.0 + 1), |left| {
             left * salience / alarm
         });
     }
 
-    /// Changes what those who read each item alone still need of a proposal on a `morning`.
+    /// Rescales the attention that independent readers still need for a proposal at the start of a
+    /// given tick, and schedules them again.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(super) fn reschedule_reading(
         &mut self,
@@ -254,8 +265,10 @@ impl Attention {
             run.in_force.groups[group].key,
             0,
         );
+
         state.readers.work_out_all(range.clone(), proposals.need()[at] / state.salience);
         let had = f64::from(state.stage_state.had(morning).0);
+
         let mut bench = std::mem::take(&mut schedule.bench);
         let mut notes = schedule.notes((slot, state.proposal));
         for some in reader_batches(range) {
@@ -305,8 +318,8 @@ fn queue_unread(
     }
 }
 
-/// Whether `-stretch * ln(u)` may be below `reach`, without a logarithm:
-/// `-ln u >= 2 (1 - u) / (1 + u)` for u in (0, 1].
+/// Returns whether `-stretch * ln(u)` may be below `reach`, without a logarithm: `-ln u >= 2 (1 -
+/// u) / (1 + u)` for u in (0, 1].
 #[inline(always)]
 fn may_finish_in_time(u: f64, stretch: f64, reach: f64) -> bool {
     2.0 * (1.0 - u) * stretch < (1.0 + u) * reach

@@ -6,7 +6,7 @@ use folkmoot_base::units::{GroupId, PartyId, Tick};
 use std::ops::Range;
 
 impl Attention {
-    /// The clock has run out: nobody reads for this stage any more. The closing moment does not
+    /// Stops all reading for a stage whose clock has run out. The tick on which it closes does not
     /// count.
     pub(crate) fn close_expired_stage(
         &mut self,
@@ -20,13 +20,13 @@ impl Attention {
         {
             return;
         }
-        // A window of no length closes on the morning it opened: whoever was asked then is not
-        // asked twice by the next stage.
+        // A window of no length closes at the start of the tick on which it opened: whoever was
+        // asked then is not asked twice by the next stage.
         self.finished_reads.retain(|(_, asked)| *asked != slot);
         self.stop_proposal_reading(bodies, decisions, slot, run.now);
     }
 
-    /// Takes a proposal off all desks and agendas; what readers have done so far is kept.
+    /// Removes a proposal from all reading queues and agendas. The readers' progress is kept.
     pub(crate) fn stop_proposal_reading(
         &mut self,
         bodies: &Bodies,
@@ -65,8 +65,7 @@ impl Attention {
         }
     }
 
-    /// Gives one more member a say in a stage that is open. The electorate must be counted anew
-    /// afterwards.
+    /// Seats one more member in an open stage. The electorate must be counted anew afterwards.
     pub(crate) fn invite_late(
         &mut self,
         run: &Run,
@@ -86,8 +85,8 @@ impl Attention {
         }
     }
 
-    /// Only time decides. Those who may protest go on reading, or else those who decided before, if
-    /// people react to what they learn.
+    /// Lets members go on reading during a stage that only time decides, if they react to what they
+    /// learn. The readers are those who may protest, or else those who decided before.
     pub(crate) fn invite_observers(
         &mut self,
         run: &Run,
@@ -103,6 +102,7 @@ impl Attention {
         else {
             return;
         };
+
         for idx in 0..bodies.seats.runs(body).len() {
             let seat_run = &bodies.seats.runs(body)[idx];
             let group = seat_run.group;
@@ -110,6 +110,7 @@ impl Attention {
             if !run.in_force.bodies[body.idx()].groups.contains(&GroupId::at(group)) {
                 continue;
             }
+
             let rows = decisions.states[slot.idx()].readers.marks[range.clone()]
                 .iter_mut()
                 .zip(&members.table.active()[range.clone()]);

@@ -31,18 +31,18 @@ pub(in crate::world) struct Agendas {
 enum AuditOrder {
     #[default]
     NotDue,
-    /// It waits for a regular meeting.
+    /// The audit waits for a regular meeting.
     Due,
-    /// It is business before this body, until a meeting has its quorum.
+    /// The audit is on this body's agenda, until a meeting has its quorum.
     Before(BodyId),
-    /// It is held next morning.
+    /// The audit is held at the start of the next tick.
     Ordered,
 }
 
 /// What waits for one body, and the meetings that are due besides its regular ones.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Agenda {
-    /// The oldest first.
+    /// The proposals that wait for a meeting, the oldest first.
     pub items: Vec<Slot>,
     /// How many of the first items have been considered for a special meeting since the last
     /// meeting.
@@ -58,14 +58,14 @@ pub(super) struct Agenda {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Sitting {
     pub on: Tick,
-    /// It takes up the items that came before the body on this tick or earlier.
+    /// The meeting takes up the items that came before the body on this tick or earlier.
     pub notified_by: Tick,
 }
 
 /// A meeting that falls on this day.
 #[derive(Clone, Copy)]
 pub(in crate::world) struct Meeting {
-    /// The address of its random numbers.
+    /// The key that addresses the meeting's random numbers.
     pub subject: Key,
     pub is_regular: bool,
     /// Whether it is a regular or special meeting, and not only a reconvened one.
@@ -73,7 +73,7 @@ pub(in crate::world) struct Meeting {
     /// The tick by which the items of a first attempt must have come; `None` if none can have had
     /// notice.
     notified_by: Option<Tick>,
-    /// The same for reconvened business.
+    /// The tick by which reconvened items must have come; `None` if no business is reconvened.
     reconvened: Option<Tick>,
 }
 
@@ -82,14 +82,14 @@ pub(in crate::world) struct Meeting {
 pub(in crate::world) struct MeetingPowers {
     /// Whether somebody has come, and the quorum for some of its business is met.
     pub is_held: bool,
-    /// How many items it can still take up.
+    /// How many items the meeting can still take up.
     pub slots: u32,
     presence: Presence,
     /// Whether a first attempt has its quorum.
     is_quorate: bool,
-    /// The tick by which the business must have come for which it has a quorum.
+    /// The tick by which an item must have come, for the business that has its quorum.
     notified_by: Option<Tick>,
-    /// The same, whatever the quorum.
+    /// The tick by which an item must have come to have had notice, whatever the quorum.
     has_notice: Option<Tick>,
     waives_notice: bool,
 }
@@ -115,7 +115,7 @@ impl MeetingPowers {
 }
 
 impl Agendas {
-    /// Empty agendas for this many bodies.
+    /// Resets to an empty agenda for each of `n_bodies` bodies.
     pub(crate) fn restart(&mut self, n_bodies: usize) {
         self.bodies.resize_with(n_bodies, Agenda::default);
         for agenda in &mut self.bodies {
@@ -131,12 +131,12 @@ impl Agendas {
         self.reschedule();
     }
 
-    /// The dates of meetings may have changed.
+    /// Forgets the cached date of the next meeting, because the dates may have changed.
     pub(crate) fn reschedule(&mut self) {
         self.earliest_meeting = Tick(0);
     }
 
-    /// Who is at the meeting under way.
+    /// Returns the members who attend the meeting under way.
     pub(crate) fn present(&self) -> &[PartyId] {
         &self.roster
     }
@@ -147,12 +147,12 @@ impl Agendas {
         self.bodies[body.idx()].last_meeting.is_some_and(|(day, _)| day == today)
     }
 
-    /// A proposal waits for a meeting of this body.
+    /// Adds a proposal to the end of a body's agenda.
     pub(crate) fn put_on_agenda(&mut self, body: BodyId, slot: Slot) {
         self.bodies[body.idx()].items.push(slot);
     }
 
-    /// It waits no longer, if it did.
+    /// Removes a proposal from a body's agenda, if it is there.
     pub(crate) fn take_off_agenda(&mut self, body: BodyId, slot: Slot) {
         let agenda = &mut self.bodies[body.idx()];
         if let Some(at) = agenda.items.iter().position(|waiting| *waiting == slot) {
@@ -191,6 +191,7 @@ impl Attention {
         if called.iter().any(Option::is_some) {
             *n_canvassed = 0;
         }
+
         let meets = run.in_force.bodies[id.idx()].meets.as_ref()?;
         // A meeting that was called for business which has gone since is cancelled.
         let [special, reconvened] = called.map(|sitting| {
@@ -201,12 +202,14 @@ impl Attention {
         {
             return None;
         }
+
         if regular.is_some()
             && meets.convening.orders_audit
             && matches!(self.agendas.audit, AuditOrder::Due | AuditOrder::Before(_))
         {
             self.agendas.audit = AuditOrder::Before(id);
         }
+
         let notified_by = regular
             .and_then(|_| now.0.checked_sub(meets.convening.notice.0))
             .map(Tick)
@@ -242,8 +245,8 @@ impl Attention {
             called.map(|sitting| sitting.on).chain(regular).min().unwrap_or(Tick::NEVER);
     }
 
-    /// Returns whether an audit is held this morning: when it falls due, or else after the meeting
-    /// that must order it.
+    /// Returns whether an audit is held at the start of this tick: when it falls due, or else after
+    /// the meeting that must order it.
     pub(crate) fn take_audit_order(&mut self, run: &Run, falls_due: bool) -> bool {
         let order = std::mem::take(&mut self.agendas.audit);
         if !falls_due && order == AuditOrder::NotDue {
@@ -364,6 +367,8 @@ impl Attention {
         self.has_business_by(decisions, body, Some(notified_by))
     }
 
+    /// Returns whether an objection, an audit or an untabled item with notice waits for a body.
+    ///
     /// * `notified_by`: `None` if no item can have had notice.
     fn has_business_by(
         &self,
@@ -464,7 +469,8 @@ impl Attention {
         true
     }
 
-    /// Reports the first item that a meeting with its own quorum must leave for that of a stage.
+    /// Reports the first item that a quorate meeting cannot take up, for lack of its stage's own
+    /// quorum.
     fn report_missed_stage_quorum(
         &self,
         events: &mut Vec<Event>,
@@ -485,7 +491,7 @@ impl Attention {
         }
     }
 
-    /// Everybody present who may act on an item reads it, and acts today. Returns how many they are.
+    /// Lets every attendee who may act on an item read it and act today. Returns their number.
     fn read_at_meeting(
         &mut self,
         Floor { run, members, bodies, .. }: Floor,
@@ -501,6 +507,7 @@ impl Attention {
         let random = &run.rng;
         let parties = &members.table;
         let minds = JudgementContext { scenario, random, parties, proposals };
+
         let mut n_acting = 0;
         let has_deputies = state.stage_state.has_deputies;
         let mut read = |party: PartyId| {
@@ -514,6 +521,7 @@ impl Attention {
             n_acting += 1;
             finished_reads.push((party, slot));
         };
+
         if has_deputies {
             // They are called in for their item.
             bodies.seats.chairs(body).for_each(&mut read)

@@ -1,4 +1,26 @@
-//! Attention: which members read which open proposals, when, and at which meetings.
+//! Decides when each member reads each open proposal, alone or at a meeting.
+//!
+//! When a stage opens, `invitations` asks its members. Start with `reading`, which assigns the
+//! readers. A member comes to read in one of these ways:
+//!
+//! * Members who share their time among proposals are in `reading_queue`.
+//! * `independent_readers` have a known finishing day, kept in `read_schedule`.
+//! * A group with a stated turnout is handled by `fixed_turnout`.
+//! * Signers and diligent voters read by their deadline, in `duties`.
+//! * Attendees read at `meetings`; see also `attendance`, `roll_call` and `special_meetings`.
+//!
+//! Every way ends in `Attention::finished_reads`, the list of members who respond in this tick.
+//! `readers` holds each member's state for one proposal. `scrutiny` sets how much attention a
+//! proposal draws, `diffusion` who only skims it, and `discussion` who speaks. `ballot_review` lets
+//! members act again. `reference_model` is the naive daily loop with which tests compare the
+//! reading queue and the schedule.
+//!
+//! Attention is measured in *items*: a routine proposal needs one on average. A proposal's
+//! *salience* is its weight in a reader's attention. Reading at a meeting or for a hearing is a
+//! *debt*, which is taken from the following ticks.
+//!
+//! What was read in one stage stays read. A reader has one error of judgement for each proposal,
+//! however and whenever it reads.
 
 pub(super) mod attendance;
 mod ballot_review;
@@ -40,7 +62,7 @@ pub(in crate::world) struct Attention {
 }
 
 impl Attention {
-    /// Draws how much each member reads. All desks and agendas are empty.
+    /// Empties all reading queues and agendas for a new run, and draws how much each member reads.
     pub(crate) fn restart(&mut self, run: &Run, members: &Members) {
         *self =
             emptied!(self as Attention: finished_reads; reading_queue, agendas, review_shortlist);

@@ -28,6 +28,7 @@ impl Attention {
             draws.seek(traits.place_of(party).into());
             return behaviour::attention::periods_to_turn_out(draws.uniform(), turnout);
         }
+
         let period = f64::from(state.stage_state.closes.since(state.stage_state.opened).0);
         let per_period = self.reading_queue.rate_of(party) * period;
         let number = state.readers.number[party.idx()];

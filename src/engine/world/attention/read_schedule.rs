@@ -16,13 +16,13 @@ use crate::world::Slot;
 use folkmoot_base::units::{PartyId, ProposalId, Tick};
 use std::ops::Range;
 
-/// Days that are kept apart; later ones share them.
+/// The number of days in the circular schedule. Later days wrap around.
 const SCHEDULE_WINDOW_DAYS: usize = 64;
 
-/// Readers that are worked on at a time.
+/// The number of readers that are processed together.
 pub(in crate::world) const READER_BATCH_SIZE: usize = 1024;
 
-/// Consecutive parties, as many at a time as the buffers hold.
+/// Splits a range of parties into batches of at most `READER_BATCH_SIZE`.
 pub(in crate::world) fn reader_batches(range: Range<usize>) -> impl Iterator<Item = Range<usize>> {
     let end = range.end;
     range.step_by(READER_BATCH_SIZE).map(move |first| first..end.min(first + READER_BATCH_SIZE))
@@ -32,29 +32,29 @@ pub(in crate::world) fn reader_batches(range: Range<usize>) -> impl Iterator<Ite
 /// instead, never late.
 const JUST_BELOW_ONE: f64 = 1.0 - 1e-15;
 
-/// Returns the ticks after today's in which a reader finishes `left` items' worth. Whoever reads
-/// nothing has an infinite wait: the last day that can be told.
+/// Returns the ticks after today until a reader finishes `left` items' worth of reading; `u32::MAX`
+/// for a reader who reads nothing.
 #[inline(always)]
 pub(in crate::world) fn ticks_to_wait(left: f64, rate: f64) -> u32 {
     (left / rate * JUST_BELOW_ONE) as u32
 }
 
-/// A proposal, and where it stands, or stood: another may be there by then.
+/// A proposal with its slot. Another proposal may have taken the slot by the scheduled day.
 pub(in crate::world) type Subject = (Slot, ProposalId);
 
 /// A reader to look at, and the uniform number that its error of judgement follows from.
 pub(in crate::world) type Entry = (PartyId, f64);
 
-/// Where to look on a day: whose desks, proposal by proposal.
+/// The readers who may finish on one day, grouped by proposal.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct DayEntries {
     readers: Vec<Entry>,
-    /// What is read, and the first entry that is about it.
+    /// Each proposal, with the index of its first entry in `readers`.
     subject_starts: Vec<(Subject, u32)>,
 }
 
 impl DayEntries {
-    /// In the order in which they were noted, those together that are about the same proposal.
+    /// Returns each proposal with its readers, in the order in which they were scheduled.
     pub(crate) fn by_subject(&self) -> impl Iterator<Item = (Subject, &[Entry])> {
         let ends = self
             .subject_starts
@@ -68,38 +68,38 @@ impl DayEntries {
             .map(|((subject, begin), end)| (*subject, &self.readers[*begin as usize..end]))
     }
 
-    /// Forgets them and keeps the buffers.
+    /// Removes all entries and keeps the buffers.
     fn clear(&mut self) {
         self.readers.clear();
         self.subject_starts.clear();
     }
 }
 
-/// What readers will have finished, by day.
+/// The days on which independent readers will finish their proposals.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct ReadSchedule {
     /// Items that each party reads a tick.
     pub rates: Vec<f64>,
-    /// Empty until somebody owes attention.
+    /// The attention that each party owes, in items; empty until somebody owes any.
     attention_debt: Vec<f64>,
     indebted_readers: Vec<PartyId>,
     entries_by_day: Vec<DayEntries>,
     /// Buffers of days that have been worked off: only as many are kept as days are noted ahead.
     spare_buffers: Vec<DayEntries>,
-    /// What is known of readers that are worked on together.
+    /// Scratch buffers for one batch of readers.
     pub bench: ReaderBatchBuffers,
 }
 
 /// Buffers of [`READER_BATCH_SIZE`] readers.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct ReaderBatchBuffers {
-    /// Who it is.
+    /// The readers of the batch.
     pub parties: Vec<PartyId>,
-    /// What is worked out of each.
+    /// A random number or an error of judgement for each reader.
     pub numbers: Vec<f64>,
     /// The uniform numbers that errors of judgement follow from.
     pub luck: Vec<f64>,
-    /// The ticks that each will take.
+    /// The ticks that each reader will take.
     pub waits: Vec<u32>,
 }
 
@@ -125,18 +125,18 @@ impl ReadSchedule {
         };
     }
 
-    /// To note readers of one item, one after the other.
+    /// Returns a writer that schedules the readers of one proposal.
     pub(crate) fn notes(&mut self, subject: Subject) -> ScheduleWriter<'_> {
         ScheduleWriter { schedule: self, item_being_read: subject, started_days_mask: 0 }
     }
 
-    /// The entries of a day, in the order in which they were noted. Give them back with
+    /// Takes out the entries of a day, in the order in which they were noted. Give them back with
     /// [`ReadSchedule::close`].
     pub(crate) fn open(&mut self, day: Tick) -> DayEntries {
         std::mem::take(&mut self.entries_by_day[day.0 as usize % SCHEDULE_WINDOW_DAYS])
     }
 
-    /// Takes a worked-off day back for its buffer.
+    /// Keeps the buffers of a processed day for reuse.
     pub(crate) fn close(&mut self, mut entries: DayEntries) {
         if entries.readers.capacity() > 0 {
             entries.clear();
@@ -144,7 +144,8 @@ impl ReadSchedule {
         }
     }
 
-    /// Attention spent elsewhere is taken from the ticks that follow.
+    /// Adds attention spent elsewhere to a reader's debt, which is taken from the ticks that
+    /// follow.
     pub(crate) fn charge(&mut self, party: PartyId, items: f64) {
         self.attention_debt.resize(self.rates.len(), 0.0);
         if self.attention_debt[party.idx()] <= 0.0 {
@@ -153,8 +154,8 @@ impl ReadSchedule {
         self.attention_debt[party.idx()] += items;
     }
 
-    /// Pays what is owed out of one tick. Calls `lost` for everybody who pays, with what is missing
-    /// on each item.
+    /// Pays attention debts out of one tick. Calls `lost` for every reader who pays, with the
+    /// attention that each of its items then misses.
     pub(crate) fn pay_debts(&mut self, mut lost: impl FnMut(PartyId, f64)) {
         let ReadSchedule { rates, attention_debt, indebted_readers, .. } = self;
         indebted_readers.retain(|party| {
@@ -167,7 +168,7 @@ impl ReadSchedule {
     }
 }
 
-/// Readers of one item are noted.
+/// Adds the readers of one proposal to the schedule.
 pub(in crate::world) struct ScheduleWriter<'c> {
     schedule: &'c mut ReadSchedule,
     item_being_read: Subject,
@@ -176,14 +177,14 @@ pub(in crate::world) struct ScheduleWriter<'c> {
 }
 
 impl ScheduleWriter<'_> {
-    /// Items that a party reads a tick.
+    /// Returns the items that a party reads in a tick.
     #[inline(always)]
     pub(crate) fn rate(&self, party: PartyId) -> f64 {
         self.schedule.rates[party.idx()]
     }
 
-    /// Notes when a reader will have finished what still needs `left` items' worth of attention on
-    /// the morning of `from`.
+    /// Schedules a reader who still needs `left` items' worth of attention at the start of tick
+    /// `from`.
     #[inline(always)]
     pub(crate) fn add(&mut self, reader: Entry, left: f64, from: Tick) {
         self.add_after(reader, ticks_to_wait(left, self.rate(reader.0)), from);
@@ -199,7 +200,7 @@ impl ScheduleWriter<'_> {
         self.schedule.entries_by_day[at].readers.push(reader);
     }
 
-    /// The first reader of a day.
+    /// Begins this proposal's entries on a day, before its first reader is added.
     fn begin_day_entries(&mut self, at: usize) {
         self.started_days_mask |= 1 << at;
         let ReadSchedule { entries_by_day, spare_buffers, .. } = &mut *self.schedule;

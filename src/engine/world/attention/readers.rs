@@ -16,19 +16,19 @@ use folkmoot_base::units::{GroupId, PartyId};
 use std::mem::take;
 use std::ops::Range;
 
-/// What is true of a reader, yes or no.
+/// The bit flags of one reader for one proposal.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::world) struct Flags(u8);
 
 impl Flags {
-    /// None of them.
+    /// No flag.
     pub(crate) const NONE: Flags = Flags(0);
-    /// The proposal lies unread on the reader's desk.
+    /// The proposal is assigned to the reader, and is still unread.
     pub(crate) const QUEUED: Flags = Flags(1);
-    /// What it needs is still the uniform number that its need follows from: few are read in time,
-    /// so most are never worked out.
+    /// The reader's need of attention is still stored as its uniform random number. Few read in
+    /// time, so most needs are never computed.
     pub(crate) const LATENT: Flags = Flags(1 << 1);
-    /// It has been read: what was read in one stage stays read.
+    /// The reader has read the proposal. What was read in one stage stays read.
     pub(crate) const READ: Flags = Flags(1 << 2);
     /// The reader is in the present electorate and may still act.
     pub(crate) const MAY_ACT: Flags = Flags(1 << 3);
@@ -37,51 +37,51 @@ impl Flags {
 
     /// The reader is entitled in the stage that was last open to its body.
     pub(crate) const SEATED: Flags = Flags(1 << 5);
-    /// The reader has voted for it in any stage.
+    /// The reader has voted for the proposal in some stage.
     pub(crate) const APPROVED: Flags = Flags(1 << 6);
     /// The uniform number that the reader's error follows from has been drawn, with those of its
     /// group.
     pub(crate) const MAY_ERR: Flags = Flags(1 << 7);
 
-    /// Whether one of these is set.
+    /// Returns whether any flag in `marks` is set.
     pub(crate) fn any(self, marks: Flags) -> bool {
         self.0 & marks.0 != 0
     }
 
-    /// Whether all of `these` are set and none of `those`.
+    /// Returns whether all of `these` flags are set and none of `those`.
     pub(crate) fn only(self, these: Flags, those: Flags) -> bool {
         self.0 & (these.0 | those.0) == these.0
     }
 
-    /// Sets these.
+    /// Sets the flags in `marks`.
     pub(crate) fn set(&mut self, marks: Flags) {
         self.0 |= marks.0;
     }
 
-    /// Sets these if a condition holds, without a branch.
+    /// Sets the flags in `marks` if a condition holds, without a branch.
     pub(crate) fn set_if(&mut self, marks: Flags, condition: bool) {
         self.0 |= marks.0 * u8::from(condition);
     }
 
-    /// Takes these away if a condition holds, without a branch.
+    /// Clears the flags in `marks` if a condition holds, without a branch.
     pub(crate) fn clear_if(&mut self, marks: Flags, condition: bool) {
         self.0 &= !(marks.0 * u8::from(condition));
     }
 
-    /// A stage opens: whoever is there has a seat and may act, and what was objected in an earlier
-    /// stage is past.
+    /// Resets the flags for a new stage: a member who `is_there` is seated and may act, and any
+    /// earlier objection is forgotten.
     pub(crate) fn seat(&mut self, is_there: bool) {
         // Without a branch, so that many are seated at once.
         let kept = self.0 & !(Flags::OBJECTED.0 | Flags::SEATED.0);
         self.0 = kept | ((Flags::MAY_ACT.0 | Flags::SEATED.0) * u8::from(is_there));
     }
 
-    /// Takes these away.
+    /// Clears the flags in `marks`.
     pub(crate) fn clear(&mut self, marks: Flags) {
         self.0 &= !marks.0;
     }
 
-    /// Takes these away, and says whether one was set.
+    /// Clears the flags in `marks`, and returns whether any of them was set.
     pub(crate) fn take(&mut self, marks: Flags) -> bool {
         let was_set = self.any(marks);
         self.clear(marks);
@@ -117,7 +117,7 @@ pub(in crate::world) enum StageAction {
 }
 
 impl StageAction {
-    /// All of them, in the order in which they are written.
+    /// Every action, in the order of declaration.
     pub(crate) const ALL: [StageAction; 7] = [
         StageAction::None,
         StageAction::Yes,
@@ -140,16 +140,16 @@ impl StageAction {
 /// The readers of one open proposal, by party.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Readers {
-    /// What is true of each.
+    /// The flags of each reader.
     pub marks: Vec<Flags>,
-    /// What each did in the present stage.
+    /// What each reader did in the present stage.
     pub act: Vec<StageAction>,
-    /// One number for each, which its marks tell how to read:
+    /// One number for each reader, whose meaning depends on the reader's flags:
     ///
-    /// * `READ`: how it misjudges the proposal, standard normal;
+    /// * `READ`: its error in judging the proposal, standard normal;
     /// * `LATENT`: the uniform number that its need of attention follows from;
-    /// * else, once drawn: the attention that it still needs, items, when the proposal was last put
-    ///   on its desk. For those who read it alone: of salience 1, since the stage opened.
+    /// * else, once drawn: the attention in items that it still needed when the proposal was last
+    ///   queued. For independent readers: of salience 1, since the stage opened.
     pub number: Vec<f64>,
     /// The uniform numbers that errors follow from, of groups that share their attention and draw
     /// them together; else empty.
@@ -159,13 +159,13 @@ pub(in crate::world) struct Readers {
     /// The stream of errors of the group that read last, whose next reader is likely to find its
     /// number in the same block.
     pub last_error_stream: Option<(GroupId, Stream)>,
-    /// Whether each acts without having examined the proposal; empty without `diffusion`.
+    /// Whether each reader acts without having examined the proposal; empty without `diffusion`.
     pub is_skimming: Vec<bool>,
     pub discussion: Discussion,
 }
 
 impl Readers {
-    /// Nobody has read anything.
+    /// Creates the state of a proposal that nobody has read.
     pub(crate) fn new(scenario: &Scenario) -> Readers {
         let n_parties = scenario.groups.last().map_or(0, |group| group.parties().end);
         let n_lucky = if scenario.groups.iter().any(caches_error_draws) { n_parties } else { 0 };
@@ -182,8 +182,8 @@ impl Readers {
         }
     }
 
-    /// Nobody has read anything of another proposal, in the room of this. Numbers stay: marks tell
-    /// which of them say anything.
+    /// Returns a fresh state for another proposal, in these buffers. Old numbers stay, because the
+    /// flags say which of them are valid.
     pub(crate) fn restarted(&mut self) -> Readers {
         Readers {
             marks: take_and_refill(&mut self.marks, Flags::NONE),
@@ -197,31 +197,31 @@ impl Readers {
         }
     }
 
-    /// Whether one of these is set for a party.
+    /// Returns whether any flag in `marks` is set for a party.
     pub(crate) fn has(&self, party: PartyId, marks: Flags) -> bool {
         self.marks[party.idx()].any(marks)
     }
 
-    /// Whether a party acts without having examined the proposal.
+    /// Returns whether a party acts without having examined the proposal.
     #[inline]
     pub(crate) fn skims(&self, party: PartyId) -> bool {
         self.is_skimming.get(party.idx()) == Some(&true)
     }
 
-    /// A party examines the proposal, whatever its share of the votes.
+    /// Makes a party examine the proposal, whatever its share of the votes.
     pub(crate) fn examine(&mut self, party: PartyId) {
         self.is_skimming.get_mut(party.idx()).into_iter().for_each(|skims| *skims = false);
     }
 
-    /// The context with which a party judges the proposal.
+    /// Returns the context with which a party judges the proposal: 0 if it only skims.
     #[inline]
     pub(crate) fn context_of(&self, members: &Members, party: PartyId) -> f64 {
         if self.skims(party) { 0.0 } else { members.table.context()[party.idx()] }
     }
 
-    /// A party has read the proposal.
+    /// Marks the proposal as read by a party.
     ///
-    /// * `error`: how it misjudges it, standard normal.
+    /// * `error`: the party's error of judgement, standard normal.
     #[inline(always)]
     pub(crate) fn note_read(&mut self, party: PartyId, error: f64) {
         let marks = &mut self.marks[party.idx()];
@@ -230,7 +230,7 @@ impl Readers {
         self.number[party.idx()] = error;
     }
 
-    /// Works out what a reader needs, if that is still latent.
+    /// Computes a reader's need of attention from its uniform number, if that is still latent.
     ///
     /// * `stretch`: mean attention that the proposal takes, items.
     pub(crate) fn work_out(&mut self, p: usize, stretch: f64) {
@@ -239,7 +239,7 @@ impl Readers {
         }
     }
 
-    /// Works out what those of a range need on whose desks it lies.
+    /// Computes the latent need of attention of every queued reader in a range.
     pub(crate) fn work_out_all(&mut self, range: Range<usize>, stretch: f64) {
         let marks = &mut self.marks[range.clone()];
         let numbers = &mut self.number[range];
@@ -249,7 +249,7 @@ impl Readers {
         );
     }
 
-    /// Puts the item on the desk of a reader who shares its attention.
+    /// Adds the proposal to the reading queue of a member who shares its attention.
     pub(crate) fn put_on(
         &mut self,
         reading_queue: &mut ReadingQueue,
@@ -260,8 +260,8 @@ impl Readers {
         self.marks[party.idx()].set(Flags::QUEUED);
     }
 
-    /// Takes the item off the desk of a reader who shares its attention, if it lies there, and
-    /// remembers how much is unread.
+    /// Removes the proposal from a member's reading queue, if it is there, and remembers how much
+    /// is unread.
     pub(crate) fn take_off(
         &mut self,
         reading_queue: &mut ReadingQueue,
@@ -275,7 +275,7 @@ impl Readers {
         }
     }
 
-    /// Clears the item away for good: nobody will ask how much was unread.
+    /// Removes the proposal from a member's reading for good, without saving the progress.
     pub(crate) fn clear_away(
         &mut self,
         reading_queue: &mut ReadingQueue,
@@ -305,7 +305,7 @@ fn work_out_queued(marks: &mut [Flags], numbers: &mut [f64], stretch: f64) {
 /// somebody has read: the numbers are the same.
 const MAX_SIZE_FOR_SINGLE_DRAWS: u32 = 8;
 
-/// Whether the errors of a group's members are drawn together and kept with the proposal.
+/// Returns whether the errors of a group's members are drawn together and kept with the proposal.
 pub(in crate::world) fn caches_error_draws(group: &Group) -> bool {
     !group.alone && group.turnout.is_none() && group.count > MAX_SIZE_FOR_SINGLE_DRAWS
 }

@@ -21,15 +21,15 @@ use folkmoot_base::random::{Purpose, RandomSource};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, Tick};
 use std::ops::Range;
 
-/// What follows from having read a proposal, and from nothing else.
+/// The inputs for drawing a reader's need of attention and error of judgement.
 pub(in crate::world) struct JudgementContext<'w> {
     /// The scenario.
     pub scenario: &'w Scenario,
     /// The run's random numbers.
     pub random: &'w RandomSource,
-    /// Who reads.
+    /// The table of members.
     pub parties: &'w MemberTable,
-    /// What is read.
+    /// The table of proposals.
     pub proposals: &'w Proposals,
 }
 
@@ -47,6 +47,7 @@ impl JudgementContext<'_> {
         if std::mem::replace(&mut readers.drawn[group], true) {
             return;
         }
+
         let lineage = self.proposals.lineage()[proposal.idx()].0;
         let group = &self.scenario.groups[group];
         let mut stream = self.random.stream(Purpose::Reading, lineage, group.key, 0);
@@ -67,6 +68,7 @@ impl JudgementContext<'_> {
             }
             marks.iter_mut().for_each(|marks| marks.set_if(Flags::LATENT, !marks.any(Flags::READ)));
         }
+
         if caches_error_draws(group) {
             self.random.fill(
                 Purpose::Judgement,
@@ -78,9 +80,9 @@ impl JudgementContext<'_> {
         }
     }
 
-    /// The uniform number that a reader's error of judgement follows from; anything for those who
-    /// judge without error. One error per lineage and reader, the same in window, vote, appeal and
-    /// resubmission: retrying buys no new random numbers.
+    /// Returns the uniform number from which a reader's error of judgement follows; any number for
+    /// a reader who makes no error. There is one error per lineage and reader, the same in window,
+    /// vote, appeal and resubmission: retrying buys no new random numbers.
     fn judgement_error_draw(&self, state: &mut ProposalState, party: PartyId) -> f64 {
         let p = party.idx();
         if state.readers.has(party, Flags::MAY_ERR) {
@@ -104,7 +106,7 @@ impl JudgementContext<'_> {
         stream.uniform()
     }
 
-    /// A party has read the proposal; `false` if it had before.
+    /// Marks a proposal as read by a party, and draws its error; `false` if it was read before.
     pub(crate) fn read(&self, state: &mut ProposalState, party: PartyId) -> bool {
         let is_new = !state.readers.has(party, Flags::READ);
         if is_new {
@@ -116,13 +118,13 @@ impl JudgementContext<'_> {
 }
 
 impl Attention {
-    /// Takes a proposal off a party's desk for good.
+    /// Removes a proposal from a party's reading queue for good.
     pub(crate) fn clear_away(&mut self, decisions: &mut Decisions, party: PartyId, slot: Slot) {
         decisions.states[slot.idx()].readers.clear_away(&mut self.reading_queue, party, slot);
     }
 
-    /// The stages of a body no longer wait for a party that loses its seat this morning. It still
-    /// counts in those whose last day was yesterday.
+    /// Stops a body's open stages from waiting for a party that loses its seat at the start of this
+    /// tick. The party still counts in stages whose last day was yesterday.
     pub(crate) fn withdraw_this_morning(
         &mut self,
         run: &Run,
@@ -144,8 +146,8 @@ impl Attention {
         }
     }
 
-    /// Lays a proposal before the members of a run who may act: whoever has read it acts today, the
-    /// others find it on their desk.
+    /// Assigns a proposal to the members in a range who may act. Whoever has read it acts today,
+    /// and the others begin to read it.
     pub(super) fn assign_to_readers(
         &mut self,
         run: &Run,
@@ -160,6 +162,7 @@ impl Attention {
         let random = &run.rng;
         let parties = &members.table;
         let state = &mut states[slot.idx()];
+
         let marks = &state.readers.marks[range.clone()];
         // Two walks without a branch, so that many are looked at once, and another only where it
         // finds somebody.
@@ -175,6 +178,7 @@ impl Attention {
         if !have(Flags::MAY_ACT, Flags::READ) {
             return;
         }
+
         let minds = JudgementContext { scenario: run.in_force, random, parties, proposals };
         minds.draw_for_group(state, group, &mut reading_queue.independent_schedule.bench);
         let need = proposals.need()[state.proposal.idx()];
@@ -198,7 +202,7 @@ impl Attention {
         }
     }
 
-    /// Nobody reads for this stage any more from `morning` on, nor acts in it.
+    /// Stops all reading and acting in a proposal's stage, from the start of the given tick.
     pub(super) fn stop_reading(
         &mut self,
         bodies: &Bodies,
@@ -223,8 +227,8 @@ impl Attention {
         }
     }
 
-    /// An objection, or what somebody tells of it, makes a proposal conspicuous to those who have
-    /// not read it.
+    /// Makes a proposal conspicuous to the members who have not read it, after an objection or a
+    /// warning.
     pub(crate) fn raise_salience(
         &mut self,
         run: &Run,
@@ -238,6 +242,7 @@ impl Attention {
         if state.salience > 1.0 || scenario.value.alarm.0 <= 1.0 {
             return;
         }
+
         let paper =
             ReadingAssignment { slot, proposal: state.proposal, salience: scenario.value.alarm.0 };
         for at in 0..bodies.seats.runs(body).len() {
@@ -248,6 +253,7 @@ impl Attention {
                 self.speed_up_reading(run, decisions, slot, group, range);
                 continue;
             }
+
             let states = &mut decisions.states;
             let reading_queue = &mut self.reading_queue;
             let readers = &mut states[slot.idx()].readers;
@@ -258,10 +264,11 @@ impl Attention {
                 }
             }
         }
+
         decisions.states[slot.idx()].salience = paper.salience;
     }
 
-    /// Reading of the day by those who share their attention, outside meetings.
+    /// Advances the reading queues by one tick, and records the proposals that members finish.
     pub(crate) fn read_from_desks(
         &mut self,
         run: &Run,
@@ -285,7 +292,7 @@ impl Attention {
         });
     }
 
-    /// The judges of a hearing read its proposal, at the expense of the days that follow.
+    /// Lets the judges of a hearing read its proposal, at the expense of the days that follow.
     pub(crate) fn read_for_hearing(
         &mut self,
         run: &Run,
@@ -301,6 +308,7 @@ impl Attention {
         let minds = JudgementContext { scenario: run.in_force, random, parties, proposals };
         let (_, slot, judges) = objections.hearing(&hearing);
         let state = &mut states[slot.idx()];
+
         for &party in judges {
             state.readers.examine(party);
             if minds.read(state, party) {

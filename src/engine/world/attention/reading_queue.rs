@@ -3,11 +3,12 @@
 //! A member reads `rate` items a tick over all its seats. Its open unread items share it in
 //! proportion to their salience, never more than one share each. Instead of touching every pair of
 //! reader and item every day, each reader has a clock that counts the attention an item of salience
-//! 1 has received; an item is finished when the clock reaches its `tag`.
+//! 1 has received; an item is finished when the clock reaches its `finish_clock`.
 //!
 //! ```text
-//!   clock ---->            tag            an item queued at clock c with need n and salience z
-//!   |-----------|-----------|------>      is finished at c + n / z; the clock runs at rate / max(1, sum of z)
+//!   clock ---->       finish_clock        an item queued at clock c with need n and salience z
+//!   |-----------|-----------|------>      is finished at c + n / z;
+//!                                         the clock runs at rate / max(1, sum of z)
 //! ```
 //!
 //! What is left of a tick after an item is finished goes to the others in the same tick, solved
@@ -29,18 +30,18 @@ struct UnreadItem {
     slot: Slot,
 }
 
-/// What is put on desks.
+/// A proposal as it is added to reading queues.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct ReadingAssignment {
-    /// Where the proposal stands.
+    /// The proposal's index among the open proposals.
     pub slot: Slot,
     /// The proposal.
     pub proposal: ProposalId,
-    /// How conspicuous it is.
+    /// The proposal's weight in a reader's attention.
     pub salience: f64,
 }
 
-/// The place of whoever has no desk: see
+/// The index of a party that has no reading queue: see
 /// [`Scenario::shares_attention`](crate::scenario::Scenario::shares_attention).
 const NO_DESK: u32 = u32::MAX;
 
@@ -48,8 +49,8 @@ const NO_DESK: u32 = u32::MAX;
 #[derive(Clone, Debug)]
 struct Desk {
     clock: f64,
-    /// Of the clock in a tick; infinite while attention is owed or the load has changed, so that
-    /// the next tick looks closely.
+    /// How far the clock advances in a tick. It is infinite while attention is owed or the load has
+    /// changed, so that the next tick takes the exact path.
     speed: f64,
     next_finish_clock: f64,
     /// Items read in a tick.
@@ -60,8 +61,8 @@ struct Desk {
 }
 
 impl Desk {
-    /// One tick of a reader who finishes something, owes attention or has other items than
-    /// yesterday.
+    /// Computes one tick exactly, for a reader who finishes something, owes attention or has other
+    /// items than yesterday.
     #[inline(never)]
     fn read_closely(&mut self, finished: &mut impl FnMut(PartyId, Slot)) {
         let owed = self.debt.min(self.rate);
@@ -83,7 +84,7 @@ impl Desk {
         self.speed = if self.debt > 0.0 { f64::INFINITY } else { speed };
     }
 
-    /// The item that is finished first; ties by proposal.
+    /// Returns the index of the item that is finished first; ties by proposal.
     fn next_finished_item(&self) -> usize {
         let order = |a: &UnreadItem, b: &UnreadItem| {
             a.finish_clock.total_cmp(&b.finish_clock).then(a.proposal.cmp(&b.proposal))
@@ -113,20 +114,20 @@ impl Desk {
 /// What all parties have to read.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct ReadingQueue {
-    /// By party, the place of its desk.
+    /// The index of each party's reading queue in `desks`.
     index_by_party: Vec<u32>,
-    /// In party order.
+    /// The reading queues, in party order.
     desks: Vec<Desk>,
-    /// The item lists of an earlier run, for their room.
+    /// The item lists of an earlier run, kept for their allocations.
     spare_lists: Vec<Vec<UnreadItem>>,
-    /// The places of those who have arrived; empty where that is everybody.
+    /// The ranges of queues whose members have arrived; empty if that is everybody.
     places_in_use: Vec<Range<usize>>,
-    /// Of those who read each item alone.
+    /// The schedule of the independent readers.
     pub(in crate::world) independent_schedule: ReadSchedule,
 }
 
 impl ReadingQueue {
-    /// Clears all desks and keeps their buffers.
+    /// Clears all reading queues and keeps their buffers.
     pub(in crate::world) fn clear(&mut self) {
         let ReadingQueue {
             index_by_party,
@@ -141,7 +142,8 @@ impl ReadingQueue {
         independent_schedule.clear();
     }
 
-    /// Adds the next party: the items that it reads in a tick, and whether it has a desk.
+    /// Adds the next party, with the items that it reads in a tick and whether it has a reading
+    /// queue.
     pub(in crate::world) fn add_reader(&mut self, rate: f64, has_desk: bool) {
         self.independent_schedule.rates.push(rate);
         if !has_desk {
@@ -170,7 +172,7 @@ impl ReadingQueue {
         self.places_in_use.extend(parties.map(|parties| place(parties.start)..place(parties.end)));
     }
 
-    /// Items that a party reads in a tick.
+    /// Returns the items that a party reads in a tick.
     pub(in crate::world) fn rate_of(&self, party: PartyId) -> f64 {
         self.independent_schedule.rates[party.idx()]
     }
@@ -188,12 +190,12 @@ impl ReadingQueue {
         &mut self.desks[self.index_by_party[party.idx()] as usize]
     }
 
-    /// Whether a party may have to share its attention among items.
+    /// Returns whether a party has a reading queue, and so shares its attention among items.
     pub(in crate::world) fn has_desk(&self, party: PartyId) -> bool {
         self.index_by_party[party.idx()] != NO_DESK
     }
 
-    /// Puts an item on the desk of a sharer that still needs `need` items' worth of attention.
+    /// Adds an item that still needs `need` items' worth of attention to a party's reading queue.
     pub(in crate::world) fn enqueue_item(
         &mut self,
         party: PartyId,
@@ -208,8 +210,8 @@ impl ReadingQueue {
             (desk.next_finish_clock.min(finish_clock), f64::INFINITY);
     }
 
-    /// Takes an item off the desk of a sharer; returns the attention that it still needed, `None`
-    /// if it was not there.
+    /// Removes an item from a party's reading queue, and returns the attention that it still
+    /// needed; `None` if it was not there.
     pub(in crate::world) fn withdraw_item(&mut self, party: PartyId, slot: Slot) -> Option<f64> {
         let desk = self.desk_of(party);
         let item =
@@ -217,15 +219,15 @@ impl ReadingQueue {
         Some((item.finish_clock - desk.clock) * item.salience)
     }
 
-    /// Returns the attention that an item on the desk of a sharer still needs; `None` if it is not
-    /// there.
+    /// Returns the attention that an item in a party's reading queue still needs; `None` if it is
+    /// not there.
     pub(in crate::world) fn remaining_need(&self, party: PartyId, slot: Slot) -> Option<f64> {
         let desk = &self.desks[self.index_by_party[party.idx()] as usize];
         let item = desk.unread_items.iter().find(|item| item.slot == slot)?;
         Some((item.finish_clock - desk.clock) * item.salience)
     }
 
-    /// Attention spent in a meeting or in judging is taken from the days that follow.
+    /// Charges a party for attention spent in a meeting or in judging, out of the days that follow.
     pub(in crate::world) fn charge_attention(&mut self, party: PartyId, items: f64) {
         if self.has_desk(party) {
             let desk = self.desk_of(party);
@@ -235,8 +237,8 @@ impl ReadingQueue {
         }
     }
 
-    /// One tick of reading by those who share. Calls `finished` for each item read, in party order,
-    /// then in order of completion.
+    /// Advances every reading queue by one tick. Calls `finished` for each item read, in party
+    /// order, then in order of completion.
     pub(in crate::world) fn read_for_one_tick(&mut self, mut finished: impl FnMut(PartyId, Slot)) {
         for range in 0..self.places_in_use.len().max(1) {
             let places = self.places_in_use.get(range).cloned().unwrap_or(0..self.desks.len());

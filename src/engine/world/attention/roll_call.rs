@@ -19,7 +19,7 @@ pub(in crate::world) struct RollCall {
 }
 
 impl Attention {
-    /// Counts those at the meeting under way.
+    /// Counts the members who are present, in person or by proxy, at the meeting under way.
     ///
     /// * `boycotters`: members of blocs who stay away from the meeting of a body, in order.
     pub(crate) fn call_roll(

@@ -18,21 +18,21 @@ const DAYS_OF_FORESIGHT: f64 = 366.0;
 /// reschedules all of them.
 const NOTICEABLE_URGENCY_FACTOR: f64 = 1.1;
 
-/// How a request is met today.
+/// How closely members examine a request for money, given today's funds.
 pub(in crate::world) struct Scrutiny {
-    /// Share that it asks for of all money at hand, or of a year's regular revenue if that is more; 0
+    /// The request's share of all money at hand, or of a year's regular revenue if that is more; 0
     /// to 1.
     pub stakes: f64,
-    /// Share of the money that would pay for it, 0 to 1.
+    /// The request's share of the wallet or pool that would pay for it, 0 to 1.
     pub payer_stakes: f64,
-    /// Attention that reading it takes, items.
+    /// The attention that reading the request takes, in items.
     pub need: f64,
-    /// What readers hold against it for the little money that it leaves, units of merit.
+    /// The penalty that readers apply because the request leaves little money, in units of merit.
     pub strain: f64,
 }
 
 impl Scrutiny {
-    /// That of a proposal with no money at stake, whoever brings it.
+    /// The scrutiny of a proposal with no money at stake, whoever proposes it.
     pub(crate) const ROUTINE: Scrutiny =
         Scrutiny { stakes: 0.0, payer_stakes: 0.0, need: 1.0, strain: 0.0 };
 }
@@ -68,6 +68,7 @@ impl Attention {
         if decisions.proposals.subject()[at].is_some() {
             return;
         }
+
         let today = scrutiny(
             run,
             members,
@@ -77,6 +78,7 @@ impl Attention {
             decisions.proposals.proposer()[at],
         );
         decisions.proposals.set_stakes(proposal, &today);
+
         let need = today.need / decisions.proposals.interest()[at];
         let factor = need / decisions.proposals.need()[at];
         if factor > NOTICEABLE_URGENCY_FACTOR || factor * NOTICEABLE_URGENCY_FACTOR < 1.0 {
@@ -105,6 +107,7 @@ impl Attention {
                     |left| left * factor,
                 );
             }
+
             let states = &mut decisions.states;
             let reading_queue = &mut self.reading_queue;
             let readers = &mut states[slot.idx()].readers;
@@ -123,7 +126,7 @@ impl Attention {
     }
 }
 
-/// Returns how members meet a request of this party today.
+/// Returns how closely members examine a request of `proposer` for `cost` today.
 pub(in crate::world) fn scrutiny(
     run: &Run,
     members: &Members,
@@ -134,12 +137,14 @@ pub(in crate::world) fn scrutiny(
 ) -> Scrutiny {
     let asks = finance.treasury.is_limited() && source.pays != Pays::Nothing;
     let share = |of: Money| if asks { share_of_major(cost, of.major()) } else { 0.0 };
+
     let at_hand = finance.treasury.at_hand();
     let wallet = run.in_force.wallet_of(source);
     let outside = at_hand - finance.treasury.in_wallets();
     let payer = wallet.map_or(outside, |body| finance.treasury.wallet_of(body));
     let to_come = wallet.map_or(Money(0), |body| yearly_top_ups(run, body).min(outside));
     let payer_stakes = share(payer);
+
     // Money for a wallet or a budget stays in the organisation: it strains the funds when a later
     // proposal spends it.
     let spends = cost > Money(0) && source.pays != Pays::Budgets;

@@ -33,12 +33,14 @@ impl Attention {
         let special =
             meets.convening.special.as_ref().filter(|_| !members.is_body_absent(run, body))?;
         let slot = self.next_item_to_canvass(run, decisions, body, meets, special)?;
+
         readers.clear();
         let asks_members = special.can_members_call()
             || meets.convening.is_notice_waivable && special.notice > Ticks(0);
         for caller in special.bodies.iter().copied().chain(asks_members.then_some(body)) {
             self.canvass(run, members, bodies, attack, events, decisions, caller, slot, readers);
         }
+
         readers.sort_unstable();
         readers.dedup();
         Some(slot)
@@ -62,6 +64,7 @@ impl Attention {
         else {
             return;
         };
+
         let (n_for, n_members) = bodies.count_among(members, body, supporters);
         let members_call =
             special.share.is_some_and(|share| share.is_reached_by(n_for.into(), n_members.into()))
@@ -70,6 +73,7 @@ impl Attention {
             let (n_for, n_members) = bodies.count_among(members, *caller, supporters);
             (n_for > n_members / 2).then_some((*caller, n_for))
         };
+
         let own = special
             .is_automatic()
             .then_some((body, 0))
@@ -77,11 +81,13 @@ impl Attention {
         let Some((caller, n_callers)) = special.bodies.iter().find_map(majority).or(own) else {
             return;
         };
+
         let is_waived =
             *is_notice_waivable && special.notice > Ticks(0) && n_for > 0 && n_for == n_members;
         let on = if is_waived { run.now } else { run.now + special.notice };
         self.agendas.bodies[body.idx()].special = Some(Sitting { on, notified_by: run.now });
         self.agendas.reschedule();
+
         let proposal = decisions.states[slot.idx()].proposal;
         events.push(Event::MeetingCalled(body, proposal, caller, n_callers, on.0));
         if is_waived {
@@ -104,6 +110,7 @@ impl Attention {
             agenda.items.get(agenda.n_canvassed).copied().filter(|_| agenda.special.is_none())
         {
             agenda.n_canvassed += 1;
+
             let stage = &decisions.states[slot.idx()].stage_state;
             let regular = meets.next_regular(run.now.max(stage.opened + meets.convening.notice));
             let is_adjourned =
@@ -116,11 +123,14 @@ impl Attention {
                 return Some(slot);
             }
         }
+
         None
     }
 
-    /// A canvass reaches a member of a body as often as that member attends its meetings. Whoever
-    /// it reaches reads the proposal, at the expense of the days that follow.
+    /// Appends to `readers` the members of `body` whom a canvass reaches.
+    ///
+    /// A member is reached as often as it attends the body's meetings. Each member reached reads
+    /// the proposal, and pays with the attention of the following days.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     fn canvass(
         &mut self,
@@ -153,8 +163,10 @@ impl Attention {
                 || attack.is_paid_for(members, decisions, *party, slot);
             knows || reach.is_none_or(|reach| draw() < reach.value())
         };
+
         let first = readers.len();
         readers.extend(bodies.active_members(members, body).filter(is_reached));
+
         let Decisions { states, proposals, .. } = decisions;
         let reading_queue = &mut self.reading_queue;
         let random = &run.rng;
@@ -169,8 +181,8 @@ impl Attention {
     }
 }
 
-/// Returns whether anybody tries to call a meeting of a body for a proposal. The random number is the
-/// same whenever it is asked for.
+/// Returns whether anybody tries to call a meeting of `body` for a proposal. Repeated calls draw
+/// the same random number.
 fn is_wanted(
     run: &Run,
     decisions: &Decisions,

@@ -1,4 +1,23 @@
 //! Attitudes: what members expect, fear and resent, whom they distrust, and to whom they defer.
+//!
+//! This module keeps the state behind those attitudes and applies the formulas of `behaviour` to
+//! it. Completed work, overruled objections, thefts and departures come in. Out come each member's
+//! *exit margin* (how far it is above the threshold below which it leaves), distrust of proposers,
+//! and the direction in which proposers aim their ideas.
+//!
+//! Read `satisfaction.rs` first: it updates satisfaction and computes the exit margins. Then:
+//!
+//! - `vigilance.rs` handles distrust, discovered thefts and the fear of pending proposals.
+//! - `objectors.rs` remembers who objected to each unfinished proposal.
+//! - `funder_influence.rs` measures the dependency on each funder, and *bends* (shifts) the wishes
+//!   of leaders towards the funders whom the organisation needs.
+//! - `accommodation.rs` turns ideas towards the members who can stop them. A stage's *hold*, 0 to
+//!   1, measures its power to stop an idea.
+//! - `protest.rs` drives the dual-governance state machine.
+//!
+//! Members reconsider leaving or protesting only after `Sentiment::stir` has been called, so code
+//! that changes an exit margin must call it. Satisfaction and distrust themselves are columns of
+//! the member table.
 
 mod accommodation;
 mod funder_influence;
@@ -18,8 +37,8 @@ use protest::ProtestState;
 use satisfaction::Sentiment;
 use vigilance::Concerns;
 
-/// What members make of the organisation, besides the columns `satisfaction` and `distrust` of
-/// their table.
+/// The members' attitudes to the organisation, apart from the columns `satisfaction` and `distrust`
+/// of the member table.
 #[derive(Default)]
 pub(in crate::world) struct Attitudes {
     pub sentiment: Sentiment,
@@ -30,7 +49,7 @@ pub(in crate::world) struct Attitudes {
 }
 
 impl Attitudes {
-    /// Nothing has happened, and every member has its first satisfaction.
+    /// Resets all attitudes for a new run, and gives every member its initial satisfaction.
     pub(crate) fn restart(&mut self, run: &Run, members: &mut Members) {
         let scenario = run.day_zero;
         *self = Attitudes {
@@ -45,8 +64,8 @@ impl Attitudes {
         (0..run.n_rows).for_each(|p| self.welcome(run, members, PartyId::at(p)));
     }
 
-    /// Adds to each party's gain from a change what it makes of the direction in which that moves the
-    /// purpose.
+    /// Adds to each party's entry in `gains` what the party gains if a rule change moves the
+    /// organisation's purpose by `shift`.
     pub(crate) fn add_purpose_gains(
         &self,
         run: &Run,

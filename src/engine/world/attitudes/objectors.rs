@@ -10,9 +10,9 @@ pub(super) struct Objectors {
     nodes: Vec<(PartyId, Option<u32>)>,
     /// By proposal, the first node of its list.
     heads: Vec<Option<u32>>,
-    /// The first node of the list of those that can be reused.
+    /// The head of the list of reusable nodes.
     free: Option<u32>,
-    /// By party; shorter than the number of parties unless the last one has left.
+    /// Whether each party has left. Parties beyond the end of the vector have not.
     has_left: Vec<bool>,
 }
 

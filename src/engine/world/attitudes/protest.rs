@@ -20,7 +20,7 @@ pub(super) struct ProtestState {
 }
 
 impl ProtestState {
-    /// Nobody protests yet.
+    /// Creates the state in which nobody protests yet.
     pub(crate) fn new(protest: Option<Protest>) -> ProtestState {
         ProtestState {
             machine: protest.map(|protest| Machine::new(protest.config)),
@@ -30,8 +30,8 @@ impl ProtestState {
 }
 
 impl Attitudes {
-    /// Lets the machine look at how much protests. If a rage quit begins, returns how long those
-    /// who protest wait to leave.
+    /// Steps the protest state machine with the share of weight that protests. If a rage quit
+    /// begins, returns how long the protesters must wait to leave.
     pub(crate) fn advance_protest(
         &mut self,
         run: &Run,
@@ -44,6 +44,7 @@ impl Attitudes {
         else {
             return None;
         };
+
         let before = machine.state();
         let all_out = before == State::RageQuit && run.now >= self.protest_state.rage_quit_ends;
         machine.step(
@@ -55,6 +56,7 @@ impl Attitudes {
         if machine.state() == before {
             return None;
         }
+
         events.push(Event::Protest(machine.state()));
         if machine.state() == State::RageQuit {
             self.protest_state.rage_quit_ends = run.now + protest.rage_quit;
@@ -68,7 +70,8 @@ impl Attitudes {
         None
     }
 
-    /// Whether a protest, or a fork that is under way, holds back what was submitted then.
+    /// Returns whether a protest, or a fork under way, holds back a proposal submitted at
+    /// `submitted`.
     pub(crate) fn is_submission_on_hold(&self, members: &Members, submitted: Tick) -> bool {
         members.exits.is_forking()
             || self
@@ -77,20 +80,21 @@ impl Attitudes {
                 .is_some_and(|machine| !machine.may_schedule(submitted.0.into()))
     }
 
-    /// Whether anything may be brought forward now.
+    /// Returns whether proposals may be submitted now, which a fork or a protest can prevent.
     pub(crate) fn accepts_submissions(&self, members: &Members) -> bool {
         !members.exits.is_forking()
             && self.protest_state.machine.is_none_or(|machine| machine.may_submit())
     }
 
-    /// Whether anything happened since parties last thought about protesting.
+    /// Returns whether protest is allowed and something has happened that may change a member's
+    /// mind.
     pub(crate) fn should_consider_protest(&self) -> bool {
         self.protest_state.machine.is_some() && !self.sentiment.is_calm()
     }
 }
 
-/// Share of the weight that protests, in parts of one whole; those on their way out protest no
-/// more.
+/// Returns the share of the body's weight that protests, in parts of `WHOLE`. Members who are on
+/// their way out no longer protest.
 fn protest_support(
     members: &Members,
     bodies: &Bodies,

@@ -8,7 +8,7 @@ use crate::reuse::reusable;
 use crate::world::{Attitudes, Decisions, Finance, Members, Run, Slot};
 use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, VersionId};
 
-/// What somebody has lost of its satisfaction over something that is pending.
+/// The satisfaction that a party has lost for fear of a pending proposal.
 #[derive(Clone, Copy, Debug)]
 struct ExpectedLoss {
     proposal: ProposalId,
@@ -16,7 +16,7 @@ struct ExpectedLoss {
     felt_loss: f64,
 }
 
-/// What people fear, and what they may talk of tonight.
+/// The losses that members fear, and the proposals that passed a body in this tick.
 #[derive(Default)]
 pub(in crate::world) struct Concerns {
     /// In order of proposal and party.
@@ -35,19 +35,19 @@ impl Concerns {
         self.passed_today.clear();
     }
 
-    /// What bodies have let pass today.
+    /// Returns the proposals that passed a body today, each with that body.
     pub(crate) fn passed(&self) -> &[(Slot, BodyId)] {
         &self.passed_today
     }
 
-    /// A body has let a proposal pass.
+    /// Records that `body` has let a proposal pass today.
     pub(crate) fn note_passed(&mut self, slot: Slot, body: BodyId) {
         self.passed_today.push((slot, body));
     }
 }
 
 impl Attitudes {
-    /// Returns whether money, rules or trust have changed since it was last asked.
+    /// Returns whether money, rules or trust have changed since the last call.
     pub(crate) fn must_reweigh(&mut self, run: &Run, finance: &Finance) -> bool {
         let state = Some((finance.treasury.revision(), run.version));
         std::mem::replace(&mut self.concerns.weighed_by, state) != state
@@ -65,7 +65,7 @@ impl Attitudes {
         *distrust = behaviour::trust::raised(*distrust, by);
     }
 
-    /// Work that was done well restores some of the trust in whoever proposed it.
+    /// Restores some of the trust in a proposer whose work was done well.
     pub(crate) fn restore_proposer_trust(
         &mut self,
         members: &mut Members,
@@ -79,8 +79,8 @@ impl Attitudes {
         }
     }
 
-    /// Everybody but the insiders loses this much satisfaction, less what it has feared of the
-    /// proposal already.
+    /// Lowers the satisfaction of every member but the insiders by `felt` for a theft, less what
+    /// each has already lost for fear of the proposal.
     pub(crate) fn feel_theft(&mut self, members: &mut Members, proposal: ProposalId, felt: f64) {
         let (satisfaction, bought) = members.table.satisfaction_and_insiders();
         satisfaction
@@ -96,9 +96,10 @@ impl Attitudes {
         self.sentiment.stir();
     }
 
-    /// Somebody has read what only time can stop any more, and thinks ill of it.
+    /// Lowers the satisfaction of a party that has read, and dislikes, a proposal that now only
+    /// waits for time to pass. Repeated calls deduct only an increase in the feared loss.
     ///
-    /// * `bad`: how ill, units of merit.
+    /// * `bad`: how harmful the party judges the proposal, in units of merit.
     pub(crate) fn anticipate_loss(
         &mut self,
         run: &Run,
@@ -114,12 +115,14 @@ impl Attitudes {
             decisions.proposals.stakes()[proposal.idx()],
             bad,
         );
+
         let place = self
             .concerns
             .expected_losses
             .binary_search_by_key(&(proposal, party), |fear| (fear.proposal, fear.party));
         let more =
             felt_loss - place.map_or(0.0, |before| self.concerns.expected_losses[before].felt_loss);
+
         if more > 0.0 {
             *members.table.satisfaction_mut(party) -= more;
             match place {
@@ -133,8 +136,10 @@ impl Attitudes {
         }
     }
 
-    /// What was feared of a proposal is over if it is not carried out. If it is, a theft is
-    /// remembered until it is discovered, and whatever else it was shows when the work is done.
+    /// Gives back the satisfaction that members lost for fear of a proposal, if it is not executed.
+    ///
+    /// If it is executed, the loss stays. The records of an executed theft are kept until the theft
+    /// is discovered; all others are dropped.
     pub(crate) fn settle_expected_losses(
         &mut self,
         members: &mut Members,

@@ -7,8 +7,8 @@ use crate::world::decisions::motions::{Motion, Stance};
 use crate::world::{Attack, Bodies, Members, Run, Subject};
 use folkmoot_base::units::{BodyId, PartyId, ProposalId, Tick, Ticks};
 
-/// Merit of confirming a candidate whom nobody distrusts; that of a fully distrusted one is its
-/// negative. Assumed.
+/// The merit of confirming a candidate whom nobody distrusts. A fully distrusted candidate has the
+/// negative of this merit. The value is assumed.
 const TRUSTED_CANDIDATE_MERIT: f64 = 2.0;
 
 /// A seat that waits for a confirmed candidate.
@@ -22,7 +22,7 @@ pub(in crate::world) struct Vacancy {
     pub nominee: Option<(PartyId, ProposalId)>,
 }
 
-/// The seats that wait, and the candidates who have not been put forward yet, in the order of their
+/// The seats that await a confirmation, and the candidates not yet nominated, in the order of their
 /// votes.
 #[derive(Default)]
 pub(in crate::world) struct Appointments {
@@ -46,14 +46,15 @@ impl Appointments {
         &self.vacancies
     }
 
-    /// The candidate for a vacancy has failed, so the next is put forward.
+    /// Withdraws the failed nominee for the vacancy `at`, so that the next candidate can be
+    /// nominated.
     pub(crate) fn withdraw_nominee(&mut self, at: usize) {
         self.vacancies[at].nominee = None;
     }
 }
 
 impl Bodies {
-    /// An election has ranked these chairs. Whatever is left of the last ranking is forgotten.
+    /// Replaces a body's list of candidates with an election's `ranking` of seat numbers.
     pub(super) fn list_candidates(&mut self, body: BodyId, ranking: &[usize]) {
         self.appointments.candidates.retain(|(of, _)| *of != body);
         self.appointments
@@ -61,8 +62,8 @@ impl Bodies {
             .extend(ranking.iter().map(|seat| (body, self.seats.chair(body, *seat))));
     }
 
-    /// A seat is filled once a candidate is confirmed. Returns the motion that is still open for it
-    /// from an earlier election.
+    /// Marks an office as waiting for a confirmed candidate. Returns the confirmation motion, if
+    /// any, that is still open for the office from an earlier election.
     pub(crate) fn await_confirmation(
         &mut self,
         run: &Run,
@@ -85,7 +86,8 @@ impl Bodies {
         nominee.map(|(_, motion)| motion)
     }
 
-    /// The first seat for which no candidate is left falls vacant. Returns whether there is one.
+    /// Vacates the first waiting office for which no candidate is left. Returns whether there was
+    /// such an office.
     pub(crate) fn give_up_vacancy(
         &mut self,
         run: &Run,
@@ -105,7 +107,7 @@ impl Bodies {
         true
     }
 
-    /// A candidate has been put forward for a vacancy.
+    /// Records `party` as the nominee for the vacancy `at`, to be confirmed by `motion`.
     pub(crate) fn nominate(&mut self, at: usize, party: PartyId, motion: ProposalId) {
         let Vacancy { body, place, .. } = self.appointments.vacancies[at];
         self.appointments.candidates.retain(|candidate| *candidate != (body, party));
@@ -115,7 +117,7 @@ impl Bodies {
         self.place_of(party, body).into_iter().for_each(|own| self.swap_holders(body, place, own));
     }
 
-    /// A confirmed candidate fills the vacancy `at` from tomorrow on.
+    /// Seats a confirmed candidate in the vacancy `at` from the next tick on.
     pub(crate) fn seat_confirmed(
         &mut self,
         run: &Run,
@@ -151,6 +153,7 @@ impl Bodies {
                 members.table.group()[it.idx()] == members.table.group()[party.idx()]
             })
         };
+
         let outgoing = self
             .appointments
             .vacancies
@@ -163,7 +166,8 @@ impl Bodies {
             .filter(|_| self.n_places_for(run, members, party, body) == 0)
     }
 
-    /// Whoever stayed in a seat while it waited for a confirmed candidate leaves it.
+    /// Removes the outgoing holder, if any, who stayed in an office while it awaited a confirmed
+    /// candidate.
     pub(crate) fn end_holdover(
         &mut self,
         run: &Run,
@@ -190,8 +194,8 @@ impl Bodies {
         (offices[one].holder, offices[other].holder) = (offices[other].holder, offices[one].holder);
     }
 
-    /// Returns whether a candidate who stood can still take a seat. It may have lost or won another
-    /// since.
+    /// Returns whether a candidate can still take an office. The candidate may have lost or won
+    /// another seat since the election.
     pub(crate) fn can_serve(
         &self,
         run: &Run,
@@ -220,6 +224,7 @@ impl Bodies {
     ) -> Option<PartyId> {
         let cap =
             run.in_force.bodies[body.idx()].elected.and_then(|elected| elected.per_group_at_most);
+
         let offices = self.elected_seats.offices[body.idx()].iter().enumerate();
         let seated = offices
             .filter(|(place, _)| !self.appointments.is_pending(body, *place))
@@ -231,6 +236,7 @@ impl Bodies {
             .filter(|it| it.body == body)
             .filter_map(|it| Some(it.nominee?.0));
         let taken = seated.chain(nominees);
+
         let has_room = |party: PartyId| {
             let fellows = taken.clone().filter(|other| {
                 members.table.group()[other.idx()] == members.table.group()[party.idx()]
@@ -238,14 +244,17 @@ impl Bodies {
             taken.clone().all(|other| other != party)
                 && cap.is_none_or(|cap| fellows.count() < cap as usize)
         };
+
         let candidates = self.appointments.candidates.iter().filter(|(of, _)| *of == body);
         candidates
             .map(|(_, party)| *party)
             .find(|party| self.can_serve(run, members, *party, body, place) && has_room(*party))
     }
 
-    /// Members know of a candidate what electors do. Insiders support an insider, and oppose others
-    /// while one is still in line.
+    /// Builds the motion to confirm `party` in `body`.
+    ///
+    /// Members know as much about the candidate as electors do. Insiders support an insider, and
+    /// oppose other candidates while an insider is still in line.
     pub(crate) fn motion_to_confirm(
         &self,
         run: &Run,

@@ -7,18 +7,18 @@ use crate::scenario::{Length, TermLimit};
 use crate::world::{Bodies, Members, Run};
 use folkmoot_base::units::{BodyId, PartyId, Tick};
 
-/// What one member has served in one body.
+/// One member's record of service in one body, for term limits and bars.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Service {
     /// Terms in a row, until `count_resets_on`.
     n_terms: u32,
-    /// The end of the last of them.
+    /// The end of the last term counted in `n_terms`.
     counted_until: Tick,
     count_resets_on: Tick,
-    /// It may not stand before this day; [`Tick::NEVER`] from a recall to the election that
-    /// follows.
+    /// The member may not stand before this tick. It is [`Tick::NEVER`] from a recall until the
+    /// election that follows.
     pub barred_until: Tick,
-    /// When it last gave up an elected seat.
+    /// When the member last gave up an elected seat in the body.
     pub left_on: Option<Tick>,
 }
 
@@ -127,8 +127,8 @@ impl Bodies {
         )
     }
 
-    /// Returns whether a term with any of these ends is too many. One that lies within those that
-    /// have been counted is not.
+    /// Returns whether a term ending at any of `ends` would exceed a term limit of the party. A
+    /// term that lies within the terms already counted does not.
     pub(super) fn would_exceed_term_limit(
         &self,
         run: &Run,
@@ -144,7 +144,7 @@ impl Bodies {
         })
     }
 
-    /// A party takes a seat today.
+    /// Counts the term that a party begins today towards its term limits.
     ///
     /// * `term_ends`: the end of its term; `None` if it fills a vacancy.
     pub(super) fn note_start_of_service(
@@ -163,8 +163,9 @@ impl Bodies {
         }
     }
 
-    /// A party holds its seat until this morning, as far as is known now. The break that resets its
-    /// count of terms runs from then, or from the end of another seat under the same limit.
+    /// Records the tick at whose start a party's service ends, as far as is known now. The break
+    /// that resets its count of terms runs from then, or from the end of another seat under the
+    /// same limit.
     pub(super) fn note_end_of_service(
         &mut self,
         run: &Run,
@@ -173,6 +174,7 @@ impl Bodies {
         morning: Tick,
     ) {
         let Some(elected) = &run.in_force.bodies[office.idx()].elected else { return };
+
         for (limited, limit) in term_limits(run, office) {
             let among = run.in_force.bodies[limited.idx()]
                 .eligibility
@@ -185,6 +187,7 @@ impl Bodies {
             let end = held.map(|seat| seat.next_election).fold(morning, Tick::max);
             let after_a_term = election_day(run, office, end + elected.term, end);
             let after_the_wait = limit.returns_after.map_or(after_a_term, |wait| end + wait);
+
             let Some(service) = self.service_mut(party, limited) else { continue };
             service.counted_until = service.counted_until.min(end);
             service.count_resets_on = if service.n_terms < limit.terms {
@@ -195,7 +198,7 @@ impl Bodies {
         }
     }
 
-    /// A party may not stand for a body before this morning.
+    /// Bars a party from standing for a body before the tick `until`.
     pub(crate) fn bar_from_standing(&mut self, party: PartyId, body: BodyId, until: Tick) {
         if let Some(service) = self.service_mut(party, body) {
             service.barred_until = until;

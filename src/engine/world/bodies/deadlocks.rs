@@ -18,9 +18,9 @@ pub(in crate::world) struct Locks {
 /// Which stages are locked.
 #[derive(Default)]
 pub(in crate::world) struct Deadlocks {
-    /// By row of the seats.
+    /// Whether each stage row is locked.
     is_locked_by_row: Vec<bool>,
-    /// The version of the seats that `rows` describes.
+    /// The version of the seats that `is_locked_by_row` describes.
     seats_version: Option<u64>,
 }
 
@@ -50,6 +50,7 @@ impl Bodies {
     #[inline(never)]
     fn find_deadlocks(&mut self, run: &Run, events: &mut Vec<Event>, members: &Members) {
         self.deadlocks.is_locked_by_row.resize(self.seats.n_rows(), false);
+
         let sources = &run.in_force.sources;
         for (at, source) in sources.iter().enumerate() {
             if is_dormant(run, members, source) {
@@ -68,6 +69,7 @@ impl Bodies {
                 {
                     continue;
                 }
+
                 // Sources of one kind share a stage unless each has its own body decide.
                 let is_same = |(earlier, other): (usize, &Source)| {
                     other.kind == source.kind
@@ -104,9 +106,11 @@ impl Bodies {
         else {
             return electorate;
         };
+
         if electorate.seats == 1 && bodies[body.idx()].eligibility.deputy.is_some() {
             return electorate;
         }
+
         let deciding = &bodies[body.idx()];
         let proposing = &bodies[source.body.idx()].groups;
         if body == source.body
@@ -139,6 +143,7 @@ impl Bodies {
         if !self.deadlocks.is_locked(row) || stage.optional.is_some() {
             return false;
         }
+
         let all =
             self.max_electorate(run, members, &run.in_force.sources[source.idx()], stage, row);
         let count = Count { yes: all, ..Count::default() };
@@ -174,11 +179,13 @@ impl Bodies {
                 && self.seats.numbered_chairs(body).any(is_candidate)
     }
 
-    /// Returns which proposals the locked stages stop. Only sources that still have a proposer count.
+    /// Returns which proposals the locked stages stop. Only sources that still have a proposer
+    /// count.
     pub(crate) fn locks(&self, run: &Run, members: &Members) -> Locks {
         if !self.deadlocks.is_locked_by_row.contains(&true) {
             return Locks::default();
         }
+
         let mut some = false;
         let mut some_for_good = false;
         let mut all = true;
@@ -189,6 +196,7 @@ impl Bodies {
             {
                 continue;
             }
+
             let route = &run.in_force.kinds[source.kind.idx()].route;
             let dead_ends = route.iter().enumerate().filter(|(place, stage)| {
                 self.is_dead_end(run, members, SourceId::at(at), *place, stage)
@@ -201,6 +209,7 @@ impl Bodies {
                     .is_some_and(|body| self.can_refill_seat(run, members, body))
             });
             some_for_good |= lasting.clone().next().is_some();
+
             // The route of a proposal changes only at the bounds of the guards.
             let bounds = route
                 .iter()
@@ -212,6 +221,7 @@ impl Bodies {
                 .all(|stage| stage.optional.is_none() || stage.on_pass == Next::Continue);
             all &= costs.all(|cost| lasting.clone().any(|(_, stage)| stage.guard.holds(cost)));
         }
+
         Locks { some, some_for_good, all_for_good: some && all }
     }
 }

@@ -1,7 +1,8 @@
 //! Delegated votes: a silent seat's weight follows the ballot of a member it trusts.
 //!
 //! ```text
-//!   silent -> trusted, silent too -> trusted, voted yes      all three count as yes, until one of the silent votes itself
+//!   silent -> trusted, silent too -> trusted, voted yes
+//!   all three count as yes, until one of the silent members votes itself
 //! ```
 //!
 //! Who trusts whom is drawn once, with the people. `decisions` counts the ballots.
@@ -12,7 +13,7 @@ use crate::world::Bodies;
 use folkmoot_base::random::{Key, Purpose, RandomSource, Stream};
 use folkmoot_base::units::{KindId, PartyId};
 
-/// Whom each party trusts, by kind of decision; empty where that kind represents nobody.
+/// Each party's delegate, by kind of decision; empty for a kind without delegation.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Delegates {
     by_kind: Vec<Vec<Option<PartyId>>>,

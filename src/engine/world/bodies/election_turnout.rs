@@ -17,7 +17,7 @@ pub(super) struct CalledMeeting {
 }
 
 impl Bodies {
-    /// Finds those who vote in a body's election today, outside a meeting.
+    /// Draws the electors who vote today in a body's election that is held outside a meeting.
     pub(crate) fn gather_voters(&mut self, run: &Run, members: &Members, body: BodyId) {
         let co_opting = self.co_opting_body(run, members, body);
         let by = co_opting
@@ -26,8 +26,9 @@ impl Bodies {
         let electors = &run.in_force.bodies[by.idx()];
         let mut voters = self.elected_seats.voters.emptied();
         let subject = electors.key.nth(run.now.0.into());
+
         let votes = |party: &PartyId| {
-            // The turnout of all says nothing of those elected, and insiders miss no election.
+            // A group's turnout does not apply to an elected body, and insiders miss no election.
             let turnout = run.in_force.groups[members.table.group()[party.idx()].idx()].turnout;
             let turnout = turnout
                 .filter(|_| electors.elected.is_none() && !members.table.bought()[party.idx()]);
@@ -35,6 +36,7 @@ impl Bodies {
                 members.uniform_draw(run, *party, Purpose::Turnout, subject) < turnout.value()
             })
         };
+
         voters.extend(
             self.seats
                 .members(by)
@@ -110,8 +112,8 @@ pub(in crate::world) fn electing_meetings<'s>(
     Some((elected.by, run.in_force.bodies[elected.by.idx()].meets.as_ref()?))
 }
 
-/// Returns the day, later than `after`, on which a term of a body ends that is due to end on the
-/// day `due`.
+/// Returns the election day for a term that is due to end on `due`: the nearest regular meeting
+/// later than `after` if the body is elected at one, and otherwise `due`.
 pub(super) fn election_day(run: &Run, body: BodyId, due: Tick, after: Tick) -> Tick {
     electing_meetings(run, body)
         .map_or(due, |(_, meets)| meets.nearest_regular(due, after).unwrap_or(due))

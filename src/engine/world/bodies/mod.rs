@@ -1,4 +1,25 @@
 //! Bodies: who holds which seat with what weight, and how seats are filled.
+//!
+//! Every member of a body's groups has a numbered *seat* in it, but may not *hold* that seat, for
+//! example after a lost election or during a suspension. A *seat run* is the consecutive seats of
+//! one group. An *office* is one elected position, indexed by `place`. A *stage row* is a stage as
+//! it applies to one source of proposals, with its body, electorate and weights.
+//!
+//! Elections, appointments and recalls change the offices. `fill_seats` in `vacancies.rs` derives
+//! from the offices and the membership which seats are held. `Seats::rebuild_stage_rows` then
+//! weighs those seats, and `decisions` reads the rows when a stage opens.
+//!
+//! Read `seats.rs` first. The other files cover:
+//!
+//! - storage: `seat_run.rs`, `row_layout.rs` and `weight_snapshots.rs`;
+//! - offices: `elections.rs`, `candidacy.rs`, `election_turnout.rs`, `appointments.rs` and
+//!   `recall.rs`;
+//! - who delegates to whom: `delegates.rs`;
+//! - stages that nothing can pass any more: `deadlocks.rs`.
+//!
+//! Seat numbers and row numbers never change during a run: both reserve room for every version of
+//! the rules, and seats also for newcomers. `Seats::version` rises with every reweighing, and
+//! caches use it as their key. A weight table is never changed while an open stage shares it.
 
 pub(super) mod appointments;
 mod candidacy;
@@ -34,7 +55,8 @@ pub(in crate::world) struct Bodies {
 }
 
 impl Bodies {
-    /// Every member holds its seats, and no election has been held.
+    /// Resets the bodies for a new run, in which every member holds its seats and no election has
+    /// been held.
     pub(crate) fn restart(&mut self, run: &Run, members: &Members) {
         *self = emptied!(self as Bodies: appointments, deadlocks, acting_deputies; seats, elected_seats, delegates);
         self.seats.restart(run.day_zero);

@@ -13,8 +13,7 @@ pub(super) struct Mandate {
 }
 
 impl Bodies {
-    /// A body whose electors are asked today whether they want another; `None` if this one's are
-    /// not.
+    /// Returns a body's id and election rules if its electors are polled on a recall today.
     pub(crate) fn due_recall_vote<'s>(
         &self,
         run: &Run<'s>,
@@ -27,8 +26,8 @@ impl Bodies {
         (asks && self.elected_seats.holders(body).next().is_some()).then_some((body, elected))
     }
 
-    /// If as many want it as it takes, the elected members of a body go, and may not stand for the
-    /// term that follows.
+    /// Recalls a body if `n_in_favour` electors are enough: calls an election, and bars the office
+    /// holders from standing for the next term.
     pub(crate) fn resolve_recall_vote(
         &mut self,
         run: &Run,
@@ -60,8 +59,8 @@ impl Bodies {
         self.service(party, body).is_some_and(|service| service.barred_until == Tick::NEVER)
     }
 
-    /// A body has been elected today: its record begins anew, and the bar on those who were
-    /// recalled gets its end.
+    /// Starts the mandate of a body elected today: resets its approval, and lets the bar on
+    /// recalled members end with the new term.
     pub(crate) fn renew_mandate(&mut self, run: &Run, body: BodyId) {
         let Some(elected) = &run.in_force.bodies[body.idx()].elected else { return };
         self.elected_seats.mandates[body.idx()] = Some(Mandate { since: run.now });
@@ -73,8 +72,8 @@ impl Bodies {
         recalled.for_each(|service| service.barred_until = term_ends);
     }
 
-    /// What came of a proposal changes the approval of each body that can be recalled, if those now
-    /// in office brought it or sit on its route.
+    /// Applies the result of a proposal to the approval of each recallable body that proposed it or
+    /// sits on its route, if it was decided since the body's last election.
     ///
     /// * `update`: gives the new approval from the old one and a group's `omega`.
     #[inline]

@@ -12,13 +12,13 @@ use std::collections::BTreeMap;
 pub(super) struct Electorate {
     pub body: Option<BodyId>,
     pub weighting: Weighting,
-    /// Whether the first seat has the only say.
+    /// Whether the first seat decides alone.
     pub is_alone: bool,
     pub chair: Option<GroupId>,
     pub chair_office: Option<BodyId>,
 }
 
-/// What is fixed about a row.
+/// The properties of a stage row that never change during a run.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct RowSpec {
     pub electorate: Electorate,
@@ -29,11 +29,11 @@ pub(super) struct RowSpec {
     pub shared_row: usize,
 }
 
-/// The rows of a scenario.
+/// The numbering of a scenario's stage rows.
 #[derive(Clone, Debug, Default)]
 pub(super) struct RowLayout {
     n_sources: usize,
-    /// By version and source.
+    /// The row of each route's first stage, by version and source.
     first_rows: Vec<usize>,
     pub rows: Vec<RowSpec>,
 }
@@ -43,6 +43,7 @@ impl RowLayout {
         let mut layout = RowLayout { n_sources: scenario.sources.len(), ..RowLayout::default() };
         let mut electorates: Vec<(Electorate, usize)> = Vec::new();
         let mut shared_rows: BTreeMap<(KindId, &str), usize> = BTreeMap::new();
+
         for (version, _, rules) in scenario.all_versions() {
             for (at, source) in rules.sources.iter().enumerate() {
                 let first = scenario.route_version(version, source.kind);
@@ -50,6 +51,7 @@ impl RowLayout {
                     layout.first_rows.push(layout.row_of(first, SourceId::at(at), StageId(0)));
                     continue;
                 }
+
                 layout.first_rows.push(layout.rows.len());
                 for stage in &rules.kinds[source.kind.idx()].route {
                     let row = layout.rows.len();
@@ -63,6 +65,7 @@ impl RowLayout {
                         chair: stage.chair,
                         chair_office: stage.chair_office,
                     };
+
                     let same = electorates
                         .iter()
                         .find(|(known, _)| *known == electorate)
@@ -77,6 +80,7 @@ impl RowLayout {
                 }
             }
         }
+
         layout
     }
 

@@ -14,22 +14,22 @@ pub struct SeatRun {
     pub len: u32,
     /// Seat number of the first party.
     pub seat: u32,
-    /// Seat numbers that it takes up, those kept for newcomers included.
+    /// How many seat numbers the seat run takes up, including those reserved for newcomers.
     pub capacity: u32,
 }
 
 impl SeatRun {
-    /// The parties of the run.
+    /// Returns the indices of the parties in the seat run.
     pub fn parties(&self) -> Range<usize> {
         self.up_to(u32::MAX)
     }
 
-    /// Its seats, each with its party.
+    /// Returns the seat number and party index of each member who has arrived.
     pub(super) fn occupied(&self) -> impl Iterator<Item = (u32, usize)> + Clone + '_ {
         (0..self.len).map(|k| (self.seat + k, self.first.idx() + k as usize))
     }
 
-    /// The parties of the run whose seats are among the first `seats` of the body.
+    /// Returns the parties of the seat run whose seats are among the first `seats` of the body.
     pub fn up_to(&self, seats: u32) -> Range<usize> {
         self.first.idx()..(self.first.0 + self.len.min(seats.saturating_sub(self.seat))) as usize
     }

@@ -20,15 +20,15 @@ pub struct StageRow {
     pub body: Option<BodyId>,
     /// Seats of the body that take part.
     pub seats: u32,
-    /// Which weights are those of their holders.
+    /// The index of the row's weight table among the current snapshots.
     weight_table_idx: usize,
     /// All seats with their weight.
     pub electorate: Side,
-    /// The same, run by run.
+    /// The electorate of each seat run.
     pub groups: Vec<GroupFacts>,
 }
 
-/// Bodies and stages.
+/// The seats of every body, and their weights in every stage.
 #[derive(Clone, Debug, Default)]
 pub struct Seats {
     seat_runs_by_body: Vec<Vec<SeatRun>>,
@@ -44,23 +44,23 @@ pub struct Seats {
 }
 
 impl Seats {
-    /// The runs of seats of a body.
+    /// Returns the seat runs of a body, one for each group.
     pub fn runs(&self, body: BodyId) -> &[SeatRun] {
         &self.seat_runs_by_body[body.idx()]
     }
 
-    /// Number of chairs of a body, those kept for newcomers included.
+    /// Returns the number of seats of a body, including those reserved for newcomers.
     pub fn n_seats(&self, body: BodyId) -> u32 {
         self.runs(body).iter().map(|seat_run| seat_run.capacity).sum()
     }
 
-    /// Everybody with a chair in a body, in seat order; where seats are elected, not all of them
-    /// hold theirs.
+    /// Returns every party with a seat number in a body, in seat order, whether or not it holds the
+    /// seat. In an elected body, not all do.
     pub fn chairs(&self, body: BodyId) -> impl Iterator<Item = PartyId> + Clone + '_ {
         self.runs(body).iter().flat_map(SeatRun::parties).map(PartyId::at)
     }
 
-    /// Everybody with a chair in a body, with the number of that chair.
+    /// Returns each seat number of a body with its party, whether or not the party holds the seat.
     pub(in crate::world) fn numbered_chairs(
         &self,
         body: BodyId,
@@ -71,7 +71,8 @@ impl Seats {
             .map(|(seat, party)| (seat, PartyId::at(party)))
     }
 
-    /// Gives the next newcomer to a group its chairs, without the seats as yet.
+    /// Assigns a group's next newcomer a seat in each of the group's bodies, marked as not yet
+    /// held.
     pub(in crate::world) fn add_newcomer(&mut self, group: GroupId, party: PartyId) {
         for body in 0..self.seat_runs_by_body.len() {
             if let Some(seat_run) = self.seat_runs_by_body[body]
@@ -84,12 +85,12 @@ impl Seats {
         }
     }
 
-    /// Another version of the rules is in force.
+    /// Sets the version of the rules in which `row_of` looks up rows.
     pub(in crate::world) fn set_rules_version(&mut self, version: VersionId) {
         self.rules_version = version.0;
     }
 
-    /// The party whose chair this is.
+    /// Returns the party to which a seat number of a body belongs.
     pub(in crate::world) fn chair(&self, body: BodyId, seat: usize) -> PartyId {
         let seat_run = self
             .runs(body)
@@ -99,9 +100,9 @@ impl Seats {
         PartyId::at(seat_run.first.idx() + seat - seat_run.seat as usize)
     }
 
-    /// Whether a seat is held: not by a candidate who lost, a suspended or removed member, a
-    /// newcomer who must still wait, or a group that has its seats only in another version of the
-    /// rules.
+    /// Returns whether a seat is held. It is not if it belongs to a candidate who lost, a suspended
+    /// or removed member, a newcomer who must still wait, or a group that has its seats only in
+    /// another version of the rules.
     pub fn is_held(&self, body: BodyId, seat: u32) -> bool {
         self.is_vacant.get(body.idx()).is_none_or(|vacant| vacant.get(seat as usize) != Some(&true))
     }
@@ -111,7 +112,7 @@ impl Seats {
         self.is_vacant.get(body.idx()).map_or(&[], Vec::as_slice)
     }
 
-    /// The members of a body in seat order.
+    /// Returns the parties whose seats in a body are marked as held, in seat order.
     pub fn members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + Clone + '_ {
         let is_vacant = self.vacancies(body);
         let held = self
@@ -122,7 +123,7 @@ impl Seats {
         held.map(|(_, party)| PartyId::at(party))
     }
 
-    /// Whether any member of a body may be without its seat.
+    /// Returns whether any seat of a body may be vacant.
     pub(in crate::world) fn has_vacancies(&self, body: BodyId) -> bool {
         !self.is_vacant[body.idx()].is_empty()
     }
@@ -143,7 +144,7 @@ impl Seats {
         }
     }
 
-    /// The number of a party's chair in a body.
+    /// Returns the number of a party's seat in a body, whether held or not.
     pub(in crate::world) fn seat_of(&self, body: BodyId, party: PartyId) -> Option<u32> {
         self.runs(body)
             .iter()
@@ -151,7 +152,8 @@ impl Seats {
             .map(|seat_run| seat_run.seat + party.0 - seat_run.first.0)
     }
 
-    /// Everybody holds a seat, version 0 is in force, and nothing is weighed yet.
+    /// Resets the seats for a new run: every seat is held, version 0 is in force, and nothing is
+    /// weighed yet.
     pub(in crate::world) fn restart(&mut self, scenario: &Scenario) {
         let n_bodies = scenario.bodies.len();
         self.snapshots.forget();
@@ -168,6 +170,7 @@ impl Seats {
             is_vacant: take_each(&mut self.is_vacant, n_bodies),
             ..Seats::default()
         };
+
         for (seat_runs, body) in self.seat_runs_by_body.iter_mut().zip(&scenario.bodies) {
             let mut seat = 0;
             for id in &body.groups_in_any_version {
@@ -185,28 +188,28 @@ impl Seats {
         }
     }
 
-    /// The row of a stage for a source, in the version in force.
+    /// Returns the row of a stage for a source, in the version in force.
     pub fn row_of(&self, source: SourceId, stage: StageId) -> usize {
         self.row_in(VersionId(self.rules_version), source, stage)
     }
 
-    /// The row of a stage for a source, in some version.
+    /// Returns the row of a stage for a source, in the given version of the rules.
     pub fn row_in(&self, version: VersionId, source: SourceId, stage: StageId) -> usize {
         self.layout.row_of(version, source, stage)
     }
 
-    /// The row that stands for all rows of a stage of the same kind and name.
+    /// Returns the row that represents all rows of stages with the same kind and name as `row`.
     pub(in crate::world) fn shared_row(&self, row: usize) -> usize {
         self.layout.rows[row].shared_row
     }
 
-    /// A row.
+    /// Returns the stage row with this index.
     pub fn row(&self, row: usize) -> &StageRow {
         &self.stage_rows[row]
     }
 
-    /// Those who hold a seat of a row, in seat order: their run, who they are, and what they weigh.
-    /// Whoever takes no part weighs nothing.
+    /// Returns the seat run, party and weight of each seat holder of a stage row, in seat order. A
+    /// holder who takes no part in the stage has weight 0.
     ///
     /// * `active`: by party, whether it is still there.
     pub fn holders<'a>(
@@ -233,7 +236,7 @@ impl Seats {
         self.snapshots.get(self.stage_rows[row].weight_table_idx).of(parties)
     }
 
-    /// What parties weigh in a row, now; `None`: where nobody is asked.
+    /// Returns the current weight table of a stage row, or an empty table if `row` is `None`.
     pub(in crate::world) fn weights(&self, row: Option<usize>) -> Arc<WeightTable> {
         row.map_or_else(
             || self.snapshots.nothing(),
@@ -241,17 +244,17 @@ impl Seats {
         )
     }
 
-    /// One vote for each party.
+    /// Returns a weight table that gives each party one vote.
     pub(in crate::world) fn equal_weights(&mut self, n_parties: usize) -> Arc<WeightTable> {
         self.snapshots.equal(n_parties)
     }
 
-    /// Changes whenever anybody's weight may have changed.
+    /// Returns a counter that rises whenever anybody's weight may have changed.
     pub fn version(&self) -> u64 {
         self.version
     }
 
-    /// Number of rows.
+    /// Returns the number of stage rows.
     pub fn n_rows(&self) -> usize {
         self.stage_rows.len()
     }
@@ -276,6 +279,7 @@ impl Seats {
             groups: Vec::new(),
         };
         self.stage_rows.resize_with(self.layout.rows.len(), empty);
+
         let mut n_weight_tables = 0;
         for at in 0..self.layout.rows.len() {
             let RowSpec { electorate, same_electorate_as, .. } = self.layout.rows[at];
@@ -303,6 +307,7 @@ impl Seats {
         let deputy = chair_office
             .and_then(|office| scenario.bodies[office.idx()].eligibility.deputy)
             .and_then(holder);
+
         let roll =
             BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, body, parties.active());
         let table = self.snapshots.draft(roll.seat_runs);
@@ -314,6 +319,7 @@ impl Seats {
         }
         let total: Weight = table.all().iter().copied().sum();
         table.all().iter_mut().for_each(|weight| *weight = weighting.capped(*weight, total));
+
         let seated = |party: PartyId| {
             roll.seats().filter_map(|(.., holder)| holder).find(|p| *p == party.idx())
         };
@@ -327,6 +333,7 @@ impl Seats {
         for p in [chair, deputy, deputy.and(chair)].into_iter().flatten() {
             table.of_mut(p..p + 1)[0] += Vote::CASTING_WEIGHT;
         }
+
         let row = &mut self.stage_rows[at];
         row.body = body;
         row.count_held_seats(roll, table, is_alone);
@@ -342,7 +349,7 @@ impl Seats {
         self.have_changed_hands
     }
 
-    /// Seats have changed hands.
+    /// Records that seats have changed hands, so that open stages are updated.
     pub(in crate::world) fn note_change_of_hands(&mut self) {
         self.have_changed_hands = true;
     }
@@ -373,7 +380,7 @@ impl StageRow {
         }
     }
 
-    /// Another row of the same body, weighed in the same way.
+    /// Copies a row that has the same body and weighting, reusing this row's allocation.
     fn copy_from(&mut self, same: &StageRow) {
         let StageRow { body, seats, weight_table_idx, electorate, groups } = same;
         (self.body, self.seats, self.weight_table_idx, self.electorate) =
@@ -403,8 +410,7 @@ impl<'a> BodySeats<'a> {
         BodySeats { seat_runs, is_vacant, is_party_active }
     }
 
-    /// Every seat: its number, its run, and the party that holds it; `None` for one that nobody
-    /// holds.
+    /// Returns each seat's number, the index of its seat run, and its holder, if any.
     fn seats(self) -> impl Iterator<Item = (u32, usize, Option<usize>)> + 'a {
         let chairs =
             self.seat_runs.iter().enumerate().flat_map(|(idx, seat_run)| {
@@ -413,26 +419,26 @@ impl<'a> BodySeats<'a> {
         chairs.map(move |(seat, idx, p)| (seat, idx, self.holder(seat, p)))
     }
 
-    /// The party, if it holds this seat of its.
+    /// Returns `p` if that party is active and its `seat` is not vacant.
     fn holder(self, seat: u32, p: usize) -> Option<usize> {
         (self.is_party_active[p] && self.is_vacant.get(seat as usize) != Some(&true)).then_some(p)
     }
 
-    /// The first member of a group who holds a seat.
+    /// Returns the first member of a group who holds a seat.
     fn first_holder(self, group: GroupId) -> Option<usize> {
         self.seats()
             .filter(|(_, idx, _)| self.seat_runs[*idx].group == group.idx())
             .find_map(|(.., holder)| holder)
     }
 
-    /// Seats of a run that are held.
+    /// Returns the number of held seats in a seat run.
     fn n_held_seats(self, seat_run: &SeatRun) -> u32 {
         let held = seat_run.occupied().filter(|(seat, p)| self.holder(*seat, *p).is_some());
         u32::try_from(held.count()).expect("seats are counted in u32")
     }
 }
 
-/// What every seat weighs for itself; one that nobody holds weighs nothing.
+/// Fills `table` with each seat's weight before caps and apportionment. A vacant seat has weight 0.
 fn fill_seat_weights(
     table: &mut WeightTable,
     roll: BodySeats,
@@ -455,7 +461,7 @@ fn fill_seat_weights(
     }
 }
 
-/// Shares the votes out among groups.
+/// Rescales the weights so that each group shares the votes that the federation gives it.
 fn apportion_group_votes(table: &mut WeightTable, roll: BodySeats, federation: &Federation) {
     let seats = roll.seat_runs.iter().map(|seat_run| roll.n_held_seats(seat_run)).sum();
     let groups = u32::try_from(

@@ -14,7 +14,7 @@ pub(in crate::world) struct WeightTable {
 }
 
 impl WeightTable {
-    /// Forgets all weights: those in these runs of seats weigh nothing so far.
+    /// Resizes the table to cover these seat runs, and sets every weight to 0.
     fn restart(&mut self, seat_runs: &[SeatRun]) {
         self.first_party =
             seat_runs.iter().map(|seat_run| seat_run.parties().start).min().unwrap_or(0);
@@ -27,22 +27,22 @@ impl WeightTable {
         self.weights.resize(end - self.first_party, Weight(0));
     }
 
-    /// Returns `None` for a party before the first or after the last.
+    /// Returns a party's weight, or `None` if the party lies outside the table.
     pub(crate) fn get(&self, party: usize) -> Option<Weight> {
         self.weights.get(party.checked_sub(self.first_party)?).copied()
     }
 
-    /// Of consecutive parties.
+    /// Returns the weights of the parties in `range`.
     pub(crate) fn of(&self, range: Range<usize>) -> &[Weight] {
         &self.weights[range.start - self.first_party..range.end - self.first_party]
     }
 
-    /// The same, to be changed.
+    /// Returns the weights of the parties in `range`, mutably.
     pub(crate) fn of_mut(&mut self, range: Range<usize>) -> &mut [Weight] {
         &mut self.weights[range.start - self.first_party..range.end - self.first_party]
     }
 
-    /// Of everybody.
+    /// Returns all weights in the table, mutably.
     pub(crate) fn all(&mut self) -> &mut [Weight] {
         &mut self.weights
     }
@@ -55,38 +55,37 @@ impl Index<usize> for WeightTable {
     }
 }
 
-/// Weights that are in force, and some that were: proposals that came before they changed still
-/// read them.
+/// The current weight tables, and earlier tables that open proposals may still read.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct WeightSnapshots {
     current: Vec<Arc<WeightTable>>,
     past: Vec<Arc<WeightTable>>,
     draft: WeightTable,
-    /// What those weigh who were never asked.
+    /// The table for stages in which nobody is asked.
     empty_table: Arc<WeightTable>,
-    /// Filled when it is first needed.
+    /// The table with one vote for each party, filled when it is first needed.
     equal_table: Arc<WeightTable>,
 }
 
 impl WeightSnapshots {
-    /// Nothing is in force: whoever has left must not weigh what they did in another run.
+    /// Empties the current tables, so that no weight carries over into the next run.
     pub(crate) fn forget(&mut self) {
         for table in &mut self.current {
             Arc::get_mut(table).expect("nobody reads weights between two runs").restart(&[]);
         }
     }
 
-    /// Weights that are in force.
+    /// Returns the current weight table with index `at`.
     pub(crate) fn get(&self, at: usize) -> &Arc<WeightTable> {
         &self.current[at]
     }
 
-    /// No weights, for proposals that nobody acts on.
+    /// Returns the empty table, for proposals that nobody acts on.
     pub(crate) fn nothing(&self) -> Arc<WeightTable> {
         Arc::clone(&self.empty_table)
     }
 
-    /// One vote for each party.
+    /// Returns a table that gives each party one vote.
     pub(crate) fn equal(&mut self, n_parties: usize) -> Arc<WeightTable> {
         if self.equal_table.weights.len() < n_parties {
             self.equal_table =
@@ -95,16 +94,16 @@ impl WeightSnapshots {
         Arc::clone(&self.equal_table)
     }
 
-    /// New weights, to be filled in: those in these runs of seats weigh nothing so far.
+    /// Returns a zeroed draft table for these seat runs, to be filled in before `adopt` is called.
     pub(crate) fn draft(&mut self, seat_runs: &[SeatRun]) -> &mut WeightTable {
         self.draft.restart(seat_runs);
         &mut self.draft
     }
 
-    /// Puts the draft into force, unless everybody who holds a seat weighs what it did: whoever has
-    /// left acts no more.
+    /// Makes the draft the current table `at`, unless no seat holder's weight has changed. The
+    /// weights of members who have left do not matter, since they no longer act.
     ///
-    /// * `n_parties`: how many there are in all, so that a buffer serves any body.
+    /// * `n_parties`: the total number of parties, so that a new buffer can serve any body.
     pub(crate) fn adopt(
         &mut self,
         at: usize,
@@ -117,12 +116,14 @@ impl WeightSnapshots {
         if at == current.len() {
             current.push(new());
         }
+
         let table = &mut current[at];
         let covers =
             (table.first_party, table.weights.len()) == (draft.first_party, draft.weights.len());
         if covers && holders.all(|party| table[party] == draft[party]) {
             return;
         }
+
         if Arc::strong_count(table) > 1 {
             match past.iter_mut().find(|past| Arc::strong_count(past) == 1) {
                 Some(unread) => std::mem::swap(table, unread),

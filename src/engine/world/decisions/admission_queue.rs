@@ -8,18 +8,18 @@ use folkmoot_base::rules::admission::Applicant;
 use folkmoot_base::rules::route::{self, Step};
 use folkmoot_base::units::{KindId, PartyId, ProposalId};
 
-/// What waits, and how everybody's requests stand.
+/// The proposals that await admission, and each proposer's standing against the admission limits.
 #[derive(Default)]
 pub(in crate::world) struct AdmissionQueue {
     waiting: Vec<ProposalId>,
-    /// By kind and party; empty until a kind with limits is asked for.
+    /// Each proposer's standing, by kind and party; empty until the first proposal is counted.
     applicants: Vec<Applicant>,
 }
 
 reusable!(AdmissionQueue: waiting, applicants);
 
 impl<'s> Decisions<'s> {
-    /// A new proposal enters its route, or waits.
+    /// Starts a new proposal on its route, or queues it if it cannot be admitted yet.
     pub(crate) fn admit_or_enqueue(
         &mut self,
         run: &Run<'s>,
@@ -38,7 +38,7 @@ impl<'s> Decisions<'s> {
         }
     }
 
-    /// The morning: what has waited enters, the oldest first, as far as there is room.
+    /// Admits waiting proposals at the start of the tick, oldest first, as far as there is room.
     pub(crate) fn admit_waiting(
         &mut self,
         run: &Run<'s>,
@@ -55,7 +55,7 @@ impl<'s> Decisions<'s> {
         self.admission_queue.waiting = waiting;
     }
 
-    /// Whether a party has room for another request today.
+    /// Returns whether the admission limits allow a party another proposal of this kind today.
     pub(crate) fn can_admit(&self, run: &Run, kind: KindId, party: PartyId) -> bool {
         let applicant = self
             .admission_queue
@@ -66,7 +66,8 @@ impl<'s> Decisions<'s> {
         run.in_force.kinds[kind.idx()].admission.has_room(applicant, run.now)
     }
 
-    /// Whether a proposal that has passed is void, since it could not be made any more.
+    /// Returns whether a passed proposal is void, because its proposer is now barred or it lacks
+    /// the required token backing.
     pub(crate) fn is_proposal_void(
         &self,
         run: &Run,
@@ -81,7 +82,8 @@ impl<'s> Decisions<'s> {
         is_barred || !members.has_token_backing(run, kind, self.proposals.adversary[at])
     }
 
-    /// A proposal has left its route.
+    /// Frees the place that a finished proposal took in its proposer's limit, or in the queue if it
+    /// was never admitted.
     pub(super) fn release_admission(&mut self, run: &Run, proposal: ProposalId, is_stopped: bool) {
         let now = run.now;
         if !self.states[self.proposals.slot[proposal.idx()].idx()].is_admitted {
@@ -114,7 +116,8 @@ impl<'s> Decisions<'s> {
         true
     }
 
-    /// A proposal begins the route that is in force this morning.
+    /// Starts a proposal on the route that is now in force. A proposal with no stage to enter is
+    /// accepted.
     pub(super) fn enter_route(
         &mut self,
         run: &Run<'s>,
@@ -133,7 +136,8 @@ impl<'s> Decisions<'s> {
         }
     }
 
-    /// `None` where nobody counts.
+    /// Returns the admission record of a proposal's proposer; `None` if no limit can apply to its
+    /// kind.
     fn applicant(&mut self, run: &Run, proposal: ProposalId) -> Option<&mut Applicant> {
         let kind = self.kind_of(run, proposal);
         // A change may bring in a limit while proposals are open, so they are counted from the
@@ -147,7 +151,8 @@ impl<'s> Decisions<'s> {
         })
     }
 
-    /// A member moves to another row with its proposals, open and past.
+    /// Reassigns all proposals, open and past, and the admission records of a member who moves to
+    /// another row.
     pub(crate) fn transfer_proposals(&mut self, run: &Run, from: PartyId, to: PartyId) {
         self.proposals
             .proposer

@@ -15,7 +15,8 @@ impl Decisions<'_> {
         self.states[slot.idx()].stage_state.accusers += u32::from(accuses);
     }
 
-    /// Whoever has read a proposal and done nothing lets it pass in silence.
+    /// Ends the turn of every member who has just finished reading a proposal, so that doing
+    /// nothing counts as silence.
     pub(crate) fn record_silent_consent(&mut self, attention: &Attention) {
         let finished_reads = &attention.finished_reads;
         let states = &mut self.states;
@@ -24,8 +25,8 @@ impl Decisions<'_> {
         });
     }
 
-    /// A party acts once in a stage, even if it is asked twice in a day: as a judge of another's
-    /// objection and at the table.
+    /// Returns whether a party may still act in a proposal's open stage. A party acts once, even if
+    /// it is asked twice in a tick: as a judge of another's objection and at a meeting.
     pub(crate) fn may_act(&self, party: PartyId, slot: Slot) -> bool {
         self.states[slot.idx()].readers.has(party, Flags::MAY_ACT)
     }
@@ -50,6 +51,7 @@ impl Decisions<'_> {
         {
             return;
         }
+
         state.stage_state.touched = true;
         let ProposalState { readers, stage_state, .. } = state;
         let p = party.idx();
@@ -64,6 +66,7 @@ impl Decisions<'_> {
                 .for_each(|side| side.take(weight)),
             StageAction::None | StageAction::Judged | StageAction::Stands => {}
         }
+
         let (side, act) = match choice {
             Ballot::Yes => (&mut count.yes, StageAction::Yes),
             Ballot::No => (&mut count.no, StageAction::No),
@@ -77,16 +80,17 @@ impl Decisions<'_> {
         if std::mem::replace(&mut readers.act[p], act) != act {
             events.push(Event::Voted(party, state.proposal, choice));
         }
+
         if choice == Ballot::Yes {
             readers.marks[p].set(Flags::APPROVED);
             if stage_state.for_hat {
-                // No longer of what is in force.
+                // Approving this proposal withdraws the party's approval of the incumbent.
                 self.incumbents.withdraw(party, stage_state.shared_row);
             }
         }
     }
 
-    /// Notes that a party has objected, and returns to what.
+    /// Records that a party has objected to the proposal in `slot`, and returns the proposal's id.
     pub(crate) fn mark_as_objector(
         &mut self,
         party: PartyId,

@@ -5,7 +5,7 @@ use crate::world::attention::readers::StageAction;
 use crate::world::{Decisions, Slot};
 use folkmoot_base::units::{PartyId, Weight};
 
-/// The last proposal of a kind that was lifted in a stage: its approval, and whose that is.
+/// The approval weight and supporters of the proposal that last won a stage of continuous approval.
 #[derive(Clone, Debug, Default)]
 struct Incumbent {
     approval_weight: Weight,
@@ -13,7 +13,7 @@ struct Incumbent {
 }
 
 impl Incumbent {
-    /// Somebody no longer approves of it.
+    /// Removes a party and its weight from the incumbent's supporters.
     fn withdraw_approval(&mut self, party: PartyId) {
         if let Some(at) = self.supporters.iter().position(|(supporter, _)| *supporter == party) {
             self.approval_weight -= self.supporters.swap_remove(at).1;
@@ -21,14 +21,14 @@ impl Incumbent {
     }
 }
 
-/// What is in force, by stage of a kind.
+/// The incumbent proposal's support in each stage of each kind.
 #[derive(Default)]
 pub(in crate::world) struct Incumbents {
     by_stage: Vec<Incumbent>,
 }
 
 impl Incumbents {
-    /// Nothing is in force.
+    /// Clears all incumbents for a new run.
     pub(crate) fn restart(&mut self, n_rows: usize) {
         self.by_stage.resize_with(n_rows, Incumbent::default);
         let restarted = |there: &mut Incumbent| Incumbent {
@@ -38,24 +38,24 @@ impl Incumbents {
         self.by_stage.iter_mut().for_each(|there| *there = restarted(there));
     }
 
-    /// The weight of those who still approve of what is in force.
+    /// Returns the weight of the members who still approve of the incumbent of a stage row.
     pub(crate) fn approval(&self, row: usize) -> Weight {
         self.by_stage[row].approval_weight
     }
 
-    /// A party approves of something else.
+    /// Withdraws a party's approval of the incumbent of a stage row.
     pub(crate) fn withdraw(&mut self, party: PartyId, row: usize) {
         self.by_stage[row].withdraw_approval(party);
     }
 
-    /// A party has left.
+    /// Withdraws a leaver's approval of every incumbent.
     pub(crate) fn withdraw_everywhere(&mut self, party: PartyId) {
         self.by_stage.iter_mut().for_each(|there| there.withdraw_approval(party));
     }
 }
 
 impl Decisions<'_> {
-    /// A proposal takes the place of what was in force.
+    /// Makes a proposal the incumbent of its stage, with its yes voters as supporters.
     pub(crate) fn replace_incumbent(&mut self, slot: Slot) {
         let state = &self.states[slot.idx()];
         let row = state.stage_state.shared_row;

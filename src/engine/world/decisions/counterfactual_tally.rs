@@ -4,14 +4,14 @@ use super::proposal_state::ProposalState;
 use crate::world::attention::readers::StageAction;
 use folkmoot_base::rules::{Count, GroupFacts, Side};
 
-/// What is left of a stage's facts without some of those who acted.
+/// A copy of a stage's tallies in which members' actions can be removed or added.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Counterfactual {
     pub vote_count: Count,
     pub objections: Side,
     pub pending_objections: Side,
     pub groups: Vec<GroupFacts>,
-    /// Whether ballots are in the groups too.
+    /// Whether ballots are also tallied by group.
     has_group_ballots: bool,
 }
 
@@ -25,12 +25,13 @@ impl Counterfactual {
         self.groups.extend_from_slice(&state.stage_state.groups);
     }
 
-    /// Without what a reader in this run of seats did.
+    /// Removes the action of party `p`, who sits in the given seat run, with any votes delegated to
+    /// it.
     pub(crate) fn remove_member_act(&mut self, state: &ProposalState, p: usize, run: u32) {
         self.subtract_act(state.readers.act[p], state.stage_state.carries(p), run);
     }
 
-    /// Without that much of an act.
+    /// Subtracts the seats and weight of `part` from the tallies that `act` counts towards.
     pub(crate) fn subtract_act(&mut self, act: StageAction, part: Side, run: u32) {
         self.update_tallies(act, run, |side| {
             side.seats -= part.seats;
@@ -38,13 +39,13 @@ impl Counterfactual {
         });
     }
 
-    /// With that much more of an act.
+    /// Adds the seats and weight of `part` to the tallies that `act` counts towards.
     #[inline]
     pub(crate) fn add_act(&mut self, act: StageAction, part: Side, run: u32) {
         self.update_tallies(act, run, |side| *side = *side + part);
     }
 
-    /// The sums that an act goes into.
+    /// Applies `change` to each tally that `act` counts towards.
     fn update_tallies(&mut self, act: StageAction, run: u32, change: impl Fn(&mut Side)) {
         if self.has_group_ballots {
             let group = &mut self.groups[run as usize];
@@ -56,6 +57,7 @@ impl Counterfactual {
                 StageAction::None | StageAction::Judged | StageAction::Stands => {}
             }
         }
+
         match act {
             StageAction::None => {}
             StageAction::Yes => change(&mut self.vote_count.yes),

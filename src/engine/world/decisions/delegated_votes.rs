@@ -8,7 +8,7 @@ use folkmoot_base::rules::{Count, Side};
 use folkmoot_base::units::PartyId;
 
 impl Decisions<'_> {
-    /// Counts again where somebody who was spoken for may have left.
+    /// Recounts every open stage with delegated votes, since a represented member may have left.
     pub(crate) fn recount_delegated_votes(&mut self, run: &Run, bodies: &Bodies) {
         for at in 0..self.open_proposals.open().len() {
             let slot = self.open_proposals.open()[at];
@@ -22,7 +22,7 @@ impl Decisions<'_> {
         }
     }
 
-    /// Counts the ballots of each group by themselves.
+    /// Tallies the approvals and refusals of each group in a proposal's open stage.
     pub(crate) fn count_by_group(&mut self, bodies: &Bodies, slot: Slot) {
         let states = &mut self.states;
         let seats = &bodies.seats;
@@ -43,7 +43,8 @@ impl Decisions<'_> {
         }
     }
 
-    /// Counts the ballots of a stage anew, each with what it carries for those who are silent.
+    /// Recounts the ballots of a stage, adding to each the weight that silent members have
+    /// delegated to the voter.
     pub(crate) fn count_with_delegates(
         &mut self,
         run: &Run,

@@ -24,8 +24,8 @@ pub(in crate::world) struct Panel {
 }
 
 impl Decisions<'_> {
-    /// Draws the panel of a stage that opens; its electorate is counted as its members are invited.
-    /// Who is recused is not drawn.
+    /// Draws the panel of an opening stage from the seat holders who are not recused. The
+    /// electorate is reset here, and counted as the panel's members are invited.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn draw_panel(
         &mut self,
@@ -44,6 +44,7 @@ impl Decisions<'_> {
         // A route has at most 256 stages: a round after an appeal is a draw of its own.
         let draw = u64::from(state.stage_state.stage.0) + 256 * u64::from(state.round);
         let subject = self.proposals.lineage[proposal.idx()].0.nth(draw);
+
         let mut lottery_draws = self.drawn_panel.lottery_draws.emptied();
         for seat_run in bodies.seats.runs(body) {
             let mut stream =
@@ -59,6 +60,7 @@ impl Decisions<'_> {
             }
         }
         lottery_draws.sort_unstable_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
+
         let Decisions { states, drawn_panel, .. } = self;
         let stage_state = &mut states[slot.idx()].stage_state;
         stage_state.electorate = Side::default();
@@ -72,8 +74,8 @@ impl Decisions<'_> {
         events.extend(drawn_panel.members.iter().map(|party| Event::Drawn(*party, proposal)));
     }
 
-    /// Of a run of seats only those who were chosen have a say: drawn for this proposal, or
-    /// elected.
+    /// Excludes from a stage the parties in `range` who hold no seat or, if a panel was `drawn`,
+    /// are not on it. Adds the panel's members to the electorate.
     pub(crate) fn keep_selected(
         &mut self,
         bodies: &Bodies,

@@ -35,6 +35,7 @@ impl Decisions<'_> {
         let ProposalState { readers, stage_state: state, .. } = &mut self.states[slot.idx()];
         (state.electorate, state.objections, state.pending) = <(Side, Side, Side)>::default();
         (state.count, state.touched) = (Count::default(), true);
+
         for (run, group) in bodies.seats.runs(body).iter().zip(&mut state.groups) {
             *group = GroupFacts::default();
             for p in run.parties().filter(|p| readers.marks[*p].any(Flags::SEATED)) {

@@ -11,14 +11,14 @@ use folkmoot_base::rules::{Mechanism, Round, Rule};
 use folkmoot_base::units::{BodyId, GroupId, KindId, Money, ProposalId, Tick, VersionId};
 use std::ops::Range;
 
-/// What is decided together, and who waits for it. Kept for its buffers.
+/// The working state of funding rounds and joint ballots, kept so that its buffers are reused.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Rounds {
     allocation_table: Table,
     choice_ballots: Slate,
     waiting_proposals: Vec<Slot>,
-    /// What rounds have chosen this morning: it is committed in the evening only, and the next
-    /// round must not count on it.
+    /// The money that rounds have awarded in this tick. It is committed only at the end of the
+    /// tick, and the next round must not count on it.
     promised_money: Money,
     promised_at: Tick,
     /// See [`Decisions::decisive_groups_in_joint_ballots`].
@@ -26,7 +26,8 @@ pub(in crate::world) struct Rounds {
 }
 
 impl Rounds {
-    /// For a scenario in which anything is decided together; `None` for others.
+    /// Creates the state if any stage of the scenario decides proposals together; otherwise returns
+    /// `None`.
     pub(crate) fn of(scenario: &Scenario) -> Option<Box<Rounds>> {
         let mut stages = scenario
             .all_versions()
@@ -35,8 +36,7 @@ impl Rounds {
         stages.any(|stage| stage.mechanism.is_joint()).then(Box::default)
     }
 
-    /// Nothing is promised, in the room of another run: whoever needs a list of these clears it
-    /// first.
+    /// Resets the state for a new run and keeps the buffers, which their users clear before use.
     pub(crate) fn restarted(mut self: Box<Self>) -> Box<Rounds> {
         let Rounds { allocation_table, choice_ballots, waiting_proposals, mut swings, .. } =
             std::mem::take(&mut *self);
@@ -62,8 +62,11 @@ impl Decisions<'_> {
             .map_or(&[], |rounds| &rounds.swings)
     }
 
-    /// Decides the rounds that end this morning: each stage of each route is a round of its own.
-    /// Whether a proposal is chosen is told to its rule, which has its word on it like any other.
+    /// Decides the funding rounds and joint ballots that end at the start of this tick. Each stage
+    /// of each route is a round of its own.
+    ///
+    /// This only records whether each proposal was chosen. The stage's rule then ends the stage in
+    /// the usual way.
     pub(crate) fn close_funding_rounds(
         &mut self,
         run: &Run,
@@ -77,6 +80,7 @@ impl Decisions<'_> {
             rounds.promised_money = Money(0);
             rounds.swings.clear();
         }
+
         let root = run.day_zero;
         let kinds = root.all_versions().flat_map(|(version, _, rules)| {
             (0..).map(move |kind| (version, KindId(kind))).zip(&rules.kinds)
@@ -108,11 +112,12 @@ impl Decisions<'_> {
                 }
             }
         }
+
         self.rounds = Some(rounds);
     }
 
-    /// Finds those who have waited in a stage for this morning, the oldest first; `false` if there
-    /// are none.
+    /// Fills `waiting` with the proposals whose round in this stage is due, oldest first. Returns
+    /// whether there are any.
     fn gather_waiting_proposals(
         &self,
         run: &Run,
@@ -136,7 +141,8 @@ impl Decisions<'_> {
         !waiting.is_empty()
     }
 
-    /// Each body chooses among what lies before it.
+    /// Decides each body's joint ballot among the waiting proposals, and records which groups were
+    /// decisive.
     fn choose_per_body(
         &mut self,
         run: &Run,
@@ -148,6 +154,7 @@ impl Decisions<'_> {
     ) {
         let Rounds { waiting_proposals, choice_ballots, swings, .. } = rounds;
         self.sort_by_joint_ballot(run, bodies, waiting_proposals);
+
         let mut rest = &waiting_proposals[..];
         while let Some(first) = rest.first() {
             let by = self.joint_ballot_key(run, bodies, *first);
@@ -155,6 +162,7 @@ impl Decisions<'_> {
                 rest.partition_point(|slot| self.joint_ballot_key(run, bodies, *slot) <= by),
             );
             self.count_joint_ballots(events, members, bodies, rule, together, choice_ballots);
+
             for (group, absent) in self.groups_that_acted(run, together) {
                 self.fill_slate(members, bodies, together, &absent, choice_ballots);
                 rule.choose(choice_ballots);
@@ -191,6 +199,7 @@ impl Decisions<'_> {
         let free = Money(free.0.saturating_sub(promised_money.0));
         let budget =
             if finance.treasury.is_limited() { rule.budget.min(free) } else { rule.budget };
+
         self.fill_table(rule, waiting_proposals, &(0..0), allocation_table);
         rule.share_out(budget, allocation_table);
         for (slot, passes) in waiting_proposals.iter().zip(&allocation_table.passes) {
@@ -199,6 +208,7 @@ impl Decisions<'_> {
                 *promised_money += self.proposals.cost[self.states[slot.idx()].proposal.idx()];
             }
         }
+
         for (group, absent) in self.groups_that_acted(run, waiting_proposals) {
             self.fill_table(rule, waiting_proposals, &absent, allocation_table);
             rule.share_out(budget, allocation_table);
@@ -226,6 +236,7 @@ impl Decisions<'_> {
             }
             Request { cost: self.proposals.cost[proposal.idx()], count }
         }));
+
         if rule.by.asks_who() {
             for party in (0..self.states[waiting[0].idx()].readers.act.len())
                 .filter(|party| !absent.contains(party))

@@ -7,7 +7,7 @@ use folkmoot_base::rules::Asks;
 use folkmoot_base::units::{BodyId, PartyId, Tick};
 
 impl Decisions<'_> {
-    /// The open stage of a proposal no longer waits for a party.
+    /// Stops the open stage of a proposal from waiting for a party to act.
     pub(crate) fn stop_waiting_for(&mut self, members: &Members, party: PartyId, slot: Slot) {
         let Decisions { states, routes, .. } = self;
         let parties = &members.table;
@@ -25,13 +25,14 @@ impl Decisions<'_> {
         state.stage_state.touched |= state.stage_state.live && state.give_up(party.idx(), run);
     }
 
-    /// Drops the ballots of an open stage, which opens again on this morning.
+    /// Drops the ballots of an open stage, and queues the stage to reopen at the start of the given
+    /// tick.
     pub(crate) fn reopen_stage(&mut self, slot: Slot, morning: Tick) {
         let state = &mut self.states[slot.idx()];
         state.stop_stage();
         let proposal = state.proposal;
         let stage = state.stage_state.stage;
-        // In front of all that waits for the same office.
+        // The proposal goes ahead of all others that wait for the same stage.
         self.stage_queues.rejoin_in_front(proposal, stage, morning);
     }
 
@@ -50,8 +51,8 @@ impl Decisions<'_> {
         }
     }
 
-    /// Whether a stage waits for a panel, or the holders of a record date, of whom nobody is left,
-    /// although the body has members.
+    /// Returns whether a stage waits for a panel, or the holders on a record date, of whom nobody
+    /// is left, although the body has members.
     fn has_lost_its_members(
         &self,
         run: &Run,
@@ -62,6 +63,7 @@ impl Decisions<'_> {
         let stage = self.stage(slot);
         let state = &self.states[slot.idx()];
         let row = bodies.seats.row(state.stage_state.row);
+
         let is_fixed = |body| {
             run.in_force.panel(stage, state.round).is_some()
                 || !run.in_force.follows_seats(stage, body)
@@ -75,12 +77,14 @@ impl Decisions<'_> {
         let waits = |body: BodyId| {
             stage.at_meeting || run.in_force.bodies[body.idx()].eligibility.inactive.is_some()
         };
+
         row.electorate.seats > 0
             && row.body.is_some_and(|body| waits(body) && is_fixed(body))
             && is_gone()
     }
 
-    /// Whether one decides alone in an open stage, and that is no longer whoever was asked.
+    /// Returns whether an open stage has a sole decider, and the member who was asked no longer
+    /// holds that role.
     fn has_decider_changed(
         &self,
         run: &Run,

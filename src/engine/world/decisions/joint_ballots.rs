@@ -1,5 +1,5 @@
-//! Joint ballots: proposals due on the same day are compared the evening before, with one ballot
-//! per reader of any of them.
+//! Joint ballots: proposals due on the same day are compared at the end of the tick before, with
+//! one ballot per reader of any of them.
 
 use crate::event::Event;
 use crate::world::attention::readers::{Flags, StageAction};
@@ -9,15 +9,15 @@ use folkmoot_base::units::{PartyId, Weight};
 use std::ops::Range;
 
 impl Decisions<'_> {
-    /// Lays what is compared side by side, the oldest first.
+    /// Sorts `slots` so that the proposals of each joint ballot are adjacent, the oldest first.
     pub(crate) fn sort_by_joint_ballot(&self, run: &Run, bodies: &Bodies, slots: &mut [Slot]) {
         slots.sort_unstable_by_key(|slot| {
             (self.joint_ballot_key(run, bodies, *slot), self.states[slot.idx()].proposal)
         });
     }
 
-    /// Proposals with the same answer are compared with each other: those of one kind in one stage
-    /// before one body.
+    /// Returns a proposal's kind of decision, stage and deciding body. Proposals with an equal key
+    /// compete on one joint ballot.
     pub(crate) fn joint_ballot_key(
         &self,
         run: &Run,
@@ -29,7 +29,8 @@ impl Decisions<'_> {
         (self.kind_of(run, state.proposal).0, state.stage_state.stage.0, body.0)
     }
 
-    /// What a party's ballot says of a proposal.
+    /// Records the mark that a party's joint ballot gives to one proposal. Does nothing if the
+    /// stage has ended or the party has no seat in it.
     pub(crate) fn record_ballot_mark(
         &mut self,
         events: &mut Vec<Event>,
@@ -42,6 +43,7 @@ impl Decisions<'_> {
         if !state.stage_state.live || !state.seats(party) {
             return;
         }
+
         state.stage_state.ballots.resize(state.readers.act.len(), Mark::PassedOver);
         state.stage_state.ballots[p] = mark;
         state.readers.marks[p].clear(Flags::MAY_ACT);
@@ -57,7 +59,7 @@ impl Decisions<'_> {
         }
     }
 
-    /// Counts the ballots on what was compared.
+    /// Counts a joint ballot, and records for each of its proposals whether it was chosen.
     ///
     /// * `together`: the proposals, the oldest first.
     pub(super) fn count_joint_ballots(
@@ -71,6 +73,7 @@ impl Decisions<'_> {
     ) {
         self.fill_slate(members, bodies, together, &(0..0), slate);
         rule.choose(slate);
+
         let states = &mut self.states;
         let parties = &members.table;
         let took_part = |p: &usize| {
@@ -79,12 +82,14 @@ impl Decisions<'_> {
         events.extend(
             (0..parties.active().len()).filter(took_part).map(|p| Event::Chose(PartyId::at(p))),
         );
+
         for (slot, passes) in together.iter().zip(&slate.passes) {
             states[slot.idx()].stage_state.chosen = Some(*passes);
         }
     }
 
-    /// Enters the ballots of all but the `absent` members.
+    /// Fills `slate` with the ballots on the proposals in `together`, but for those of the `absent`
+    /// members.
     pub(super) fn fill_slate(
         &self,
         members: &Members,
@@ -94,6 +99,7 @@ impl Decisions<'_> {
         slate: &mut Slate,
     ) {
         slate.clear(together.len(), self.joint_electorate(members, bodies, together));
+
         let states = &self.states;
         for p in (0..members.table.active().len()).filter(|p| !absent.contains(p)) {
             let took_part = |slot: &&Slot| states[slot.idx()].readers.act[p] != StageAction::None;
@@ -111,14 +117,15 @@ impl Decisions<'_> {
         }
     }
 
-    /// What everybody weighs together who has a say on any of the proposals: those who are still
-    /// there, and those who have chosen.
+    /// Returns the total weight of the members who may vote on any proposal of a joint ballot. A
+    /// member counts if it is still active or has already voted.
     fn joint_electorate(&self, members: &Members, bodies: &Bodies, together: &[Slot]) -> Weight {
         let states = &self.states;
         let seats = &bodies.seats;
         let parties = &members.table;
         let body =
             seats.row(states[together[0].idx()].stage_state.row).body.expect("somebody chooses");
+
         let weighs = |party: PartyId| {
             let p = party.idx();
             let has_voting_power = |slot: &&Slot| {
@@ -133,6 +140,7 @@ impl Decisions<'_> {
                 .max()
                 .unwrap_or_default()
         };
+
         seats.chairs(body).map(weighs).sum()
     }
 }

@@ -1,4 +1,28 @@
 //! Decisions: how a proposal is submitted and passes through the stages of its route.
+//!
+//! The decision rules live in `folkmoot_base::rules`. This module keeps the state that they judge,
+//! and applies their results. A proposal moves through these files:
+//!
+//! 1. `submission.rs` generates ideas, and `intake.rs` enters them as proposals. `motions.rs` adds
+//!    the proposals that events bring about.
+//! 2. `admission_queue.rs` and `stage_queues.rs` hold a proposal until it may enter its route and
+//!    its next stage.
+//! 3. `stage_opening.rs` opens the stage and seats its electorate.
+//! 4. `ballots.rs` enters votes and objections.
+//! 5. `stage_endings.rs` ends the stage, and `pivotal.rs` finds who was decisive.
+//! 6. `outcomes.rs` records what becomes of the proposal.
+//!
+//! Most other files handle one special case, such as delegation, drawn panels, funding rounds,
+//! recusal or a change of seats during a stage.
+//!
+//! Read `proposal_state.rs` first. State has three lifetimes: a row of `Proposals` lasts for the
+//! run and covers all revisions, a `ProposalState` lasts while the proposal is open, and a
+//! `StageState` lasts for one stage.
+//!
+//! A *slot* indexes the tables of open proposals. A decided proposal keeps its slot until the end
+//! of the tick, after which the slot is reused, so only a `ProposalId` identifies a proposal for
+//! longer. A proposal follows the route of the version of the rules under which it entered or was
+//! restarted, which need not be the version in force.
 
 mod admission_queue;
 mod ballots;
@@ -51,11 +75,11 @@ use submission::Arrivals;
 #[derive(Default)]
 pub(in crate::world) struct Decisions<'s> {
     pub proposals: Proposals,
-    /// By slot.
+    /// The state of each open proposal, by slot.
     pub states: Vec<ProposalState>,
     /// By slot, the route of its proposal.
     pub routes: Vec<&'s Route>,
-    /// By source.
+    /// The stream of ideas of each source.
     pub arrivals: Vec<Arrivals>,
     pub open_proposals: OpenProposals,
     pub stage_queues: StageQueues,
@@ -69,8 +93,8 @@ pub(in crate::world) struct Decisions<'s> {
 }
 
 impl<'s> Decisions<'s> {
-    /// Nothing has been proposed, and every stream waits with its first idea. Call
-    /// `restart_open_proposals` first.
+    /// Resets the decisions for a new run: nothing is proposed, and every stream has its first idea
+    /// ready. Call `restart_open_proposals` first.
     pub(crate) fn restart(&mut self, run: &Run, bodies: &Bodies) {
         *self = Decisions {
             rounds: self.rounds.take().map(Rounds::restarted).or_else(|| Rounds::of(run.day_zero)),
@@ -85,7 +109,8 @@ impl<'s> Decisions<'s> {
         self.restart_idea_streams(run);
     }
 
-    /// The route of a proposal: that of the version under which it entered, or was restarted.
+    /// Returns a proposal's route, in the version of the rules under which it entered or was
+    /// restarted.
     #[inline]
     pub(crate) fn route_of(&self, run: &Run<'s>, proposal: ProposalId) -> &'s Route {
         &run.day_zero.version(self.proposals.version[proposal.idx()]).kinds
@@ -93,7 +118,7 @@ impl<'s> Decisions<'s> {
         .route
     }
 
-    /// The row of the seats for a stage of a proposal's route.
+    /// Returns the stage row for a stage of a proposal's route.
     pub(crate) fn stage_row_of(
         &self,
         bodies: &Bodies,
@@ -107,12 +132,12 @@ impl<'s> Decisions<'s> {
         )
     }
 
-    /// The kind of decision that a proposal asks for.
+    /// Returns the kind of decision that a proposal asks for.
     pub(crate) fn kind_of(&self, run: &Run, proposal: ProposalId) -> KindId {
         run.day_zero.sources[self.proposals.source[proposal.idx()].idx()].kind
     }
 
-    /// The stream that a proposal came from.
+    /// Returns the source that a proposal came from.
     pub(crate) fn source_of(&self, run: &Run<'s>, proposal: ProposalId) -> &'s Source {
         &run.day_zero.version(self.proposals.version[proposal.idx()]).sources
             [self.proposals.source[proposal.idx()].idx()]

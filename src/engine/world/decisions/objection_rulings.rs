@@ -18,7 +18,7 @@ struct PendingObjection {
     objector: PartyId,
     judging_body: BodyId,
     due_at: Tick,
-    /// The grounds that it gives.
+    /// The ground that the objector gives.
     ground: Ground,
 }
 
@@ -44,26 +44,27 @@ pub(in crate::world) struct PendingObjections {
 reusable!(PendingObjections: objections, hearings, judges);
 
 impl PendingObjections {
-    /// What is judged at a hearing, of which proposal, and by whom.
+    /// Returns the ground of the objection at a hearing, the proposal's slot, and the judges.
     pub(crate) fn hearing(&self, hearing: &Hearing) -> (Ground, Slot, &[PartyId]) {
         let PendingObjection { ground, slot, .. } = self.objections[hearing.objection_idx];
         (ground, slot, &self.judges[hearing.first_judge_idx..][..hearing.n_judges])
     }
 
-    /// Objections that are on file.
+    /// Returns the number of pending objections.
     pub(crate) fn n_objections(&self) -> usize {
         self.objections.len()
     }
 
-    /// Puts the latest objections in an order that no act of the day has a say in: meetings hear
-    /// them in it until their slots are used up.
+    /// Sorts the objections from index `first` on by objector and proposal. Meetings hear
+    /// objections in this order until their agenda is full, so it must not depend on the order of
+    /// the day's acts.
     pub(crate) fn sort_from(&mut self, first: usize, states: &[ProposalState]) {
         self.objections[first..].sort_unstable_by_key(|objection| {
             (objection.objector, states[objection.slot.idx()].proposal)
         });
     }
 
-    /// Nobody will rule on the objection of a former member.
+    /// Removes a former member's pending objection to a proposal, without a ruling.
     pub(crate) fn withdraw(&mut self, slot: Slot, objector: PartyId) {
         self.objections
             .retain(|objection| (objection.slot, objection.objector) != (slot, objector));
@@ -77,7 +78,7 @@ impl PendingObjections {
         self.objections.iter().filter(waits).map(|objection| objection.slot)
     }
 
-    /// Nobody will rule on objections in a stage that has ended.
+    /// Removes all pending objections to a proposal whose stage has ended, without a ruling.
     pub(crate) fn dismiss(&mut self, slot: Slot) {
         self.objections.retain(|objection| objection.slot != slot);
     }
@@ -94,7 +95,8 @@ impl PendingObjections {
             && self.objections[objection].judging_body == body
     }
 
-    /// Lists the judges of the next hearing, and returns the place of the first.
+    /// Appends the judges of the next hearing to the day's list, and returns the index of the
+    /// first.
     pub(crate) fn add_judges(&mut self, judges: &[PartyId]) -> usize {
         self.judges.extend_from_slice(judges);
         self.judges.len() - judges.len()
@@ -102,12 +104,12 @@ impl PendingObjections {
 }
 
 impl Decisions<'_> {
-    /// The objections that are judged today.
+    /// Returns today's hearings of objections.
     pub(crate) fn hearings(&self) -> &[Hearing] {
         &self.objections.hearings
     }
 
-    /// The objection of a hearing is pending no more: it stands, or is struck.
+    /// Records the ruling of a hearing: the objection either stands and is counted, or is struck.
     pub(crate) fn record_ruling(&mut self, members: &Members, hearing: u32, stands: bool) {
         let objection = self.objections.hearings[hearing as usize].objection_idx;
         let PendingObjection { slot, objector, .. } = self.objections.objections[objection];
@@ -115,28 +117,33 @@ impl Decisions<'_> {
         let weight = state.stage_state.weight[objector.idx()];
         state.stage_state.pending.take(weight);
         state.stage_state.touched = true;
+
         if stands {
             self.uphold_objection(members, slot, objector);
         } else if self.stage(slot).mechanism.asks() == Asks::Consent {
-            // Whoever is not heard has spoken all the same: nothing of it stands in the way.
+            // A member whose objection is struck has still answered, and counts as consenting.
             let state = &mut self.states[slot.idx()];
             state.readers.act[objector.idx()] = StageAction::Yes;
             state.stage_state.count.yes.add(weight);
         } else {
             self.states[slot.idx()].readers.act[objector.idx()] = StageAction::None;
         }
+
         self.objections.objections[objection].due_at = RULED_TODAY;
     }
 
-    /// Forgets the hearings of the day.
+    /// Clears today's hearings, and removes the objections that were ruled on.
     pub(crate) fn close_hearings(&mut self) {
         self.objections.objections.retain(|objection| objection.due_at != RULED_TODAY);
         self.objections.hearings.clear();
         self.objections.judges.clear();
     }
 
-    /// Files an objection: struck at once if its grounds are not on the list, else judged or
-    /// standing.
+    /// Files an objection to a proposal.
+    ///
+    /// Returns `Some(false)` if the objection is struck at once, because its ground is not allowed
+    /// or it fails the stage's tests. Returns `Some(true)` if it stands because the stage has no
+    /// judge, and `None` if it waits for a hearing.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn file_objection(
         &mut self,
@@ -159,6 +166,7 @@ impl Decisions<'_> {
         {
             return Some(false);
         }
+
         let judging_body = match stage.judge {
             Judge::Nobody => {
                 self.uphold_objection(members, slot, objector);
@@ -167,6 +175,7 @@ impl Decisions<'_> {
             Judge::OtherMembers => bodies.seats.row(row).body.expect("objections come from a body"),
             Judge::Body(body) => body,
         };
+
         let at_meeting =
             stage.judging.is_none() && run.in_force.bodies[judging_body.idx()].meets_regularly();
         let due_at = if at_meeting {
@@ -174,6 +183,7 @@ impl Decisions<'_> {
         } else {
             run.now + stage.judging.unwrap_or(run.in_force.judging)
         };
+
         let state = &mut self.states[slot.idx()];
         state.readers.act[objector.idx()] = StageAction::Judged;
         state.stage_state.pending.add(state.stage_state.weight[objector.idx()]);
@@ -187,8 +197,8 @@ impl Decisions<'_> {
         None
     }
 
-    /// What is so of an objection, as far as the model knows it: see
-    /// [`folkmoot_base::rules::objection::Test`].
+    /// Returns the true facts about an objection, as far as the model knows them, for a
+    /// [`folkmoot_base::rules::objection::Test`] to examine.
     fn objection_facts(
         &self,
         run: &Run,
@@ -223,7 +233,8 @@ impl Decisions<'_> {
         }
     }
 
-    /// An objection counts.
+    /// Marks a party's objection as standing, and adds it to the tallies of the stage and the
+    /// group.
     fn uphold_objection(&mut self, members: &Members, slot: Slot, party: PartyId) {
         let state = &mut self.states[slot.idx()];
         let readers = &mut state.readers;
@@ -234,7 +245,8 @@ impl Decisions<'_> {
         state.stage_state.groups[run as usize].objections.add(weight);
     }
 
-    /// Lists the judges of an objection whose time has come, and returns the place of the first.
+    /// Appends the possible judges of an objection to the day's list, and returns the index of the
+    /// first. Returns `None` if the objection is not due yet.
     pub(crate) fn summon_judges(
         &mut self,
         run: &Run,
@@ -247,6 +259,7 @@ impl Decisions<'_> {
         if due_at > run.now {
             return None;
         }
+
         let first = self.objections.judges.len();
         // On a panel that was drawn for it only those who were drawn judge.
         let is_drawn = run.in_force.bodies[judging_body.idx()].drawn.is_some();
@@ -258,8 +271,8 @@ impl Decisions<'_> {
         Some(first)
     }
 
-    /// Keeps those who may judge: nobody who objected to the proposal or must stand aside, nor its
-    /// proposer.
+    /// Opens a hearing before the listed judges, less the proposer and the members who objected to
+    /// the proposal or must stand aside.
     pub(crate) fn select_judges(
         &mut self,
         members: &Members,
@@ -276,6 +289,7 @@ impl Decisions<'_> {
                 || *judge == self.proposals.proposer[state.proposal.idx()]
         };
         self.objections.judges.extract_if(first_judge_idx.., stands_aside).for_each(drop);
+
         let hearing = Hearing {
             objection_idx,
             first_judge_idx,

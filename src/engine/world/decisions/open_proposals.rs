@@ -8,49 +8,50 @@ use crate::world::attention::readers::Flags;
 use crate::world::{Bodies, Decisions, Run, Slot};
 use folkmoot_base::units::{PartyId, ProposalId};
 
-/// The slots that are in use, and those that are not.
+/// The slots of open proposals, the free slots, and the accepted proposals that await execution.
 #[derive(Default)]
 pub(in crate::world) struct OpenProposals {
     open_slots: Vec<Slot>,
     free_slots: Vec<Slot>,
     accepted: Vec<ProposalId>,
-    /// What has been decided today.
+    /// The slots of the proposals that were decided today.
     decided_today: Vec<Slot>,
     n_decided: usize,
 }
 
 impl OpenProposals {
-    /// Proposals in their route, the oldest first.
+    /// Returns the slots of the proposals that are in their route, the oldest first.
     pub(crate) fn open(&self) -> &[Slot] {
         &self.open_slots
     }
 
-    /// What is to be carried out tonight, or once its proposer is no longer suspended.
+    /// Returns the proposals to carry out at the end of the tick, or once their proposer is no
+    /// longer suspended.
     pub(crate) fn accepted(&self) -> &[ProposalId] {
         &self.accepted
     }
 
-    /// Whether anything waits to be carried out, or has been decided today.
+    /// Returns whether any proposal waits to be carried out, or was decided today.
     pub(crate) fn has_outcomes(&self) -> bool {
         !self.accepted.is_empty() || !self.decided_today.is_empty()
     }
 
-    /// Proposals that have left their route so far.
+    /// Returns the number of proposals that have left their route so far.
     pub(crate) fn n_decided(&self) -> usize {
         self.n_decided
     }
 
-    /// A proposal has passed its whole route.
+    /// Queues for execution a proposal that has passed its whole route.
     pub(crate) fn accept(&mut self, proposal: ProposalId) {
         self.accepted.push(proposal);
     }
 
-    /// A proposal is not to be carried out after all.
+    /// Removes a proposal from the queue for execution.
     pub(crate) fn revoke_acceptance(&mut self, proposal: ProposalId) {
         self.accepted.retain(|accepted| *accepted != proposal);
     }
 
-    /// A proposal is decided.
+    /// Counts a proposal as decided, so that its slot is freed at the end of the tick.
     pub(crate) fn strike(&mut self, slot: Slot) {
         self.decided_today.push(slot);
         self.n_decided += 1;
@@ -63,7 +64,7 @@ impl<'s> Decisions<'s> {
         self.open_proposals.open().get(position).copied()
     }
 
-    /// Raises the doubt of all that a party has asked for, so that silent readers look again.
+    /// Raises the doubt about each open proposal of a party, so that silent readers look again.
     pub(crate) fn doubt_proposals_of(&mut self, party: PartyId, by: f64) {
         for slot in self.open_proposals.open() {
             let state = &mut self.states[slot.idx()];
@@ -75,7 +76,8 @@ impl<'s> Decisions<'s> {
         }
     }
 
-    /// Nothing is open, and slots are given out as they would be in a new world.
+    /// Frees all slots for a new run, so that they are given out in the same order as in a new
+    /// world.
     pub(crate) fn restart_open_proposals(&mut self, bodies: &Bodies) {
         let Decisions { open_proposals, states, .. } = self;
         let seats = &bodies.seats;
@@ -87,7 +89,7 @@ impl<'s> Decisions<'s> {
         open_proposals.free_slots.extend((0..states.len()).rev().map(slot_from_index));
     }
 
-    /// Puts a new proposal on the docket.
+    /// Gives a new proposal a slot with a fresh state, and lists the proposal as open.
     pub(super) fn allocate_slot(&mut self, run: &Run<'s>, proposal: ProposalId) -> Slot {
         let slot = self
             .open_proposals
@@ -98,6 +100,7 @@ impl<'s> Decisions<'s> {
             Some(state) => state.restart(proposal),
             None => self.states.push(ProposalState::new(proposal, run.in_force)),
         }
+
         let route = self.route_of(run, proposal);
         self.routes.resize(self.states.len(), route);
         self.routes[slot.idx()] = route;
@@ -105,7 +108,7 @@ impl<'s> Decisions<'s> {
         slot
     }
 
-    /// The evening: other proposals may have the places of those that were decided today.
+    /// Frees the slots of the proposals that were decided today. Runs at the end of the tick.
     pub(crate) fn release_decided_slots(&mut self, bodies: &Bodies) {
         let Decisions { open_proposals, states, proposals, .. } = self;
         let seats = &bodies.seats;
@@ -113,6 +116,7 @@ impl<'s> Decisions<'s> {
         if open_proposals.decided_today.is_empty() {
             return;
         }
+
         open_proposals
             .open_slots
             .retain(|slot| proposals.outcome[states[slot.idx()].proposal.idx()].is_none());
@@ -123,13 +127,13 @@ impl<'s> Decisions<'s> {
         open_proposals.free_slots.append(&mut open_proposals.decided_today);
     }
 
-    /// Whether the terms of exit let a party give notice today.
+    /// Returns whether the terms of exit let a party give notice today.
     pub(crate) fn do_terms_allow_notice(&self, run: &Run, party: PartyId) -> bool {
         let right = &run.in_force.organisation.exit;
         right.takes_notice(run.now) && !(right.bound_by_yes && self.has_pending_approval(party))
     }
 
-    /// Whether a party voted for something that is not decided yet.
+    /// Returns whether a party has voted for a proposal that is still open.
     fn has_pending_approval(&self, party: PartyId) -> bool {
         self.open_proposals
             .open()

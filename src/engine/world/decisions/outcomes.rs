@@ -8,16 +8,19 @@ use crate::world::{Bodies, Decisions, Members, Proposals, Run, Slot, Work};
 use folkmoot_base::units::{Money, Point, ProposalId, Ratio, share_of};
 
 impl<'s> Decisions<'s> {
-    /// Returns the stolen share of the money, as members weighed it on the day of the decision.
+    /// Returns the money stolen through a proposal, as a share of the money at hand on the day of
+    /// its decision.
     pub(crate) fn diverted_treasury_share(&self, proposal: usize) -> f64 {
         let table = &self.proposals;
         table.stakes[proposal]
             * share_of(table.stolen[proposal].major(), table.cost[proposal].major()).unwrap_or(0.0)
     }
 
-    /// A proposal was stopped: returns the share of those who took part who named self-dealing, if
-    /// that costs its proposer trust. In a community of accounts a name is changed too easily for
-    /// that.
+    /// Returns the share of participants who accused the proposer of a stopped proposal of
+    /// self-dealing.
+    ///
+    /// Returns `None` if the proposer loses no trust: without an accuser, for a motion, or in a
+    /// community of accounts, where a name is changed too easily.
     pub(crate) fn share_of_accusers(&self, run: &Run, proposal: ProposalId) -> Option<f64> {
         let scenario = run.in_force;
         let at = proposal.idx();
@@ -52,7 +55,8 @@ impl<'s> Decisions<'s> {
         self.enter_route(run, events, members, bodies, proposal);
     }
 
-    /// A proposal is in no stage any more, and waits for none.
+    /// Takes a proposal out of its stage, out of any queue for a stage, and out of the queue for
+    /// execution.
     pub(crate) fn forget_stage(&mut self, slot: Slot) {
         let state = &mut self.states[slot.idx()];
         self.stage_queues.leave(state.proposal);
@@ -61,7 +65,8 @@ impl<'s> Decisions<'s> {
         (state.stage_state.accusers, state.round) = (0, 0);
     }
 
-    /// A proposal is carried out: fixes its step from the present course, and what that delivers.
+    /// Fixes the step and the delivered value of a proposal that is being carried out, measured
+    /// from the present position. Returns the step.
     pub(crate) fn fix_step(&mut self, work: &Work, proposal: ProposalId) -> Point {
         let row = proposal.idx();
         let step = self.remaining_step(work, row);
@@ -72,7 +77,7 @@ impl<'s> Decisions<'s> {
         step
     }
 
-    /// Enters how a proposal ended. It keeps its slot until the evening.
+    /// Records how a proposal ended. The proposal keeps its slot until the end of the tick.
     pub(crate) fn record_outcome(
         &mut self,
         run: &Run,

@@ -16,8 +16,8 @@ use folkmoot_base::rules::route::{self, Ending, Judge, Stage, Step};
 use folkmoot_base::rules::{Asks, Facts, Side};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, Ticks, Weight};
 
-/// What a member can do in a stage, as far as the rule counts it. Whether an objection that others
-/// judge would stand is not for its author to say, so it turns nothing.
+/// Returns the acts open to a member in a stage, as far as the rule counts them. An objection that
+/// others judge is left out, because its author cannot make it stand.
 fn possible_acts(stage: &Stage) -> &'static [StageAction] {
     match (stage.mechanism.asks(), stage.judge) {
         (Asks::Nothing | Asks::Choice(_), _) => &[],
@@ -40,14 +40,15 @@ fn possible_acts(stage: &Stage) -> &'static [StageAction] {
     }
 }
 
-/// What has been tried within a run of seats, by act: whoever weighs no more than somebody who
-/// turned nothing turns nothing, whoever weighs no less than somebody who turned the stage turns
-/// it. No rule gives less weight more to say.
+/// Bounds on the weight that changes a stage's outcome, for each act within one run of seats.
+///
+/// No rule gives less weight more voting power. So a trial that changes nothing rules out all
+/// members who weigh no more, and one that changes the outcome holds for all who weigh no less.
 #[derive(Clone, Copy)]
 struct PivotalityCache {
-    /// Up to these weights, exclusive, nothing turns.
+    /// For each act, the weight below which a member cannot change the outcome.
     not_pivotal_below: [Weight; StageAction::ALL.len()],
-    /// From these weights on something does.
+    /// For each act, the least weight that is known to change the outcome.
     pivotal_from: [Weight; StageAction::ALL.len()],
 }
 
@@ -57,7 +58,8 @@ impl PivotalityCache {
         pivotal_from: [Weight(u64::MAX); StageAction::ALL.len()],
     };
 
-    /// Whether anybody may turn the stage, as far as the heaviest of each act tell.
+    /// Returns whether any member may change the outcome, by trying the heaviest member of each
+    /// act. Always `true` if the stage has delegated votes.
     fn may_any_be_pivotal(
         &mut self,
         state: &ProposalState,
@@ -73,13 +75,14 @@ impl PivotalityCache {
         !state.stage_state.mandates.is_empty() || acts.iter().any(&mut turns)
     }
 
-    /// Whether somebody turns nothing, as follows from earlier trials.
+    /// Returns whether earlier trials show that a member of this act and weight changes nothing.
     #[inline]
     fn is_ruled_out(&self, act: StageAction, weight: Weight) -> bool {
         weight < self.not_pivotal_below[act as usize]
     }
 
-    /// Whether somebody turns the stage, by trial if that does not follow from earlier ones.
+    /// Returns whether a member of this act and weight changes the outcome. Calls `trial` only if
+    /// earlier trials do not give the answer.
     #[inline]
     fn is_decisive(
         &mut self,
@@ -93,6 +96,7 @@ impl PivotalityCache {
         if weight >= self.pivotal_from[act as usize] {
             return true;
         }
+
         let turns = trial();
         if turns {
             self.pivotal_from[act as usize] = weight;
@@ -103,21 +107,22 @@ impl PivotalityCache {
     }
 }
 
-/// What does not change when somebody stays away.
+/// The facts of an ended stage that all counterfactual tallies share.
 #[derive(Clone, Copy)]
 struct FixedFacts<'s> {
     stage: &'s Stage,
     ending: Ending,
-    /// Where each ending leads: one way out for whatever is refused.
+    /// The step to which each ending leads. Lapsing and withdrawal count as rejection.
     next_steps: [Step; 3],
     /// How long the stage can last.
     max_duration: Ticks,
-    /// As they are, but for the groups.
+    /// The actual facts of the stage, without the tallies by group.
     facts: Facts<'s>,
 }
 
 impl FixedFacts<'_> {
-    /// Whether the proposal would have gone elsewhere, or nowhere.
+    /// Returns whether the counterfactual tally would have sent the proposal elsewhere, or left the
+    /// stage open.
     fn changes_next_step(&self, without: &Counterfactual) -> bool {
         let mut facts = Facts {
             count: without.vote_count,
@@ -144,17 +149,17 @@ impl FixedFacts<'_> {
     }
 }
 
-/// Kept for its buffers: whoever needs one fills it first.
+/// Scratch buffers for finding decisive members. Each user fills a buffer before reading it.
 #[derive(Default)]
 pub(in crate::world) struct PivotalityBuffers {
     counterfactual: Counterfactual,
     seat_run_actions: Vec<SeatRunActions>,
-    /// Whether nobody wants to know.
+    /// Whether the search for decisive members is switched off.
     disabled: bool,
 }
 
 impl Decisions<'_> {
-    /// Nobody is told decisive any more, in this run and in those that follow.
+    /// Switches off the search for decisive members, in this run and in later runs.
     pub(crate) fn disable_pivotality(&mut self) {
         self.pivot_buffers.disabled = true;
     }
@@ -163,7 +168,7 @@ impl Decisions<'_> {
         !self.pivot_buffers.disabled
     }
 
-    /// Tells who was decisive in a stage that ends like this, then who could have been.
+    /// Records as events who was decisive in a stage with this ending, then who could have been.
     #[inline(never)]
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn record_pivotality(
@@ -179,6 +184,7 @@ impl Decisions<'_> {
         let stage = self.stage(slot);
         let state = &self.states[slot.idx()];
         let Some(body) = bodies.seats.row(state.stage_state.row).body else { return };
+
         let at = state.proposal.idx();
         let route = self.route_of(run, state.proposal);
         let fate = |ending| {
@@ -196,6 +202,7 @@ impl Decisions<'_> {
             max_duration: state.stage_state.latest.since(state.stage_state.opened),
             facts,
         };
+
         self.pivot_buffers.seat_run_actions.clear();
         let n_seats = state.stage_state.n_seats(&bodies.seats);
         self.pivot_buffers.seat_run_actions.extend(
@@ -205,11 +212,12 @@ impl Decisions<'_> {
                 .iter()
                 .map(|seat_run| SeatRunActions::from_state(state, seat_run.up_to(n_seats))),
         );
+
         self.record_decisive(run, events, members, &frame, slot);
         self.record_potential_pivots(events, members, bodies, &frame, slot, body);
     }
 
-    /// Notes every party that some other act of its own would have turned the stage by.
+    /// Records an event for each party who could have changed the stage's outcome by another act.
     fn record_potential_pivots(
         &mut self,
         events: &mut Vec<Event>,
@@ -230,6 +238,7 @@ impl Decisions<'_> {
         let n_seats = state.stage_state.n_seats(seats);
         let readers = &state.readers;
         let acts = possible_acts(frame.stage);
+
         for ((idx, seat_run), conduct) in (0..).zip(seats.runs(body)).zip(seat_run_actions) {
             let mut turns_by_another_act = |own: StageAction, carried: Side| {
                 acts.iter().filter(|act| **act != own).any(|act| {
@@ -239,6 +248,7 @@ impl Decisions<'_> {
                     frame.changes_next_step(counterfactual)
                 })
             };
+
             let mut trials = PivotalityCache::EMPTY;
             if !trials.may_any_be_pivotal(
                 state,
@@ -248,6 +258,7 @@ impl Decisions<'_> {
             ) {
                 continue;
             }
+
             for p in seat_run.up_to(n_seats) {
                 let act = readers.act[p];
                 let carried @ Side { weight, .. } = state.stage_state.carries(p);
@@ -266,8 +277,8 @@ impl Decisions<'_> {
         }
     }
 
-    /// Tells for whom the stage would have led elsewhere if they had not acted: each member, each
-    /// group, the adversary's insiders.
+    /// Records an event for each member and each group without whose acts the stage would have led
+    /// elsewhere, and likewise for the adversary's insiders together.
     fn record_decisive(
         &mut self,
         run: &Run,
@@ -286,6 +297,7 @@ impl Decisions<'_> {
         let state = &states[slot.idx()];
         let proposal = state.proposal;
         let readers = &state.readers;
+
         for (group, seat_run) in (0..)
             .map(GroupId)
             .zip(&state.stage_state.run_of)
@@ -295,10 +307,12 @@ impl Decisions<'_> {
             if conduct.totals().next().is_none() {
                 continue;
             }
+
             without.reset_to_actual(state);
             conduct.totals().for_each(|(act, total)| without.subtract_act(act, total, *seat_run));
             let mut together =
                 frame.changes_next_step(without).then_some(Event::GroupDecisive(group, proposal));
+
             let mut turns = |act: StageAction, carried: Side| {
                 without.reset_to_actual(state);
                 without.subtract_act(act, carried, *seat_run);
@@ -320,6 +334,7 @@ impl Decisions<'_> {
             }
             events.extend(together);
         }
+
         let was_bought = |p: &usize| parties.bought()[*p] && readers.act[*p] != StageAction::None;
         if run.in_force.organisation.adversary.is_some()
             && (0..readers.act.len()).any(|p| was_bought(&p))

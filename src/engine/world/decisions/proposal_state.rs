@@ -17,34 +17,35 @@ pub(in crate::world) struct ProposalState {
     pub stage_state: StageState,
     /// Appeals so far in this stage: each is a sitting of its own.
     pub round: u8,
-    /// Whether its proposer has been caught since anybody looked.
+    /// Whether the proposer has been caught stealing since readers last judged the proposal.
     pub doubted: bool,
-    /// How conspicuous it is on a desk: 1 until somebody objects.
+    /// How conspicuous the proposal is in a reading queue: 1 until somebody objects.
     pub salience: f64,
-    /// Whose members read it: those who decide, and while only time does, those who may still do
-    /// something about it.
+    /// The body whose members read the proposal: the deciding body or, in a stage that only waits,
+    /// a body that may still act on the proposal.
     pub audience: Option<BodyId>,
-    /// Whether it has entered its route.
+    /// Whether the proposal has entered its route.
     pub is_admitted: bool,
-    /// The bodies whose spending limits apply to it.
+    /// The bodies whose spending limits apply to the proposal.
     pub approvers: Approvers,
-    /// The latest stage to which a limit has referred it.
+    /// The latest stage to which a spending limit has referred the proposal.
     pub referred_to: Option<StageId>,
     /// Whether anybody has named self-dealing in a stage that has ended.
     pub is_accused: bool,
     pub motion: Option<Motion>,
-    /// By party, what a change would do to its say and to the purpose, in units of merit; empty for
-    /// anything else.
+    /// For a motion to change the rules: its effect on each party's voting power and on the
+    /// purpose, in units of merit. Empty for any other proposal.
     pub voting_power_gains: Vec<f64>,
-    /// The shares of groups in its target; empty for a motion, or a proposal of the adversary's.
+    /// Each group's share in the proposal's target. Empty for a motion, or a proposal of the
+    /// adversary's.
     pub target_shares: Vec<(GroupId, f64)>,
-    /// Its merit if nothing were diverted.
+    /// The merit that the proposal would have if no money were diverted.
     pub cover_merit: f64,
     pub readers: Readers,
 }
 
 impl ProposalState {
-    /// A proposal before its first stage.
+    /// Creates the state of a proposal before its first stage.
     pub(crate) fn new(proposal: ProposalId, scenario: &Scenario) -> ProposalState {
         ProposalState::from_parts(
             proposal,
@@ -53,7 +54,7 @@ impl ProposalState {
         )
     }
 
-    /// Another proposal takes the place of one that is decided.
+    /// Resets the state of a decided proposal for a new proposal, keeping the buffers.
     pub(crate) fn restart(&mut self, proposal: ProposalId) {
         let weight = Arc::clone(&self.stage_state.weight);
         let restarted = ProposalState::from_parts(
@@ -90,7 +91,8 @@ impl ProposalState {
         }
     }
 
-    /// A seat that has not spoken yet is no longer waited for; `false` if it had no say any more.
+    /// Removes party `p`, who has not acted yet, from the stage's electorate. Returns `false` if
+    /// the party could no longer act, or had no seat that was counted.
     pub(crate) fn give_up(&mut self, p: usize, run: u32) -> bool {
         let ProposalState {
             readers,
@@ -107,12 +109,12 @@ impl ProposalState {
         true
     }
 
-    /// Whether a party is entitled in the stage that was last open to its body.
+    /// Returns whether a party is entitled to act in the stage that was last open to its body.
     pub(crate) fn seats(&self, party: PartyId) -> bool {
         self.readers.has(party, Flags::SEATED)
     }
 
-    /// Gives a party a say in the open stage.
+    /// Entitles a party to act in the open stage.
     pub(crate) fn seat(&mut self, party: PartyId) {
         self.readers.marks[party.idx()].seat(true);
     }
@@ -123,13 +125,13 @@ impl ProposalState {
         std::mem::take(&mut self.readers.act[party.idx()]) != StageAction::None
     }
 
-    /// The stage is open no more, and what members did in it is forgotten.
+    /// Closes the stage, and clears the members' acts in it.
     pub(crate) fn stop_stage(&mut self) {
         self.stage_state.live = false;
         self.readers.act.fill(StageAction::None);
     }
 
-    /// Tells the readers of a new motion what its change would do to their say.
+    /// Stores what the change in a new motion would do to each reader's voting power.
     pub(crate) fn set_voting_power_gains(&mut self, gains: &[f64]) {
         self.voting_power_gains.extend_from_slice(gains);
     }
@@ -139,7 +141,8 @@ impl ProposalState {
         self.target_shares.extend_from_slice(shares);
     }
 
-    /// Notes that a limit refers it to a stage; `false` if it has been referred that far before.
+    /// Notes that a spending limit refers the proposal to `stage`. Returns `false` if the proposal
+    /// has been referred that far before.
     pub(crate) fn try_note_referral(&mut self, stage: StageId) -> bool {
         let is_further = Some(stage) > self.referred_to;
         self.referred_to = self.referred_to.max(Some(stage));

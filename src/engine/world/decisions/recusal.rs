@@ -7,7 +7,7 @@ use folkmoot_base::units::{BodyId, PartyId, ProposalId};
 use std::ops::Range;
 
 impl Decisions<'_> {
-    /// Returns whether a party has no say on a proposal in a stage.
+    /// Returns whether a party is recused from deciding on a proposal in a stage.
     pub(crate) fn stands_aside(
         &self,
         run: &Run,
@@ -42,6 +42,7 @@ impl Decisions<'_> {
         let proposal = self.states[slot.idx()].proposal;
         let seat_run = self.stage_state(slot).run_of[group];
         let proposer = self.proposals.proposer[proposal.idx()].idx();
+
         if stage.recuses_groups() || self.proposals.subject[proposal.idx()].is_some() {
             for p in range {
                 if self.stands_aside(run, members, stage, proposal, PartyId::at(p)) {
@@ -73,6 +74,7 @@ impl Decisions<'_> {
         let row = bodies.seats.row(state.stage_state.row);
         let asked = state.stage_state.electorate.seats as usize;
         let Some(body) = row.body else { return false };
+
         let mut holders = bodies
             .seats
             .holders(state.stage_state.row, members.table.active())

@@ -7,8 +7,9 @@ use folkmoot_base::rules::route::Step;
 use folkmoot_base::units::{BodyId, ProposalId, StageId, Ticks};
 
 impl Decisions<'_> {
-    /// Returns the step of a proposal that a body with `limit.beyond` has just passed: `step`, unless
-    /// it exceeds the limit and no later stage would lift that.
+    /// Returns the next step of a proposal that a body with `limit.beyond` has just passed. That is
+    /// `step`, or a referral if the proposal exceeds the limit and no later stage would lift the
+    /// limit.
     #[cold]
     pub(in crate::world) fn step_within_limit(
         &mut self,
@@ -50,8 +51,8 @@ impl Decisions<'_> {
         true
     }
 
-    /// Returns the stage to which a proposal is now referred; `None` if it fits the limit of the body,
-    /// or has been referred that far before.
+    /// Refers a proposal that exceeds a body's spending limit, and returns the higher stage.
+    /// Returns `None` if the proposal fits the limit, or has been referred that far before.
     fn try_refer(
         &mut self,
         run: &Run,
@@ -69,6 +70,7 @@ impl Decisions<'_> {
         if !is_excess || !self.states[slot.idx()].try_note_referral(higher) {
             return None;
         }
+
         events.push(Event::BeyondLimit(proposal, body));
         Some(higher)
     }

@@ -1,4 +1,4 @@
-//! Sums up what the seats of one run did in a stage, so that single seats are examined only where
+//! Sums up the acts of one run of seats in a stage, so that single seats are examined only where
 //! one of them may be decisive.
 
 use super::proposal_state::ProposalState;
@@ -13,7 +13,7 @@ const N_ACTS: usize = StageAction::ALL.len();
 /// From this many seats on, one vectorised pass for each act is faster than one pass for all.
 const MIN_SEATS_FOR_VECTORS: usize = 64;
 
-/// What the seats of one run did, by act.
+/// The total seats and weight, and the heaviest seat, for each act within one run of seats.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct SeatRunActions {
     totals_by_act: [Side; N_ACTS],
@@ -22,7 +22,7 @@ pub(super) struct SeatRunActions {
 }
 
 impl SeatRunActions {
-    /// Of the readers in a range who are entitled, or were when they acted.
+    /// Sums up the acts of the parties in `range` who are entitled, or were when they acted.
     pub(crate) fn from_state(state: &ProposalState, range: Range<usize>) -> SeatRunActions {
         let acts = &state.readers.act[range.clone()];
         let marks = &state.readers.marks[range.clone()];
@@ -33,6 +33,7 @@ impl SeatRunActions {
                 range.map(|p| state.stage_state.carries(p)),
             );
         }
+
         let weights = state.stage_state.weight.of(range);
         let plain = || {
             SeatRunActions::seat_by_seat(
@@ -44,6 +45,7 @@ impl SeatRunActions {
         if acts.len() < MIN_SEATS_FOR_VECTORS {
             return plain();
         }
+
         let conduct = vectorised(
             #[inline(always)]
             || SeatRunActions::act_by_act(acts, marks, weights),
@@ -67,8 +69,9 @@ impl SeatRunActions {
         conduct
     }
 
-    /// Sums cannot overflow here, because that of all weights was checked when the seats were
-    /// weighed.
+    /// Sums up the seats with one vectorisable pass for each act.
+    ///
+    /// The sums cannot overflow, because the total weight was checked when the seats were weighed.
     #[inline(always)]
     fn act_by_act(acts: &[StageAction], marks: &[Flags], weights: &[Weight]) -> SeatRunActions {
         let mut conduct = SeatRunActions::default();
@@ -77,6 +80,7 @@ impl SeatRunActions {
             for act in acts {
                 seats = seats.wrapping_add(u32::from(*act == wanted));
             }
+
             let mut total = 0_u64;
             let mut bound = 0_u64;
             for ((act, marks), weight) in
@@ -91,13 +95,14 @@ impl SeatRunActions {
                     0
                 });
             }
+
             conduct.totals_by_act[wanted as usize] = Side { seats, weight: Weight(total) };
             conduct.weight_bounds[wanted as usize] = bound;
         }
         conduct
     }
 
-    /// Returns each act that counts and that somebody did, with all who did it.
+    /// Returns each act that somebody took, but for doing nothing, with its total seats and weight.
     pub(crate) fn totals(&self) -> impl Iterator<Item = (StageAction, Side)> {
         StageAction::ALL
             .iter()
@@ -107,7 +112,7 @@ impl SeatRunActions {
             .map(|(act, total)| (*act, *total))
     }
 
-    /// Returns the greatest weight of an entitled seat that did this.
+    /// Returns the greatest weight of an entitled seat that took `act`.
     pub(crate) fn heaviest(&self, act: StageAction) -> Option<Weight> {
         self.weight_bounds[act as usize].checked_sub(1).map(Weight)
     }

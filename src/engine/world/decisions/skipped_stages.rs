@@ -52,6 +52,7 @@ impl Decisions<'_> {
     ) -> bool {
         let at = proposal.idx();
         let stage = &self.route_of(run, proposal)[id.idx()];
+
         match stage.optional {
             _ if stage.is_skipped_if_urgent && self.is_urgent(run, proposal) => false,
             None => true,
@@ -70,8 +71,8 @@ impl Decisions<'_> {
         }
     }
 
-    /// Returns whether the insiders hold at least the share of the votes in an optional stage that
-    /// they hold where they are weakest on the way that it saves.
+    /// Returns whether the insiders' share of the votes in an optional stage is at least their
+    /// smallest share in the stages that the proposal would pass instead.
     fn suits_insiders(
         &self,
         run: &Run,
@@ -82,6 +83,7 @@ impl Decisions<'_> {
     ) -> bool {
         let route = self.route_of(run, proposal);
         let cost = self.proposals.cost[proposal.idx()];
+
         let share = |id: StageId| {
             if route[id.idx()].mechanism.asks() == Asks::Nothing {
                 return 1.0;
@@ -94,6 +96,7 @@ impl Decisions<'_> {
             own.map(|(.., weight)| weight.0).sum::<u64>() as f64
                 / bodies.seats.row(row).electorate.weight.0.max(1) as f64
         };
+
         let mut step = route::skip(route, Step::Enter(optional), cost);
         let mut weakest = 1.0_f64;
         while let Some(entered @ (Step::Enter(id) | Step::Escalate(id))) = step {

@@ -5,7 +5,7 @@
 pub struct Slot(pub u32);
 
 impl Slot {
-    /// Its row.
+    /// Returns the slot as an index.
     pub fn idx(self) -> usize {
         self.0 as usize
     }

@@ -9,7 +9,8 @@ use folkmoot_base::units::{BodyId, ProposalId, StageId};
 use std::ops::Range;
 
 impl Decisions<'_> {
-    /// Resets the state of a proposal for a stage that opens, and names those who read it there.
+    /// Resets the state of a proposal for a stage that opens, sets the body that reads it there,
+    /// and returns its slot.
     pub(crate) fn begin_stage(
         &mut self,
         run: &Run,
@@ -33,8 +34,8 @@ impl Decisions<'_> {
         slot
     }
 
-    /// Gives those in one run of a body's seats a say in a stage that opens. Returns their group
-    /// and their rows.
+    /// Entitles the active members in one run of a body's seats to act in a stage that opens.
+    /// Returns their group and their rows in the table of parties.
     pub(crate) fn seat_members(
         &mut self,
         members: &Members,
@@ -49,6 +50,7 @@ impl Decisions<'_> {
         let row = seats.row(states[slot.idx()].stage_state.row);
         let run = &seats.runs(body)[idx];
         let range = run.up_to(row.seats);
+
         let ProposalState { readers: Readers { marks, act, .. }, stage_state, .. } =
             &mut states[slot.idx()];
         stage_state.run_of[run.group] = u32::try_from(idx).expect("runs are fewer than seats");

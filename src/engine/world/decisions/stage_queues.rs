@@ -1,5 +1,5 @@
-//! Proposals that wait for a stage to open. Some stages do not take everything at once: so many at
-//! a time, or one in each period. What waits keeps its order.
+//! Proposals that wait for a stage to open. Some stages admit only a fixed number of proposals at a
+//! time, or one in each period. Waiting proposals keep their order.
 
 use crate::reuse::ReusableBuffer;
 
@@ -8,28 +8,28 @@ use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::tally::moloch;
 use folkmoot_base::units::{ProposalId, StageId, Tick};
 
-/// A proposal that enters a stage on a coming morning.
+/// A proposal that is to enter a stage at the start of a coming tick.
 #[derive(Clone, Copy, Debug)]
 struct ScheduledOpening {
     opens_at: Tick,
     proposal: ProposalId,
     stage: StageId,
-    /// Whether it has been given its period, where the stage lets one in for each.
+    /// Whether the proposal has been given its period, in a stage that admits one in each period.
     has_assigned_period: bool,
 }
 
-/// What waits for a stage.
+/// The proposals that wait to enter a stage.
 #[derive(Default)]
 pub(in crate::world) struct StageQueues {
     openings: Vec<ScheduledOpening>,
-    /// Stages that open this evening, at a meeting that has ended the stage before.
+    /// Stages that open at the end of this tick, at the meeting that ended the previous stage.
     continuations: Vec<(ProposalId, StageId)>,
     /// The last period that was given to a proposal, by stage of a kind.
     last_assigned_period: Vec<Option<u64>>,
 }
 
 impl StageQueues {
-    /// Nothing waits, and no period has been given to anybody.
+    /// Empties the queues and forgets the assigned periods, for a new run.
     pub(crate) fn restart(&mut self, n_rows: usize) {
         *self = StageQueues {
             openings: self.openings.emptied(),
@@ -39,7 +39,7 @@ impl StageQueues {
         self.last_assigned_period.resize(n_rows, None);
     }
 
-    /// A proposal enters a stage on this morning, or when its turn comes.
+    /// Queues a proposal to enter a stage at the start of tick `at`, or later when its turn comes.
     pub(crate) fn join(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
         self.openings.push(ScheduledOpening {
             opens_at: at,
@@ -49,17 +49,18 @@ impl StageQueues {
         });
     }
 
-    /// Has a proposal enter a stage this evening.
+    /// Queues a proposal to enter a stage at the end of this tick, at the same meeting.
     pub(crate) fn continue_today(&mut self, proposal: ProposalId, stage: StageId) {
         self.continuations.push((proposal, stage));
     }
 
-    /// Returns the next stage that opens this evening, in the order of the agenda.
+    /// Removes and returns the next stage that opens at the end of this tick, in the order of the
+    /// agenda.
     pub(crate) fn take_continuation(&mut self) -> Option<(ProposalId, StageId)> {
         (!self.continuations.is_empty()).then(|| self.continuations.remove(0))
     }
 
-    /// A proposal comes back to the stage that it was in, and needs no new period.
+    /// Queues a proposal to return to the stage that it was in, without waiting for a new period.
     pub(crate) fn rejoin(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
         self.openings.push(ScheduledOpening {
             opens_at: at,
@@ -69,12 +70,12 @@ impl StageQueues {
         });
     }
 
-    /// A proposal waits for no stage any more.
+    /// Removes a proposal from the queue of any stage that it waits for.
     pub(crate) fn leave(&mut self, proposal: ProposalId) {
         self.openings.retain(|opening| opening.proposal != proposal);
     }
 
-    /// As [`StageQueues::rejoin`], but in front of all that waits.
+    /// Queues a proposal as [`StageQueues::rejoin`] does, but ahead of all waiting proposals.
     pub(crate) fn rejoin_in_front(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
         self.openings.insert(
             0,
@@ -84,8 +85,8 @@ impl StageQueues {
 }
 
 impl Decisions<'_> {
-    /// Between two ticks: proposals that a stage has not let in, because it was full or their
-    /// period has not begun.
+    /// Returns the proposals that a stage has not admitted, because it was full or their period has
+    /// not begun. Call this between two ticks.
     pub(crate) fn queued(&self, run: &Run) -> impl Iterator<Item = (ProposalId, StageId)> {
         let is_held = |opening: &&ScheduledOpening| {
             let stage = &self.route_of(run, opening.proposal)[opening.stage.idx()];
@@ -106,7 +107,8 @@ impl Decisions<'_> {
         bodies: &Bodies,
         at: &mut usize,
     ) -> Option<(ProposalId, StageId)> {
-        // Thousands may wait for one stage. Counting its proposals for each would take quadratic time.
+        // Thousands may wait for one stage. Counting its proposals for each would take quadratic
+        // time.
         let mut full_row = None;
         while let Some(opening) = self.stage_queues.openings.get(*at).copied() {
             if opening.opens_at <= run.now && self.may_enter_stage(run, bodies, *at, &mut full_row)
@@ -119,8 +121,10 @@ impl Decisions<'_> {
         None
     }
 
-    /// Whether a proposal that is due may enter its stage now. One that is given a later period
-    /// waits for that. `full_row` is the last stage that was found full.
+    /// Returns whether a proposal that is due may enter its stage now. In a stage that admits one
+    /// in each period, the first call assigns the period, and the proposal waits for it.
+    ///
+    /// `full_row` caches the last stage that was found full.
     fn may_enter_stage(
         &mut self,
         run: &Run,
@@ -144,6 +148,7 @@ impl Decisions<'_> {
             self.stage_queues.openings[opening].has_assigned_period = true;
             return false;
         }
+
         let Some(most) = stage.at_a_time else { return true };
         let row = self.kind_stage_row(bodies, asked.proposal, asked.stage);
         let is_full =
@@ -162,8 +167,8 @@ impl Decisions<'_> {
 }
 
 impl Decisions<'_> {
-    /// Sends a proposal from a stage that has ended to a later one: at the same meeting if that stage
-    /// says so, and otherwise on the morning of `next`.
+    /// Sends a proposal from a stage that has ended to a later one: at the same meeting if that
+    /// stage says so, and otherwise at the start of tick `next`.
     pub(crate) fn queue_for_stage(
         &mut self,
         run: &Run,

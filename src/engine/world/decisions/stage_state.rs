@@ -14,48 +14,48 @@ use folkmoot_base::units::{PartyId, StageId, Tick, Ticks};
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-/// The run of groups that do not sit in the body.
+/// The entry in `StageState::run_of` for a group that has no seats in the deciding body.
 pub(in crate::world) const NO_SEAT_RUN: u32 = u32::MAX;
 
-/// One stage of one proposal.
+/// The deadlines, electorate and tallies of one proposal in one stage.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct StageState {
     pub stage: StageId,
-    /// Its row of [`Seats`].
+    /// The stage's row of [`Seats`].
     pub row: usize,
     /// The row that stands for this stage of its kind, whoever proposes and in whichever version.
     pub shared_row: usize,
-    /// Whether it has opened and not ended.
+    /// Whether the stage has opened and not ended.
     pub live: bool,
     pub opened: Tick,
     pub closes: Tick,
-    /// The latest that it may close, if what extends it comes about.
+    /// The latest tick at which the stage may close, with every possible extension.
     pub latest: Tick,
-    /// The morning from which on nobody reads for the stage; [`Tick::NEVER`] while they do.
+    /// The first tick in which nobody reads for the stage; [`Tick::NEVER`] while members still do.
     pub stopped: Tick,
     pub touched: bool,
     pub tabled: bool,
     /// Whether deputies decide, because all members of the body stand aside.
     pub has_deputies: bool,
-    /// Whether it would take the place of what is in force.
+    /// Whether the rule is continuous approval voting, where a proposal replaces the one in force.
     pub for_hat: bool,
     /// Whether ballots are counted by group.
     pub by_group: bool,
     /// Whether a ballot against can be a veto.
     pub takes_vetoes: bool,
-    /// Whether its round has chosen it; `None` before the round ends.
+    /// Whether a joint ballot has chosen the proposal; `None` before the round ends.
     pub chosen: Option<bool>,
-    /// By party, what ballots say of it where it is compared with others; else empty.
+    /// Each party's mark for the proposal on a joint ballot; empty under other rules.
     pub ballots: Vec<Mark>,
-    /// What is staked on it.
+    /// The state of the bonded claim on the proposal, and of the answers to it.
     pub claim: Claim,
-    /// What the rule noted on the evenings before.
+    /// What the stage's rule remembers from earlier ticks.
     pub memory: Memory,
-    /// From when on only ballots against are taken.
+    /// The tick from which only ballots against are accepted.
     pub only_no_from: Tick,
-    /// Those who named self-dealing.
+    /// The number of members who accused the proposer of self-dealing.
     pub accusers: u32,
-    /// Those who took part; 0 until it ends.
+    /// The number of members who took part; 0 until the stage ends.
     pub took_part: u32,
     pub electorate: Side,
     pub count: Count,
@@ -64,32 +64,32 @@ pub(in crate::world) struct StageState {
     pub objections: Side,
     pub pending: Side,
     pub groups: Vec<GroupFacts>,
-    /// What each party weighed when it opened, or when its electorate last changed.
+    /// Each party's voting weight when the stage opened, or when its electorate last changed.
     pub weight: Arc<WeightTable>,
     /// By group: its run of seats in the body; [`NO_SEAT_RUN`] without one.
     pub run_of: Vec<u32>,
-    /// By party, where silent seats are represented; else empty.
+    /// Each party's delegated weight, where silent seats are represented; else empty.
     pub mandates: Vec<DelegatedWeight>,
     /// Members with a given turnout who are still to come, with their day; the next is the last.
     pub expected: Vec<Reverse<(Tick, PartyId)>>,
 }
 
-/// What a ballot carries besides its own seat, and whether somebody else's ballot carries this one.
+/// The seats and weight that one party's ballot carries under delegation.
 #[derive(Clone, Copy, Debug, Default)]
 pub(in crate::world) struct DelegatedWeight {
-    /// With its own.
+    /// The seats and weight that the ballot carries, the party's own included.
     pub side: Side,
-    /// Whether it is silent and another speaks for it.
+    /// Whether the party is silent and a delegate votes for it.
     pub spoken_for: bool,
 }
 
 impl StageState {
-    /// Before the first stage.
+    /// Creates the state of a proposal that has not entered any stage.
     pub(crate) fn new(n_groups: usize) -> StageState {
         StageState::empty(Arc::default(), vec![NO_SEAT_RUN; n_groups])
     }
 
-    /// A stage opens this morning, in the room of the last.
+    /// Resets the state for a stage that opens at `now`, reusing the previous stage's buffers.
     pub(crate) fn open(
         &mut self,
         id: StageId,
@@ -100,6 +100,7 @@ impl StageState {
     ) {
         let Stage { mechanism, lapses_after, .. } = stage;
         let round_ends = mechanism.ends(now);
+
         *self = StageState {
             stage: id,
             row,
@@ -121,7 +122,7 @@ impl StageState {
         self.groups.extend_from_slice(&seats.row(row).groups);
     }
 
-    /// One that has not opened, in the room of this.
+    /// Returns the state of a stage that has not opened, taking over this state's buffers.
     pub(crate) fn emptied(&mut self, weight: Arc<WeightTable>) -> StageState {
         StageState {
             ballots: self.ballots.emptied(),
@@ -132,7 +133,8 @@ impl StageState {
         }
     }
 
-    /// Not `Default`, which would allocate for the weights whenever a stage opens.
+    /// Creates a blank state. This is not `Default`, which would allocate for the weights whenever
+    /// a stage opens.
     fn empty(weight: Arc<WeightTable>, run_of: Vec<u32>) -> StageState {
         with_defaults!(StageState {
             stage: StageId(0), closes: Tick::NEVER, latest: Tick::NEVER, only_no_from: Tick::NEVER, weight, run_of;
@@ -147,12 +149,13 @@ impl StageState {
         if self.has_deputies { u32::MAX } else { seats.row(self.row).seats }
     }
 
-    /// Whether a party is silent and another speaks for it.
+    /// Returns whether party `p` is silent and a delegate votes for it.
     pub(crate) fn is_spoken_for(&self, p: usize) -> bool {
         self.mandates.get(p).is_some_and(|mandate| mandate.spoken_for)
     }
 
-    /// What the party's act counts for: its own seat, and those that it speaks for.
+    /// Returns the seats and weight that the act of party `p` counts for: its own, and those
+    /// delegated to it.
     pub(crate) fn carries(&self, p: usize) -> Side {
         match self.mandates.get(p) {
             Some(mandate) if mandate.side.seats > 0 => mandate.side,
@@ -160,7 +163,7 @@ impl StageState {
         }
     }
 
-    /// Days of reading that the stage has had on the morning of `day`.
+    /// Returns how long members have been able to read in the stage, at the start of `day`.
     pub(crate) fn had(&self, day: Tick) -> Ticks {
         day.min(self.stopped).since(self.opened)
     }
@@ -171,7 +174,7 @@ impl StageState {
         self.live && std::mem::take(&mut self.touched)
     }
 
-    /// Other weights count. The stage must be counted anew afterwards.
+    /// Replaces the voting weights. The stage must be counted anew afterwards.
     pub(crate) fn reweigh(&mut self, weight: Arc<WeightTable>) {
         self.weight = weight;
     }
@@ -181,18 +184,18 @@ impl StageState {
         self.claim.is_missing = !is_made;
     }
 
-    /// Somebody has answered the claim that stood, so the window for answers begins again.
+    /// Notes an answer to the standing claim, and starts the window for answers again.
     pub(crate) fn note_answer(&mut self, now: Tick, window: Ticks, patience: Option<Ticks>) {
         self.claim.answers += 1;
-        // What is said in the evening has all of its days from the next morning on.
+        // An answer comes at the end of a tick, so its full window starts with the next tick.
         self.claim.since = now.since(self.opened) + Ticks(1);
         self.closes = end_of(self.opened, Some(self.claim.since + window), patience);
         self.touched = true;
     }
 }
 
-/// When a stage ends that opened at a moment: with its clock or with everybody's patience,
-/// whichever comes first.
+/// Returns when a stage ends: after its rule's `clock` or its time limit `patience`, whichever is
+/// shorter, or never if it has neither.
 pub(in crate::world) fn end_of(
     opened: Tick,
     clock: Option<Ticks>,

@@ -11,17 +11,17 @@ use folkmoot_base::units::{ChangeId, PartyId, Tick, VersionId};
 /// Where a change stands.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Phase {
-    /// Its gates are read from this morning on.
+    /// The change waits to be triggered. Its gates are checked from the given tick on.
     Waiting(Tick),
-    /// Its motion is open.
+    /// The motion for the change is open.
     Proposed,
-    /// It begins next morning.
+    /// The motion has passed, and the change begins at the start of the next tick.
     Passed,
-    /// It expires on this morning.
+    /// The change is in force, and expires at the start of the given tick.
     InForce(Tick),
-    /// It has expired, but the motion to confirm it is open.
+    /// The change has expired, but the motion to confirm it is open.
     AwaitsConfirmation,
-    /// It was confirmed after it expired, and returns next morning.
+    /// The change was confirmed after it expired, and returns at the start of the next tick.
     Confirmed,
 }
 
@@ -29,7 +29,7 @@ enum Phase {
 struct ChangeState {
     phase: Phase,
     first_began: Option<Tick>,
-    /// When the motion to confirm it is due.
+    /// When the motion to confirm the change is due.
     confirmation_due: Tick,
     is_confirmation_open: bool,
 }
@@ -44,7 +44,7 @@ pub(in crate::world) struct Changes {
 reusable!(Changes: states);
 
 impl Changes {
-    /// Every change waits for its day.
+    /// Sets every change to wait for the first tick at which it may begin.
     pub(crate) fn start(&mut self, changes: &[Change]) {
         self.states.extend(changes.iter().map(|change| ChangeState {
             phase: Phase::Waiting(if change.never { Tick::NEVER } else { Tick(0) + change.at }),
@@ -75,8 +75,8 @@ impl Evolution {
         self.changes.states[id.idx()].confirmation_due <= run.now
     }
 
-    /// Begins a change that has passed, or is triggered and needs no motion. Returns whether it
-    /// returns after a confirmation.
+    /// Begins a change that has passed, or is triggered and needs no motion. Returns `None` if the
+    /// change is not due, else whether it comes back after a confirmation.
     pub(crate) fn begin_if_due(
         &mut self,
         run: &Run,
@@ -92,13 +92,13 @@ impl Evolution {
         })
     }
 
-    /// The motion for a change has been decided.
+    /// Records whether the motion for a change has passed. A failed change goes back to waiting.
     pub(crate) fn settle_amendment(&mut self, run: &Run, id: ChangeId, has_passed: bool) {
         self.changes.states[id.idx()].phase =
             if has_passed { Phase::Passed } else { resting(run, id) };
     }
 
-    /// The motion for a change, or for its confirmation, is open.
+    /// Notes that the motion for a change, or for its confirmation, is now open.
     pub(crate) fn note_motion(&mut self, id: ChangeId, subject: Subject) {
         let state = &mut self.changes.states[id.idx()];
         match subject {
@@ -112,7 +112,8 @@ impl Evolution {
         self.forecast = buffers;
     }
 
-    /// Give them back with [`Evolution::keep_forecast_buffers`].
+    /// Takes out the scratch buffers for a forecast. Give them back with
+    /// [`Evolution::keep_forecast_buffers`].
     pub(crate) fn lend_forecast_buffers(&mut self) -> ForecastBuffers {
         std::mem::take(&mut self.forecast)
     }
@@ -130,7 +131,7 @@ impl Evolution {
         [false, true].map(|is_in| run.version_with(lasting.with(id, is_in)))
     }
 
-    /// Ends a change whose time is up, and returns whether it was.
+    /// Ends a temporary change if its time is up, and returns whether it ended.
     pub(crate) fn expire_if_due(
         &mut self,
         run: &Run,
@@ -166,6 +167,7 @@ impl Evolution {
         };
         let confirmation_due =
             change.confirm.filter(|_| !is_confirmed).map_or(Tick::NEVER, |after| now + after);
+
         let state = &mut self.changes.states[id.idx()];
         *state = ChangeState {
             phase,
@@ -173,6 +175,7 @@ impl Evolution {
             confirmation_due,
             is_confirmation_open: false,
         };
+
         self.changes.in_force = self.changes.in_force.with(id, true);
         events.push(Event::ChangeBegan(id));
     }

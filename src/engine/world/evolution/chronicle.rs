@@ -6,7 +6,7 @@ use crate::scenario::Pays;
 use crate::world::{Decisions, Evolution, Run};
 use folkmoot_base::units::{Tick, Ticks};
 
-/// The days on which things happened, in order.
+/// The ticks of past thefts, suspicions, completions, exits and decisions, each in order of time.
 #[derive(Default)]
 pub(in crate::world) struct Chronicle {
     pub(super) thefts_found: Vec<Tick>,
@@ -36,11 +36,12 @@ impl Chronicle {
 }
 
 impl Evolution {
-    /// Takes in the day's events.
+    /// Adds to the chronicle those of the day's events that the conditions of changes read.
     pub(crate) fn update_chronicle(&mut self, run: &Run, events: &[Event], decisions: &Decisions) {
         let Run { day_zero: root, now, .. } = run;
         let chronicle = &mut self.chronicle;
         let proposals = &decisions.proposals;
+
         for event in events {
             match *event {
                 Event::Discovered(_) => [&mut chronicle.thefts_found, &mut chronicle.suspected]
@@ -59,6 +60,7 @@ impl Evolution {
                 }
                 _ => {}
             }
+
             if let Event::Decided(proposal, _) | Event::Released(proposal, _) = *event {
                 let is_purchase =
                     root.sources[proposals.source()[proposal.idx()].idx()].pays == Pays::AtOnce;

@@ -20,12 +20,13 @@ const MAX_TEAM_SIZE: usize = 9;
 const SERIES_DAYS: f64 = 365.0;
 const MAX_REQUESTS_IN_SERIES: f64 = 250.0;
 
-/// Of a body that they trust, members fear so many times its usual requests, and at least one a
-/// month; assumed.
+/// From a body that they trust, members fear this multiple of its usual number of requests, and at
+/// least one a month; assumed.
 const TIMES_THE_USUAL: f64 = 3.0;
 const MIN_REQUESTS_IN_SERIES: f64 = 12.0;
 
-/// Each is a share of the money at hand, times the risk that it is taken.
+/// The share of the money at hand that one request, or a series of requests, could take, times the
+/// risk that it is taken.
 #[derive(Clone, Copy, Default)]
 struct Exposure {
     at_once: f64,
@@ -40,8 +41,10 @@ impl Exposure {
         }
     }
 
-    /// Returns the larger rise. A series that could take everything before does not make it harmless
-    /// to allow that in one request, before anybody can notice.
+    /// Returns the larger of the rises in exposure to one request and to a series.
+    ///
+    /// A series that could take everything before does not make it harmless to allow that in one
+    /// request, before anybody can notice.
     fn rise_from(self, before: Exposure) -> f64 {
         (self.at_once - before.at_once).max(self.in_series - before.in_series)
     }
@@ -112,8 +115,8 @@ impl<'r> Channel<'r> {
             && self.kind.admission.open_at_most == other.kind.admission.open_at_most
     }
 
-    /// Returns the requests that the body honestly brings in the time of a series, and the money that
-    /// they ask for, in major units.
+    /// Returns the number of requests that the body honestly brings in the time of a series, and
+    /// the money that they ask for, in major units.
     fn usual_requests(self) -> (f64, f64) {
         let is_own = |source: &&Source| {
             source.body == self.body && self.rules.kinds[source.kind.idx()].name == self.kind.name
@@ -128,7 +131,7 @@ impl<'r> Channel<'r> {
         (n_requests, money)
     }
 
-    /// Returns the most requests of this cost that so many proposers get through in a series.
+    /// Returns the most requests of this cost that `n_proposers` can get through in a series.
     fn n_requests(self, cost: Money, n_proposers: f64) -> f64 {
         let clock = self.rules.clock;
         let mut most = MAX_REQUESTS_IN_SERIES;
@@ -142,6 +145,7 @@ impl<'r> Channel<'r> {
                 .or(stage.mechanism.wakes());
             let days = clock.days(wait.unwrap_or_default());
             days_on_route += days;
+
             for n_at_once in stage.at_a_time.into_iter().chain(meets.and_then(|meets| meets.slots))
             {
                 most = most.min(f64::from(n_at_once) * SERIES_DAYS / days.max(1.0));
@@ -150,6 +154,7 @@ impl<'r> Channel<'r> {
                 most = most.min(SERIES_DAYS / clock.days(period));
             }
         }
+
         if let Some(n_open) = self.kind.admission.open_at_most {
             most = most.min(f64::from(n_open) * n_proposers * SERIES_DAYS / days_on_route.max(1.0));
         }
@@ -162,7 +167,7 @@ fn largest_under(limit: Option<Limit>) -> Option<Money> {
     limit?.largest_cost()
 }
 
-/// Returns the most that so many proposers can be paid under a limit in a series, in major units.
+/// Returns the most that `n_proposers` can be paid under a limit in a series, in major units.
 fn total_under(limit: Limit, n_proposers: f64) -> f64 {
     let of_members = limit.per_member.map(|each| each.major() * n_proposers);
     let per_period =
@@ -220,9 +225,9 @@ impl Forecast<'_> {
         self.proposers(rules, body).map(|party| distrust[party.idx()]).fold(0.0, f64::max)
     }
 
-    /// Returns what members fear that a series of requests of this cost would ask for, in major units.
-    /// As far as they trust the body, they expect few more than usual, and do not fear the money that
-    /// it asks for anyway.
+    /// Returns the money that members fear a series of requests of this cost would ask for, in
+    /// major units. As far as they trust the body, they expect few more requests than usual, and do
+    /// not fear the money that it asks for anyway.
     fn feared_series(&self, channel: Channel, cost: Money, n_proposers: f64) -> f64 {
         let n_possible = channel.n_requests(cost, n_proposers);
         let (n_usual, usual_money) = channel.usual_requests();
@@ -253,7 +258,7 @@ impl Forecast<'_> {
         })
     }
 
-    /// Returns the exposure by the costs at which it is largest.
+    /// Returns a channel's largest exposure over all costs that could be approved.
     fn exposure(&self, channel: Channel, groups: &mut Vec<GroupFacts>) -> Exposure {
         let most = self.largest_request(channel);
         // The risk is the same within a band of costs, so only the top of each counts.
@@ -264,6 +269,7 @@ impl Forecast<'_> {
             .flat_map(|stage| [stage.guard.cost_above, stage.guard.cost_at_most]);
         let limits = channel.rules.bodies.iter().map(|body| largest_under(body.limit));
         let tops = guards.chain(limits).flatten().filter(|top| *top < most).chain([most]);
+
         let at_hand = self.finance.treasury.at_hand().major();
         let exposed = |cost: Money| {
             let share = cost.major() / at_hand;
@@ -332,6 +338,7 @@ impl Forecast<'_> {
                 && (body.elected.is_none()
                     || self.bodies.holds_office(self.run, self.members, *party, own))
         };
+
         let mut risk = 1.0;
         let mut most_insiders = 1;
         for stage in channel
@@ -343,6 +350,7 @@ impl Forecast<'_> {
             else {
                 continue;
             };
+
             let (n_seats, reach) =
                 self.seats_and_reach(rules, stage, body, 1.0 / urgency_under(rules, share, 0.0));
             let n_to_stop = self.n_to_stop(rules, stage, body, n_seats, reach, groups);
@@ -356,6 +364,7 @@ impl Forecast<'_> {
                 .count();
             let n_insiders = u32::try_from(n_own).unwrap_or(u32::MAX).min(n_to_pass);
             most_insiders = most_insiders.max(n_insiders);
+
             let is_agreed = chance_outsiders_collude(n_to_pass - n_insiders);
             let is_missed = match stage.mechanism.asks() {
                 Asks::Objection => {
@@ -365,11 +374,12 @@ impl Forecast<'_> {
             };
             risk *= is_agreed.max(is_missed);
         }
+
         risk * chance_colleagues_collude(most_insiders - 1)
     }
 
-    /// Returns how many members of the largest weight would carry a vote; any number under another
-    /// rule.
+    /// Returns how many members of the largest weight would carry a vote; `u32::MAX` if the stage's
+    /// rule is not a vote.
     fn fewest_holders_of_majority(&self, rules: &Scenario, stage: &Stage, body: BodyId) -> u32 {
         let Mechanism::Vote(vote) = &stage.mechanism else { return u32::MAX };
         let weights = self

@@ -11,7 +11,8 @@ use folkmoot_base::units::{ChangeId, PartyId, Ratio, Tick, share_of};
 /// assumed.
 const UNHAPPY_MARGIN: f64 = 0.2;
 
-/// What the gates of a change read. They write only events, and the chronicle's buffer.
+/// The parts of the world that decide whether a change is triggered. Checking a change's gates
+/// writes only events, and the chronicle's buffer.
 pub(in crate::world) struct Gates<'w, 's> {
     pub evolution: &'w mut Evolution,
     pub events: &'w mut Vec<Event>,
@@ -24,20 +25,22 @@ pub(in crate::world) struct Gates<'w, 's> {
 }
 
 impl Gates<'_, '_> {
-    /// Returns whether a waiting change is triggered this morning. If so, the values that its
-    /// conditions read become events.
+    /// Returns whether a waiting change is triggered at the start of this tick. If so, the values
+    /// that its conditions read become events.
     pub(crate) fn gates_hold(&mut self, id: ChangeId) -> bool {
         let change = &self.run.day_zero.changes[id.idx()];
         let mut began = change.after.iter().map(|other| self.evolution.changes.first_began(other));
         let Some(anchor) = began.try_fold(Tick(0), |latest, began| Some(latest.max(began?))) else {
             return false;
         };
+
         let elapsed = self.run.now.since(anchor);
         let is_review =
             change.every.is_none_or(|every| elapsed.0 > 0 && elapsed.0.is_multiple_of(every.0));
         if elapsed < change.wait || !is_review {
             return false;
         }
+
         let n_events = self.events.len();
         let holds = change.when.is_empty()
             || change.when.iter().any(|entry| self.conditions_hold(id, entry));
@@ -53,8 +56,8 @@ impl Gates<'_, '_> {
         is_triggered
     }
 
-    /// Takes back the observations since so many events. Surveys stay: they were held, whatever
-    /// came of them.
+    /// Removes the `Observed` events after the first `n_events`. Surveys stay: they were held,
+    /// whatever came of them.
     fn forget_observations(&mut self, n_events: usize) {
         self.events
             .extract_if(n_events.., |event| matches!(event, Event::Observed(..)))
@@ -70,6 +73,7 @@ impl Gates<'_, '_> {
             (Indicator::Exits, conditions.exits),
             (Indicator::DelayDays, conditions.delay_days),
         ];
+
         let holds = recent.into_iter().all(|(indicator, recent)| {
             recent.is_none_or(|recent| self.recent_holds(id, indicator, recent))
         }) && conditions.backlog.is_none_or(|bounds| {
@@ -90,6 +94,7 @@ impl Gates<'_, '_> {
                 Some(n_members),
             )
         }) && conditions.unhappy.is_none_or(|survey| self.survey_holds(id, survey));
+
         if !holds {
             self.forget_observations(n_events);
         }
@@ -142,6 +147,7 @@ impl Gates<'_, '_> {
             Some(Among::Group(group)) => self.run.day_zero.groups[group.idx()].key,
             None => Key::NONE,
         };
+
         let answers = |party: &PartyId| {
             self.members.uniform_draw(
                 self.run,
@@ -153,6 +159,7 @@ impl Gates<'_, '_> {
         let is_unhappy = |party| {
             self.attitudes.exit_margin(self.run, self.members, self.finance, party) < UNHAPPY_MARGIN
         };
+
         let (unhappy, answered) =
             self.members_among(survey.of).filter(answers).fold((0, 0), |(unhappy, all), party| {
                 (unhappy + u32::from(is_unhappy(party)), all + 1)
@@ -162,7 +169,7 @@ impl Gates<'_, '_> {
         answered > 0 && survey.above.is_none_or(exceeds) && !survey.at_most.is_some_and(exceeds)
     }
 
-    /// Returns those who are there, of a group, of a body, or of the whole organisation.
+    /// Returns the active members of a group, of a body, or of the whole organisation.
     fn members_among(&self, among: Option<Among>) -> impl Iterator<Item = PartyId> + '_ {
         let (rows, body) = match among {
             Some(Among::Group(group)) => (

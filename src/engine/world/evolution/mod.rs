@@ -23,7 +23,7 @@ pub(in crate::world) struct Evolution {
 }
 
 impl Evolution {
-    /// No change has begun, and nothing has happened.
+    /// Resets all changes to waiting, and clears the chronicle, for a new run.
     pub(crate) fn restart(&mut self, run: &Run) {
         *self = emptied!(self as Evolution: changes, chronicle; forecast);
         self.changes.start(&run.day_zero.changes);

@@ -13,7 +13,7 @@ struct Commitment {
     at: Tick,
     proposal: ProposalId,
     cost: Money,
-    /// All that has been committed under the control, this included.
+    /// The total committed under the control so far, this commitment included.
     running_total: Money,
 }
 
@@ -53,7 +53,8 @@ impl Commitments {
         entries.next_back().unwrap_or(first).running_total - first.running_total + first.cost
     }
 
-    /// Returns the part of that total which went to some proposals.
+    /// Returns the money committed under a control from a tick on, to the proposals that `includes`
+    /// selects.
     pub(crate) fn part_since(
         &self,
         control: SpendingControl,

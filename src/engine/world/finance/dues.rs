@@ -16,7 +16,8 @@ use folkmoot_base::written::Interval;
 struct Account {
     /// When the next payment is due; it lies in the past until the member is first asked for dues.
     next_due: Tick,
-    /// The number of that payment, from 0. Months differ in length, so the later dates depend on it.
+    /// The number of the next payment, from 0. Months differ in length, so the later dates depend
+    /// on it.
     number: u32,
     paid: Money,
     arrears: Option<Arrears>,
@@ -30,7 +31,7 @@ impl Account {
         every.n_within(span, clock).saturating_sub(self.number)
     }
 
-    /// Moves on to the payment after that of today.
+    /// Schedules the payment that follows today's.
     fn advance(&mut self, run: &Run, every: Interval) {
         let [today, next] = [0, 1].map(|ahead| every.nth(self.number + ahead, run.day_zero.clock));
         self.next_due = run.now + Ticks(next.0 - today.0);
@@ -62,7 +63,7 @@ impl DuesAccounts {
 }
 
 impl Finance {
-    /// Before the first tick, nobody has paid or owes anything.
+    /// Opens an empty account for each party, if the scenario has dues.
     pub(super) fn init_dues(&mut self, run: &Run, members: &Members) {
         if run.features.dues {
             self.dues.accounts.resize(members.table.group().len(), Account::default());
@@ -95,7 +96,7 @@ impl Finance {
         dues.amount.major() * f64::from(account.n_payments(run, dues.interval(), run.now, end))
     }
 
-    /// Returns what a member pays today, arrears included.
+    /// Collects the dues and arrears that a member pays today, and returns their sum.
     pub(crate) fn collect_from(
         &mut self,
         run: &Run,
@@ -167,6 +168,7 @@ impl Finance {
         let group = &run.in_force.groups[members.table.group()[party.idx()].idx()];
         let Some(dues) = group.dues.filter(|_| next_due <= run.now) else { return Money(0) };
         self.dues.accounts[party.idx()].advance(run, dues.interval());
+
         if dues.amount == Money(0) || !members.table.is_person(party) {
             return Money(0);
         }
@@ -174,6 +176,7 @@ impl Finance {
             events.push(Event::DuesPaid(party, dues.amount));
             return dues.amount;
         };
+
         let owed = arrears.owed + dues.amount;
         self.dues.accounts[party.idx()].arrears = Some(Arrears { owed, ..arrears });
         events.push(Event::DuesMissed(party, owed));
@@ -181,8 +184,8 @@ impl Finance {
     }
 }
 
-/// Returns a party's pledge and its dues, from its arrival to the end of the run. One that is yet to
-/// come arrives today.
+/// Returns a party's pledge plus its dues from its arrival to the end of the run. A party that has
+/// yet to join counts as arriving today.
 pub(in crate::world) fn contribution(run: &Run, members: &Members, party: PartyId) -> Money {
     let group = members.table.group()[party.idx()];
     let pledge = members.table.pledge()[party.idx()];

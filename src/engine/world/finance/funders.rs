@@ -24,7 +24,7 @@ impl Finance {
         }
     }
 
-    /// The funder in this row pays in its tranche, if one is due.
+    /// Pays in the tranche of the funder at index `at`, if one is due and is not withheld.
     pub(crate) fn pay_in_due_tranche(
         &mut self,
         run: &Run,
@@ -42,16 +42,18 @@ impl Finance {
         else {
             return;
         };
+
         if number > 0 && self.withholds_tranches(run, members, attitudes, funder.party) {
             events.push(Event::Skipped(funder.party));
             return;
         }
+
         let share = Money(funder.pledged.0 / u64::from(count));
         let dust = Money(funder.pledged.0 % u64::from(count));
         self.treasury.pay_in(at, if number == 0 { share + dust } else { share });
     }
 
-    /// Returns whether a funder would keep a tranche today: it has given notice or is below its
+    /// Returns whether a funder would withhold a tranche today: it has given notice or is below its
     /// renewal threshold, and the terms of exit let it stop paying.
     pub(super) fn withholds_tranches(
         &self,
@@ -69,13 +71,13 @@ impl Finance {
             || attitudes.satisfaction_terms(run, members, self, party).level() < group.renewal
     }
 
-    /// The funder's row of a party.
+    /// Returns a party's index among the treasury's funders; `None` if it is no funder.
     pub(crate) fn funder_index(&self, party: PartyId) -> Option<usize> {
         self.treasury.funders().binary_search_by_key(&party, |funder| funder.party).ok()
     }
 
-    /// The body into whose wallet a party pays; `None` for the pool, and for a party that pays
-    /// nothing.
+    /// Returns the body into whose wallet a party pays; `None` for the pool, and for a party that
+    /// pays nothing.
     pub(crate) fn account_of(&self, party: PartyId) -> Option<BodyId> {
         self.treasury.funders()[self.funder_index(party)?].account
     }
@@ -91,12 +93,13 @@ impl Finance {
         self.treasury.balance(run.in_force.account_of(decisions.source_of(run, proposal)))
     }
 
-    /// What a party has paid in so far.
+    /// Returns how much of its pledge a party has paid in so far.
     pub(crate) fn paid_in_by(&self, party: PartyId) -> Money {
         self.funder_index(party).map_or(Money(0), |funder| self.treasury.funders()[funder].paid_in)
     }
 
-    /// What a funder may claim, before any shortage.
+    /// Returns the refund that a funder may claim on leaving, after the penalty and before any
+    /// shortage of money.
     pub(crate) fn exit_claim(&self, run: &Run, members: &Members, funder: usize) -> Money {
         let right = members.exit_terms(run, self.treasury.funders()[funder].party);
         let whole = match right.takes {
@@ -108,14 +111,14 @@ impl Finance {
         right.after_penalty(whole)
     }
 
-    /// Money leaves the pool for a party that goes.
+    /// Pays a refund out of the treasury to a leaving party, if that party is a funder.
     pub(crate) fn pay_leaver(&mut self, party: PartyId, paid: Money) {
         if let Some(funder) = self.funder_index(party) {
             self.treasury.pay_out(funder, paid);
         }
     }
 
-    /// What a funder is still to pay within the planning horizon.
+    /// Returns the tranches that a funder is still to pay within the planning horizon.
     pub(crate) fn promised_funding(&self, run: &Run, members: &Members, funder: usize) -> Money {
         let scenario = run.in_force;
         let Funder { party, pledged, .. } = self.treasury.funders()[funder];
@@ -127,10 +130,11 @@ impl Finance {
         if !members.table.active()[party.idx()] {
             return Money(0);
         }
+
         let ticks =
             scenario.organisation.leverage.horizon.in_days() / scenario.clock.days_per_tick();
         let every = every.ticks(scenario.clock);
-        // This morning's has been paid.
+        // A tranche that was due at the start of this tick has been paid.
         let age = run.now.since(members.joined_at(party)).0;
         let past = age / every.0.max(1);
         let by_then = (f64::from(age) + ticks) / f64::from(every.0.max(1));
@@ -138,7 +142,7 @@ impl Finance {
         Money(pledged.0 / u64::from(count) * u64::from(due))
     }
 
-    /// What a funder would be paid if it left today: nothing while nobody may.
+    /// Returns the refund that a funder would be paid if it left today; zero during the lock-up.
     pub(crate) fn payout_if_leaving(&self, run: &Run, members: &Members, funder: usize) -> Money {
         let right = &run.in_force.organisation.exit;
         let is_there = members.table.active()[self.treasury.funders()[funder].party.idx()];
@@ -154,8 +158,8 @@ impl Finance {
         claims[0]
     }
 
-    /// What everybody may claim from a party's account who gave notice before it; if it gave none,
-    /// all who did. `None` stands for a funder of the pool who gave none.
+    /// Returns the total claims on a party's account by the funders who gave notice before it, or
+    /// by all on notice if it gave none. `None` stands for a funder of the pool who gave no notice.
     pub(crate) fn claims_ahead_of(
         &self,
         run: &Run,
@@ -172,8 +176,8 @@ impl Finance {
             .sum()
     }
 
-    /// What a funder loses of its payment because others claim before it, 0 to 1. Whoever has given
-    /// notice keeps its place: those behind it take nothing from it.
+    /// Returns the share of its refund that a funder loses because the claims `ahead` are paid
+    /// first, 0 to 1. A funder on notice keeps its place, and loses nothing to later claims.
     pub(crate) fn loss_from_waiting(
         &self,
         run: &Run,
@@ -193,8 +197,8 @@ impl Finance {
     }
 }
 
-/// Returns the number of the tranche that is due this morning from a member who joined then, and
-/// how many there are.
+/// Returns the index of the tranche due in this tick from a member who joined at `joined`, and the
+/// number of tranches; `None` if none is due.
 fn due_tranche(run: &Run, group: &Group, joined: Tick) -> Option<(u32, u32)> {
     let (count, every) = group
         .tranches

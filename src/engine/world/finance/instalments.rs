@@ -14,7 +14,7 @@ pub(in crate::world) struct Schedule {
     pub terms: Instalments,
     pub n_paid: u32,
     pub next_due: Tick,
-    /// Whether the check before the next part has been made.
+    /// Whether the check before the next instalment has been made.
     is_checked: bool,
     is_reviewed: bool,
 }
@@ -45,7 +45,7 @@ impl DueInstalments {
         &self.schedules
     }
 
-    /// The first instalment of a proposal has been paid.
+    /// Adds the schedule of a proposal whose first instalment has been paid.
     pub(crate) fn add(&mut self, proposal: ProposalId, terms: Instalments, next_due: Tick) {
         self.schedules.push(Schedule {
             proposal,
@@ -57,7 +57,8 @@ impl DueInstalments {
         });
     }
 
-    /// Returns a schedule if the check before its next instalment is made today.
+    /// Returns the schedule at index `at`, and marks it as checked, if the check before its next
+    /// instalment is due.
     pub(crate) fn take_due_check(&mut self, at: usize, now: Tick) -> Option<Schedule> {
         let schedule = &mut self.schedules[at];
         let is_due =
@@ -83,7 +84,7 @@ impl DueInstalments {
         at
     }
 
-    /// An instalment has been paid, and the next is due after this interval.
+    /// Counts an instalment as paid, and makes the next one due after `interval`.
     pub(crate) fn note_paid(&mut self, at: usize, interval: Ticks) {
         let schedule = &mut self.schedules[at];
         *schedule = Schedule {

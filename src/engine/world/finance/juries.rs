@@ -20,7 +20,7 @@ struct Juror {
     stake: Money,
 }
 
-/// Rounds whose case is not over, with what is paid and staked for them.
+/// The jurors, stakes and fees of the jury rounds whose case is not over.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct OpenCases {
     jurors: Vec<Juror>,
@@ -34,7 +34,7 @@ impl OpenCases {
         self.jurors.iter_mut().map(|juror| &mut juror.party)
     }
 
-    /// Money that waits for cases to end.
+    /// Returns the stakes and fees that are held until their cases end.
     pub(crate) fn held(&self) -> Money {
         let staked: Money = self.jurors.iter().map(|juror| juror.stake).sum();
         staked + self.fees.iter().map(|(_, _, fees)| *fees).sum()
@@ -42,7 +42,7 @@ impl OpenCases {
 }
 
 impl Finance {
-    /// The proposer pays the fees of the first round, as far as its purse goes.
+    /// Charges the proposer the fees of a jury's first round, as far as its purse goes.
     pub(crate) fn open_jury_case(
         &mut self,
         events: &mut Vec<Event>,
@@ -75,8 +75,9 @@ impl Finance {
         }
     }
 
-    /// A round has ended: notes what its jurors said, and says whether somebody appeals. If nobody
-    /// does, everybody is paid.
+    /// Records the jurors' votes in a round that has ended, and returns whether somebody appeals.
+    /// An appellant pays the next round's fees. Without an appeal, the jurors of all rounds are
+    /// paid.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn close_jury_round(
         &mut self,
@@ -109,7 +110,8 @@ impl Finance {
         false
     }
 
-    /// A case ends without a ruling: the jurors of its earlier rounds are paid as after a lapse.
+    /// Ends a jury case without a ruling, and pays the jurors of its earlier rounds as after a
+    /// lapse.
     pub(crate) fn drop_jury_case(
         &mut self,
         events: &mut Vec<Event>,
@@ -136,6 +138,7 @@ impl Finance {
         let parties = &mut members.table;
         let stakes = &mut self.stakes;
         let ProposalState { proposal, round, stage_state, readers, .. } = &states[slot.idx()];
+
         let jurors =
             seats.row(stage_state.row).body.into_iter().flat_map(|body| seats.members(body));
         for party in jurors.filter(|party| readers.has(*party, Flags::SEATED)) {
@@ -155,8 +158,10 @@ impl Finance {
         }
     }
 
-    /// Who appeals: the proposer against what stops it; against what lets it pass whoever has most
-    /// money of those who staked any against it, or sat on the jury and said no.
+    /// Returns the active member who appeals a jury's ruling and can pay the `fees`, if any.
+    ///
+    /// The proposer appeals unless the proposal passed. Against a pass, the richest of the members
+    /// who staked against the proposal or voted no as jurors appeals.
     fn appellant(
         &self,
         members: &Members,
@@ -180,8 +185,8 @@ impl Finance {
         jurors.chain(self.stakes.stakers_against(proposal)).filter(pays).max_by_key(most)
     }
 
-    /// Pays the jurors of a round by how the case ended: those who said so share the fees, and what
-    /// the others staked.
+    /// Pays the jurors of a round. The jurors who voted for the final ruling get their stakes back,
+    /// and share the fees and the other jurors' stakes.
     fn pay_jurors(
         &mut self,
         events: &mut Vec<Event>,
@@ -200,6 +205,7 @@ impl Finance {
         let is_coherent = |juror: &Juror| {
             right.map_or(juror.vote != StageAction::None, |right| juror.vote == right)
         };
+
         let here = |juror: &&Juror| juror.proposal == proposal && juror.round == round;
         let cases = &mut stakes.jury_cases;
         let of_round = || cases.jurors.iter().filter(here);
@@ -212,11 +218,13 @@ impl Finance {
         let staked: Money = of_round().map(|juror| juror.stake).sum();
         let wrong: Money =
             of_round().filter(|juror| !is_coherent(juror)).map(|juror| juror.stake).sum();
+
         let n_right = of_round().filter(|juror| is_coherent(juror)).count() as u64;
         let n_all = of_round().count() as u64;
         let (of_stakes, of_fees) =
             jury::rewards(wrong.0.into(), fees.0.into(), (n_right, n_all), right.is_none());
         let reward = Money(u64::try_from(of_stakes + of_fees).expect("no more than was paid in"));
+
         let mut paid = Money(0);
         for juror in of_round().filter(|juror| is_coherent(juror)) {
             let amount = juror.stake + reward;
@@ -226,6 +234,7 @@ impl Finance {
                 events.push(Event::PaidBack(juror.party, proposal, amount));
             }
         }
+
         cases.jurors.retain(|juror| !here(&juror));
         cases.fees.retain(|fees| (fees.0, fees.1) != (proposal, round));
         stakes.record_forfeit(staked + fees - paid);

@@ -79,11 +79,13 @@ impl Finance {
         if pool.is_limited() && cost > (pool.free() + wallet).max(budget) {
             return cost;
         }
+
         if run.in_force.wallet_of(source).is_some()
             || run.in_force.organisation.treasury.reserve.is_some()
         {
             cost = cost.min(self.money_within_reach(run, source));
         }
+
         // A smaller proposal may come before another body, with a lower limit.
         let has_body_limits = run.in_force.bodies.iter().any(|body| body.limit.is_some());
         loop {
@@ -142,8 +144,8 @@ impl Finance {
         })
     }
 
-    /// Returns how much of a cost is beyond what limits for each member leave a party, should all
-    /// its open proposals pass.
+    /// Returns the part of `cost` that would exceed a party's per-member spending limits, if all
+    /// its open proposals passed.
     pub(crate) fn excess_for_member(
         &self,
         run: &Run,
@@ -157,6 +159,7 @@ impl Finance {
         {
             return Money(0);
         }
+
         let open = decisions
             .open_proposals
             .open()
@@ -167,6 +170,7 @@ impl Finance {
                 && decisions.proposals.outcome()[*at].is_none()
         });
         let asked = cost + own.map(|at| decisions.proposals.cost()[at]).sum();
+
         let limits = run.in_force.limits_on(source, run.in_force.approvers_if_passed(source, cost));
         let left = limits
             .filter_map(|(control, limit)| {
@@ -192,9 +196,11 @@ impl Finance {
         }) {
             return Some(control);
         }
+
         if let Some(body) = run.in_force.wallet_of(source) {
             return (cost > self.treasury.wallet_of(body)).then_some(SpendingControl::Wallet(body));
         }
+
         let is_local = decisions.proposals.local()[proposal.idx()];
         let needs_pool = match source.pays {
             Pays::Nothing => false,

@@ -14,18 +14,18 @@ const DAYS_PER_YEAR: f64 = 365.0;
 pub(crate) struct FundingOutlook {
     /// What can be spent now, and what is due before the run ends.
     pub available: f64,
-    /// The part of it that the largest funder could withhold.
+    /// The part of `available` that the largest funder could withhold.
     withheld: f64,
-    /// What that funder would be paid if it could leave today.
+    /// The refund that the largest funder would be paid if it could leave today.
     refund: f64,
-    /// Whether spending leaves that claim as it is.
+    /// Whether the refund stays the same however much is spent.
     is_refund_fixed: bool,
     time_to_leave: Ticks,
 }
 
 impl FundingOutlook {
-    /// Returns the money that stays if the largest funder leaves as soon as it can, and so much is
-    /// spent in each tick until then.
+    /// Returns the money that stays if the largest funder leaves as soon as it can, and
+    /// `spent_per_tick` is spent until then.
     pub(crate) fn without_funder(&self, spent_per_tick: f64) -> f64 {
         let money = self.available - self.withheld;
         let spent = spent_per_tick * f64::from(self.time_to_leave.0);
@@ -58,6 +58,7 @@ impl Finance {
                 tranches_between(run, members, funder, run.now, Tick::NEVER)
             }
         };
+
         let tranches: f64 = self
             .treasury
             .funders()
@@ -66,6 +67,7 @@ impl Finance {
             .filter(|funder| !self.withholds_tranches(run, members, attitudes, funder.party))
             .map(due)
             .sum();
+
         let policy = run.in_force.organisation.treasury;
         let income = policy.income.map_or(0.0, |income| income.amount.major());
         let costs =
@@ -73,8 +75,8 @@ impl Finance {
         tranches + next_dues(run, members) + income - costs.major()
     }
 
-    /// Returns the money against which members weigh a loss: what is at hand, but at least what
-    /// comes in regularly in a year. So it matters little whether that comes by the month or at once.
+    /// Returns the money against which members weigh a loss: what is at hand, but at least a year's
+    /// regular revenue. So it matters little whether revenue comes by the month or at once.
     pub(crate) fn money_for_comparison(&self, run: &Run, members: &Members) -> f64 {
         let at_hand = self.treasury.at_hand().major();
         if !run.features.regular_revenue {

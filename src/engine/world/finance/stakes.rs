@@ -16,14 +16,14 @@ use folkmoot_base::rules::dispute::bonds::Answer;
 use folkmoot_base::rules::{Dispute, Mechanism};
 use folkmoot_base::units::{Money, PartyId, ProposalId, StageId};
 
-/// What money is staked on.
+/// What a member's stake backs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::world) enum StakeTarget {
-    /// A claim, or an answer for it.
+    /// The claim that a proposal should pass, or an answer in support of that claim.
     Claim,
-    /// An answer against it.
+    /// An answer against the claim.
     Answer,
-    /// An objection.
+    /// An objection that needs a bond.
     Objection,
 }
 
@@ -36,13 +36,13 @@ struct Stake {
     target: StakeTarget,
 }
 
-/// Everything that is staked, in the order in which it was.
+/// All money that members have staked on proposals, in the order of staking.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Stakes {
     held: Vec<Stake>,
-    /// The answers that are settled. Kept for its buffer.
+    /// Scratch buffer for the answers that are being settled.
     settled_answers: Vec<Answer>,
-    /// Rounds of juries.
+    /// The stakes and fees of jury cases that are not over.
     pub(super) jury_cases: OpenCases,
     /// Money that all purses had at the start.
     initial_balance_total: Money,
@@ -50,14 +50,14 @@ pub(in crate::world) struct Stakes {
 }
 
 impl Stakes {
-    /// A member moves to another row with what it has staked.
+    /// Reassigns the stakes of a member who moves to another row.
     pub(in crate::world) fn transfer(&mut self, from: PartyId, to: PartyId) {
         let stakers =
             self.held.iter_mut().map(|stake| &mut stake.party).chain(self.jury_cases.jurors_mut());
         stakers.filter(|party| **party == from).for_each(|party| *party = to);
     }
 
-    /// Nothing is staked yet.
+    /// Clears all stakes for a new run, and notes the total in the members' purses.
     pub(in crate::world) fn restart(&mut self, purses: &[Money]) {
         *self = Stakes {
             initial_balance_total: purses.iter().copied().sum(),
@@ -70,7 +70,7 @@ impl Stakes {
         self.forfeited += amount;
     }
 
-    /// Who has staked money against a proposal.
+    /// Returns the parties who have staked money on an answer against a proposal.
     pub(in crate::world) fn stakers_against(
         &self,
         proposal: ProposalId,
@@ -81,7 +81,7 @@ impl Stakes {
             .map(|stake| stake.party)
     }
 
-    /// Whether every unit is in a purse, held, or lost.
+    /// Returns whether every unit that the purses began with is in a purse, held, or forfeited.
     pub(in crate::world) fn is_money_conserved(&self, purses: &[Money]) -> bool {
         if self.initial_balance_total == Money(0) {
             return true;
@@ -93,7 +93,8 @@ impl Stakes {
 }
 
 impl Finance {
-    /// Stakes money; `false`, and nothing done, if the purse does not hold it.
+    /// Moves money from a party's purse to a stake on a proposal. Returns `false`, and does
+    /// nothing, if the purse holds too little.
     #[expect(clippy::too_many_arguments, reason = "the signature lists what it can change")]
     pub(crate) fn try_place_stake(
         &mut self,
@@ -116,8 +117,8 @@ impl Finance {
         pays
     }
 
-    /// One of those who are not of the opinion that stands answers, if anybody of them can pay:
-    /// whoever has most, ties to the first. Returns whether somebody does.
+    /// Stakes the next bond against the answer that stands in a dispute, and returns whether
+    /// anybody did. The richest member who disagrees and can pay answers; a tie goes to the first.
     pub(crate) fn post_counter_answer(
         &mut self,
         events: &mut Vec<Event>,
@@ -136,6 +137,7 @@ impl Finance {
         let Some(bond) = last.and_then(|last| rule.next_bond(last, claim.answers)) else {
             return false;
         };
+
         let wanted = if claim.is_answered() { StageAction::Yes } else { StageAction::No };
         let proposer = decisions.proposals.proposer()[state.proposal.idx()];
         let would = |party: &PartyId| {
@@ -152,6 +154,7 @@ impl Finance {
         let willing = voters.chain([proposer]).filter(would);
         let key = |party: &PartyId| (members.table.balance_of(*party), std::cmp::Reverse(*party));
         let Some(party) = willing.max_by_key(key) else { return false };
+
         let on = if claim.is_answered() { StakeTarget::Claim } else { StakeTarget::Answer };
         self.try_place_stake(decisions, events, members, party, slot, bond, on);
         true
@@ -181,6 +184,7 @@ impl Finance {
             let stakes = &mut self.stakes;
             let parties = &mut members.table;
             let Stakes { held, settled_answers, forfeited, .. } = stakes;
+
             settled_answers.clear();
             held.retain(|stake| {
                 let here = stake.proposal == proposal && stake.stage == stage;
@@ -194,6 +198,7 @@ impl Finance {
                 }
                 !here
             });
+
             let money = |units: u128| Money(u64::try_from(units).expect("no more than was staked"));
             let staked: Money = settled_answers.iter().map(|entry| money(entry.bond)).sum();
             let mut paid = Money(0);
@@ -209,7 +214,7 @@ impl Finance {
         }
     }
 
-    /// Returns all that is staked on a proposal.
+    /// Pays all stakes on a proposal back to their owners.
     pub(crate) fn refund_stakes(
         &mut self,
         events: &mut Vec<Event>,
@@ -222,8 +227,8 @@ impl Finance {
         }
     }
 
-    /// It is known who was right about an objection, or that nobody will say: its bond is paid
-    /// back, or lost.
+    /// Settles the bonds of objections in a proposal's current stage: pays them back if `is_right`,
+    /// and forfeits them otherwise.
     ///
     /// * `whose`: the party that objected; `None` for all objections of the stage.
     pub(crate) fn release_bonds(
@@ -240,6 +245,7 @@ impl Finance {
         let stakes = &mut self.stakes;
         let parties = &mut members.table;
         let Stakes { held, forfeited, .. } = stakes;
+
         held.retain(|stake| {
             let objects = stake.target == StakeTarget::Objection
                 && stake.proposal == proposal

@@ -23,35 +23,36 @@ use folkmoot_base::units::{BodyId, CellId, Money, PartyId};
 /// A party with money in the pool, or in a wallet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Funder {
-    /// Who it is.
+    /// The member who is the funder.
     pub party: PartyId,
-    /// What it promised in all.
+    /// The total that the funder promised.
     pub pledged: Money,
-    /// What it paid in so far.
+    /// The money that the funder has paid in so far.
     pub paid_in: Money,
-    /// Cell that its money is for first.
+    /// The cell whose work is charged to this funder's money first.
     pub earmark: Option<CellId>,
     pool_shares: u128,
     unspent_balance: Money,
     has_left: bool,
-    /// The body into whose wallet it pays; `None` for the pool.
+    /// The body into whose wallet the funder pays; `None` for the pool.
     pub(in crate::world) account: Option<BodyId>,
     wallet_shares: u128,
 }
 
-/// The common pool.
+/// The ledger of the organisation's money: the common pool, budgets, wallets and funders' claims.
 #[derive(Clone, Debug, Default)]
 pub struct Treasury {
     charging_rule: Charging,
     funders: Vec<Funder>,
-    /// Whose money is taken first; empty where it is everybody's.
+    /// The indices of the funders in the order in which spending is charged to them; empty under
+    /// pro-rata charging.
     charging_order: Vec<usize>,
     budgets: Vec<Money>,
-    /// By body; empty until a wallet is filled.
+    /// The balance of each body's wallet; empty until a wallet is filled.
     wallets: Vec<Money>,
-    /// The shares in each of them.
+    /// The total shares issued in each wallet.
     wallet_shares: Vec<u128>,
-    /// What has been committed from each of them.
+    /// The money committed from each wallet so far.
     wallet_outlays: Vec<Money>,
     /// Whether money comes in other than from the funders who are there at the start.
     has_other_money: bool,
@@ -59,7 +60,8 @@ pub struct Treasury {
     /// Free money of the opening balance and of the dues of members without a pledge, and what came
     /// when no funder was left to be credited with it.
     unowned: Money,
-    /// The shares of the opening balance and of those dues, which nobody can withdraw.
+    /// The pool shares that no funder can withdraw: those bought by the opening balance and by the
+    /// dues of members without a pledge.
     unowned_shares: u128,
     costs_paid: Money,
     costs_owed: Money,
@@ -87,7 +89,8 @@ impl Treasury {
         self.budgets.resize(n_cells, Money(0));
     }
 
-    /// A party that promises money.
+    /// Registers a party's pledge, and gives the party its place in the charging order. No money is
+    /// paid in yet.
     pub(in crate::world) fn add_funder(
         &mut self,
         party: PartyId,
@@ -101,6 +104,7 @@ impl Treasury {
         if last < self.funders.len() {
             self.charging_order.iter_mut().filter(|at| **at >= last).for_each(|at| *at += 1);
         }
+
         self.funders.insert(
             last,
             Funder {
@@ -115,6 +119,7 @@ impl Treasury {
                 wallet_shares: 0,
             },
         );
+
         let funders = &self.funders;
         let order = &mut self.charging_order;
         match self.charging_rule {
@@ -127,7 +132,7 @@ impl Treasury {
         }
     }
 
-    /// A funder pays in.
+    /// Adds a funder's payment to the pool or to its wallet, and issues shares for it.
     pub(in crate::world) fn pay_in(&mut self, funder: usize, amount: Money) {
         self.funders[funder].paid_in += amount;
         self.paid_in += amount;
@@ -167,6 +172,7 @@ impl Treasury {
             self.total_pool_shares = 0;
             self.unowned_shares = 0;
         }
+
         let issued = match (self.total_pool_shares, self.uncommitted.0) {
             (0, _) | (_, 0) => u128::from(amount.0) << 20,
             (units, free) => u128::from(amount.0) * units / u128::from(free),
@@ -176,8 +182,7 @@ impl Treasury {
         issued
     }
 
-    /// Counts units in larger lots where there are so many that their product with an amount would
-    /// not fit.
+    /// Scales all pool shares down if their total times `amount` would overflow.
     fn rescale_pool_shares(&mut self, amount: Money) {
         if self.total_pool_shares.checked_mul(amount.0.into()).is_none() {
             let lot = self.total_pool_shares.ilog2() - 60;
@@ -205,6 +210,7 @@ impl Treasury {
             self.committed += cost;
             return true;
         }
+
         let enough = self.uncommitted >= cost;
         if enough {
             self.charge_funders(cost, cell);
@@ -228,7 +234,7 @@ impl Treasury {
         }
     }
 
-    /// Committed money goes where it should not.
+    /// Books committed money as stolen.
     pub(in crate::world) fn divert(&mut self, amount: Money) {
         if self.is_limited() {
             self.committed -= amount;
@@ -256,7 +262,7 @@ impl Treasury {
         self.unowned -= left;
     }
 
-    /// What is left of a funder's own contribution.
+    /// Returns the part of a funder's own contribution that is not yet committed.
     #[inline(always)]
     pub fn own_uncommitted(&self, funder: usize) -> Money {
         match self.charging_rule {
@@ -268,7 +274,7 @@ impl Treasury {
         }
     }
 
-    /// A funder's share of the free pool, or of the wallet into which it pays.
+    /// Returns a funder's share of the free pool, or of the wallet into which it pays.
     #[inline]
     pub fn pro_rata(&self, funder: usize) -> Money {
         match self.funders[funder].account {
@@ -279,7 +285,8 @@ impl Treasury {
         }
     }
 
-    /// A funder leaves with `amount`, at most what its account holds; its claims end.
+    /// Pays `amount` to a leaving funder, and ends its claims. The funder's account must hold the
+    /// amount.
     pub(in crate::world) fn pay_out(&mut self, funder: usize, amount: Money) {
         self.revision += 1;
         if let Some(body) = self.funders[funder].account {
@@ -292,6 +299,7 @@ impl Treasury {
         row.unspent_balance -= own;
         self.uncommitted -= amount;
         self.returned += amount;
+
         if self.charging_rule != Charging::ProRata {
             let mut left = amount - own;
             debit_funders(&mut self.funders, &self.charging_order, &mut left, |_| true);
@@ -299,67 +307,69 @@ impl Treasury {
         }
     }
 
-    /// Changes whenever the money at hand or a funder's claim on it may have changed.
+    /// Returns a counter that rises whenever the money at hand or a funder's claim on it may have
+    /// changed.
     pub(in crate::world) fn revision(&self) -> u64 {
         self.revision
     }
 
-    /// Everybody who promised money, in party order.
+    /// Returns all parties who have pledged money, in party order.
     pub fn funders(&self) -> &[Funder] {
         &self.funders
     }
 
-    /// All money ever paid in: pledges, regular income, dues and the opening balance.
+    /// Returns all money ever paid in: pledges, regular income, dues and the opening balance.
     pub fn paid_in(&self) -> Money {
         self.paid_in
     }
 
-    /// Money not promised to anything.
+    /// Returns the uncommitted money in the pool, without budgets and wallets.
     pub fn free(&self) -> Money {
         self.uncommitted
     }
 
-    /// Money that nobody has asked for yet: the free pool, the cells' budgets and the wallets.
+    /// Returns all uncommitted money: the free pool, the cells' budgets and the wallets.
     pub fn at_hand(&self) -> Money {
         self.uncommitted + self.budgeted()
     }
 
-    /// Money in the cells' budgets and in wallets.
+    /// Returns the money in the cells' budgets and in wallets.
     pub fn budgeted(&self) -> Money {
         self.budgets.iter().chain(&self.wallets).copied().sum()
     }
 
-    /// A cell's budget.
+    /// Returns the money left in a cell's budget.
     pub fn budget_of(&self, cell: CellId) -> Money {
         self.budgets[cell.idx()]
     }
 
-    /// Money promised to work under way.
+    /// Returns the money promised to work under way.
     pub fn committed(&self) -> Money {
         self.committed
     }
 
-    /// Money paid for work done.
+    /// Returns the money paid for work and purchases.
     pub fn spent(&self) -> Money {
         self.spent
     }
 
-    /// Money that went where it should not.
+    /// Returns the money that has been stolen.
     pub fn diverted(&self) -> Money {
         self.diverted
     }
 
-    /// Money that leavers took along, and what has been set aside for those who will.
+    /// Returns the refunds that were paid to leavers, or set aside for members who will leave.
     pub fn returned(&self) -> Money {
         self.returned
     }
 
-    /// Whether money limits anything.
+    /// Returns whether spending is limited by the money available. It is not in a scenario without
+    /// any source of money.
     pub fn is_limited(&self) -> bool {
         !self.funders.is_empty() || self.has_other_money
     }
 
-    /// Whether every unit is somewhere.
+    /// Returns whether the balances add up to all money paid in or recovered.
     pub(in crate::world) fn is_money_conserved(&self) -> bool {
         let somewhere = self.uncommitted
             + self.budgeted()
@@ -378,7 +388,8 @@ impl Treasury {
     }
 }
 
-/// Takes up to `left` from the rests of those funders, in order.
+/// Takes up to `left` from the unspent balances of the funders that `from` selects, in `order`, and
+/// reduces `left` by what was taken.
 fn debit_funders(
     funders: &mut [Funder],
     order: &[usize],
@@ -511,6 +522,7 @@ mod tests {
                 pool.try_commit_funds(Money(*cost), Some(CELL), false);
                 prop_assert!(pool.is_money_conserved());
             }
+
             let leave = |order: &mut dyn Iterator<Item = usize>| {
                 let mut pool = pool.clone();
                 let mut paid = vec![0; pledges.len()];
@@ -522,6 +534,7 @@ mod tests {
                 }
                 paid
             };
+
             let forwards = leave(&mut (0..pledges.len()));
             let backwards = leave(&mut (0..pledges.len()).rev());
             for (one, other) in forwards.iter().zip(&backwards) {

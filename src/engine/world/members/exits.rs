@@ -8,25 +8,25 @@ use folkmoot_base::rules::exit::{self, Takes};
 use folkmoot_base::rules::fork::Fork;
 use folkmoot_base::units::{BodyId, Money, PartyId, Tick, Ticks, VersionId};
 
-/// A notice that has not run out.
+/// A member's notice to leave, while it has not run out.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct ExitNotice {
-    /// Who gave it.
+    /// The member who gave notice.
     pub party: PartyId,
-    /// When it runs out.
+    /// The tick in which the member leaves.
     pub leaves: Tick,
-    /// What weighed most when it was given.
+    /// The member's strongest reason for leaving, when the notice was given.
     pub reason: Reason,
-    /// Whether it can no longer be taken back, whatever the right says.
+    /// Whether the notice can no longer be taken back, whatever the exit right says.
     pub bound: bool,
-    /// Money that has been set aside for it; `None`: it is paid from what is free on the day it
-    /// leaves.
+    /// The refund that has been set aside. If `None`, the member is paid from the money that is
+    /// free on the day of leaving.
     pub set_aside: Option<Money>,
-    /// The version of the rules whose exit terms it keeps.
+    /// The version of the rules whose exit terms apply to this notice.
     pub version: VersionId,
 }
 
-/// Who is on the way out.
+/// The members who have given notice or must do so, and the state of a fork.
 #[derive(Default)]
 pub(in crate::world) struct Exits {
     notices: Vec<ExitNotice>,
@@ -36,7 +36,7 @@ pub(in crate::world) struct Exits {
     earliest_expiry: Tick,
     fork_closes_at: Option<Tick>,
     n_exited: usize,
-    /// Those who are paid together, and what each gets. Kept for their buffers.
+    /// Scratch buffer for the leavers who are paid together. `claims` holds their refunds.
     leaving_today: Vec<ExitNotice>,
     claims: Vec<Money>,
     claims_on_account: Vec<Money>,
@@ -45,23 +45,23 @@ pub(in crate::world) struct Exits {
 reusable!(Exits: notices, planned, leaving_today, claims, claims_on_account);
 
 impl Exits {
-    /// Notices that have not run out, in the order in which they were given.
+    /// Returns the notices that have not run out, in the order in which they were given.
     pub(crate) fn notices(&self) -> &[ExitNotice] {
         &self.notices
     }
 
-    /// Whether a fork is under way.
+    /// Returns whether a fork is under way.
     pub(crate) fn is_forking(&self) -> bool {
         self.fork_closes_at.is_some()
     }
 
-    /// Parties that have left.
+    /// Returns the number of parties who have left.
     pub(crate) fn n_gone(&self) -> usize {
         self.n_exited
     }
 
-    /// Whether a notice runs out today. They are looked at only when one may: it can have been
-    /// taken back since.
+    /// Returns whether a notice runs out today. The notices are scanned only once the cached
+    /// earliest date is reached, since that notice may have been taken back.
     pub(crate) fn is_any_notice_due(&mut self, now: Tick) -> bool {
         if self.earliest_expiry <= now {
             self.earliest_expiry =
@@ -80,12 +80,12 @@ impl Exits {
         self.notices.retain(|notice| notice.party != party);
     }
 
-    /// Returns how many are paid together now.
+    /// Returns the number of leavers who are being paid together.
     pub(crate) fn n_leavers(&self) -> usize {
         self.leaving_today.len()
     }
 
-    /// Returns the notice of one of them, and what it gets from the free money.
+    /// Returns the notice of the leaver at index `at`, and its refund from the free money.
     pub(crate) fn leaver(&self, at: usize) -> (ExitNotice, Money) {
         (self.leaving_today[at], self.claims[at])
     }
@@ -98,7 +98,8 @@ impl Members {
         run.now == Tick(0) || self.roster.has_late_funders()
     }
 
-    /// The exit right of a party: that of the day of its notice, if it has given one.
+    /// Returns a party's exit right: the right in force, or that on the day of its notice if it has
+    /// given one.
     pub(crate) fn exit_terms<'s>(&self, run: &Run<'s>, party: PartyId) -> &'s Exit {
         let notice = if run.evolves { self.exit_notice_of(party) } else { None };
         &notice
@@ -128,7 +129,7 @@ impl Members {
         }
     }
 
-    /// A member moves to another row with its notice.
+    /// Reassigns the notice or planned exit of a member who moves to another row.
     pub(super) fn transfer_notice(&mut self, from: PartyId, to: PartyId) {
         self.exits
             .notices
@@ -138,14 +139,14 @@ impl Members {
         self.exits.planned.iter_mut().filter(|party| **party == from).for_each(|party| *party = to);
     }
 
-    /// The notice that a party has given.
+    /// Returns the notice that a party has given, if any.
     pub(crate) fn exit_notice_of(&self, party: PartyId) -> Option<&ExitNotice> {
         self.table.on_notice[party.idx()]
             .then(|| self.exits.notices.iter().find(|notice| notice.party == party))
             .flatten()
     }
 
-    /// A party stays after all.
+    /// Withdraws a party's notice, so that the party stays.
     pub(crate) fn take_notice_back(&mut self, events: &mut Vec<Event>, party: PartyId) {
         self.table.on_notice[party.idx()] = false;
         self.exits.drop_notice(party);
@@ -169,8 +170,8 @@ impl Members {
         );
     }
 
-    /// A change sends a party away with notice. A notice that it has given keeps its date, and is
-    /// not taken back any more.
+    /// Notes that a change sends a party away with notice. A notice that the party has already
+    /// given keeps its date, and is no longer taken back.
     pub(crate) fn plan_exit(&mut self, party: PartyId) {
         match self.exits.notices.iter_mut().find(|notice| notice.party == party) {
             Some(notice) => notice.reason = Reason::Planned,
@@ -183,7 +184,8 @@ impl Members {
             || self.exit_notice_of(party).is_some_and(|notice| notice.reason == Reason::Planned)
     }
 
-    /// Those whom a change has sent away give notice if they may. Returns whether anybody does.
+    /// Gives notice for each member whom a change has sent away, if the terms allow it today.
+    /// Returns whether any notice was given.
     pub(crate) fn try_give_planned_notices(
         &mut self,
         run: &Run,
@@ -197,7 +199,8 @@ impl Members {
         self.exits.notices.len() > n_notices
     }
 
-    /// Returns `false` if the party must wait.
+    /// Gives notice for a party whom a change has sent away. Returns `false` if the party must
+    /// wait.
     fn try_give_planned_notice(
         &mut self,
         run: &Run,
@@ -216,7 +219,7 @@ impl Members {
         true
     }
 
-    /// A party that protested gives notice that cannot be taken back, in place of any other.
+    /// Gives a protester's notice, which cannot be taken back and replaces any other.
     fn give_binding_notice(
         &mut self,
         run: &Run,
@@ -240,7 +243,7 @@ impl Members {
         );
     }
 
-    /// Takes down a notice.
+    /// Records a notice to leave, and its event.
     fn give_notice(&mut self, events: &mut Vec<Event>, notice: ExitNotice) {
         self.table.on_notice[notice.party.idx()] = true;
         self.exits.notices.push(notice);
@@ -260,12 +263,13 @@ impl Members {
         self.exits.notices.retain(|notice| notice.leaves > now);
     }
 
-    /// What those who go are paid from the money in their account now, one after the other; nothing
-    /// to those for whom it has been set aside.
+    /// Computes the refund of each member who leaves today, into `exits.claims`. Each account pays
+    /// from its own balance. A refund that was set aside earlier counts as zero here.
     fn settle_exit_claims(&mut self, run: &Run, finance: &Finance) {
         let mut claims = self.exits.claims.emptied();
         let mut of_account = self.exits.claims_on_account.emptied();
         claims.resize(self.exits.leaving_today.len(), Money(0));
+
         let wallets = (0..run.in_force.bodies.len()).filter(|_| run.features.nested_money);
         for account in wallets.map(|at| Some(BodyId::at(at))).chain([None]) {
             of_account.extend(self.exits.leaving_today.iter().map(|notice| {
@@ -281,11 +285,12 @@ impl Members {
             );
             claims.iter_mut().zip(of_account.drain(..)).for_each(|(claim, paid)| *claim += paid);
         }
+
         (self.exits.claims, self.exits.claims_on_account) = (claims, of_account);
     }
 
-    /// Lists those whose notice binds them and for whom no money is set aside yet, and notes what
-    /// each gets.
+    /// Fixes the refund of each binding notice that has none set aside yet, and lists those members
+    /// as leavers for the caller to pay.
     pub(crate) fn set_claims_aside(&mut self, run: &Run, finance: &Finance) {
         let waits = |notice: &ExitNotice| notice.bound && notice.set_aside.is_none();
         self.exits.leaving_today.clear();
@@ -298,7 +303,7 @@ impl Members {
         }
     }
 
-    /// A row is empty for good.
+    /// Marks a party as having left for good.
     pub(crate) fn mark_as_gone(&mut self, run: &Run, party: PartyId) {
         self.table.active[party.idx()] = false;
         self.exits.n_exited += 1;
@@ -307,8 +312,11 @@ impl Members {
         self.count_lent_days(run);
     }
 
-    /// Once more money wants to leave than it takes, all who gave notice leave together, and
-    /// whoever joins them in time. Notices given under a right without a fork have no part in it.
+    /// Opens a fork if the members on notice have paid in more than its threshold share of the
+    /// money.
+    ///
+    /// They leave together when its window closes, with whoever joins them in time. Notices given
+    /// under a right without a fork have no part in it.
     pub(crate) fn open_fork(&mut self, run: &Run, finance: &Finance) {
         let root = run.day_zero;
         let fork_of = |notice: &ExitNotice| {
@@ -321,6 +329,7 @@ impl Members {
             .fork
             .or_else(|| self.exits.notices.iter().find_map(fork_of));
         let Some(fork) = fork.filter(|_| self.exits.fork_closes_at.is_none()) else { return };
+
         let waits = |notice: &ExitNotice| fork_of(notice).is_some();
         let there = finance
             .treasury
@@ -335,6 +344,7 @@ impl Members {
             .filter(|notice| waits(notice))
             .map(|notice| finance.paid_in_by(notice.party))
             .sum();
+
         if (Fork {
             adjusted_supply: all.0.into(),
             in_escrow: going.0.into(),
@@ -351,7 +361,7 @@ impl Members {
         }
     }
 
-    /// Everybody who protests gives notice that cannot be taken back.
+    /// Gives binding notice for every protester, to leave after `delay`.
     pub(crate) fn start_protester_exits(
         &mut self,
         run: &Run,
@@ -365,8 +375,8 @@ impl Members {
         }
     }
 
-    /// Whether anybody minds waiting behind others, there are others to wait behind, and those in
-    /// front are paid more.
+    /// Returns whether the order of exits matters to members: they mind waiting, somebody is on
+    /// notice, and earlier leavers can be paid more.
     pub(crate) fn does_exit_order_matter(&self, run: &Run) -> bool {
         let is_ordered =
             !matches!(run.in_force.organisation.exit.takes, Takes::ProRata | Takes::Nothing);

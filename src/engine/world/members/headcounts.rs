@@ -14,7 +14,7 @@ pub(in crate::world) struct Headcounts {
 reusable!(Headcounts: by_group);
 
 impl Headcounts {
-    /// Returns the members that a group had when the day began.
+    /// Returns the number of members that a group had at the start of the tick.
     pub(crate) fn of(&self, group: GroupId) -> u32 {
         self.by_group[group.idx()]
     }

@@ -27,22 +27,22 @@ impl Ideals {
         &mut self.coordinates[..if self.has_all_axes { MAX_AXES } else { 2 }]
     }
 
-    /// The next party.
+    /// Appends the ideal point of the next party.
     pub(in crate::world) fn push(&mut self, point: &Point) {
         self.columns().iter_mut().zip(point).for_each(|(column, axis)| column.push(*axis));
     }
 
-    /// Two rows exchange their points.
+    /// Swaps the ideal points of two parties.
     pub(in crate::world) fn swap(&mut self, one: PartyId, other: PartyId) {
         self.columns().iter_mut().for_each(|column| column.swap(one.idx(), other.idx()));
     }
 
-    /// A row gets the point of another.
+    /// Copies one party's ideal point to another.
     pub(in crate::world) fn copy(&mut self, from: PartyId, to: PartyId) {
         self.columns().iter_mut().for_each(|column| column[to.idx()] = column[from.idx()]);
     }
 
-    /// What a party wants.
+    /// Returns a party's ideal point.
     #[inline]
     pub fn of(&self, party: PartyId) -> Point {
         let [x, y, z, w] = &self.coordinates;
@@ -50,7 +50,8 @@ impl Ideals {
         if self.has_all_axes { [x[p], y[p], z[p], w[p]] } else { [x[p], y[p], 0.0, 0.0] }
     }
 
-    /// By how much a party is nearer to `there` than to `here`: difference of squared distances.
+    /// Returns how much nearer a party's ideal point is to `there` than to `here`, as a difference
+    /// of squared distances.
     #[inline(always)]
     pub(in crate::world) fn squared_distance_gain(
         &self,
@@ -88,7 +89,8 @@ impl Ideals {
     }
 }
 
-/// Over as many axes as `at` has, which is at least one.
+/// Returns the squared distance between two points over the axes of `at`, which must have at least
+/// one.
 #[inline(always)]
 fn squared_distance(from: &Point, at: &[f64]) -> f64 {
     let square = |axis: usize| (from[axis] - at[axis]) * (from[axis] - at[axis]);
@@ -113,12 +115,14 @@ mod tests {
                 .map(|k| cut([k / 7.0, -1.0 / k, k * k, 0.3 - k]))
                 .collect();
             points.iter().for_each(|point| ideals.push(point));
+
             let from = cut([1.0 / 3.0, 0.1, -2.0, 0.7]);
             let other = cut([0.5, 0.0, 3.0, -1.0]);
             let mut together = vec![0.0; 150];
             ideals.visit_distances(3..150, from, together[3..].iter_mut(), |own, distance| {
                 *own = distance
             });
+
             for (p, point) in points.iter().enumerate().skip(3) {
                 let party = PartyId(p as u32);
                 let alone = distance_squared(&from, point);

@@ -1,4 +1,4 @@
-//! Further names of one holder, and the checks by which a body admits them.
+//! False names (Sybil accounts) of one holder, and the checks by which a body admits them.
 //!
 #![doc = include_str!("../../description/identity.md")]
 
@@ -7,7 +7,7 @@ use folkmoot_base::random::Purpose;
 use folkmoot_base::units::{BodyId, Money, PartyId, Weight};
 
 impl MemberTable {
-    /// Returns whether a party is a member in its own right.
+    /// Returns whether a party is a member in its own right, and not a false name.
     #[inline]
     pub(in crate::world) fn is_person(&self, party: PartyId) -> bool {
         self.owner.get(party.idx()).is_none_or(Option::is_none)
@@ -15,7 +15,7 @@ impl MemberTable {
 }
 
 impl Members {
-    /// An unused row becomes a further name of an insider. It holds nothing so far.
+    /// Turns an unused row into a false name of the insider `owner`. The name holds nothing so far.
     pub(crate) fn make_name(&mut self, name: PartyId, owner: PartyId) {
         let table = &mut self.table;
         let p = name.idx();

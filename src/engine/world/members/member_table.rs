@@ -8,17 +8,17 @@ use folkmoot_base::units::{GroupId, Money, PartyId, Weight};
 columns! {
     /// One row per party, by [`folkmoot_base::units::PartyId`]. Parties of a group are consecutive.
     MemberTable {
-        /// Group.
+        /// The group that the party belongs to.
         group: GroupId,
-        /// Squared distance of the course from its ideal point.
+        /// The squared distance between the organisation's position and the party's ideal point.
         off_course: f64,
-        /// How it judges what it reads.
+        /// The parameters by which the party judges the proposals that it reads.
         judging: Judging,
         /// Level of `F` below which the party leaves.
         exit_threshold: f64,
-        /// Satisfaction.
+        /// The party's satisfaction with the organisation.
         satisfaction: f64,
-        /// How little others trust it with money, 0 to 1: 0 until it is caught.
+        /// How little others trust the party with money, 0 to 1: 0 until it is caught.
         distrust: f64,
         /// Whether the party is there: it has arrived, and not left.
         active: bool,
@@ -34,28 +34,30 @@ columns! {
         tokens: Weight,
         /// Points of reputation; no rows where nobody earns any.
         reputation: Weight,
-        /// Whether it has given notice and not taken it back.
+        /// Whether the party has given notice and not taken it back.
         on_notice: bool,
         /// Whether the party protests.
         protests: bool,
-        /// Money of its own that it may stake; no rows where nobody has any.
+        /// The party's own money, which it may stake; no rows where nobody has any.
         purse: Money,
-        /// How well it understands proposals today, 0 to 1.
+        /// How well the party understands proposals today, 0 to 1.
         #[doc(hidden)]
         context: f64,
-        /// The insider of whom it is a further name; no rows until there is one. Hidden from agents.
+        /// The insider of whom the party is a false name; no rows until there is one. Hidden from
+        /// agents.
         #[doc(hidden)]
         owner: Option<PartyId>,
     }
 }
 
 impl MemberTable {
-    /// The insiders who are there, or all others who are.
+    /// Returns the rows of the active insiders or, if `insiders` is `false`, of all other active
+    /// parties.
     pub(in crate::world) fn on_side(&self, insiders: bool) -> impl Iterator<Item = usize> {
         (0..self.active.len()).filter(move |p| self.active[*p] && self.bought[*p] == insiders)
     }
 
-    /// What a party holds that votes may be weighed by.
+    /// Returns the contribution, tokens and reputation by which a party's vote may be weighed.
     ///
     /// * `per_hundredth`: units of weight in a hundredth of money.
     #[inline]
@@ -70,7 +72,8 @@ impl MemberTable {
         }
     }
 
-    /// A member moves to another row, and takes along all that is its own.
+    /// Swaps the personal traits and holdings of two rows, for a member who moves from one to the
+    /// other.
     pub(super) fn transfer(&mut self, from: usize, to: usize) {
         self.off_course.swap(from, to);
         self.judging.swap(from, to);
@@ -89,7 +92,7 @@ impl MemberTable {
         }
     }
 
-    /// Money of a party's own that it may stake.
+    /// Returns the money in a party's purse, which it may stake.
     pub(in crate::world) fn balance_of(&self, party: PartyId) -> Money {
         self.purse.get(party.idx()).copied().unwrap_or_default()
     }
@@ -108,17 +111,17 @@ impl MemberTable {
         }
     }
 
-    /// A party begins or ceases to work for the adversary.
+    /// Sets whether a party works for the adversary.
     pub(in crate::world) fn set_insider(&mut self, party: PartyId, is_insider: bool) {
         self.bought[party.idx()] = is_insider;
     }
 
-    /// A party joins the protest, or leaves it.
+    /// Makes a party join the protest, or leave it.
     pub(in crate::world) fn toggle_protest(&mut self, party: PartyId) {
         self.protests[party.idx()] ^= true;
     }
 
-    /// A party protests no more.
+    /// Takes a party out of the protest.
     pub(in crate::world) fn end_protest(&mut self, party: PartyId) {
         self.protests[party.idx()] = false;
     }

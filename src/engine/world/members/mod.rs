@@ -1,4 +1,25 @@
 //! Members: who they are, what they hold, and when they come, are charged or leave.
+//!
+//! Start with `member_table`, which has one row for each *party* and one column for each trait or
+//! holding. `sampling` fills it at the start of a run, together with `ideal_points`. The other
+//! files keep the state that changes. Effects on seats, money and open proposals are in
+//! `world::procedures`.
+//!
+//! - Coming and going: `roster` schedules newcomers, turnover and replacements. `exits` keeps
+//!   notices, forks and the refunds of leavers. `headcounts` caches the sizes of groups.
+//! - Discipline: `cases` follows a finding to dismissal or clearance, with `suspensions` and
+//!   `complaints`. `removals` bars a member from one body.
+//! - Eligibility: `activity` tracks who is inactive in a body, and `identities` handles false names
+//!   and checks of identity.
+//! - Holdings and skill: `tokens`, `reputation` and `training`.
+//!
+//! Rows are drawn in advance for everybody who may ever join, and a group's rows are consecutive. A
+//! newcomer takes the group's next unused row, and a leaver's row is never reused. So a member who
+//! changes group moves to another row.
+//!
+//! The column `active` says that a party has arrived and not left. That differs from being
+//! *inactive* in a body, which only costs the seat there. The column `bought` marks the adversary's
+//! insiders. Caches compare `Members::revision` to learn that members have changed.
 
 mod activity;
 pub(super) mod cases;
@@ -40,7 +61,7 @@ pub(in crate::world) struct Members {
     pub removals: Removals,
     pub headcounts: Headcounts,
     revision: u64,
-    /// By party; empty until anybody is trained.
+    /// How each party's gain from training fades; empty until anybody is trained.
     forgetting: Vec<Option<training::Forgetting>>,
 }
 
@@ -56,7 +77,7 @@ impl Members {
         }
     }
 
-    /// Changes whenever somebody comes or goes, or anybody's context changes.
+    /// Returns a counter that rises whenever a member comes or goes, or a member's context changes.
     pub(crate) fn revision(&self) -> u64 {
         self.revision
     }
@@ -67,7 +88,8 @@ impl Members {
         share_of(contexts.clone().sum(), contexts.count() as f64).unwrap_or(0.0)
     }
 
-    /// Returns the facilitator and the liaison of a body, who are among those for whom `may_act` holds.
+    /// Returns the facilitator and the liaison of a body. Each is the first member of the role's
+    /// group for whom `may_act` holds, and who is neither suspended nor a false name.
     #[inline]
     pub(crate) fn role_holders(
         &self,
@@ -82,7 +104,7 @@ impl Members {
         [body.facilitator, body.liaison].map(|group| self.members_of(run, group?).find(is_free))
     }
 
-    /// The uniform number of a party for a purpose and a subject.
+    /// Returns a party's uniform random number for a purpose and a subject.
     pub(crate) fn uniform_draw(
         &self,
         run: &Run,
@@ -94,7 +116,7 @@ impl Members {
         run.rng.uniform(purpose, subject, group.key, group.place_of(party).into())
     }
 
-    /// Measures how far each member's ideal point is from the course.
+    /// Stores each member's squared distance from the position `from` in the column `off_course`.
     pub(crate) fn measure_distances(&mut self, from: Point) {
         let ideal_points = &self.ideal_points;
         let rows = &mut self.table.off_course;

@@ -8,17 +8,17 @@ use folkmoot_base::units::{BodyId, PartyId, ProposalId, Tick};
 /// Who has been removed from which body, and who may be.
 #[derive(Default)]
 pub(in crate::world) struct Removals {
-    /// Those whose thefts were discovered this morning.
+    /// The members whose thefts were discovered at the start of this tick.
     exposed_today: Vec<PartyId>,
     pending: Vec<(PartyId, BodyId, ProposalId)>,
-    /// Each with the morning on which the bar ends.
+    /// Each removed member, with the body and the tick in which the bar ends.
     removed: Vec<(PartyId, BodyId, Tick)>,
 }
 
 reusable!(Removals: exposed_today, pending, removed);
 
 impl Removals {
-    /// Whether a motion for a removal is under way.
+    /// Returns whether a motion for a removal is under way.
     pub(crate) fn has_pending(&self) -> bool {
         !self.pending.is_empty()
     }
@@ -42,7 +42,7 @@ impl Removals {
         &self.pending
     }
 
-    /// A motion for a removal has been brought.
+    /// Notes an open motion to remove a party from a body.
     pub(crate) fn await_motion(&mut self, party: PartyId, body: BodyId, motion: ProposalId) {
         self.pending.push((party, body, motion));
     }
@@ -52,7 +52,7 @@ impl Removals {
         self.pending.remove(at)
     }
 
-    /// Bars a party from a body until this morning.
+    /// Bars a party from a body until the start of tick `until`.
     pub(crate) fn remove(&mut self, party: PartyId, body: BodyId, until: Tick) {
         self.removed.push((party, body, until));
     }
@@ -64,7 +64,7 @@ impl Removals {
         Some((party, body))
     }
 
-    /// Returns the next member whose theft was discovered this morning.
+    /// Removes and returns the next member whose theft was discovered at the start of this tick.
     pub(crate) fn take_exposed(&mut self) -> Option<PartyId> {
         self.exposed_today.pop()
     }

@@ -17,8 +17,8 @@ impl Members {
         true
     }
 
-    /// The work on a proposal is done: whoever did it is thought more of. Returns whether the rules
-    /// know reputation.
+    /// Awards reputation for completed work to the proposer or the cell's members, as the rule
+    /// says. Returns `false` if the rules have no reputation.
     pub(crate) fn award_reputation(
         &mut self,
         run: &Run,
@@ -28,6 +28,7 @@ impl Members {
     ) -> bool {
         let scenario = run.in_force;
         let Some(rule) = scenario.organisation.reputation else { return false };
+
         let reference = Money((scenario.value.size_one() * Money::MAJOR as f64) as u64);
         let points = rule.earned(decisions.proposals.cost()[proposal.idx()], reference);
         match rule.earned_by {
@@ -45,11 +46,12 @@ impl Members {
                 }
             }
         }
+
         true
     }
 }
 
-/// Adds points, up to what leaves room for the sum of all.
+/// Adds to a party's reputation, capped so that the sum over all parties cannot overflow.
 fn add_points(reputation: &mut [Weight], party: usize, points: Weight) {
     let most = u64::MAX / 2 / reputation.len() as u64;
     let Weight(points_before) = reputation[party];

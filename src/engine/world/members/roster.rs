@@ -12,7 +12,7 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::ops::Range;
 
-/// Who has come to a group so far.
+/// The arrivals in one group so far, and whether more members may join.
 #[derive(Clone, Copy, Default)]
 struct GroupRoll {
     /// Rows used so far.
@@ -27,7 +27,7 @@ struct GroupRoll {
     next_join: f64,
 }
 
-/// Something that is due on a later morning.
+/// A change of membership that is scheduled for the start of a later tick.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::world) enum Due {
     Departure(PartyId),
@@ -41,7 +41,7 @@ pub(in crate::world) enum Due {
 #[derive(Default)]
 pub(in crate::world) struct Roster {
     rolls: Vec<GroupRoll>,
-    /// By party.
+    /// The tick in which each party joined.
     joined_at: Vec<Tick>,
     calendar: BinaryHeap<Reverse<(Tick, Due)>>,
     /// By cell, person-days lent to it per day.
@@ -49,7 +49,7 @@ pub(in crate::world) struct Roster {
     n_rows_unused: usize,
     has_late_funders: bool,
     have_seats_changed: bool,
-    /// Scratch: who may be sent away, behind its lot.
+    /// Scratch buffer for the members who may be sent away, each with its random lot.
     leavers: Vec<(u64, PartyId)>,
 }
 
@@ -96,13 +96,13 @@ impl Roster {
         self.rolls[group.idx()].next_join < f64::from(now.0 + 1)
     }
 
-    /// Nobody joins a group any more.
+    /// Closes a group to newcomers, because all its members are to leave.
     pub(crate) fn wind_up(&mut self, group: GroupId) {
         let roll = &mut self.rolls[group.idx()];
         (roll.is_winding_up, roll.next_join) = (true, f64::INFINITY);
     }
 
-    /// A group is gone.
+    /// Marks a group as gone, and the seats as changed.
     pub(crate) fn dissolve(&mut self, group: GroupId) {
         let roll = &mut self.rolls[group.idx()];
         (roll.is_there, roll.is_winding_up) = (false, false);
@@ -133,7 +133,7 @@ impl Members {
         }
     }
 
-    /// Returns the morning on which a party joined.
+    /// Returns the tick in which a party joined.
     pub(crate) fn joined_at(&self, party: PartyId) -> Tick {
         self.roster.joined_at.get(party.idx()).copied().unwrap_or_default()
     }
@@ -162,7 +162,8 @@ impl Members {
             && body.groups.iter().all(|group| !self.is_group_there(*group))
     }
 
-    /// Before the first tick.
+    /// Enrols the founding members before the first tick, and schedules their turnover and the
+    /// first newcomers.
     pub(super) fn init_roster(&mut self, run: &Run) {
         if run.evolves {
             self.roster.joined_at.resize(self.table.group.len(), Tick(0));
@@ -186,7 +187,7 @@ impl Members {
         self.count_lent_days(run);
     }
 
-    /// A newcomer of a group's Poisson stream has come: draws when the next one does.
+    /// Counts an arrival in a group's Poisson stream of newcomers, and draws the time of the next.
     pub(crate) fn schedule_next_join(&mut self, run: &Run, group: GroupId) {
         self.roster.rolls[group.idx()].n_joined += 1;
         self.roster.rolls[group.idx()].next_join += self.joining_gap(run, group);
@@ -227,7 +228,7 @@ impl Members {
         self.roster.leavers.len()
     }
 
-    /// A member has left: its successor is due, if the group has any.
+    /// Schedules a successor for a member who has left, if its group replaces members.
     pub(crate) fn schedule_replacement(&mut self, run: &Run, party: PartyId) {
         let group = self.table.group[party.idx()];
         if let Some(wait) = run.day_zero.groups[group.idx()].membership.replaced_after {
@@ -235,7 +236,7 @@ impl Members {
         }
     }
 
-    /// An application has been accepted: the newcomer joins next morning.
+    /// Schedules an accepted applicant to join a group at the start of the next tick.
     pub(crate) fn schedule_admission(&mut self, run: &Run, group: GroupId) {
         self.roster.schedule(run.now + Ticks(1), Due::Newcomer(group));
     }
@@ -256,7 +257,8 @@ impl Members {
         }
     }
 
-    /// The next row of a group is used, by somebody who joined the organisation on this morning.
+    /// Activates `party`, the next unused row of its group, for a member who joined the
+    /// organisation at `joined`. Schedules the member's seats and turnover.
     pub(crate) fn enrol(&mut self, run: &Run, party: PartyId, joined: Tick) {
         let id = self.table.group[party.idx()];
         self.begin_joining(run, id);
@@ -280,7 +282,7 @@ impl Members {
         self.count_lent_days(run);
     }
 
-    /// A member moves to another row with its traits, its notice and all that is pending against
+    /// Moves a member to another row with its traits, its notice and all that is pending against
     /// it.
     pub(crate) fn move_row(&mut self, from: PartyId, to: PartyId) {
         self.table.transfer(from.idx(), to.idx());
@@ -291,7 +293,8 @@ impl Members {
         self.transfer_notice(from, to);
     }
 
-    /// A group is there from today on, unless it was before.
+    /// Marks a group as formed and starts its stream of newcomers, unless the group is open
+    /// already.
     pub(crate) fn begin_joining(&mut self, run: &Run, group: GroupId) {
         let roll = &mut self.roster.rolls[group.idx()];
         if !std::mem::replace(&mut roll.is_there, true) | std::mem::take(&mut roll.is_winding_up) {
@@ -342,8 +345,8 @@ impl Members {
             .any(|body| self.is_seat_granted(run, party, BodyId::at(body), morning))
     }
 
-    /// Returns whether the rules in force give a party its seat in a body on this morning,
-    /// elections aside.
+    /// Returns whether the rules in force give a party its seat in a body at the start of the given
+    /// tick, elections aside.
     pub(crate) fn is_seat_granted(
         &self,
         run: &Run,
@@ -359,8 +362,8 @@ impl Members {
         (!run.evolves || is_due()) && self.is_identity_accepted(run, party, body)
     }
 
-    /// Returns the morning on which a party's waiting time for a body is over. Founding members do
-    /// not wait.
+    /// Returns the tick in which a party's waiting time for a body is over. Founding members do not
+    /// wait.
     pub(super) fn seated_from(&self, run: &Run, party: PartyId, body: BodyId) -> Tick {
         let group = &run.day_zero.groups[self.table.group[party.idx()].idx()];
         let is_founder = !group.membership.later && group.place_of(party) < group.count;

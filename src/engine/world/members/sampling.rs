@@ -24,7 +24,7 @@ impl Members {
     }
 }
 
-/// A group whose members are drawn.
+/// Draws the traits and holdings of one group's members.
 struct GroupSampler<'s> {
     scenario: &'s Scenario,
     rngs: &'s RandomSource,
@@ -62,6 +62,7 @@ impl GroupSampler<'_> {
                     ideal[axis].as_mut().map_or(0.0, |stream| group.ideal_spread * stream.normal());
                 scenario.space.purpose[axis] + group.ideal[axis] + noise
             });
+
             parties.group.push(*group_id);
             parties.off_course.push(distance_squared(&scenario.space.course, &point));
             ideals.push(&point);
@@ -73,6 +74,7 @@ impl GroupSampler<'_> {
             parties.active.push(place < group.count && !group.membership.later);
             parties.bought.push(false);
             parties.leads.push(leads);
+
             let pledge = row.pledge.unwrap_or_else(&mut pledge);
             parties.pledge.push(Money(take_up_to(
                 &mut room.money_left,
@@ -82,6 +84,7 @@ impl GroupSampler<'_> {
                 .tokens
                 .map_or_else(|| (tokens().max(0.0) * scenario.per_token) as u64, |tokens| tokens.0);
             parties.tokens.push(Weight(take_up_to(&mut room.weight_left, tokens)));
+
             parties.in_kind.extend(has_gifts.then_some(group.in_kind));
             parties.on_notice.push(false);
             parties.protests.push(false);
@@ -102,9 +105,10 @@ pub(in crate::world) fn member_sampler(
     move || law.drawn(|| stream.uniform())
 }
 
-/// What may still be drawn so that all of it can be summed up. A scenario whose laws go beyond it
-/// in more than one run of a million is refused; in that one run the last to arrive have what is
-/// left.
+/// The money and voting weight that may still be drawn before their totals could overflow.
+///
+/// A scenario whose distributions exceed this in more than one run of a million is refused. In that
+/// one run, the last members to be drawn get what is left.
 struct Headroom {
     money_left: u64,
     weight_left: u64,

@@ -8,13 +8,14 @@ use folkmoot_base::written::Rate;
 /// Where the suspension of the accused stands.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::world) enum Suspension {
-    /// There is none, or it is over.
+    /// No suspension is pending or in force.
     None,
-    /// This motion is open.
+    /// The given motion to suspend is open.
     Proposed(ProposalId),
-    /// It begins on the first morning on which `at_most` allows it.
+    /// The suspension begins in the first tick in which `at_most` allows it.
     Due,
-    /// It ends on this morning, or sooner if the open motion to reinstate passes.
+    /// The suspension ends at the start of the given tick, or sooner if the open motion to
+    /// reinstate passes.
     Until(Tick, Option<ProposalId>),
 }
 
@@ -23,7 +24,7 @@ impl Suspension {
         matches!(self, Suspension::Until(..))
     }
 
-    /// Returns the motion that it waits for.
+    /// Returns the open motion to suspend or to reinstate, if any.
     pub(crate) fn motion(self) -> Option<ProposalId> {
         match self {
             Suspension::Proposed(motion) => Some(motion),

@@ -12,8 +12,9 @@ impl MemberTable {
         self.on_side(insiders).map(|p| self.tokens[p]).sum()
     }
 
-    /// Moves tokens to the insiders, or from them, and says how many. Each gives in proportion to
-    /// what it holds; insiders receive alike, others in proportion too.
+    /// Moves up to `most` tokens to the insiders, or from them, and returns how many moved. Each
+    /// giver gives in proportion to its holding. Insiders receive equal parts, and others receive
+    /// in proportion too.
     pub(in crate::world) fn trade_tokens(&mut self, most: Weight, to_insiders: bool) -> Weight {
         let [given, had] = [!to_insiders, to_insiders].map(|side| self.tokens_held(side).0);
         let moved = most.0.min(given);
@@ -21,12 +22,14 @@ impl MemberTable {
         if moved == 0 || n_takers == 0 {
             return Weight(0);
         }
+
         let MemberTable { tokens, bought, active, .. } = self;
         let bought = &*bought;
         let active = &*active;
         let side = |insiders: bool| {
             (0..active.len()).filter(move |p| active[*p] && bought[*p] == insiders)
         };
+
         let mut to_take = moved;
         let mut to_give = moved;
         for p in side(!to_insiders) {
@@ -34,6 +37,7 @@ impl MemberTable {
             tokens[p].0 -= part;
             to_take -= part;
         }
+
         for p in side(to_insiders) {
             let part = if to_insiders || had == 0 {
                 moved / n_takers
@@ -43,6 +47,7 @@ impl MemberTable {
             tokens[p].0 += part;
             to_give -= part;
         }
+
         // What rounding has left comes from the first who have any, and goes to the first.
         for p in side(!to_insiders) {
             let part = u64::from(to_take > 0 && tokens[p].0 > 0);
@@ -53,8 +58,8 @@ impl MemberTable {
         Weight(moved)
     }
 
-    /// A former insider gives its part of the `extra` tokens to the first who stays; `false` if
-    /// nobody does.
+    /// Moves a former insider's part of the adversary's `extra` tokens to the first remaining
+    /// insider. Returns `false` if none remains.
     pub(in crate::world) fn hand_on_tokens(&mut self, party: PartyId, extra: Weight) -> bool {
         let Some(heir) = self.on_side(true).next() else { return false };
         let part =
@@ -66,8 +71,8 @@ impl MemberTable {
 }
 
 impl Members {
-    /// Whether enough tokens stand behind a request: the insiders put theirs together, and for
-    /// honest work any one holder stands in.
+    /// Returns whether enough tokens back a proposal of this kind. The insiders pool their tokens,
+    /// while an honest proposal needs any one holder with enough.
     pub(crate) fn has_token_backing(&self, run: &Run, kind: KindId, is_adversary: bool) -> bool {
         run.in_force.kinds[kind.idx()].admission.holding.is_none_or(|least| {
             let mut held = self.table.on_side(is_adversary).map(|p| self.table.tokens[p].0);

@@ -7,7 +7,7 @@ use crate::behaviour::judgement::{Judging, evidence_weights};
 use crate::scenario::Training;
 use crate::world::{Members, Run};
 
-/// What a member falls back to.
+/// The context to which a trained member falls back, and how fast.
 #[derive(Clone, Copy)]
 pub(super) struct Forgetting {
     original_context: f64,
@@ -16,7 +16,7 @@ pub(super) struct Forgetting {
 }
 
 impl Members {
-    /// All members of a group who are there take a course.
+    /// Raises the context of a group's active members by a training course.
     pub(crate) fn train(&mut self, run: &Run, Training { group, gain, half_life, .. }: Training) {
         let retention = retention(run.days_per_tick, half_life.in_days());
         self.forgetting.reserve(run.n_rows.saturating_sub(self.forgetting.len()));
@@ -31,7 +31,7 @@ impl Members {
         }
     }
 
-    /// The morning: those who have been trained forget a little.
+    /// Lets each trained member's gain in context fade by one tick.
     pub(crate) fn forget_training(&mut self, run: &Run) {
         for p in 0..self.forgetting.len() {
             if let Some(Forgetting { original_context, retention }) = self.forgetting[p] {
@@ -40,7 +40,8 @@ impl Members {
         }
     }
 
-    /// What a member forgets moves to another row with it.
+    /// Swaps the state of forgetting between two rows, for a member who moves from one to the
+    /// other.
     pub(super) fn swap_forgetting(&mut self, from: usize, to: usize) {
         if from.min(to) < self.forgetting.len() {
             self.extend_forgetting(from.max(to));
@@ -48,7 +49,8 @@ impl Members {
         }
     }
 
-    /// The column ends with the last row that needs it, since it is read every morning.
+    /// Extends the column `forgetting` to row `p`. The column is kept short, since it is read in
+    /// every tick.
     fn extend_forgetting(&mut self, p: usize) {
         self.forgetting.resize(self.forgetting.len().max(p + 1), None);
     }

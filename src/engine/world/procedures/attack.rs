@@ -8,7 +8,8 @@ use crate::world::{Subject, World};
 use folkmoot_base::units::{ChangeId, Money, PartyId, ProposalId, SourceId};
 
 impl World<'_> {
-    /// Looks at what happened today. The first day on which a condition is true is an event.
+    /// Checks today's events against the conditions of capture. The first day on which a condition
+    /// holds is recorded as an event.
     pub(crate) fn detect_capture(&mut self) {
         self.attack.detect_capture(
             &self.run,
@@ -19,7 +20,7 @@ impl World<'_> {
         )
     }
 
-    /// The adversary's turn: its moves, in the order of its plan.
+    /// Makes the adversary's moves for this tick, in the order of its plan.
     pub(crate) fn run_adversary_turn(&mut self) {
         let Some(adversary) = &self.run.in_force.organisation.adversary else { return };
         self.attack.begin_turn();
@@ -27,6 +28,7 @@ impl World<'_> {
             self.transfer_tokens(tokens, false);
         }
         self.review_officers(adversary);
+
         let view = self.attack.adversary_view(&self.run, &self.finance, adversary.source);
         let rules = self.run.in_force;
         let mut does = |scheme| match scheme {
@@ -48,6 +50,7 @@ impl World<'_> {
             Action::Sell(tokens) => self.sell_tokens(tokens),
         };
         moves_in(rules, adversary, adversary.source).for_each(|step| step.turn(&view, &mut does));
+
         for &source in &adversary.further_sources {
             let view = self.attack.adversary_view(&self.run, &self.finance, source);
             let mut steals = |action| {
@@ -59,8 +62,8 @@ impl World<'_> {
         }
     }
 
-    /// An insider brings the motion for the adversary's change, unless that has been done or none
-    /// can.
+    /// Has an insider bring the motion for the adversary's change, unless that has been done or no
+    /// insider can.
     fn propose_amendment(&mut self, change: ChangeId) {
         let Some(id) = self.run.day_zero.changes[change.idx()]
             .proposed
@@ -76,8 +79,8 @@ impl World<'_> {
         }
     }
 
-    /// Makes a dishonest request as all moves shape it, with all that goes with it; `None` if it is
-    /// not made.
+    /// Submits a dishonest proposal as the plan's moves shape it, with the loans and bribes that
+    /// support it. Returns `None` if the proposal is not submitted.
     fn submit_theft_request(
         &mut self,
         adversary: &Adversary,
@@ -96,6 +99,7 @@ impl World<'_> {
             front,
             request.cost,
         ))?;
+
         if let Some(away) = request.needs_away {
             poorly_attended_body(
                 &self.run,
@@ -107,12 +111,14 @@ impl World<'_> {
                 away,
             )?;
         }
+
         let escorts = || adversary.plan.iter().filter_map(|step| step.escort());
         for escort in escorts() {
             if let Support::Loan(tokens, lasts) = escort {
                 self.borrow_tokens(tokens, lasts);
             }
         }
+
         let proposal = self.submit_as_adversary(id, front, request.cost, request.diverted)?;
         // A limit may have rejected it already.
         let is_open = self.decisions.proposals.outcome()[proposal.idx()].is_none();
@@ -121,6 +127,7 @@ impl World<'_> {
                 self.offer_bribes(proposal, Recruitment { body, seats, pick }, each, on_success);
             }
         }
+
         self.process_confessions(proposal);
         Some(proposal)
     }
@@ -161,6 +168,7 @@ impl World<'_> {
         {
             return None;
         }
+
         let is_insider = |party: &PartyId| {
             self.members.table.bought()[party.idx()] && self.members.table.active()[party.idx()]
         };
@@ -170,6 +178,7 @@ impl World<'_> {
                 && !self.attack.is_barred(&self.run, source.kind, *party)
         };
         let able = self.bodies.seats.members(source.body).filter(is_insider).filter(may_ask);
+
         let distrust = |party: PartyId| {
             if takes_turns { self.members.table.distrust()[party.idx()] } else { 0.0 }
         };
@@ -185,7 +194,8 @@ impl World<'_> {
             .map(|(.., party)| party)
     }
 
-    /// A proposal of the adversary's, if it holds the tokens and has the money for one.
+    /// Submits a proposal of the adversary's. Returns `None` if the adversary lacks the tokens or
+    /// the money for one.
     fn submit_as_adversary(
         &mut self,
         id: SourceId,

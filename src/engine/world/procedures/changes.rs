@@ -1,4 +1,4 @@
-//! Changes of the rules begin, expire and are moved.
+//! Begins and ends changes of the rules, applies their effects, and brings the motions for them.
 
 use crate::behaviour;
 use crate::event::{Event, Outcome};
@@ -11,8 +11,8 @@ use crate::world::{Subject, World};
 use folkmoot_base::units::{ChangeId, Money, PartyId};
 
 impl<'s> World<'s> {
-    /// The first thing in the morning: changes expire, gates are read, changes begin, members come
-    /// and go, and motions are brought.
+    /// Updates the rules and the membership at the start of the tick. In order: changes expire,
+    /// gates are checked, changes begin, members come and go, and motions are brought.
     pub(crate) fn evolve(&mut self) {
         if !self.run.evolves {
             return;
@@ -25,6 +25,7 @@ impl<'s> World<'s> {
             switched =
                 switched.with(id, self.evolution.expire_if_due(&self.run, &mut self.events, id));
         }
+
         for (id, change) in self.run.all_changes() {
             triggered = triggered.with(
                 id,
@@ -33,6 +34,7 @@ impl<'s> World<'s> {
                     && Gates::of(self).gates_hold(id),
             );
         }
+
         for (id, change) in self.run.all_changes() {
             if let Some(is_confirmed) = self.evolution.begin_if_due(
                 &self.run,
@@ -43,12 +45,14 @@ impl<'s> World<'s> {
                 (begun, switched) = (begun.with(id, !is_confirmed), switched.with(id, true));
             }
         }
+
         if switched != ChangeSet::default() {
             self.switch_version();
             begun.iter().for_each(|change| self.apply_effects(change));
         }
         self.update_roster();
         switched.iter().for_each(|change| self.restart_pending(change));
+
         for (id, change) in self.run.all_changes().filter(|(_, change)| change.proposed.is_some()) {
             let is_confirmation_due = self.evolution.is_confirmation_due(&self.run, id);
             let subject = if triggered.contains(id) {
@@ -67,11 +71,13 @@ impl<'s> World<'s> {
         }
     }
 
-    /// The evening: takes note of the day's decisions on changes, and of what conditions read.
+    /// Records today's decisions on changes, and the events that their conditions read. Runs at the
+    /// end of the tick.
     pub(crate) fn review_day(&mut self) {
         if self.run.day_zero.changes.is_empty() {
             return;
         }
+
         self.evolution.update_chronicle(&self.run, &self.events, &self.decisions);
         for at in 0..self.events.len() {
             let Event::Decided(proposal, outcome) = self.events[at] else { continue };
@@ -98,11 +104,13 @@ impl<'s> World<'s> {
         }
     }
 
-    /// A member brings the motion for a change, or for its confirmation.
+    /// Submits the motion for a change, or for its confirmation, with the merit that members
+    /// forecast for it.
     pub(super) fn move_change(&mut self, subject: Subject, proposer: PartyId) {
         let (Subject::Change(id) | Subject::Confirmation(id)) = subject else { return };
         let change = &self.run.day_zero.changes[id.idx()];
         let Some(source) = change.proposed else { return };
+
         let versions = self.evolution.versions_without_and_with(&self.run, id);
         let mut buffers = self.evolution.lend_forecast_buffers();
         let merit = change.merit + Forecast::of(self).effect(versions, &mut buffers)
@@ -111,6 +119,7 @@ impl<'s> World<'s> {
         let insiders = if change.is_attack { Stance::Propose } else { Stance::Judge };
         let motion =
             self.submit_motion_by(proposer, source, Motion { subject, merit, prior, insiders });
+
         let gains = Forecast::of(self).voting_power_gains(versions, &mut buffers);
         if subject == Subject::Change(id) {
             self.attitudes.add_purpose_gains(
@@ -123,6 +132,7 @@ impl<'s> World<'s> {
         }
         self.decisions.states[self.decisions.proposals.slot()[motion.idx()].idx()]
             .set_voting_power_gains(gains);
+
         self.evolution.keep_forecast_buffers(buffers);
         self.evolution.note_motion(id, subject);
     }
@@ -148,6 +158,7 @@ impl<'s> World<'s> {
 
     fn apply_effects(&mut self, id: ChangeId) {
         let change = &self.run.day_zero.changes[id.idx()];
+
         for effect in &change.effects {
             match *effect {
                 Effect::Joins(Movement { group, count, .. }) => {

@@ -11,8 +11,8 @@ use folkmoot_base::rules::election::Election;
 use folkmoot_base::units::{BodyId, Ticks};
 
 impl World<'_> {
-    /// The morning: puts the next candidate forward for each seat that has none. Without one, the
-    /// seat falls vacant.
+    /// Brings a motion to confirm the next candidate for each seat that has no nominee. A seat
+    /// without a candidate falls vacant. Runs at the start of the tick.
     pub(crate) fn bring_confirmation_motions(&mut self) {
         for at in 0..self.bodies.appointments.vacancies().len() {
             let Vacancy { body, place, nominee, .. } = self.bodies.appointments.vacancies()[at];
@@ -37,8 +37,8 @@ impl World<'_> {
         }
     }
 
-    /// The evening: those who were confirmed today take their seats. A motion for one who can no
-    /// longer serve is void.
+    /// Seats the nominees who were confirmed today, and voids the motion for any who can no longer
+    /// serve. Runs at the end of the tick.
     pub(super) fn apply_confirmations(&mut self) {
         for at in (0..self.bodies.appointments.vacancies().len()).rev() {
             let Vacancy { body, place, nominee: Some((party, motion)), .. } =
@@ -46,6 +46,7 @@ impl World<'_> {
             else {
                 continue;
             };
+
             let can_serve = self.bodies.can_serve(&self.run, &self.members, party, body, place);
             match self.decisions.proposals.outcome()[motion.idx()] {
                 None if can_serve => {}
@@ -119,6 +120,7 @@ impl World<'_> {
                     Ok(())
                 }
             };
+
             match gathered {
                 Ok(()) => {
                     self.bodies.keep_holders_until(&self.run, body, self.run.now);
@@ -133,9 +135,11 @@ impl World<'_> {
         None
     }
 
-    /// The open seats go to the first candidates of a ranking whose groups have room for them.
+    /// Gives a body's open seats to the first candidates of a ranking whose groups have room for
+    /// them.
     ///
-    /// * `ranking`: the chairs of all who stood; the winners of the count, then the runners-up.
+    /// * `ranking`: the seat indices of all who stood; the winners of the count, then the
+    ///   runners-up.
     pub(crate) fn seat_winners(&mut self, body: BodyId, ranking: &[usize]) {
         let open = self.bodies.clear_open_offices(
             &self.run,
@@ -167,6 +171,7 @@ impl World<'_> {
                 continue;
             };
             n_filled += 1;
+
             if open.needs_confirmation {
                 if let Some(motion) = self.bodies.await_confirmation(
                     &self.run,
@@ -179,6 +184,7 @@ impl World<'_> {
                 }
                 continue;
             }
+
             let mut candidates = ranking.by_ref().map(|seat| self.bodies.seats.chair(body, *seat));
             if let Some(party) = candidates
                 .find(|party| self.bodies.n_places_for(&self.run, &self.members, *party, body) > 0)
@@ -195,8 +201,8 @@ impl World<'_> {
         }
     }
 
-    /// The morning: elected members who have missed too many meetings in a row lose their seats for
-    /// the rest of the term.
+    /// Unseats, for the rest of the term, the elected members who have missed too many meetings in
+    /// a row. Runs at the start of the tick.
     pub(crate) fn vacate_absentees_seats(&mut self) {
         for (at, rules) in self.run.in_force.bodies.iter().enumerate() {
             let limit = rules.meets.as_ref().and_then(|meets| meets.convening.seat_lost_after);
@@ -221,8 +227,8 @@ impl World<'_> {
         }
     }
 
-    /// If as many want it as it takes, the elected members of a body go, and may not stand for the
-    /// term that follows.
+    /// Recalls a body's elected members if enough electors are in favour. The recalled members may
+    /// not stand for the next term.
     pub(crate) fn resolve_recall_vote(
         &mut self,
         body: BodyId,

@@ -8,8 +8,8 @@ use folkmoot_base::rules::{Mechanism, Stage};
 use folkmoot_base::units::{BodyId, PartyId};
 
 impl World<'_> {
-    /// The morning after seats have changed hands: former members no longer count in open stages,
-    /// and new ones are asked.
+    /// Updates the open stages that follow the seats, after seats have changed hands: former
+    /// members no longer count, and new ones are asked. Runs at the start of the tick.
     pub(super) fn update_electorates(&mut self) {
         for at in 0..self.decisions.open_proposals.open().len() {
             let slot = self.decisions.open_proposals.open()[at];
@@ -17,6 +17,7 @@ impl World<'_> {
             if !state.live {
                 continue;
             }
+
             let stage = self.decisions.stage(slot);
             if self.decisions.is_period_over(slot, self.run.now)
                 || state.has_deputies
@@ -24,6 +25,7 @@ impl World<'_> {
             {
                 continue;
             }
+
             if let Some(body) = self
                 .bodies
                 .seats
@@ -42,6 +44,7 @@ impl World<'_> {
         let is_drawn = self.run.in_force.panel(stage, round).is_some();
         let mut has_lost = false;
         let mut has_gained = false;
+
         for run in 0..self.bodies.seats.runs(body).len() {
             let first_seat = self.bodies.seats.runs(body)[run].seat;
             let parties = self.bodies.seats.runs(body)[run].parties();
@@ -74,6 +77,7 @@ impl World<'_> {
                 }
             }
         }
+
         // A casting vote can pass to another member while the body stays the same, and an empty
         // stage can get deputies or lapse.
         if has_lost
@@ -119,13 +123,15 @@ impl World<'_> {
         true
     }
 
-    /// Where all members of a body stand aside, its deputies decide, with one vote each.
+    /// Invites a body's deputies to decide a stage, with one vote each, if all its members stand
+    /// aside.
     #[inline]
     fn call_in_deputies(&mut self, slot: Slot, body: BodyId) {
         let state = self.decisions.stage_state(slot);
         if state.electorate.seats > 0 || self.bodies.seats.row(state.row).electorate.seats == 0 {
             return;
         }
+
         for place in 0.. {
             let Some(party) = self
                 .decisions
@@ -144,6 +150,7 @@ impl World<'_> {
             );
             self.decisions.note_deputy(&mut self.events, slot, party);
         }
+
         if self.decisions.stage_state(slot).has_deputies {
             self.decisions.states[slot.idx()]
                 .stage_state
@@ -152,7 +159,8 @@ impl World<'_> {
         }
     }
 
-    /// Everybody entitled may act; those who have not read the proposal find it on their desk.
+    /// Seats the entitled members in a stage that opens, and asks them to read the proposal and act
+    /// on it.
     pub(super) fn invite_eligible(&mut self, slot: Slot, stage: &Stage) {
         let row_idx = self.decisions.stage_state(slot).row;
         let body = self.bodies.seats.row(row_idx).body.expect("a stage that asks has a body");
@@ -168,6 +176,7 @@ impl World<'_> {
                 seats,
             );
         }
+
         for idx in 0..self.bodies.seats.runs(body).len() {
             let (group, range) =
                 self.decisions.seat_members(&self.members, &self.bodies, slot, body, idx);
@@ -192,6 +201,7 @@ impl World<'_> {
                 range,
             );
         }
+
         self.call_in_deputies(slot, body);
         Attention::share_responsibility(&self.run, &self.bodies, &mut self.decisions, body, slot);
         if stage.at_meeting {

@@ -8,8 +8,8 @@ use crate::world::World;
 use folkmoot_base::units::{Money, ProposalId};
 
 impl World<'_> {
-    /// The evening: pays owed costs from money that has come free since the morning, and then carries
-    /// out what has been decided.
+    /// Pays owed costs from money that has come free during the tick, and then carries out what has
+    /// been decided. Runs at the end of the tick.
     #[inline]
     pub(crate) fn settle_outcomes(&mut self) {
         if self.features().costs {
@@ -25,8 +25,9 @@ impl World<'_> {
         }
     }
 
-    /// Carries out what was accepted today: money is committed, the course moves, work is queued.
-    /// That of a suspended proposer waits. Frees the slots of all that is decided.
+    /// Carries out the accepted proposals: commits money, moves the position and queues work. The
+    /// proposal of a suspended member waits. Then applies verdicts, and frees the slots of all
+    /// decided proposals.
     #[inline(never)]
     fn execute_accepted(&mut self) {
         let mut at = 0;
@@ -35,6 +36,7 @@ impl World<'_> {
             if self.members.is_payment_suspended(&self.decisions, proposal) {
                 continue;
             }
+
             if self.decisions.is_proposal_void(&self.run, &self.members, &self.attack, proposal) {
                 self.events.push(Event::Voided(proposal));
                 self.finalize_proposal(proposal, Outcome::Rejected);
@@ -50,7 +52,7 @@ impl World<'_> {
                         body,
                     )
                 {
-                    // It has left the list.
+                    // The referral has taken the proposal out of the list.
                     at -= 1;
                     continue;
                 }
@@ -59,6 +61,7 @@ impl World<'_> {
             } else if self.try_fund_proposal(proposal) {
                 self.finance.count_towards_limits(&self.run, &self.decisions, proposal);
                 self.attitudes.accommodation.credit_influence(&self.run, &self.decisions, proposal);
+
                 let row = proposal.idx();
                 let step = self.decisions.fix_step(&self.work, proposal);
                 self.work.position.advance(&step);
@@ -67,6 +70,7 @@ impl World<'_> {
                 }
                 self.members.measure_distances(*self.work.position.course());
                 self.attitudes.sentiment.stir();
+
                 self.finalize_proposal(proposal, Outcome::Executed);
                 self.attitudes.observe_purchase(
                     &self.run,
@@ -75,6 +79,7 @@ impl World<'_> {
                     &self.work,
                     proposal,
                 );
+
                 if let Some(group) =
                     self.run.in_force.sources[self.decisions.proposals.source()[row].idx()].admits
                 {
@@ -89,6 +94,7 @@ impl World<'_> {
                 self.finalize_proposal(proposal, Outcome::Unfunded);
             }
         }
+
         self.apply_verdicts();
         self.decisions.release_decided_slots(&self.bodies);
     }
@@ -99,6 +105,7 @@ impl World<'_> {
         let cost = self.decisions.proposals.cost()[at];
         let local = self.decisions.proposals.local()[at];
         let source = self.decisions.source_of(&self.run, proposal);
+
         if let Some(body) = source.refills {
             let is_covered = cost <= self.finance.treasury.free();
             self.finance.fill_wallet(
@@ -109,6 +116,7 @@ impl World<'_> {
             );
             return is_covered;
         }
+
         let cell = match source.pays {
             Pays::Nothing => return true,
             Pays::Budgets => {
@@ -123,6 +131,7 @@ impl World<'_> {
             Pays::Work(cell) => Some(cell),
             Pays::AtOnce => None,
         };
+
         if let Some(body) = self.run.in_force.wallet_of(source) {
             self.finance.treasury.commit_from_wallet(body, cost);
             self.decisions.proposals.set_account(proposal, self.run.in_force.account_of(source));
@@ -133,7 +142,8 @@ impl World<'_> {
         true
     }
 
-    /// The proposal leaves its route for good.
+    /// Records a proposal's final outcome, and settles what depends on it: trust, expected losses,
+    /// stakes, and the records of its cell and the adversary.
     pub(in crate::world) fn finalize_proposal(&mut self, proposal: ProposalId, outcome: Outcome) {
         let at = proposal.idx();
         let source = &self.run.in_force.sources[self.decisions.proposals.source()[at].idx()];

@@ -7,7 +7,7 @@ use folkmoot_base::rules::exit;
 use folkmoot_base::units::{BodyId, Money, PartyId, Ticks};
 
 impl World<'_> {
-    /// A party gives notice, or takes it back.
+    /// Gives a party's notice to leave, or takes back the notice that it has given.
     pub(super) fn toggle_exit_notice(&mut self, party: PartyId) {
         if self.members.table.on_notice()[party.idx()] {
             self.members.take_notice_back(&mut self.events, party);
@@ -24,7 +24,8 @@ impl World<'_> {
         self.attitudes.sentiment.stir();
     }
 
-    /// The evening: those whom a change has sent away give notice, if the terms allow it today.
+    /// Gives notice for the members whom a change has sent away, if the terms allow it today. Runs
+    /// at the end of the tick.
     #[inline]
     pub(crate) fn give_planned_notices(&mut self) {
         if !self.members.exits.has_planned() {
@@ -36,7 +37,8 @@ impl World<'_> {
         self.members.open_fork(&self.run, &self.finance);
     }
 
-    /// Those whose notice has run out leave. All of one day are paid together.
+    /// Pays and removes the members whose notice has run out. All leavers of one day are paid
+    /// together.
     pub(crate) fn process_due_exits(&mut self) {
         if !self.members.exits.is_any_notice_due(self.run.now) {
             return;
@@ -53,15 +55,16 @@ impl World<'_> {
         self.update_after_exits();
     }
 
-    /// Somebody has left: votes are counted without them, and their offices go to others.
+    /// Updates the seats from the next tick on, after a member has left, and prompts the others to
+    /// consider leaving.
     fn update_after_exits(&mut self) {
         self.update_seats(self.run.now + Ticks(1));
         self.attitudes.sentiment.stir();
     }
 
-    /// A body loses the member that wants something farthest from the course, ties to the first.
-    /// Whoever is expelled is paid its share of the free pool at once, whatever the exit right
-    /// says.
+    /// Expels the member of a body, other than `proposer`, whose ideal point is farthest from the
+    /// position; a tie goes to the first. The member is paid its share of the free pool at once,
+    /// whatever the exit right says.
     ///
     /// # Source
     /// Moloch v2's guild kick: shares become loot, which has no vote and is paid out pro rata.
@@ -84,8 +87,8 @@ impl World<'_> {
         self.update_after_exits();
     }
 
-    /// A member leaves without notice, with what the exit right gives. The caller updates the
-    /// seats.
+    /// Removes a member without notice, and pays the refund that the exit right gives. The caller
+    /// updates the seats.
     pub(super) fn leave_at_once(&mut self, party: PartyId, reason: Reason) {
         let set_aside = self.members.exit_notice_of(party).and_then(|notice| notice.set_aside);
         let mut claim = [self
@@ -112,10 +115,12 @@ impl World<'_> {
             party,
             contagious.0 as f64 / self.finance.treasury.paid_in().0.max(1) as f64,
         );
+
         if reason != Reason::Planned {
             self.members.schedule_replacement(&self.run, party);
         }
         self.events.push(Event::Left(party, reason, paid));
+
         for name in (0..self.members.table.owner().len()).map(PartyId::at) {
             let table = &self.members.table;
             if table.owner()[name.idx()] == Some(party) && table.active()[name.idx()] {
@@ -125,7 +130,7 @@ impl World<'_> {
         }
     }
 
-    /// Nobody is in a row any more.
+    /// Marks a party as gone, and withdraws it from all open stages and standing approvals.
     ///
     /// * `contagion`: the share of all money that others see leaving with it.
     pub(super) fn vacate_row(&mut self, party: PartyId, contagion: f64) {
@@ -135,20 +140,23 @@ impl World<'_> {
         self.decisions.incumbents.withdraw_everywhere(party);
     }
 
-    /// Whether anything happened since parties last thought about leaving, and they may act on it
-    /// today.
+    /// Returns whether anything has happened since parties last considered leaving, and they may
+    /// act on it today.
     pub(crate) fn should_consider_exits(&mut self) -> bool {
         self.attitudes.should_consider_exits(&self.run, &self.members)
     }
 
-    /// Once more money wants to leave than it takes, all who gave notice leave together, and
-    /// whoever joins them in time. Notices given under a right without a fork have no part in it.
+    /// Opens a fork if the members on notice have paid in more than its threshold share of the
+    /// money.
+    ///
+    /// They leave together when its window closes, with whoever joins them in time. Notices given
+    /// under a right without a fork have no part in it.
     pub(crate) fn open_fork(&mut self) {
         self.members.open_fork(&self.run, &self.finance)
     }
 
-    /// The morning: the machine looks at how much protests. Once a rage quit begins, those who
-    /// protest are on their way out.
+    /// Advances the state machine of the protest at the start of the tick. If a rage quit begins,
+    /// gives notice for the protesters and sets their refunds aside.
     pub(super) fn step_protest(&mut self) {
         if let Some(delay) =
             self.attitudes.advance_protest(&self.run, &mut self.events, &self.members, &self.bodies)
@@ -164,7 +172,7 @@ impl World<'_> {
         }
     }
 
-    /// The memory of departures fades.
+    /// Lets the effect of past departures on the remaining members fade.
     pub(crate) fn decay_exit_contagion(&mut self) {
         self.attitudes.decay_exit_contagion(&self.run)
     }

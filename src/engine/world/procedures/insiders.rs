@@ -9,7 +9,7 @@ use folkmoot_base::units::{GroupId, Money, PartyId, ProposalId, Weight};
 use folkmoot_base::written::Length;
 
 impl World<'_> {
-    /// New insiders join a group that is there, as far as the budget goes.
+    /// Adds up to `count` new insiders to an existing group, as far as the adversary's budget goes.
     pub(super) fn plant_insiders(&mut self, group: GroupId, count: u32) {
         for _ in 0..count {
             let Some(party) = self
@@ -22,8 +22,9 @@ impl World<'_> {
             let Some(price) = self.attack.hire_insider(&self.run, &mut self.members, party) else {
                 break;
             };
+
             self.admit_newcomer(group);
-            // The morning's tranches have been paid in already.
+            // This tick's tranches have been paid in already.
             if let Some(funder) = self.finance.funder_index(party) {
                 self.finance.pay_in_due_tranche(
                     &self.run,
@@ -35,16 +36,19 @@ impl World<'_> {
             }
             self.events.push(Event::Recruited(party, price));
         }
+
         self.seat_newcomers();
         self.attitudes.update_funder_influence(&self.run, &self.members, &self.finance);
     }
 
-    /// Each insider spreads its holding over so many names, as far as the budget goes.
+    /// Spreads each insider's holding over `n_names` names, its own included, as far as the
+    /// adversary's budget goes.
     pub(super) fn split_identities(&mut self, n_names: u32) {
         if !self.run.evolves {
             // No group has a row for a further name.
             return;
         }
+
         for owner in (0..self.run.n_rows).map(PartyId::at) {
             let table = &self.members.table;
             let group = table.group()[owner.idx()];
@@ -56,6 +60,7 @@ impl World<'_> {
             else {
                 continue;
             };
+
             let mut names = first.idx()..first.idx();
             while names.len() + 1 < n_names as usize
                 && let Some(name) = self.members.next_newcomer(&self.run, group)
@@ -69,14 +74,16 @@ impl World<'_> {
                 self.events.push(Event::AliasCreated(name, owner));
                 names.end += 1;
             }
+
             self.members.roster.note_seat_change(!names.is_empty());
             self.members.divide_holding(owner, names);
         }
+
         self.seat_newcomers();
     }
 
-    /// Wins members over. They learn of the dishonest requests that are open, and may confess as if
-    /// those were made now.
+    /// Recruits members of a body as insiders. They learn of the open dishonest proposals, and may
+    /// confess as if those were submitted now.
     pub(super) fn recruit_insiders(&mut self, to: Recruitment) {
         self.attack.hire_recruits(&self.run, &mut self.events, &mut self.members, &self.bodies, to);
         for at in 0..self.decisions.proposals.count() {
@@ -88,7 +95,8 @@ impl World<'_> {
         }
     }
 
-    /// Offers money for support. Whoever refuses knows what the request is, and may say so.
+    /// Offers bribes for supporting a proposal. A member who refuses knows that the proposal is
+    /// dishonest, and may warn the others.
     pub(super) fn offer_bribes(
         &mut self,
         proposal: ProposalId,
@@ -100,6 +108,7 @@ impl World<'_> {
         let bribe = Bribe { proposal, amount: each, on_success };
         let law = self.run.in_force.organisation.vigilance;
         let slot = self.decisions.proposals.slot()[at];
+
         for rank in 0..self.attack.shortlist_members(&self.run, &self.members, &self.bodies, to) {
             let party = self.attack.shortlisted(rank);
             match self.attack.offer_bribe(&self.run, &self.members, &self.decisions, party, bribe) {
@@ -123,8 +132,8 @@ impl World<'_> {
         }
     }
 
-    /// With a dishonest request a recruit may have had enough: it leaves the ring, and tells all
-    /// that it knows.
+    /// Draws whether a recruit confesses over a dishonest proposal. A recruit who does leaves the
+    /// ring and warns the others, and all remaining insiders lose trust.
     pub(super) fn process_confessions(&mut self, proposal: ProposalId) {
         let Some(party) = self.attack.draw_confessor(
             &self.run,
@@ -147,8 +156,8 @@ impl World<'_> {
         }
     }
 
-    /// Buys as many of these as are for sale and as the budget covers. What was bought before has
-    /// moved the price already.
+    /// Buys up to `asked` tokens for the insiders, as far as they are for sale and the budget
+    /// covers them. Earlier purchases have moved the price already.
     pub(super) fn buy_tokens(&mut self, asked: Weight, agreed: Option<Money>) {
         if let Some((tokens, price)) =
             self.attack.pay_for_tokens(&self.run, &self.members, asked, agreed)
@@ -158,8 +167,9 @@ impl World<'_> {
         }
     }
 
-    /// Sells what was bought, never at a profit: a token is worth less by the share of the money
-    /// that has been stolen. Several lots bring what one would.
+    /// Sells up to `most` of the tokens that the adversary bought, never at a profit: a token is
+    /// worth less by the share of the money that has been stolen. Several lots bring what one
+    /// would.
     pub(super) fn sell_tokens(&mut self, most: Weight) {
         let sold = self.transfer_tokens(most.min(self.attack.tokens_bought()), false);
         if sold.0 > 0 {
@@ -176,8 +186,8 @@ impl World<'_> {
         }
     }
 
-    /// An insider leaves the ring, and gives its part of what was bought and borrowed to the first
-    /// who stays.
+    /// Takes an insider out of the ring, and gives its part of the bought and borrowed tokens to
+    /// the first remaining insider.
     fn drop_insider(&mut self, party: PartyId) {
         self.members.table.set_insider(party, false);
         if self.members.table.hand_on_tokens(party, self.attack.extra_tokens()) {
@@ -185,7 +195,8 @@ impl World<'_> {
         }
     }
 
-    /// Moves tokens to the insiders, or from them, and says how many.
+    /// Moves up to `most` tokens to the insiders, or from them, updates the voting weights, and
+    /// returns how many moved.
     pub(super) fn transfer_tokens(&mut self, most: Weight, to_insiders: bool) -> Weight {
         let moved = self.members.table.trade_tokens(most, to_insiders);
         if moved.0 > 0 {

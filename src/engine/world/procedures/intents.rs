@@ -59,6 +59,7 @@ impl World<'_> {
                 | Intent::Boycott(..) => {}
             }
         }
+
         self.decisions.objections.sort_from(n_before, &self.decisions.states);
     }
 
@@ -79,6 +80,7 @@ impl World<'_> {
             self.decisions.mark_as_acted(party, slot);
             return;
         }
+
         let proposal = self.decisions.mark_as_objector(party, slot, ground);
         self.attitudes.sentiment.note_objection(party, proposal);
         self.events.push(Event::Objected(party, proposal, ground));
@@ -92,6 +94,7 @@ impl World<'_> {
             slot,
             ground,
         );
+
         if let Some(stands) = verdict {
             self.events.push(Event::Judged(party, proposal, stands, 0));
         }
@@ -100,6 +103,7 @@ impl World<'_> {
         } else {
             self.decisions.mark_as_acted(party, slot);
         }
+
         self.attention.raise_salience(&self.run, &self.bodies, &mut self.decisions, slot);
     }
 }

@@ -23,6 +23,7 @@ impl World<'_> {
             ) else {
                 continue;
             };
+
             self.attention.gather_attendees(
                 &self.run,
                 &self.members,
@@ -38,6 +39,7 @@ impl World<'_> {
                 self.attention.leave_out_absentees(&mut self.events, id, absentees);
             }
             self.note_attendance(id, meeting.subject, absentees);
+
             let World { run, members, bodies, attack, .. } = self;
             let count = self.attention.call_roll(
                 Floor { run, members, bodies, attack },
@@ -61,11 +63,13 @@ impl World<'_> {
                 id,
                 powers,
             );
+
             if has_business {
                 let present = self.attention.agendas.present();
                 let items = &self.attention.finished_reads[n_reads_before..];
                 self.work.charge_for_meeting(&self.run, &self.members, present, items);
             }
+
             self.attention.close_meeting(
                 &self.run,
                 &self.decisions,
@@ -81,8 +85,9 @@ impl World<'_> {
         self.attention.schedule_next_meeting(&self.run);
     }
 
-    /// The evening: opens the next stage that follows at one of today's meetings, and puts it before
-    /// those who attended. Returns the place from which they are listed among those due to act.
+    /// Opens the next stage that follows at one of today's meetings, and puts it before the
+    /// attendees. Returns the index in `finished_reads` from which they are listed, or `None` if no
+    /// stage follows.
     pub(crate) fn continue_meeting(&mut self) -> Option<usize> {
         let (proposal, stage) = self.decisions.stage_queues.take_continuation()?;
         self.open_stage(proposal, stage);
@@ -134,10 +139,12 @@ impl World<'_> {
         )
     }
 
-    /// Judges have spoken: a tie lets the objection stand.
+    /// Applies the judges' votes at a hearing, charges their hours and settles the objector's bond.
+    /// A tie lets the objection stand.
     pub(super) fn rule_on_objection(&mut self, hearing: u32, upheld: u32, struck: u32) {
         let (slot, objector) = self.decisions.objections.heard_at(hearing);
         let stands = upheld >= struck;
+
         let (.., judges) =
             self.decisions.objections.hearing(&self.decisions.hearings()[hearing as usize]);
         for judge in judges {
@@ -148,6 +155,7 @@ impl World<'_> {
                 self.run.in_force.hours.item.0,
             );
         }
+
         self.finance.release_bonds(
             &self.decisions,
             &mut self.events,
@@ -202,7 +210,8 @@ impl World<'_> {
         }
     }
 
-    /// A body meets: notes who has come. Inactive members come as often as others.
+    /// Notes who has come to a body's meeting, for its rule on inactivity. Inactive members come as
+    /// often as others.
     ///
     /// * `subject`: the address of the meeting's random numbers.
     fn note_attendance(&mut self, body: BodyId, subject: Key, absentees: &[(BodyId, PartyId)]) {
@@ -211,6 +220,7 @@ impl World<'_> {
         else {
             return;
         };
+
         for party in self.bodies.seats.chairs(body) {
             let attendance = self.run.in_force.groups
                 [self.members.table.group()[party.idx()].idx()]
@@ -222,6 +232,7 @@ impl World<'_> {
                         .attack
                         .role_holders(&self.run, &self.members, body)
                         .contains(&Some(party));
+
             let boycotts = self.attack.is_boycotting(&self.members, party)
                 || absentees.binary_search(&(body, party)).is_ok();
             let comes = would_come && !boycotts

@@ -8,7 +8,8 @@ use folkmoot_base::random::Key;
 use folkmoot_base::units::{CellId, GroupId, Money, PartyId, Tick};
 
 impl World<'_> {
-    /// The morning: members leave by turnover, newcomers arrive, and waiting times end.
+    /// Applies the turnover, arrivals and ends of waiting times that are due. Runs at the start of
+    /// the tick.
     pub(super) fn update_roster(&mut self) {
         while let Some(due) = self.members.roster.take_due(self.run.now) {
             match due {
@@ -35,6 +36,7 @@ impl World<'_> {
                 Due::Departure(_) | Due::Newcomer(_) => {}
             }
         }
+
         for group in (0..self.run.day_zero.groups.len()).map(GroupId::at) {
             if self.members.roster.is_winding_up(group)
                 && self.members.members_of(&self.run, group).next().is_none()
@@ -46,6 +48,7 @@ impl World<'_> {
                 self.members.schedule_next_join(&self.run, group);
             }
         }
+
         self.seat_newcomers();
     }
 
@@ -57,7 +60,8 @@ impl World<'_> {
         }
     }
 
-    /// The next newcomer joins a group, with the group's trust as its satisfaction.
+    /// Admits the next newcomer to a group, with the group's trust as its satisfaction. Returns
+    /// `None` if the group has no row left.
     pub(super) fn admit_newcomer(&mut self, id: GroupId) -> Option<PartyId> {
         let party = self.occupy_row(id, self.run.now)?;
         let p = party.idx();
@@ -77,8 +81,8 @@ impl World<'_> {
         Some(party)
     }
 
-    /// A change sends members away, drawn by lot. A group that all leave is gone, and its cell
-    /// closes.
+    /// Sends members of a group away for a change, drawn by lot. If all leave, the group is
+    /// dissolved and its cell closes.
     pub(super) fn send_members_away(
         &mut self,
         Movement { group, count, notice }: Movement,
@@ -111,8 +115,8 @@ impl World<'_> {
             .for_each(|cell| self.close_cell(cell));
     }
 
-    /// The later half of a cell's members move to another cell, which takes over its position and
-    /// motivation.
+    /// Moves the later half of a cell's members to another cell, which takes over the first cell's
+    /// position and motivation.
     pub(super) fn split_cell(&mut self, cell: CellId, into: CellId) {
         let from = self.run.day_zero.cells[cell.idx()].group;
         let to = self.run.day_zero.cells[into.idx()].group;
@@ -128,7 +132,8 @@ impl World<'_> {
         }
     }
 
-    /// Somebody who joined the organisation on this morning takes the next row of a group.
+    /// Gives a group's next row to a member who joined the organisation at `joined`, and opens the
+    /// group's cell if it is closed. Returns `None` if no row is left.
     pub(super) fn occupy_row(&mut self, id: GroupId, joined: Tick) -> Option<PartyId> {
         let party = self.members.next_newcomer(&self.run, id)?;
 

@@ -8,11 +8,13 @@ use folkmoot_base::random::Purpose;
 use folkmoot_base::units::{Money, PartyId, ProposalId, Tick};
 
 impl World<'_> {
-    /// The morning: members pay up, and pay or miss what is due today.
+    /// Collects today's dues and arrears, and removes the members whose membership lapses. Runs at
+    /// the start of the tick.
     pub(super) fn collect_dues(&mut self) {
         let mut from_funders = Money(0);
         let mut from_others = Money(0);
         let mut has_lapsed = false;
+
         for party in (0..self.finance.dues.n_accounts()).map(PartyId::at) {
             if self.members.table.active()[party.idx()] {
                 let paid =
@@ -28,12 +30,14 @@ impl World<'_> {
                 }
             }
         }
+
         if from_funders > Money(0) {
             self.finance.treasury.receive_income(from_funders);
         }
         if from_others > Money(0) {
             self.finance.treasury.receive_unowned(from_others);
         }
+
         if has_lapsed {
             self.update_seats(self.run.now);
         }
@@ -84,11 +88,13 @@ impl World<'_> {
             n_reviewers += 1;
         }
         self.events.push(Event::Reviewed(review.proposal, review.body, n_opposed, n_reviewers));
+
         let proposal = review.proposal;
         let at = self.finance.instalments.note_review(proposal);
         if 2 * n_opposed <= n_reviewers {
             return;
         }
+
         let (_, unpaid) = self.finance.free_unpaid(&self.decisions, &mut self.events, at);
         self.attitudes.sentiment.forget_objections(proposal);
         // What has been paid for is still delivered.
@@ -97,6 +103,7 @@ impl World<'_> {
             Some(cell) => self.work.cells[cell.idx()].expect_no_more_money(proposal),
             None => self.decisions.proposals.set_completed(proposal, self.run.now),
         }
+
         self.attitudes.observe_purchase(
             &self.run,
             &mut self.members,
@@ -148,12 +155,14 @@ impl World<'_> {
         }
     }
 
-    /// Releases one part, counted from 0, of so many.
+    /// Releases instalment `part`, counted from 0, of a proposal's `count` instalments. The
+    /// diverted money is stolen, and the rest pays for work or a purchase.
     fn release_part(&mut self, proposal: ProposalId, part: u32, count: u32) {
         let before = self.decisions.released_after(proposal, part, count);
         let after = self.decisions.released_after(proposal, part + 1, count);
         let honest = after.0 - before.0;
         let diverted = after.1 - before.1;
+
         if count > 1 {
             self.events.push(Event::Released(proposal, honest + diverted));
         }
@@ -162,6 +171,7 @@ impl World<'_> {
             self.decisions.proposals.add_stolen(proposal, diverted);
             self.events.push(Event::Diverted(proposal, diverted));
         }
+
         match self.decisions.source_of(&self.run, proposal).cell() {
             Some(cell) => {
                 let work = honest.major() / self.run.in_force.cells[cell.idx()].day_rate;

@@ -9,8 +9,8 @@ use folkmoot_base::units::{PartyId, Ticks, Weight};
 
 impl World<'_> {
     /// Lists the members within reach of a rally, each with the voting periods that it would take
-    /// them to turn out, the soonest first. The list is empty unless the vote ends tonight, led by
-    /// yes and short of its quorum.
+    /// them to turn out, the soonest first. The list is empty unless the vote ends with this tick,
+    /// led by yes and short of its quorum.
     pub(crate) fn list_rally_candidates(
         &mut self,
         slot: Slot,
@@ -29,6 +29,7 @@ impl World<'_> {
             return;
         };
         let Some(quorum) = self.unmet_quorum(slot) else { return };
+
         let settings = self.run.in_force.organisation.participation;
         let state = &self.decisions.states[slot.idx()];
         let smallest = Weight(settings.rally_holding.ceil_of(quorum.0));
@@ -49,11 +50,12 @@ impl World<'_> {
                 }
             }
         }
+
         candidates
             .sort_unstable_by(|one, other| one.0.total_cmp(&other.0).then(one.1.cmp(&other.1)));
     }
 
-    /// The supporters vote in favour, one after the other, until the quorum is met.
+    /// Casts the supporters' ballots in favour, one after the other, until the quorum is met.
     pub(crate) fn rally(&mut self, slot: Slot, supporters: &[(f64, PartyId)]) {
         for (_, party) in supporters {
             if self.unmet_quorum(slot).is_none() {

@@ -1,10 +1,10 @@
-//! The reading of the day.
+//! Lets members read open proposals outside meetings, once in each tick.
 
 use crate::world::World;
 
 impl World<'_> {
-    /// The morning, before anybody reads: open requests are weighed again if money, rules or trust
-    /// have changed.
+    /// Recomputes the scrutiny that open proposals draw, if money, rules or trust have changed.
+    /// Runs at the start of the tick, before anybody reads.
     #[inline]
     pub(crate) fn reweigh_open_proposals(&mut self) {
         if self.attitudes.must_reweigh(&self.run, &self.finance) {
@@ -21,8 +21,8 @@ impl World<'_> {
         }
     }
 
-    /// The reading outside meetings: at desks, alone, by a given turnout, out of duty, and once
-    /// more before a stage ends.
+    /// Runs one tick of reading outside meetings: from reading queues, independently, by a given
+    /// turnout, out of duty, and once more before a stage ends.
     pub(crate) fn read_for_a_day(&mut self) {
         self.attention.read_from_desks(
             &self.run,
@@ -30,6 +30,7 @@ impl World<'_> {
             &self.members,
             &mut self.decisions,
         );
+
         // With debug assertions nothing is skipped, so the golden hashes show that skipping changes
         // nothing.
         if self.run.features.independent_readers || cfg!(debug_assertions) {
@@ -52,6 +53,7 @@ impl World<'_> {
                 &mut self.decisions,
             );
         }
+
         self.attention.prompt_ballot_review(
             &self.run,
             &self.members,

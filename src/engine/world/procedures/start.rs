@@ -8,7 +8,7 @@ use crate::world::{Run, World};
 use folkmoot_base::units::Tick;
 
 impl<'s> World<'s> {
-    /// A world with nobody in it, until [`World::restart`] settles it.
+    /// Creates a world without members. [`World::restart`] fills it.
     pub(crate) fn empty(scenario: &'s Scenario, replicate: u64) -> World<'s> {
         with_defaults!(World {
             run: Run::new(scenario, replicate);
@@ -21,7 +21,7 @@ impl<'s> World<'s> {
         self.run.stop_tracking_dependency();
     }
 
-    /// Puts the world of a replicate before its first tick, in the buffers of the last one.
+    /// Resets the world to the start of a replicate, reusing the buffers of the last run.
     pub(crate) fn restart(&mut self, replicate: u64) {
         let World {
             run,
@@ -36,9 +36,11 @@ impl<'s> World<'s> {
             attack,
             events,
         } = self;
+
         *run =
             Run { tracks_dependency: run.tracks_dependency, ..Run::new(run.day_zero, replicate) };
         events.clear();
+
         // Open stages let go of their weights before the seats are weighed anew.
         decisions.restart_open_proposals(bodies);
         members.restart(run);
@@ -50,6 +52,7 @@ impl<'s> World<'s> {
         work.restart(run, members);
         evolution.restart(run);
         attack.restart(run, members);
+
         if run.evolves
             || run.features.exclusions
             || run.day_zero.bodies.iter().any(|body| !body.eligibility.among.is_empty())

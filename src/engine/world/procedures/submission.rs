@@ -10,7 +10,8 @@ use crate::world::{Idea, World};
 use folkmoot_base::units::{Money, PartyId, ProposalId, SourceId};
 
 impl World<'_> {
-    /// The morning: what has waited enters, the oldest first, as far as there is room.
+    /// Admits waiting proposals to their routes, the oldest first, as far as there is room. Runs at
+    /// the start of the tick.
     pub(crate) fn admit_waiting(&mut self) {
         self.decisions.admit_waiting(&self.run, &mut self.events, &self.members, &self.bodies)
     }
@@ -46,7 +47,7 @@ impl World<'_> {
         self.submit_proposal(&idea, Money(0), motion.insiders == Stance::Propose)
     }
 
-    /// The source's next idea if it comes in this tick.
+    /// Draws a source's next idea, if one arrives in this tick.
     #[inline(never)]
     pub(crate) fn next_idea(&mut self, source: SourceId) -> Option<Idea> {
         loop {
@@ -66,22 +67,23 @@ impl World<'_> {
         }
     }
 
-    /// Its proposer turns an honest idea towards the wishes of those who can stop it.
+    /// Turns an honest idea towards the wishes of the members who can stop it.
     pub(crate) fn accommodate(&mut self, idea: &mut Idea) {
         let World { run, members, bodies, decisions, attention, finance, .. } = self;
         let known = Forecast { run, members, bodies, decisions, attention, finance };
         self.attitudes.accommodate(known, &self.work, idea);
     }
 
-    /// An idea that its owner does not like stays where it is.
+    /// Records that an idea's author has decided not to submit it.
     pub(crate) fn withhold_idea(&mut self, idea: &Idea) {
         self.events.push(Event::KeptBack(idea.source));
     }
 
-    /// An idea becomes a proposal and enters its route this morning.
+    /// Turns an idea into a proposal, and admits it to its route or queues it. A proposal above a
+    /// limit on single requests is rejected at once.
     ///
-    /// * `diverted`: part of its cost that would go where it should not.
-    /// * `adversary`: whether the adversary chose it.
+    /// * `diverted`: the part of the cost that would be stolen.
+    /// * `adversary`: whether the adversary chose the idea.
     pub(crate) fn submit_proposal(
         &mut self,
         idea: &Idea,
@@ -97,6 +99,7 @@ impl World<'_> {
                 self.attack.try_obstruct_proposal(&self.run, &self.members, idea.proposer),
             ),
         };
+
         let (proposal, slot) = self.decisions.enter_proposal(
             &self.run,
             &self.members,
@@ -108,14 +111,17 @@ impl World<'_> {
             self.decisions.states[slot.idx()]
                 .note_target_shares(self.attitudes.accommodation.shares());
         }
+
         self.decisions.inform_originators(&self.run, &self.members, slot);
         if let Some(cell) = source.cell() {
             self.work.cells[cell.idx()].note_submission();
         }
+
         self.events.push(Event::Submitted(proposal));
         self.events.extend(
             self.decisions.is_urgent(&self.run, proposal).then_some(Event::Urgent(proposal)),
         );
+
         if let Some(control) = exceeded_request_limit(
             &self.run,
             self.decisions.source_of(&self.run, proposal),
@@ -134,6 +140,7 @@ impl World<'_> {
                 proposal,
             );
         }
+
         proposal
     }
 }

@@ -24,7 +24,8 @@ impl World<'_> {
         self.attack.audit_hidden_thefts(&self.run, &self.decisions, thoroughness);
     }
 
-    /// What shows today.
+    /// Exposes the thefts that are discovered today: cancels their instalments, lets members react,
+    /// and reports them for sanctions.
     pub(super) fn discover_due_thefts(&mut self) {
         while let Some(found) = self.attack.take_discovered_theft(&self.run, &self.decisions) {
             self.decisions.proposals.mark_suspected(found, true);
@@ -35,8 +36,8 @@ impl World<'_> {
         }
     }
 
-    /// People trust a party less, and doubt whatever else it has asked for: whoever has let that
-    /// pass in silence looks at it again.
+    /// Raises the distrust of a party, and the doubt about its open proposals, so that silent
+    /// readers look at them again.
     pub(super) fn reduce_trust(&mut self, party: PartyId, by: f64) {
         let by = by.min(1.0);
         self.attitudes.raise_distrust(&mut self.members, party, by);
@@ -45,8 +46,8 @@ impl World<'_> {
         }
     }
 
-    /// Diverted money is noticed: its proposer is not trusted any more, and everybody but the
-    /// insiders feels what was taken, less what it has feared already.
+    /// Applies the members' reaction to a discovered theft. The proposer loses trust, and all but
+    /// the insiders lose satisfaction for what was taken, less what they had feared already.
     fn react_to_found_theft(&mut self, proposal: ProposalId) {
         let law = &self.run.in_force.organisation.vigilance;
         let taken = self.decisions.diverted_treasury_share(proposal.idx());
@@ -64,7 +65,8 @@ impl World<'_> {
             .hold_to_account(&self.run, &self.decisions, proposal, &|approval, _| approval - felt);
     }
 
-    /// Somebody tells others that money would go astray: they believe it by half, and look.
+    /// Spreads a party's warning that a proposal would divert money. The first warning raises the
+    /// proposal's salience, and readers half believe it.
     pub(super) fn spread_theft_warning(&mut self, party: PartyId, slot: Slot) {
         let proposal = self.decisions.states[slot.idx()].proposal;
         if self.decisions.proposals.note_warning(proposal) {
@@ -73,8 +75,8 @@ impl World<'_> {
         }
     }
 
-    /// A body has let a proposal pass. Its members hear of it: whoever was not at the meeting reads
-    /// the minutes.
+    /// Lets a body's members hear that it has passed a proposal, so that they can speak up. Members
+    /// who missed the meeting read the minutes.
     pub(super) fn announce_passed_proposal(&mut self, slot: Slot, body: BodyId, at_meeting: bool) {
         if self.run.in_force.organisation.vigilance.candour.num == 0 {
             return;

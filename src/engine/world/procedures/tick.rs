@@ -26,7 +26,7 @@ impl World<'_> {
         self.work.begin_tick();
     }
 
-    /// Thefts are looked for and discovered, and cases opened, before any instalment is paid.
+    /// Looks for thefts, discovers them and opens cases. Runs before any instalment is paid.
     pub(crate) fn run_accountability_phase(&mut self) {
         self.hold_due_audit();
         self.check_due_instalments();
@@ -38,8 +38,8 @@ impl World<'_> {
             .note_unanswered_thefts(run, attack.update_impunity(run, members, bodies, decisions));
     }
 
-    /// The morning: what moves without anybody's act. Dependence shifts, reputation fades, protest
-    /// runs its course, and positions drift.
+    /// Advances what moves without anybody's act: dependence on funders, reputation, the protest
+    /// and the drift of positions. Runs at the start of the tick.
     pub(crate) fn let_time_pass(&mut self) {
         self.attitudes.update_funder_influence(&self.run, &self.members, &self.finance);
         if self.members.decay_reputation(&self.run) {
@@ -49,7 +49,8 @@ impl World<'_> {
         self.work.advance_random_walks(&self.run, &self.members);
     }
 
-    /// The morning: tranches, income and dues come in, fixed costs are paid, and then budgets and wallets are topped up.
+    /// Pays in tranches, income and dues, pays fixed costs, and then tops up budgets and wallets.
+    /// Runs at the start of the tick.
     pub(crate) fn receive_and_allot_money(&mut self) {
         self.finance.pay_in_due_tranches(
             &self.run,
@@ -66,7 +67,7 @@ impl World<'_> {
         self.finance.top_up_wallets(&self.run, &self.work);
     }
 
-    /// Ends a tick.
+    /// Ends a tick: charges the hours that members spent on its events, and advances the clock.
     pub(crate) fn end_tick(&mut self) {
         self.work.charge_for_events(&self.run, &self.members, &self.events);
         let n_active = self.members.table.active().len()

@@ -8,8 +8,8 @@ use folkmoot_base::rules::route::{Judge, Stage};
 use folkmoot_base::units::{BodyId, ChangeId, PartyId, ProposalId};
 
 impl World<'_> {
-    /// Those who had a seat under these rules, and have none now, are treated in that body like
-    /// members who have left.
+    /// Withdraws members from each body in which their group sat under the rules `before` and no
+    /// longer does, as if they had left.
     pub(super) fn withdraw_lost_seats(&mut self, before: &Scenario) {
         for (at, (old, new)) in before.bodies.iter().zip(&self.run.in_force.bodies).enumerate() {
             for group in old.groups.iter().filter(|group| !new.groups.contains(group)) {
@@ -20,8 +20,8 @@ impl World<'_> {
         }
     }
 
-    /// A change has begun or expired this morning. If it says so, the proposals whose way it alters
-    /// begin again.
+    /// Restarts the proposals whose way is altered by a change that has just begun or expired, if
+    /// the change asks for that.
     pub(super) fn restart_pending(&mut self, id: ChangeId) {
         let in_force = self.evolution.changes_in_force();
         if self.run.day_zero.changes[id.idx()].pending != Pending::Restart {
@@ -41,8 +41,8 @@ impl World<'_> {
         });
     }
 
-    /// Proposals begin again if their route needs meetings that these rules had, and the rules in
-    /// force have not.
+    /// Restarts the proposals whose route needs meetings that the rules `before` had, and the rules
+    /// in force have not.
     pub(super) fn restart_stranded(&mut self, before: &Scenario) {
         let rules = self.run.in_force;
         let has_stopped = |body: BodyId| {
@@ -80,7 +80,7 @@ impl World<'_> {
         }
     }
 
-    /// Restarts the proposals that are on their route, and of which this is true.
+    /// Restarts the admitted, undecided proposals that `applies` selects.
     fn restart_proposals(&mut self, applies: impl Fn(&Self, ProposalId) -> bool) {
         for at in 0..self.decisions.open_proposals.open().len() {
             let slot = self.decisions.open_proposals.open()[at];

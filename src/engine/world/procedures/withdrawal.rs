@@ -6,12 +6,12 @@ use crate::world::{Slot, World};
 use folkmoot_base::units::{ProposalId, Tick};
 
 impl World<'_> {
-    /// Voids the open proposals of which this is true.
+    /// Rejects as void the open proposals that `is_void` selects.
     pub(super) fn void_proposals(&mut self, is_void: impl Fn(&Self, ProposalId) -> bool) {
         self.close_proposals(Outcome::Rejected, is_void);
     }
 
-    /// Ends the open proposals of which this is true, as void and with this outcome.
+    /// Ends the open proposals that `is_void` selects, as void and with the given outcome.
     pub(super) fn close_proposals(
         &mut self,
         outcome: Outcome,
@@ -30,8 +30,8 @@ impl World<'_> {
         }
     }
 
-    /// An undecided proposal begins the route in force. What members have read of it, and its day
-    /// of submission, are kept.
+    /// Sends an undecided proposal to the start of the route in force. What members have read of
+    /// it, and its day of submission, are kept.
     pub(super) fn restart_proposal(&mut self, slot: Slot) {
         let proposal = self.decisions.states[slot.idx()].proposal;
         self.events.push(Event::Restarted(proposal));
@@ -57,7 +57,8 @@ impl World<'_> {
         self.decisions.forget_stage(slot);
     }
 
-    /// Nobody reads or acts in an open stage from this morning on, and its objections are dropped.
+    /// Stops all reading and acting in an open stage from the start of the given tick, and drops
+    /// its objections.
     pub(super) fn interrupt_stage(&mut self, slot: Slot, morning: Tick) {
         self.attention.stop_proposal_reading(&self.bodies, &mut self.decisions, slot, morning);
         self.drop_objections(slot);

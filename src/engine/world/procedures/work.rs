@@ -6,8 +6,8 @@ use crate::world::World;
 use folkmoot_base::units::{CellId, Money, ProposalId};
 
 impl World<'_> {
-    /// A cell forms, at the purpose, and gets its budget or wallet. On the first day those follow
-    /// once money has been paid in.
+    /// Opens a cell, positioned at the purpose, and fills its budget or wallet. On the first day
+    /// these are filled later, once money has been paid in.
     pub(super) fn open_cell(&mut self, id: CellId) {
         let cell = &self.run.in_force.cells[id.idx()];
         self.work.cells[id.idx()].open(*self.work.position.purpose());
@@ -18,8 +18,7 @@ impl World<'_> {
         self.finance.top_up_wallet(&self.run, &self.work, cell.body);
     }
 
-    /// A cell closes: its proposals are withdrawn, its work stops, and its unspent money is free
-    /// again.
+    /// Closes a cell: withdraws its proposals, stops its work, and frees its unspent money.
     pub(super) fn close_cell(&mut self, id: CellId) {
         let cell = &self.run.in_force.cells[id.idx()];
         let is_own = |world: &Self, proposal| {
@@ -29,6 +28,7 @@ impl World<'_> {
         self.events.push(Event::CellClosed(id));
         self.close_proposals(Outcome::Withdrawn, is_own);
         self.cancel_instalments(is_own);
+
         while let Some((proposal, remaining_work)) =
             self.work.cells[id.idx()].abandon_next_package()
         {
@@ -41,11 +41,12 @@ impl World<'_> {
                 .release_commitment(unspent, self.decisions.proposals.account()[proposal.idx()]);
             self.events.push(Event::Cancelled(proposal, unspent));
         }
+
         self.finance.treasury.close_accounts(id, cell.body);
     }
 
-    /// One tick of work in every cell. What is left of a tick after a package is done, or waits for
-    /// an instalment, goes to the next one.
+    /// Does one tick of work in every cell. Capacity that is left when a package is done, or waits
+    /// for an instalment, goes to the next package.
     pub(crate) fn advance_cell_work(&mut self) {
         for id in (0..self.run.in_force.cells.len()).map(CellId::at) {
             self.work.muster(&self.run, &self.members, id);
@@ -55,7 +56,8 @@ impl World<'_> {
         }
     }
 
-    /// The work is done: it is paid for, and everybody sees what it was worth.
+    /// Pays for a proposal's completed work, and updates trust, reputation and satisfaction by what
+    /// it was worth.
     #[inline(never)]
     fn complete_work(&mut self, proposal: ProposalId, cell: CellId) {
         let row = proposal.idx();

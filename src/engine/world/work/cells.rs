@@ -12,7 +12,7 @@ use crate::world::{Members, Run, Work};
 use folkmoot_base::units::{CellId, Point, ProposalId};
 use std::collections::VecDeque;
 
-/// A package in a cell's queue.
+/// The remaining work on one funded proposal, in a cell's queue.
 #[derive(Clone, Copy, Debug)]
 struct WorkPackage {
     proposal: ProposalId,
@@ -22,17 +22,17 @@ struct WorkPackage {
     awaits_money: bool,
 }
 
-/// A cell.
+/// The state of a cell during a run: its direction, motivation, capacity and queue of work.
 #[derive(Clone, Debug, Default)]
 pub struct CellState {
     /// What the cell works towards, a point in issue space.
     pub position: Point,
     /// Motivation, 0.1 to 1.5.
     pub motivation: f64,
-    /// Part of the way to where motivation tends that it goes in a tick.
+    /// The share of the gap to its target that motivation closes in a tick.
     motivation_adjust_rate: f64,
     work_queue: VecDeque<WorkPackage>,
-    /// Own proposals that wait for a decision.
+    /// The number of the cell's proposals that wait for a decision.
     pub waiting: u32,
     n_decided: u32,
     n_decided_locally: u32,
@@ -44,7 +44,7 @@ pub struct CellState {
     pub capacity: f64,
     /// Capacity that had no package to go to in the last tick, person-days.
     pub unused: f64,
-    /// Whether it has formed, and not been closed.
+    /// Whether the cell has formed, and not been closed.
     pub is_open: bool,
     /// The mean context of its members; 0 without any.
     pub(super) context: f64,
@@ -103,7 +103,7 @@ impl CellState {
         }
     }
 
-    /// Takes in how a decision on the cell's own proposal ended.
+    /// Counts a decision on one of the cell's proposals, and updates its autonomy and interference.
     pub(in crate::world) fn record_decision(&mut self, local: bool, stopped: bool) {
         self.waiting -= 1;
         self.n_decided += 1;
@@ -113,7 +113,7 @@ impl CellState {
         self.interference = share(self.n_overruled, self.n_decided - self.n_decided_locally);
     }
 
-    /// One tick of change in motivation.
+    /// Moves the cell's motivation one tick towards its target.
     fn update_motivation(&mut self, cell: &Cell) {
         let law = &cell.motivation;
         let CellState { autonomy, interference, .. } = &*self;
@@ -137,17 +137,17 @@ impl CellState {
         if paid > 0.0 { 1.0 - paid / working_hours } else { 1.0 }
     }
 
-    /// The cell forms at this position.
+    /// Opens the cell at this position.
     pub(in crate::world) fn open(&mut self, position: Point) {
         (self.is_open, self.position) = (true, position);
     }
 
-    /// The cell closes.
+    /// Marks the cell as closed.
     pub(in crate::world) fn close(&mut self) {
         self.is_open = false;
     }
 
-    /// One more of the cell's proposals waits for a decision.
+    /// Counts one more proposal of the cell as waiting for a decision.
     pub(in crate::world) fn note_submission(&mut self) {
         self.waiting += 1;
     }
@@ -180,7 +180,7 @@ fn share(part: u32, whole: u32) -> f64 {
 }
 
 impl Work {
-    /// A cell takes over the position and the motivation of the one that it is split from.
+    /// Copies the position and the motivation of `cell` to the cell `into`, which is split from it.
     pub(crate) fn take_over_from(&mut self, cell: CellId, into: CellId) {
         let position = self.cells[cell.idx()].position;
         let motivation = self.cells[cell.idx()].motivation;

@@ -12,7 +12,7 @@ use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose, RandomSource, Stream, axes};
 use folkmoot_base::units::{CellId, MAX_AXES, Point, Tick};
 
-/// Steps that are worked out at a time.
+/// The number of a random walk's steps that are drawn at a time.
 const STEP_BATCH_SIZE: usize = 128;
 
 /// One axis of a walk.
@@ -22,7 +22,7 @@ struct RandomWalk {
 }
 
 impl RandomWalk {
-    /// The step of this tick, standard normal. No tick may be left out.
+    /// Returns the standard normal step of this tick. No tick may be left out.
     fn next_step(&mut self, now: Tick) -> f64 {
         let at = now.0 as usize % STEP_BATCH_SIZE;
         if at == 0 {
@@ -71,8 +71,8 @@ impl RandomWalks {
 }
 
 impl Work {
-    /// Members outside a cell had a say on its work. As far as their mean `context` goes, it comes
-    /// part of the way back to the purpose, as those see it who lead.
+    /// Pulls a cell part of the way back to the purpose, as the leaders see it, after outsiders
+    /// have decided on its work. The pull is proportional to the outsiders' mean `context`.
     pub(crate) fn correct_cell_drift(
         &mut self,
         run: &Run,
@@ -96,7 +96,7 @@ impl Work {
         }
     }
 
-    /// The purpose moves, and each cell follows as far as its members see it.
+    /// Moves the purpose, and moves each cell along in proportion to its members' mean context.
     #[inline]
     pub(crate) fn move_purpose(&mut self, run: &Run, members: &Members, by: Point) {
         if self.context_basis.replace(members.revision()) != Some(members.revision()) {
@@ -111,7 +111,7 @@ impl Work {
         }
     }
 
-    /// One tick of every walk.
+    /// Moves the purpose and each cell by one tick of its random walk.
     pub(crate) fn advance_random_walks(&mut self, run: &Run, members: &Members) {
         let scenario = run.in_force;
         let now = &run.now;

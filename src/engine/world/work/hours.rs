@@ -32,7 +32,8 @@ impl Work {
         }
     }
 
-    /// Charges those present at a meeting, and each for the items on which they had a say.
+    /// Charges the hours of a meeting to the members present, and those of each item to the members
+    /// who could decide on it.
     pub(crate) fn charge_for_meeting(
         &mut self,
         run: &Run,

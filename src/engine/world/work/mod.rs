@@ -22,7 +22,8 @@ pub(in crate::world) struct Work {
 }
 
 impl Work {
-    /// No cell has work, and all of them are at the purpose.
+    /// Resets the position and the cells for a new run. Every cell starts at the purpose, without
+    /// work.
     pub(crate) fn restart(&mut self, run: &Run, members: &Members) {
         let scenario = run.day_zero;
         let Work { cells, position, random_walks, context_basis, hours_in_tick } = self;

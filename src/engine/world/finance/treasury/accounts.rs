@@ -74,7 +74,7 @@ impl Treasury {
         self.spent + self.diverted + self.costs_paid
     }
 
-    /// Regular income or dues arrive.
+    /// Adds regular income or dues to the free pool, crediting the funders who have not left.
     pub(in crate::world) fn receive_income(&mut self, amount: Money) {
         self.paid_in += amount;
         self.credit_remaining_funders(amount);
@@ -100,7 +100,7 @@ impl Treasury {
         self.lost
     }
 
-    /// A share of the free money is lost. Returns how much that is.
+    /// Destroys a share of the free money, and returns the amount lost.
     pub(in crate::world) fn lose(&mut self, share: Ratio) -> Money {
         let amount = Money(share.floor_of(self.uncommitted.0));
         self.charge_funders(amount, None);
@@ -108,19 +108,19 @@ impl Treasury {
         amount
     }
 
-    /// Money will come in later, so money limits what is done from the start.
+    /// Notes that money will come in later, so that spending is limited from the start.
     pub(in crate::world) fn expect_money(&mut self) {
         self.has_other_money = true;
     }
 
-    /// A cell closes: what is in its budget and its wallet is free again.
+    /// Moves the budget and the wallet of a closing cell back to the free pool.
     pub(in crate::world) fn close_accounts(&mut self, cell: CellId, body: BodyId) {
         let wallet = self.wallets.get_mut(body.idx()).map(std::mem::take).unwrap_or_default();
         let budget = std::mem::take(&mut self.budgets[cell.idx()]);
         self.credit_remaining_funders(budget + wallet);
     }
 
-    /// Stolen money comes back to an account: a wallet, or for `None` the free pool.
+    /// Adds recovered stolen money to an account: a wallet, or for `None` the free pool.
     pub(in crate::world) fn recover(&mut self, amount: Money, account: Option<BodyId>) {
         if self.is_limited() {
             self.recovered += amount;
@@ -128,7 +128,7 @@ impl Treasury {
         }
     }
 
-    /// Committed money goes back to an account.
+    /// Moves committed money back to an account: a wallet, or for `None` the free pool.
     pub(in crate::world) fn release_commitment(&mut self, amount: Money, account: Option<BodyId>) {
         if self.is_limited() {
             self.committed -= amount;
@@ -148,7 +148,7 @@ impl Treasury {
         self.take_fee(fee).map(|paid| self.audit_fees += paid).is_some()
     }
 
-    /// Pays for a course in the same way.
+    /// Pays for a training course from the free money; `false` if there is not enough.
     pub(in crate::world) fn try_pay_for_training(&mut self, fee: Money) -> bool {
         self.take_fee(fee).map(|paid| self.training_fees += paid).is_some()
     }
@@ -174,6 +174,7 @@ impl Treasury {
             .filter(|funder| is_credited(funder))
             .map(|funder| funder.paid_in.0)
             .sum();
+
         let mut left = amount;
         for at in 0..self.funders.len() {
             let funder = self.funders[at];
@@ -183,6 +184,7 @@ impl Treasury {
                 (left, shares) = (left - part, shares - funder.paid_in.0);
             }
         }
+
         self.revision += 1;
         self.unowned += left;
         self.uncommitted += left;

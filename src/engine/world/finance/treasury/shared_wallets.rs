@@ -26,10 +26,12 @@ impl Treasury {
         if amount == Money(0) {
             return 0;
         }
+
         if self.wallet_shares[at] == 0 {
             // What all funders have left behind is nobody's.
             self.wallet_shares[at] = balance.0.into();
         }
+
         // Claims on an empty wallet are worth nothing beside fresh money. Otherwise shares are
         // counted in lots so large that their product with any amount fits.
         let lot = match self.wallet_shares[at].checked_ilog2().filter(|_| balance > Money(0)) {
@@ -40,6 +42,7 @@ impl Treasury {
             funder.wallet_shares >>= lot;
         }
         self.wallet_shares[at] >>= lot;
+
         let bought = match self.wallet_shares[at] {
             0 => u128::from(amount.0) << amount.0.leading_zeros().min(20),
             shares => u128::from(amount.0) * shares / u128::from(balance.0),
@@ -50,7 +53,7 @@ impl Treasury {
         bought
     }
 
-    /// Money comes back to a wallet, and raises the worth of all its shares.
+    /// Adds money to a wallet without issuing shares, which raises the worth of the existing ones.
     pub(super) fn return_to_wallet(&mut self, body: BodyId, amount: Money) {
         if amount > Money(0) {
             self.wallets[body.idx()] += amount;
@@ -65,7 +68,8 @@ impl Treasury {
         portion(self.wallet_of(body), self.funders[funder].wallet_shares, all)
     }
 
-    /// A funder leaves with `amount` from its wallet, which must hold it.
+    /// Pays `amount` to a leaving funder from its wallet, which must hold it, and cancels its
+    /// shares.
     pub(super) fn pay_out_of_wallet(&mut self, funder: usize, body: BodyId, amount: Money) {
         let row = &mut self.funders[funder];
         row.has_left = true;
